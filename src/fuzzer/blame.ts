@@ -10,41 +10,45 @@
 import type { CodeMark, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
-import type { Departure, FindBlame, KeptFind, StepAspect } from './huntFind.ts';
-import { replayFind } from './replayFind.ts';
+import type { Divergence, BlamedLine, SavedCounterexample, StepAspect } from './huntFind.ts';
+import { replayCounterexample } from './replayFind.ts';
 
 /** The tools that the fuzzer needs to blame a failure on a line of user code. */
-export interface CodeLens {
+export interface BlameContext {
   /** Returns the trace of the user code that ran during one event of a run. */
   readonly trace: (run: Run, event: EventId) => CodeTrace | null;
   /** Sources with no known bugs, from which the user's code may have been derived. */
-  readonly rightTexts: readonly string[];
+  readonly correctSources: readonly string[];
 }
 
 /**
  * One hunk of a diff: the user's lines `from` (inclusive) to `to` (exclusive), counted from 0, replace the lines `correct` of the
  * correct source.
  */
-interface TextChange {
+interface SourceChange {
   readonly from: number;
   readonly to: number;
-  readonly right: readonly string[];
+  readonly correct: readonly string[];
 }
 
 /**
  * A source that differs in more places than this is treated as unrelated. A change longer than `MAX_CHANGE_LINES` is too large to
  * point to a line.
  */
-const MOST_CHANGES = 12;
-const LONGEST_CHANGE = 4;
-const MOST_LINES = 1500;
+const MAX_CHANGES = 12;
+const MAX_CHANGE_LINES = 4;
+const MAX_SOURCE_LINES = 1500;
 
 /**
  * Blames the one change in `code`, relative to a correct source, whose reversal makes the saved counterexample pass. Null if
  * there is no such change.
  */
-export function blameByChange(kept: KeptFind, code: ClusterCode, rightTexts: readonly string[]): Omit<FindBlame, 'effectLine'> | null {
-  return mendingChange(code.text, rightTexts, (text) => replayFind(kept, { ...code, text }).harm === null);
+export function blameByReverting(
+  saved: SavedCounterexample,
+  code: ClusterCode,
+  correctSources: readonly string[],
+): Omit<BlamedLine, 'effectLine'> | null {
+  return findFaultyChange(code.text, correctSources, (source) => replayCounterexample(saved, { ...code, text: source }).harm === null);
 }
 
 /**
@@ -52,45 +56,46 @@ export function blameByChange(kept: KeptFind, code: ClusterCode, rightTexts: rea
  * `isCorrect` true. Null if there is no such change. If the change spans several lines, returns `suspect` if it is among them,
  * otherwise the first.
  */
-export function mendingChange(
+export function findFaultyChange(
   code: string,
-  rightTexts: readonly string[],
-  isRight: (text: string) => boolean,
+  correctSources: readonly string[],
+  isCorrect: (source: string) => boolean,
   suspect: number | null = null,
-): Omit<FindBlame, 'effectLine'> | null {
+): Omit<BlamedLine, 'effectLine'> | null {
   const lines = code.split('\n');
-  if (lines.length > MOST_LINES) return null;
-  const [changes = []] = rightTexts
-    .map((text) => changesIn(lines, text.split('\n')))
-    .filter(({ length }) => length > 0 && length <= MOST_CHANGES)
+  if (lines.length > MAX_SOURCE_LINES) return null;
+  const [changes = []] = correctSources
+    .map((source) => diffLines(lines, source.split('\n')))
+    .filter(({ length }) => length > 0 && length <= MAX_CHANGES)
     .sort((a, b) => sizeOf(a) - sizeOf(b));
-  const mends = (undone: readonly TextChange[]): boolean => {
-    const text = undone.reduceRight((all, { from, to, right }) => all.toSpliced(from, to - from, ...right), lines).join('\n');
-    return isRight(text);
+  const isFixedByReverting = (reverted: readonly SourceChange[]): boolean => {
+    const source = reverted.reduceRight((all, { from, to, correct }) => all.toSpliced(from, to - from, ...correct), lines).join('\n');
+    return isCorrect(source);
   };
-  const small = changes.filter(({ from, to }) => to - from <= LONGEST_CHANGE);
-  const single = small.find((change) => mends([change]));
+  const small = changes.filter(({ from, to }) => to - from <= MAX_CHANGE_LINES);
+  const single = small.find((change) => isFixedByReverting([change]));
   // A moved line appears as two changes, which must be reverted together. Blame its new position.
-  const moved = single === undefined && small.length === changes.length && sizeOf(small) <= 2 * LONGEST_CHANGE && mends(small);
+  const moved =
+    single === undefined && small.length === changes.length && sizeOf(small) <= 2 * MAX_CHANGE_LINES && isFixedByReverting(small);
   const change = single ?? (moved ? small.find(({ from, to }) => to > from) : undefined);
   if (change === undefined) return null;
   if (suspect !== null && suspect > change.from && suspect <= change.to) return { line: suspect, by: 'change' };
-  const written = lines.slice(change.from, change.to).findIndex((line) => codeOf(line) !== '');
+  const written = lines.slice(change.from, change.to).findIndex((line) => stripCommentsAndSpace(line) !== '');
   if (written >= 0) return { line: change.from + written + 1, by: 'change' };
-  return { line: Math.max(1, lines.slice(0, change.from).findLastIndex((line) => codeOf(line) !== '') + 1), by: 'gap' };
+  return { line: Math.max(1, lines.slice(0, change.from).findLastIndex((line) => stripCommentsAndSpace(line) !== '') + 1), by: 'gap' };
 }
 
-function sizeOf(changes: readonly TextChange[]): number {
-  return changes.reduce((size, { from, to, right }) => size + to - from + right.length, 0);
+function sizeOf(changes: readonly SourceChange[]): number {
+  return changes.reduce((size, { from, to, correct }) => size + to - from + correct.length, 0);
 }
 
-function codeOf(line: string): string {
+function stripCommentsAndSpace(line: string): string {
   return line.replace(/\/\/.*|^\s*\/?\*.*/, '').replace(/\s+/g, '');
 }
 
 /** Diffs two sources by their longest common subsequence of lines, ignoring comments and white space. */
-function changesIn(lines: readonly string[], right: readonly string[]): TextChange[] {
-  const [a, b] = [lines.map(codeOf), right.map(codeOf)];
+function diffLines(lines: readonly string[], correct: readonly string[]): SourceChange[] {
+  const [a, b] = [lines.map(stripCommentsAndSpace), correct.map(stripCommentsAndSpace)];
   const width = b.length + 1;
   const common = new Uint16Array((a.length + 1) * width);
   const at = (i: number, j: number): number => common[i * width + j] ?? 0;
@@ -99,14 +104,14 @@ function changesIn(lines: readonly string[], right: readonly string[]): TextChan
       common[i * width + j] = a[i] === b[j] && a[i] !== '' ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
     }
   }
-  const changes: TextChange[] = [];
+  const changes: SourceChange[] = [];
   let [i, j, fromI, fromJ] = [0, 0, 0, 0];
   const close = (): void => {
     const [theirs, ours] = [a.slice(fromI, i), b.slice(fromJ, j)];
     if (theirs.join('') === ours.join('')) return;
     const first = theirs.findIndex((line) => line !== '');
     const [from, to] = first < 0 ? [fromI, fromI] : [fromI + first, fromI + theirs.findLastIndex((line) => line !== '') + 1];
-    changes.push({ from, to, right: right.slice(fromJ, j).filter((line) => codeOf(line) !== '') });
+    changes.push({ from, to, correct: correct.slice(fromJ, j).filter((line) => stripCommentsAndSpace(line) !== '') });
   };
   while (i < a.length || j < b.length) {
     if (i < a.length && a[i] === b[j] && a[i] !== '') {
@@ -120,7 +125,7 @@ function changesIn(lines: readonly string[], right: readonly string[]): TextChan
   return changes;
 }
 
-const fields: Readonly<Partial<Record<StepAspect, string>>> = {
+const fieldOfAspect: Readonly<Partial<Record<StepAspect, string>>> = {
   term: 'currentTerm',
   vote: 'votedFor',
   grants: 'votedFor',
@@ -133,20 +138,22 @@ const fields: Readonly<Partial<Record<StepAspect, string>>> = {
 };
 
 /** Returns the trace point at which the user code wrote the state that `aspect` describes, during one step. Undefined if it didn't. */
-function writerOf({ marks }: CodeTrace, aspect: StepAspect): CodeMark | undefined {
+function findWriter({ marks }: CodeTrace, aspect: StepAspect): CodeMark | undefined {
   if (aspect === 'timer') return marks.findLast((mark) => mark.kind === 'did' && mark.what === 'resetElectionTimer');
   if (aspect === 'acknowledges' || aspect === 'claims') return marks.find(({ kind }) => kind === 'sent');
-  return marks.findLast((mark) => mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fields[aspect] && mark.from.text !== mark.to.text);
+  return marks.findLast(
+    (mark) => mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fieldOfAspect[aspect] && mark.from.text !== mark.to.text,
+  );
 }
 
 /**
  * Returns the line of user code to show for a key moment other than the mistake itself: the line that raised an error, else the
  * line that wrote the state that `divergence` concerns, else the line that made the step's decision. Null if there is none.
  */
-export function lineOfMoment(trace: CodeTrace, ofMistake: Departure | null): number | null {
+export function lineOfKeyMoment(trace: CodeTrace, divergence: Divergence | null): number | null {
   const { marks, decided, slip } = trace;
   if (slip !== null) return slip.line;
-  const written = ofMistake === null ? undefined : writerOf(trace, ofMistake.aspect);
+  const written = divergence === null ? undefined : findWriter(trace, divergence.aspect);
   return (written ?? marks.findLast(({ kind }) => kind === 'returned') ?? marks[decided ?? -1])?.line ?? null;
 }
 
@@ -154,10 +161,10 @@ export function lineOfMoment(trace: CodeTrace, ofMistake: Departure | null): num
  * The condition that the paper checks in a step where user code diverged from it, such as the message's term or whether a log is
  * up to date.
  */
-export type PaperAsks = 'term' | 'votedFor' | 'granted' | 'role' | 'logs' | 'entryTerm' | 'count';
+export type ReferenceCheck = 'term' | 'votedFor' | 'granted' | 'role' | 'logs' | 'entryTerm' | 'count';
 
 /** Patterns that match how each check is usually written in user code. */
-const wordings: Readonly<Record<PaperAsks, RegExp>> = {
+const checkPatterns: Readonly<Record<ReferenceCheck, RegExp>> = {
   term: /^(?!.*(last|prev|log)).*currentTerm/is,
   votedFor: /voted/i,
   granted: /grant/i,
@@ -172,14 +179,21 @@ const wordings: Readonly<Record<PaperAsks, RegExp>> = {
  * which the code returned, the condition that corresponds to `referenceCheck` (or, if that is null, the line that wrote the wrong
  * value), and the first line of the handler that lacks such a line.
  */
-export function lineOfMistake(trace: CodeTrace, { aspect }: Departure, asks: PaperAsks | null, isLaterTerm: boolean): number | null {
+export function lineOfDivergence(
+  trace: CodeTrace,
+  { aspect }: Divergence,
+  referenceCheck: ReferenceCheck | null,
+  isLaterTerm: boolean,
+): number | null {
   const { marks, handlers } = trace;
   // A later term may be handled before the message's own handler runs. An earlier term has to be rejected by that handler.
   const handler = isLaterTerm && ['term', 'vote', 'role'].includes(aspect) ? handlers[0] : handlers.at(-1);
   const head = marks.findIndex((mark) => mark.kind === 'called' && mark.name === handler);
-  const within = marks.slice(Math.max(0, head));
-  const asking = asks && within.filter((mark) => (mark.kind === 'compared' || mark.kind === 'tested') && wordings[asks].test(mark.text));
-  const written = asking ? (asking.find(({ kind }) => kind === 'compared') ?? asking[0]) : writerOf(trace, aspect);
+  const handlerMarks = marks.slice(Math.max(0, head));
+  const conditions =
+    referenceCheck &&
+    handlerMarks.filter((mark) => (mark.kind === 'compared' || mark.kind === 'tested') && checkPatterns[referenceCheck].test(mark.text));
+  const written = conditions ? (conditions.find(({ kind }) => kind === 'compared') ?? conditions[0]) : findWriter(trace, aspect);
   return (marks.findLast(({ kind }) => kind === 'returned') ?? written ?? marks[head])?.line ?? null;
 }
 
@@ -187,9 +201,9 @@ export function lineOfMistake(trace: CodeTrace, { aspect }: Departure, asks: Pap
  * Returns the line (from 1) that declares the field for `aspect` in `volatileState`, for blaming a field that should have
  * survived a crash. Null if it isn't declared there.
  */
-export function lineOfField(text: string, aspect: StepAspect): number | null {
-  const lines = text.split('\n');
+export function lineOfVolatileField(source: string, aspect: StepAspect): number | null {
+  const lines = source.split('\n');
   const from = lines.findIndex((line) => line.includes('volatileState'));
-  const at = lines.findIndex((line, i) => from >= 0 && i >= from && new RegExp(`^\\s*${fields[aspect]}\\s*:`).test(line));
+  const at = lines.findIndex((line, i) => from >= 0 && i >= from && new RegExp(`^\\s*${fieldOfAspect[aspect]}\\s*:`).test(line));
   return at < 0 ? null : at + 1;
 }

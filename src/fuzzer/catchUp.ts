@@ -10,12 +10,12 @@ import { createPrng, type Prng } from '../base/prng.ts';
 import type { SeenNode } from '../checking/logView.ts';
 import type { LogIndex, NodeId } from '../raft/types.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { healAll, newestLeader } from './converge.ts';
-import type { CatchUpWait } from './huntFind.ts';
+import { repairAllFaults, newestLeader } from './converge.ts';
+import type { CatchUpGoal } from './huntFind.ts';
 import { chance, pick, randomSetup } from './randomSetup.ts';
-import { randomMixture, someOf, swarm } from './swarm.ts';
-import { Teller } from './teller.ts';
-import type { WatchedRun } from './watchedRun.ts';
+import { randomCommandMix, randomIntBetween, runSwarm } from './swarm.ts';
+import { FaultScriptDriver } from './teller.ts';
+import type { CheckedRun } from './watchedRun.ts';
 
 /** The batch size from which the write rate is derived if `maxEntriesPerAppend` is unlimited. */
 const NOMINAL_BATCH = 3;
@@ -24,9 +24,9 @@ const SAFETY_FACTOR = 4;
 /** Extra round trips allowed for finding where the logs match, and for a membership change. */
 const EXTRA_ROUND_TRIPS = 60;
 /** Each new leader restarts every snapshot transfer. After this many leaders, the check ends as `undecided`. */
-const MOST_LEADERS = 4;
+const MAX_LEADERS = 4;
 /** The check also ends as `undecided` after this many write intervals in a row without a leader. Other checks cover elections. */
-const MOST_LEADERLESS_WRITES = 100;
+const MAX_LEADERLESS_WRITES = 100;
 
 /**
  * The outcome of the check that followers catch up under load. `undecided` means that no leader lasted long enough, that the run
@@ -38,35 +38,35 @@ export type CatchUpVerdict = 'caughtUp' | 'behind' | 'undecided';
  * Repairs the cluster, applies the network conditions in `goal`, and keeps writing until every member has caught up. Reports a
  * failure to `run` if a member doesn't catch up in time.
  */
-export function requireCatchUp(run: WatchedRun, wait: CatchUpWait): CatchUpVerdict {
-  if (run.terms.safetyOnly === true) return 'undecided';
-  run.waitFor(wait);
-  connect(run, wait);
+export function requireCatchUp(run: CheckedRun, goal: CatchUpGoal): CatchUpVerdict {
+  if (run.options.safetyOnly === true) return 'undecided';
+  run.beginLivenessCheck(goal);
+  repairForCatchUp(run, goal);
   let term = 0;
-  for (let leaders = 0, leaderless = 0; leaders < MOST_LEADERS && leaderless < MOST_LEADERLESS_WRITES && run.finding === null;) {
+  for (let leaders = 0, leaderless = 0; leaders < MAX_LEADERS && leaderless < MAX_LEADERLESS_WRITES && run.finding === null;) {
     const leader = newestLeader(run)?.node ?? null;
     if (leader === null || leader.currentTerm === term) {
       leaderless += 1;
-      run.to(run.simulation.now + writeIntervalMs(run, wait));
+      run.runUntil(run.simulation.now + writeIntervalMs(run, goal));
       continue;
     }
     term = leader.currentTerm;
     leaders += 1;
     leaderless = 0;
-    const verdict = watchTerm(run, wait, leader);
+    const verdict = writeDuringTerm(run, goal, leader);
     if (verdict !== 'undecided') return verdict;
   }
   return 'undecided';
 }
 
-function connect(run: WatchedRun, { loss, duplicate, latency: [least, most] }: CatchUpWait): void {
-  healAll(run);
+function repairForCatchUp(run: CheckedRun, { loss, duplicate, latency: [minLatency, maxLatency] }: CatchUpGoal): void {
+  repairAllFaults(run);
   const [timeoutMs] = run.simulation.setup.cluster.options.electionTimeoutMs;
-  run.give({ type: 'network', link: null, settings: { loss, duplicate, latencyMs: [least * timeoutMs, most * timeoutMs] } });
+  run.apply({ type: 'network', link: null, settings: { loss, duplicate, latencyMs: [minLatency * timeoutMs, maxLatency * timeoutMs] } });
 }
 
 /** Returns the worst-case time for a request and its reply, plus the average wait for the heartbeat that repeats a lost one. */
-function roundTripMs({ simulation }: WatchedRun, { loss }: CatchUpWait): number {
+function roundTripMs({ simulation }: CheckedRun, { loss }: CatchUpGoal): number {
   const { network, disk } = simulation.conditions;
   const arrives = (1 - loss) ** 2;
   return 2 * network.latencyMs[1] + disk.fsyncMs[1] + (simulation.setup.cluster.options.heartbeatMs * (1 - arrives)) / arrives;
@@ -76,20 +76,20 @@ function roundTripMs({ simulation }: WatchedRun, { loss }: CatchUpWait): number 
  * Returns the time between two writes. If messages are reordered, pipelining may gain nothing: a rejection and a probe, which
  * take two round trips, then deliver only one message's entries. The check writes at half of that rate.
  */
-function writeIntervalMs(run: WatchedRun, wait: CatchUpWait): number {
-  return (4 * roundTripMs(run, wait)) / (run.simulation.setup.cluster.options.maxEntriesPerAppend ?? NOMINAL_BATCH);
+function writeIntervalMs(run: CheckedRun, goal: CatchUpGoal): number {
+  return (4 * roundTripMs(run, goal)) / (run.simulation.setup.cluster.options.maxEntriesPerAppend ?? NOMINAL_BATCH);
 }
 
 /**
  * Keeps writing for as long as `leader` leads its current term. A member counts as caught up once it has applied everything that
  * the leader had committed a few round trips earlier, because under load no follower stays level with the leader.
  */
-function watchTerm(run: WatchedRun, wait: CatchUpWait, leader: SeenNode): CatchUpVerdict {
+function writeDuringTerm(run: CheckedRun, goal: CatchUpGoal, leader: SeenNode): CatchUpVerdict {
   const { simulation } = run;
   const { id, currentTerm } = leader;
   const { heartbeatMs, snapshotChunkBytes } = simulation.setup.cluster.options;
-  const intervalMs = writeIntervalMs(run, wait);
-  const lagInWrites = Math.ceil((2 * roundTripMs(run, wait) + heartbeatMs) / intervalMs);
+  const intervalMs = writeIntervalMs(run, goal);
+  const lagInWrites = Math.ceil((2 * roundTripMs(run, goal) + heartbeatMs) / intervalMs);
   const began = { time: simulation.now, entries: leader.log.entries.length, commitIndex: leader.commitIndex };
   const commits: LogIndex[] = [];
   const caughtUp = new Set<NodeId>();
@@ -99,20 +99,20 @@ function watchTerm(run: WatchedRun, wait: CatchUpWait, leader: SeenNode): CatchU
     commits.push(current.commitIndex);
     const target = Math.max(commits.at(-1 - lagInWrites) ?? Infinity, began.commitIndex + 1);
     for (const other of simulation.observed) if ((other.node?.lastApplied ?? 0) >= target) caughtUp.add(other.id);
-    const behind = firstBehind(current, caughtUp, wait.newVoter);
+    const behind = firstBehind(current, caughtUp, goal.newVoter);
     if (behind === null) return 'caughtUp';
     // Allow one round trip per snapshot chunk, and one more for the writes made meanwhile. Each entry of the old log may take one
     // round trip to find and two to send.
     chunks = Math.max(chunks, Math.ceil((current.snapshot?.data.length ?? 0) / (snapshotChunkBytes ?? Infinity)));
     const roundTrips = SAFETY_FACTOR * (2 * chunks + 3 * began.entries) + EXTRA_ROUND_TRIPS;
-    if (simulation.now - began.time > roundTrips * roundTripMs(run, wait)) {
+    if (simulation.now - began.time > roundTrips * roundTripMs(run, goal)) {
       const applied = simulation.observed.find((other) => other.id === behind)?.node?.lastApplied ?? 0;
       run.report({ kind: 'neverCatchesUp', node: behind, leader: id, applied, committed: current.commitIndex, writes: commits.length - 1 });
       return 'behind';
     }
-    askForVoter(run, current, wait.newVoter);
+    requestPromotion(run, current, goal.newVoter);
     write(run, id);
-    run.to(simulation.now + intervalMs);
+    run.runUntil(simulation.now + intervalMs);
   }
   return 'undecided';
 }
@@ -127,14 +127,14 @@ function firstBehind({ config }: SeenNode, caughtUp: ReadonlySet<NodeId>, newVot
  * Asks the leader to make `newVoter` a voter, unless a change is in progress. Callers retry after every refusal, as an operator
  * would, because a few lost messages in a row can cause one.
  */
-function askForVoter(run: WatchedRun, { id, config, change }: SeenNode, newVoter: NodeId | null): void {
+function requestPromotion(run: CheckedRun, { id, config, change }: SeenNode, newVoter: NodeId | null): void {
   if (newVoter === null || change !== null || config.voters.includes(newVoter)) return;
-  run.give({ type: 'change', via: id, voters: [...config.voters, newVoter], learners: config.learners.filter((one) => one !== newVoter) });
+  run.apply({ type: 'change', via: id, voters: [...config.voters, newVoter], learners: config.learners.filter((one) => one !== newVoter) });
 }
 
 /** Proposes a new value. Always uses the same key, so that the snapshot doesn't grow the longer the transfer takes. */
-function write(run: WatchedRun, to: NodeId): void {
-  run.give({ type: 'propose', to, command: { set: ['x', `v${run.simulation.requests.length + 1}`] } });
+function write(run: CheckedRun, to: NodeId): void {
+  run.apply({ type: 'propose', to, command: { set: ['x', `v${run.simulation.requests.length + 1}`] } });
 }
 
 // The fuzzer's `load` arm: a node falls behind a compacted log, and then the check above begins.
@@ -145,18 +145,18 @@ const STREAM = 0x6c6f_6164;
  * Generates and executes the run for `seed` in the `load` arm: a node falls behind a compacted log and must catch up while writes
  * continue. `start` creates the run from the generated setup.
  */
-export function loadRun(seed: number, start: (drawn: RunSetup) => WatchedRun): { run: WatchedRun; verdict: CatchUpVerdict } {
+export function runLoadArm(seed: number, start: (generated: RunSetup) => CheckedRun): { run: CheckedRun; verdict: CatchUpVerdict } {
   const prng = createPrng(seed, STREAM);
   const run = start(loadSetup(prng, seed));
   if (chance(prng, 0.3)) {
-    swarm(run, prng, randomMixture(prng), someOf(prng, 30, 200));
-    healAll(run);
+    runSwarm(run, prng, randomCommandMix(prng), randomIntBetween(prng, 30, 200));
+    repairAllFaults(run);
   }
-  const teller = new Teller(run, prng);
-  const leader = teller.leader();
-  const wait: CatchUpWait = {
+  const driver = new FaultScriptDriver(run, prng);
+  const leader = driver.waitForLeader();
+  const goal: CatchUpGoal = {
     for: 'catchUp',
-    newVoter: leader === null ? null : leaveBehind(teller, leader),
+    newVoter: leader === null ? null : leaveBehind(driver, leader),
     latency: pick(prng, [
       [0.1, 0.1],
       [0.06, 0.1],
@@ -166,8 +166,8 @@ export function loadRun(seed: number, start: (drawn: RunSetup) => WatchedRun): {
     loss: pick(prng, [0, 0, 0.02, 0.1]),
     duplicate: pick(prng, [0, 0, 0.1]),
   };
-  if (chance(prng, 0.3)) interruptTransfer(teller, wait);
-  return { run, verdict: run.finding === null ? requireCatchUp(run, wait) : 'undecided' };
+  if (chance(prng, 0.3)) interruptTransfer(driver, goal);
+  return { run, verdict: run.finding === null ? requireCatchUp(run, goal) : 'undecided' };
 }
 
 /** Returns a random cluster that takes snapshots, with a network and disks that are fast enough to elect a leader. */
@@ -193,38 +193,38 @@ function loadSetup(prng: Prng, seed: number): RunSetup {
  * Leaves a node behind: either a member is down or partitioned during some writes, or a new node joins after them. Returns the
  * new node if it is to become a voter, otherwise null.
  */
-function leaveBehind(teller: Teller, leader: NodeId): NodeId | null {
-  const { prng } = teller;
+function leaveBehind(driver: FaultScriptDriver, leader: NodeId): NodeId | null {
+  const { prng } = driver;
   const how = pick(prng, ['crash', 'partition', 'learner', 'voter'] as const);
-  if (how === 'crash') teller.give({ type: 'crash', node: teller.any(leader) });
-  if (how === 'partition') teller.apart(teller.any(leader));
-  for (let left = someOf(prng, 5, 25); left > 0; left -= 1) {
-    teller.give({ type: 'propose', to: leader, command: { set: [`k${left % 8}`, `v${teller.run.simulation.requests.length + 1}`] } });
-    teller.wait(0, teller.low / 10);
+  if (how === 'crash') driver.inject({ type: 'crash', node: driver.randomNode(leader) });
+  if (how === 'partition') driver.partition(driver.randomNode(leader));
+  for (let left = randomIntBetween(prng, 5, 25); left > 0; left -= 1) {
+    driver.inject({ type: 'propose', to: leader, command: { set: [`k${left % 8}`, `v${driver.run.simulation.requests.length + 1}`] } });
+    driver.wait(0, driver.minTimeout / 10);
   }
-  const node = `S${teller.ids.length + 1}`;
-  const config = teller.node(leader)?.config;
-  if (how === 'crash' || how === 'partition' || config === undefined || !teller.run.try({ type: 'addNode', node })) return null;
+  const node = `S${driver.ids.length + 1}`;
+  const config = driver.node(leader)?.config;
+  if (how === 'crash' || how === 'partition' || config === undefined || !driver.run.injectFault({ type: 'addNode', node })) return null;
   if (how === 'voter') return node;
-  teller.give({ type: 'change', via: leader, voters: config.voters, learners: [...config.learners, node] });
+  driver.inject({ type: 'change', via: leader, voters: config.voters, learners: [...config.learners, node] });
   return null;
 }
 
 /** Lets the catch-up begin, then interrupts it with a crash, an election or a leadership transfer. */
-function interruptTransfer(teller: Teller, wait: CatchUpWait): void {
-  const { run, prng } = teller;
-  connect(run, wait);
-  for (let left = someOf(prng, 2, 12); left > 0; left -= 1) {
+function interruptTransfer(driver: FaultScriptDriver, goal: CatchUpGoal): void {
+  const { run, prng } = driver;
+  repairForCatchUp(run, goal);
+  for (let left = randomIntBetween(prng, 2, 12); left > 0; left -= 1) {
     const leader = newestLeader(run)?.node ?? null;
     if (leader !== null) {
-      askForVoter(run, leader, wait.newVoter);
+      requestPromotion(run, leader, goal.newVoter);
       write(run, leader.id);
     }
-    teller.wait(writeIntervalMs(run, wait));
+    driver.wait(writeIntervalMs(run, goal));
   }
-  const node = teller.any();
+  const node = driver.randomNode();
   const from = newestLeader(run)?.id ?? node;
-  teller.give(
+  driver.inject(
     pick(prng, [
       { type: 'crash', node },
       { type: 'campaign', node },

@@ -8,46 +8,47 @@ import { lastIndex, lastTerm } from '../raft/log.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { Command, LogIndex, NodeId } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import type { ClusterLag, NodePart } from './huntFind.ts';
-import type { WatchedRun } from './watchedRun.ts';
+import type { ClusterLag, NodeStatePart } from './huntFind.ts';
+import type { CheckedRun } from './watchedRun.ts';
 
 /**
  * After all faults are repaired, a leader must emerge within this many maximum election timeouts. The limit is generous because
  * one election in a few ends in a split vote.
  */
-export const TIMEOUTS_TO_LEAD = 40;
+export const MAX_TIMEOUTS_TO_ELECT = 40;
 /**
  * Once there is a leader, all members must converge within this many maximum election timeouts. Entries may be sent one at a
  * time, at one round trip each.
  */
-export const TIMEOUTS_TO_AGREE = 200;
+export const MAX_TIMEOUTS_TO_CONVERGE = 200;
 
 /**
  * Stops the automatic clients and repairs every fault: links, processes, clocks and disks. Messages that were held back are
  * delivered, however late they are.
  */
-export function healAll(run: WatchedRun): void {
+export function repairAllFaults(run: CheckedRun): void {
   const { simulation } = run;
-  run.mend({ type: 'heal', links: null }, simulation.conditions.cuts.length > 0);
-  quicken(run);
+  run.repair({ type: 'heal', links: null }, simulation.conditions.cuts.length > 0);
+  speedUpNetworkAndDisks(run);
   stopClients(run);
   for (const { id, status, clockRate } of [...simulation.observed]) {
-    run.mend({ type: 'clockRate', node: id, rate: 1 }, clockRate !== 1);
-    if (status === 'down') run.give({ type: 'restart', node: id });
-    if (status === 'paused') run.give({ type: 'resume', node: id });
+    run.repair({ type: 'clockRate', node: id, rate: 1 }, clockRate !== 1);
+    if (status === 'down') run.apply({ type: 'restart', node: id });
+    if (status === 'paused') run.apply({ type: 'resume', node: id });
     // A node resumed with `keepInbox` still has queued inputs. Drain them.
-    while (run.give({ type: 'take', node: id, nth: 1 }));
+    while (run.apply({ type: 'take', node: id, nth: 1 }));
   }
-  const soon = simulation.now + quickMs(run);
-  for (const { id, deliverAt } of simulation.inFlight()) run.mend({ type: 'deliver', message: id }, deliverAt === null || deliverAt > soon);
+  const soon = simulation.now + healthyDelayMs(run);
+  for (const { id, deliverAt } of simulation.inFlight())
+    run.repair({ type: 'deliver', message: id }, deliverAt === null || deliverAt > soon);
 }
 
-export function stopClients(run: WatchedRun): void {
-  for (const { id } of run.simulation.clients) run.give({ type: 'stopClient', client: id });
+export function stopClients(run: CheckedRun): void {
+  for (const { id } of run.simulation.clients) run.apply({ type: 'stopClient', client: id });
 }
 
 /** Returns the longest message latency or disk write that needs no repair: a tenth of the minimum election timeout. */
-function quickMs({ simulation }: WatchedRun): number {
+function healthyDelayMs({ simulation }: CheckedRun): number {
   return simulation.setup.cluster.options.electionTimeoutMs[0] / 10;
 }
 
@@ -55,7 +56,7 @@ function quickMs({ simulation }: WatchedRun): number {
  * Returns whether every link is known to deliver each message exactly once. False if the last `network` command gave one link its
  * own settings, which may lose or duplicate messages.
  */
-export function isReliable({ simulation }: WatchedRun): boolean {
+export function isNetworkReliable({ simulation }: CheckedRun): boolean {
   const { loss, duplicate } = simulation.conditions.network;
   const last = simulation.run().commands.findLast(({ command }) => command.type === 'network')?.command;
   return loss === 0 && duplicate === 0 && (last?.type !== 'network' || last.link === null);
@@ -65,13 +66,13 @@ export function isReliable({ simulation }: WatchedRun): boolean {
  * Makes the network reliable and fast, the disks fast, and slow nodes normal. No leader can be elected unless a request and its
  * reply take much less than an election timeout.
  */
-export function quicken(run: WatchedRun): void {
+export function speedUpNetworkAndDisks(run: CheckedRun): void {
   const { network, disk } = run.simulation.conditions;
-  const quick = quickMs(run);
+  const quick = healthyDelayMs(run);
   const settings = { loss: 0, duplicate: 0, latencyMs: [0, quick / 2] } as const;
-  run.mend({ type: 'network', link: null, settings }, network.latencyMs[1] > quick || !isReliable(run));
-  run.mend({ type: 'disk', settings: { fsyncMs: [0, quick / 2] } }, disk.fsyncMs[1] > quick || disk.mode === 'manual');
-  for (const { id, slow } of run.simulation.observed) if (slow) run.give({ type: 'slow', node: id, settings: {} });
+  run.repair({ type: 'network', link: null, settings }, network.latencyMs[1] > quick || !isNetworkReliable(run));
+  run.repair({ type: 'disk', settings: { fsyncMs: [0, quick / 2] } }, disk.fsyncMs[1] > quick || disk.mode === 'manual');
+  for (const { id, slow } of run.simulation.observed) if (slow) run.apply({ type: 'slow', node: id, settings: {} });
 }
 
 /**
@@ -79,21 +80,21 @@ export function quicken(run: WatchedRun): void {
  * removal would start elections for ever, and without CheckQuorum or PreVote it would keep disrupting the others (paper §6).
  * Restarts any node that is a member according to the newest log or the highest commit index.
  */
-function shutOutsidersDown(run: WatchedRun): void {
+function shutDownNonMembers(run: CheckedRun): void {
   const { observed } = run.simulation;
-  const furthest = nodeWithMost(observed, ({ commitIndex }) => commitIndex);
-  const newest = nodeWithMost(observed, ({ log }) => lastTerm(log) * 1e6 + lastIndex(log));
+  const furthest = nodeWithMax(observed, ({ commitIndex }) => commitIndex);
+  const newest = nodeWithMax(observed, ({ log }) => lastTerm(log) * 1e6 + lastIndex(log));
   if (furthest === null || newest === null) return;
   const committed = furthest.configIndex <= furthest.commitIndex;
   for (const { id, status } of [...observed]) {
-    if (status !== 'down' && committed && !isMember(furthest, id) && !isMember(newest, id)) run.give({ type: 'crash', node: id });
-    if (status === 'down' && (isMember(furthest, id) || isMember(newest, id))) run.give({ type: 'restart', node: id });
+    if (status !== 'down' && committed && !isMember(furthest, id) && !isMember(newest, id)) run.apply({ type: 'crash', node: id });
+    if (status === 'down' && (isMember(furthest, id) || isMember(newest, id))) run.apply({ type: 'restart', node: id });
   }
 }
 
-function nodeWithMost(observed: readonly ObservedNode[], measure: (node: SeenNode) => number): SeenNode | null {
+function nodeWithMax(observed: readonly ObservedNode[], measure: (node: SeenNode) => number): SeenNode | null {
   const nodes = observed.flatMap(({ node }) => (node === null ? [] : [node]));
-  return nodes.reduce<SeenNode | null>((most, node) => (most === null || measure(node) > measure(most) ? node : most), null);
+  return nodes.reduce<SeenNode | null>((max, node) => (max === null || measure(node) > measure(max) ? node : max), null);
 }
 
 function isMember({ config }: SeenNode, id: NodeId): boolean {
@@ -104,30 +105,30 @@ function isMember({ config }: SeenNode, id: NodeId): boolean {
  * Continues a run whose faults have been repaired, and reports a failure unless a leader emerges, all members converge, and the
  * replies to clients agree with the final log. Does nothing if the run checks only safety.
  */
-export function converge(run: WatchedRun): void {
-  if (run.terms.safetyOnly === true) return;
+export function requireConvergence(run: CheckedRun): void {
+  if (run.options.safetyOnly === true) return;
   const { simulation } = run;
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
-  run.waitFor({ for: 'agreement' });
+  run.beginLivenessCheck({ for: 'agreement' });
   // Disk writes in progress still take as long as before the repair. Let them finish before the time limit starts.
-  pass(run, 400);
-  if (!until(run, TIMEOUTS_TO_LEAD, () => newestLeader(run) !== null)) {
-    return run.report({ kind: 'noLeader', core: null, timeouts: TIMEOUTS_TO_LEAD });
+  runFor(run, 400);
+  if (!waitUntil(run, MAX_TIMEOUTS_TO_ELECT, () => newestLeader(run) !== null)) {
+    return run.report({ kind: 'noLeader', core: null, timeouts: MAX_TIMEOUTS_TO_ELECT });
   }
   // Give an old leader time to learn that it has been deposed.
-  pass(run, 4 * high);
-  if (run.isForeign && !restsUnasked(run)) return;
-  propose(run);
+  runFor(run, 4 * high);
+  if (run.runsUserCode && !settlesWithoutWrites(run)) return;
+  proposeFinalWrite(run);
   // User code may batch commands and append them to its log only with the next heartbeat.
-  if (run.isForeign) pass(run, high);
-  until(run, patience(run), () => {
-    const waits = newestLeader(run)?.node;
+  if (run.runsUserCode) runFor(run, high);
+  waitUntil(run, convergenceTimeouts(run), () => {
+    const leader = newestLeader(run)?.node;
     // Without a no-op entry, only a new command commits entries from earlier terms, so every new leader needs one.
-    if (waits && waits.commitIndex < lastIndex(waits.log) && lastTerm(waits.log) < waits.currentTerm) propose(run);
+    if (leader && leader.commitIndex < lastIndex(leader.log) && lastTerm(leader.log) < leader.currentTerm) proposeFinalWrite(run);
     // User code may hold a command for a while before it appends it, so also wait for pending requests.
-    return difference(run) === null && !(run.isForeign && simulation.requests.some(({ status }) => status === 'pending'));
+    return findLag(run) === null && !(run.runsUserCode && simulation.requests.some(({ status }) => status === 'pending'));
   });
-  const left = difference(run);
+  const left = findLag(run);
   if (left !== null) run.report({ kind: 'unequal', lag: left });
   if (run.finding === null) checkRequests(run);
 }
@@ -136,24 +137,25 @@ export function converge(run: WatchedRun): void {
  * Returns the time allowed for convergence, in election timeouts. User code gets a limit that grows with the log: it may step
  * back and then forward by one entry per heartbeat, and a timeout spans at least five heartbeats.
  */
-function patience(run: WatchedRun): number {
-  if (!run.isForeign) return TIMEOUTS_TO_AGREE;
+function convergenceTimeouts(run: CheckedRun): number {
+  if (!run.runsUserCode) return MAX_TIMEOUTS_TO_CONVERGE;
   return 10 + Math.max(...run.simulation.observed.map(({ disk }) => lastIndex(disk.log)));
 }
 
 /** In a network without faults, this many elections within this many timeouts count as a failure. */
-const RESTLESS = { elections: 3, timeouts: 8 };
+const ELECTION_CHURN = { elections: 3, timeouts: 8 };
 
 /**
  * Checks that the cluster converges and keeps its leader without any new command, and returns whether it did. A new command would
  * hide an implementation that repairs logs only when it has something new to send.
  */
-function restsUnasked(run: WatchedRun): boolean {
-  const latest = (): number => Math.max(...run.simulation.observed.map(({ node }) => node?.currentTerm ?? 0));
-  if (!until(run, patience(run), () => behind(run) === null)) run.report({ kind: 'unequal', lag: behind(run) ?? { kind: 'leaderless' } });
-  const before = latest();
-  const restless = (): boolean => latest() - before >= RESTLESS.elections;
-  if (until(run, RESTLESS.timeouts, restless)) run.report({ kind: 'restless', elections: latest() - before });
+function settlesWithoutWrites(run: CheckedRun): boolean {
+  const highestTerm = (): number => Math.max(...run.simulation.observed.map(({ node }) => node?.currentTerm ?? 0));
+  if (!waitUntil(run, convergenceTimeouts(run), () => findLagWithoutWrites(run) === null))
+    run.report({ kind: 'unequal', lag: findLagWithoutWrites(run) ?? { kind: 'leaderless' } });
+  const before = highestTerm();
+  const restless = (): boolean => highestTerm() - before >= ELECTION_CHURN.elections;
+  if (waitUntil(run, ELECTION_CHURN.timeouts, restless)) run.report({ kind: 'restless', elections: highestTerm() - before });
   return run.finding === null;
 }
 
@@ -161,12 +163,12 @@ function restsUnasked(run: WatchedRun): boolean {
  * Returns the first way in which a node lags behind the leader, counting only what can be fixed without a new command. Entries
  * from earlier terms may need one before they can be committed (paper §5.4.2). Null if no node lags.
  */
-function behind(run: WatchedRun): ClusterLag | null {
+function findLagWithoutWrites(run: CheckedRun): ClusterLag | null {
   const leader = newestLeader(run)?.node ?? null;
   if (leader === null) return { kind: 'leaderless' };
   const last = lastIndex(leader.log);
-  const hasOwn = lastTerm(leader.log) === leader.currentTerm;
-  const due = hasOwn ? last : leader.commitIndex;
+  const hasEntryOfTerm = lastTerm(leader.log) === leader.currentTerm;
+  const due = hasEntryOfTerm ? last : leader.commitIndex;
   const nodes = run.simulation.observed.flatMap(({ node }) => (node === null ? [] : [node]));
   for (const { id, log } of nodes) {
     const holds = last <= log.snapshotIndex || log.entries[last - log.snapshotIndex - 1]?.term === lastTerm(leader.log);
@@ -174,51 +176,51 @@ function behind(run: WatchedRun): ClusterLag | null {
   }
   for (const { id, commitIndex, lastApplied } of [leader, ...nodes]) {
     if (commitIndex < due) return { kind: 'uncommitted', node: id, index: commitIndex, last: due };
-    if (hasOwn && lastApplied < due) return { kind: 'unapplied', node: id, index: lastApplied, last: due };
+    if (hasEntryOfTerm && lastApplied < due) return { kind: 'unapplied', node: id, index: lastApplied, last: due };
   }
   return null;
 }
 
-function propose(run: WatchedRun): void {
+function proposeFinalWrite(run: CheckedRun): void {
   const leader = newestLeader(run);
-  if (leader !== null) run.try({ type: 'propose', to: leader.id, command: { set: ['end', 'last'] } });
+  if (leader !== null) run.injectFault({ type: 'propose', to: leader.id, command: { set: ['end', 'last'] } });
 }
 
 /**
  * More events per node than this in a quarter of an election timeout suggest a message storm. Heartbeats cause at most 20, and
  * back-to-back messages 60.
  */
-const STORM = 150;
+const STORM_EVENTS_PER_NODE = 150;
 
 /** Runs for `ms` of virtual time. With user code, also watches for a message storm. */
-function pass(run: WatchedRun, ms: number): void {
+function runFor(run: CheckedRun, ms: number): void {
   const end = run.simulation.now + ms;
-  if (run.isForeign) until(run, Infinity, () => run.simulation.now >= end);
-  else run.to(end);
+  if (run.runsUserCode) waitUntil(run, Infinity, () => run.simulation.now >= end);
+  else run.runUntil(end);
 }
 
 /**
  * Runs until `done` returns true, for at most `timeouts` maximum election timeouts, and reports a message storm in user code.
  * Returns false only if the time ran out without a failure.
  */
-function until(run: WatchedRun, timeouts: number, done: () => boolean): boolean {
+function waitUntil(run: CheckedRun, timeouts: number, done: () => boolean): boolean {
   const [, high] = run.simulation.setup.cluster.options.electionTimeoutMs;
   let busy = 0;
   for (let quarter = 0; quarter < 4 * timeouts && run.finding === null; quarter += 1) {
-    shutOutsidersDown(run);
+    shutDownNonMembers(run);
     if (done()) return true;
     const before = run.simulation.eventCount;
-    run.to(run.simulation.now + high / 4);
+    run.runUntil(run.simulation.now + high / 4);
     const events = run.simulation.eventCount - before;
-    const most = STORM * run.simulation.observed.length;
-    busy = events > most ? busy + events : 0;
-    if (busy > 10 * most && run.isForeign) run.report({ kind: 'storm', events: busy });
+    const max = STORM_EVENTS_PER_NODE * run.simulation.observed.length;
+    busy = events > max ? busy + events : 0;
+    if (busy > 10 * max && run.runsUserCode) run.report({ kind: 'storm', events: busy });
   }
   return run.finding !== null || done();
 }
 
 /** Returns a leader whose term no member of its configuration has moved past. Null if there is none. */
-export function newestLeader(run: WatchedRun): ObservedNode | null {
+export function newestLeader(run: CheckedRun): ObservedNode | null {
   const { observed } = run.simulation;
   const leads = ({ node }: ObservedNode): boolean => {
     if (node?.role !== 'leader') return false;
@@ -233,15 +235,15 @@ export function newestLeader(run: WatchedRun): ObservedNode | null {
  * Returns whether `node` follows `leader`. For user code only the terms are compared, because it may store the leader's id under
  * any name, or not at all.
  */
-export function follows(run: Pick<WatchedRun, 'isForeign'>, node: SeenNode | null, leader: SeenNode): boolean {
-  return node?.currentTerm === leader.currentTerm && (run.isForeign || node.leaderId === leader.id);
+export function followsLeader(run: Pick<CheckedRun, 'runsUserCode'>, node: SeenNode | null, leader: SeenNode): boolean {
+  return node?.currentTerm === leader.currentTerm && (run.runsUserCode || node.leaderId === leader.id);
 }
 
 /**
  * Returns the first reason why the members aren't yet identical, with everything committed, applied and on disk. Null if they
  * have converged.
  */
-function difference(run: WatchedRun): ClusterLag | null {
+function findLag(run: CheckedRun): ClusterLag | null {
   const { observed } = run.simulation;
   const first = newestLeader(run)?.node ?? null;
   if (first === null) return { kind: 'leaderless' };
@@ -253,33 +255,33 @@ function difference(run: WatchedRun): ClusterLag | null {
     const last = node.log.snapshotIndex + node.log.entries.length;
     if (node.commitIndex !== last) return { kind: 'uncommitted', node: id, index: node.commitIndex, last };
     if (node.lastApplied !== last) return { kind: 'unapplied', node: id, index: node.lastApplied, last };
-    if (!follows(run, node, first)) {
+    if (!followsLeader(run, node, first)) {
       return { kind: 'astray', node: id, leader: first.id };
     }
     // User code that persists its state explicitly only needs to have saved what it has promised.
-    if (!run.isForeign && (disk.currentTerm !== node.currentTerm || JSON.stringify(disk.log) !== JSON.stringify(node.log))) {
+    if (!run.runsUserCode && (disk.currentTerm !== node.currentTerm || JSON.stringify(disk.log) !== JSON.stringify(node.log))) {
       return { kind: 'unsaved', node: id };
     }
     if (node === first) continue;
-    const differs = (part: NodePart): ClusterLag => ({ kind: 'differs', node: id, leader: first.id, part });
+    const differs = (part: NodeStatePart): ClusterLag => ({ kind: 'differs', node: id, leader: first.id, part });
     const from = Math.max(node.log.snapshotIndex, first.log.snapshotIndex);
-    if (tail(node, from) !== tail(first, from)) return differs('log');
+    if (serializeEntriesAfter(node, from) !== serializeEntriesAfter(first, from)) return differs('log');
     if (JSON.stringify(node.config) !== JSON.stringify(first.config)) return differs('members');
     // User code need not apply an empty entry, in which case its sessions count entries differently.
-    if (!run.isForeign && JSON.stringify([...node.sessions]) !== JSON.stringify([...first.sessions])) return differs('sessions');
+    if (!run.runsUserCode && JSON.stringify([...node.sessions]) !== JSON.stringify([...first.sessions])) return differs('sessions');
     if (JSON.stringify([...node.dict].sort()) !== JSON.stringify([...first.dict].sort())) return differs('data');
   }
   return null;
 }
 
-function tail({ log }: NonNullable<ObservedNode['node']>, from: LogIndex): string {
+function serializeEntriesAfter({ log }: NonNullable<ObservedNode['node']>, from: LogIndex): string {
   return JSON.stringify(log.entries.slice(from - log.snapshotIndex).map(({ term, command }) => [term, command]));
 }
 
 // Checks the replies that clients received against the log on which all nodes finally agree (paper §8).
 
 /** Returns the value that identifies a command within its run. Null if the command has no such value. */
-function markOf(command: Command): string | null {
+function uniqueValueOf(command: Command): string | null {
   if (command === null || 'delete' in command || 'config' in command || 'read' in command) return null;
   const value = 'set' in command ? command.set[1] : 'cas' in command ? command.cas[2] : command.append[1];
   // Only the fuzzer's own values (`v1`, `v2`, …) qualify. Automatic clients resend their commands.
@@ -293,26 +295,26 @@ function markOf(command: Command): string | null {
  * Two cases are left to the invariant checkers: a compacted log, which no longer shows all its entries, and commands in a client
  * session, which may be in the log more than once.
  */
-function checkRequests(run: WatchedRun): void {
+function checkRequests(run: CheckedRun): void {
   const { observed, requests } = run.simulation;
   const [leader] = observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
-  const whole = leader !== undefined && leader.log.snapshotIndex === 0;
+  const isUncompacted = leader !== undefined && leader.log.snapshotIndex === 0;
   const entries = leader?.log.entries ?? [];
   const { options } = run.simulation.setup.cluster;
   const machine = { node: { dict: new Map(), sessions: new Map(), options }, rules: paperRules, notes: null };
   const results = new Map<string, { result: unknown; times: number }>();
   for (const entry of entries) {
     const { result } = applyEntry(machine, entry);
-    const mark = markOf(entry.command);
-    if (mark !== null) results.set(mark, { result, times: (results.get(mark)?.times ?? 0) + 1 });
+    const uniqueValue = uniqueValueOf(entry.command);
+    if (uniqueValue !== null) results.set(uniqueValue, { result, times: (results.get(uniqueValue)?.times ?? 0) + 1 });
   }
   for (const request of requests) {
     const { id, status, result } = request;
     if (status === 'pending') return run.report({ kind: 'unanswered', request: id });
-    if (request.op !== 'propose' || request.command?.client !== undefined || !whole) continue;
-    const mark = markOf(request.command);
-    if (mark === null) continue;
-    const applied = results.get(mark);
+    if (request.op !== 'propose' || request.command?.client !== undefined || !isUncompacted) continue;
+    const uniqueValue = uniqueValueOf(request.command);
+    if (uniqueValue === null) continue;
+    const applied = results.get(uniqueValue);
     if (status === 'ok' && applied?.times !== 1) {
       return run.report({ kind: 'misled', request: id, told: 'ok', times: applied?.times ?? 0 });
     }

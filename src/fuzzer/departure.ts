@@ -15,7 +15,7 @@ import { step } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
-import type { Departure, StepAspect } from './huntFind.ts';
+import type { Divergence, StepAspect } from './huntFind.ts';
 
 type AnyRule = (...facts: readonly unknown[]) => unknown;
 
@@ -23,25 +23,25 @@ type AnyRule = (...facts: readonly unknown[]) => unknown;
  * Wraps `rules` so that `onDivergence` is called whenever a rule returns something different from the paper's rule. This is much
  * cheaper than running each step twice.
  */
-export function comparedRules(rules: Rules, differed: () => void): Rules {
+export function compareRulesWithPaper(rules: Rules, onDivergence: () => void): Rules {
   const compared: Record<string, AnyRule> = {};
   for (const name of Object.keys(paperRules) as (keyof Rules)[]) {
-    if (rules[name] !== paperRules[name]) compared[name] = comparedRule(rules[name] as AnyRule, paperRules[name] as AnyRule, differed);
+    if (rules[name] !== paperRules[name]) compared[name] = compareRule(rules[name] as AnyRule, paperRules[name] as AnyRule, onDivergence);
   }
   return { ...rules, ...compared };
 }
 
-function comparedRule(wrong: AnyRule, right: AnyRule, differed: () => void): AnyRule {
+function compareRule(wrong: AnyRule, right: AnyRule, onDivergence: () => void): AnyRule {
   return (...facts) => {
     const [answer, paper] = [wrong(...facts), right(...facts)];
     // Some rules return lists of small records, so compare by value too.
-    if (answer !== paper && JSON.stringify(answer) !== JSON.stringify(paper)) differed();
+    if (answer !== paper && JSON.stringify(answer) !== JSON.stringify(paper)) onDivergence();
     return answer;
   };
 }
 
 /** The observable outcome of one step. On the reference's side, an aspect is absent if the paper leaves it open. */
-type StepResult = Partial<Record<StepAspect, Departure['is'] | undefined>>;
+type StepResult = Partial<Record<StepAspect, Divergence['is'] | undefined>>;
 
 /**
  * The order in which aspects are compared, with causes before effects: a wrong term also makes the vote wrong, but not the other
@@ -66,10 +66,10 @@ const ASPECTS: readonly StepAspect[] = [
   'timer',
 ];
 
-function firstDifference(is: StepResult, paper: StepResult): Departure | null {
+function firstDivergence(actual: StepResult, paper: StepResult): Divergence | null {
   for (const aspect of ASPECTS) {
-    const [theirs, ours] = [is[aspect], paper[aspect]];
-    if (theirs !== undefined && ours !== undefined && theirs !== ours) return { aspect, is: theirs, paper: ours };
+    const [userSide, paperSide] = [actual[aspect], paper[aspect]];
+    if (userSide !== undefined && paperSide !== undefined && userSide !== paperSide) return { aspect, is: userSide, paper: paperSide };
   }
   return null;
 }
@@ -105,8 +105,8 @@ function resultOf(node: RaftNode, input: NodeInput, outcome: Outcome, deadlineBe
  * Wraps a node program so that each step is also run with the paper's rules, on a copy of the node, and calls `onDivergence` with
  * the first difference. Meant for the built-in Raft with a replaced rule.
  */
-export function besideTheCore(program: NodeProgram, departed: (departure: Departure) => void): NodeProgram {
-  const whole = (node: RaftNode, input: NodeInput, outcome: Outcome, deadline: number | null): StepResult => ({
+export function compareStepsWithCore(program: NodeProgram, onDivergence: (divergence: Divergence) => void): NodeProgram {
+  const fullResultOf = (node: RaftNode, input: NodeInput, outcome: Outcome, deadline: number | null): StepResult => ({
     ...resultOf(node, input, outcome, deadline),
     writes: outcome.persist.map(({ hardState }) => `${hardState?.currentTerm} ${hardState?.votedFor}`).join(),
     replies: outcome.replies.map(({ status, result }) => `${status} ${String(result)}`).join(),
@@ -119,9 +119,9 @@ export function besideTheCore(program: NodeProgram, departed: (departure: Depart
       const copy = cloneNode(node);
       const outcome = program.step(node, input);
       const paper = paperStep(copy, input);
-      const departure =
-        paper && firstDifference(whole(node, input, outcome, electionDeadline), whole(copy, input, paper, electionDeadline));
-      if (departure !== null) departed(departure);
+      const divergence =
+        paper && firstDivergence(fullResultOf(node, input, outcome, electionDeadline), fullResultOf(copy, input, paper, electionDeadline));
+      if (divergence !== null) onDivergence(divergence);
       return outcome;
     },
   };
@@ -144,66 +144,66 @@ function paperStep(node: RaftNode, input: NodeInput): Outcome | null {
  * difference. The built-in Raft can't be the reference here, because it does more than the figure and waits for its own disk.
  * `userSide` lists the nodes that run the user's code; undefined means all.
  */
-export function besideFigure2(
+export function compareStepsWithFigure2(
   program: NodeProgram,
-  theirs: readonly NodeId[] | undefined,
-  departed: (departure: Departure) => void,
+  userSide: readonly NodeId[] | undefined,
+  onDivergence: (divergence: Divergence) => void,
 ): NodeProgram {
-  const ballots = new Map<NodeId, Tally>();
+  const ballots = new Map<NodeId, VoteTally>();
   return {
     create: (start) => program.create(start),
     step(node, input) {
-      if (input.kind === 'persisted' || theirs?.includes(node.id) === false) return program.step(node, input);
+      if (input.kind === 'persisted' || userSide?.includes(node.id) === false) return program.step(node, input);
       const { electionDeadline } = node;
-      const paper = byFigure2(node, input, ballots);
+      const paper = expectedByFigure2(node, input, ballots);
       const outcome = program.step(node, input);
-      const departure = firstDifference(resultOf(node, input, outcome, electionDeadline), paper);
-      if (departure !== null) departed(departure);
+      const divergence = firstDivergence(resultOf(node, input, outcome, electionDeadline), paper);
+      if (divergence !== null) onDivergence(divergence);
       return outcome;
     },
   };
 }
 
 /** The votes that a candidate has received in one term. They are counted here because user code may store them under any name. */
-interface Tally {
+interface VoteTally {
   readonly term: Term;
   readonly voters: Set<NodeId>;
 }
 
-function byFigure2(node: RaftNode, input: NodeInput, ballots: Map<NodeId, Tally>): StepResult {
+function expectedByFigure2(node: RaftNode, input: NodeInput, ballots: Map<NodeId, VoteTally>): StepResult {
   const { id, currentTerm, votedFor, role, electionDeadline } = node;
   if (input.kind === 'message') return onMessage(node, input.message, ballots);
   const due = input.kind === 'timer' && electionDeadline !== null && electionDeadline <= input.now;
   if (role !== 'leader' && (due || input.kind === 'campaign' || input.kind === 'election')) {
-    const stands = { term: currentTerm + 1, vote: id, role: 'candidate', timer: true };
-    return { ...stands, claims: logEnd(lastIndex(node.log), lastTerm(node.log)) };
+    const asCandidate = { term: currentTerm + 1, vote: id, role: 'candidate', timer: true };
+    return { ...asCandidate, claims: logEnd(lastIndex(node.log), lastTerm(node.log)) };
   }
   const appends = role === 'leader' && input.kind === 'propose' ? { lastIndex: lastIndex(node.log) + 1, lastTerm: currentTerm } : {};
   const refuses = role !== 'leader' && input.kind === 'propose' ? { lastIndex: lastIndex(node.log) } : {};
   return { term: currentTerm, vote: votedFor, role, ...appends, ...refuses };
 }
 
-function onMessage(node: RaftNode, message: Message, ballots: Map<NodeId, Tally>): StepResult {
+function onMessage(node: RaftNode, message: Message, ballots: Map<NodeId, VoteTally>): StepResult {
   const later = message.term > node.currentTerm;
   const stale = message.term < node.currentTerm;
-  const heard: StepResult = {
+  const afterTermCheck: StepResult = {
     term: later ? message.term : node.currentTerm,
     vote: later ? null : node.votedFor,
     role: later ? 'follower' : node.role,
   };
   switch (message.type) {
     case 'RequestVote':
-      return { ...heard, ...onRequestVote(node, message, stale, later) };
+      return { ...afterTermCheck, ...onRequestVote(node, message, stale, later) };
     case 'RequestVoteReply':
-      if (later || stale || node.role !== 'candidate' || !message.voteGranted) return heard;
-      return wins(node, message.from, ballots) ? { ...heard, role: 'leader', matchIndex: 0 } : heard;
+      if (later || stale || node.role !== 'candidate' || !message.voteGranted) return afterTermCheck;
+      return wins(node, message.from, ballots) ? { ...afterTermCheck, role: 'leader', matchIndex: 0 } : afterTermCheck;
     case 'AppendEntries':
-      if (stale) return { ...heard, accepts: false, lastIndex: lastIndex(node.log), timer: false };
-      return { ...heard, role: 'follower', timer: true, ...onEntries(node, message) };
+      if (stale) return { ...afterTermCheck, accepts: false, lastIndex: lastIndex(node.log), timer: false };
+      return { ...afterTermCheck, role: 'follower', timer: true, ...onEntries(node, message) };
     case 'AppendEntriesReply':
-      return later || node.role !== 'leader' ? heard : { ...heard, ...onAcknowledgement(node, message, stale) };
+      return later || node.role !== 'leader' ? afterTermCheck : { ...afterTermCheck, ...onAcknowledgement(node, message, stale) };
     case 'InstallSnapshot':
-      return stale ? heard : { ...heard, role: 'follower' };
+      return stale ? afterTermCheck : { ...afterTermCheck, role: 'follower' };
     case 'InstallSnapshotReply':
     case 'PreVote':
     case 'PreVoteReply':
@@ -221,7 +221,7 @@ function onRequestVote(node: RaftNode, { from, lastLogIndex, lastLogTerm }: Requ
   return { grants: false, timer: node.role === 'leader' ? undefined : false };
 }
 
-function wins({ id, currentTerm, config }: RaftNode, voter: NodeId, ballots: Map<NodeId, Tally>): boolean {
+function wins({ id, currentTerm, config }: RaftNode, voter: NodeId, ballots: Map<NodeId, VoteTally>): boolean {
   const known = ballots.get(id);
   const tally = known?.term === currentTerm ? known : { term: currentTerm, voters: new Set([id]) };
   ballots.set(id, tally);

@@ -12,110 +12,121 @@ import { exportedRun } from '../scenarios/export/exportedRun.ts';
 import { setupDocument } from '../scenarios/export/writeRun.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
-import { blameByChange, type CodeLens, lineOfField, lineOfMistake, lineOfMoment, type PaperAsks } from './blame.ts';
-import type { Departure, FindBlame, FindMoment, Harm, HuntFind, KeptFind, StepAspect } from './huntFind.ts';
-import { type Quarry, quarryOf } from './quarry.ts';
-import { playKept, playKeptWith } from './replayFind.ts';
-import { runFor } from './shrink.ts';
-import type { WatchedRun } from './watchedRun.ts';
+import {
+  blameByReverting,
+  type BlameContext,
+  lineOfVolatileField,
+  lineOfDivergence,
+  lineOfKeyMoment,
+  type ReferenceCheck,
+} from './blame.ts';
+import type { Divergence, BlamedLine, KeyMoment, FailureKind, FuzzCounterexample, SavedCounterexample, StepAspect } from './huntFind.ts';
+import { type FuzzTarget, createFuzzTarget } from './quarry.ts';
+import { playSavedSteps, replayAsCheckedRun } from './replayFind.ts';
+import { createReproductionRun } from './shrink.ts';
+import type { CheckedRun } from './watchedRun.ts';
 
-type NodeValues = Partial<Record<StepAspect, Departure['is']>>;
+type NodeValues = Partial<Record<StepAspect, Divergence['is']>>;
 
 /** An event with its node's state after it (`is`) and before it (`was`). A node that is down keeps its last known values. */
-interface SeenEvent {
+interface RecordedEvent {
   readonly event: TraceEvent;
   readonly is: NodeValues;
   readonly was: NodeValues;
-  readonly departure: Departure | null;
+  readonly divergence: Divergence | null;
 }
 
 /**
  * Replays `steps` from `setup` and builds the counterexample with its key moments. The steps must reproduce the failure
  * `expected`. With a `blameContext`, also names the responsible lines of user code. Yields between expensive parts.
  */
-export function* explained(
-  quarry: Quarry,
+export function* explainCounterexample(
+  target: FuzzTarget,
   setup: RunSetup,
-  steps: Omit<KeptFind, 'property'>,
-  wanted: Harm,
-  lens?: CodeLens,
-): Pieces<null, Omit<HuntFind, 'origin'>> {
-  const watched = runFor(quarry, setup, wanted, { compares: true });
-  const seen = watch(watched);
-  const { finding, simulation, passed, infected } = playKept(steps, watched);
+  steps: Omit<SavedCounterexample, 'property'>,
+  expected: FailureKind,
+  blameContext?: BlameContext,
+): Pieces<null, Omit<FuzzCounterexample, 'origin'>> {
+  const checkedRun = createReproductionRun(target, setup, expected, { compareSteps: true });
+  const recorded = recordEvents(checkedRun);
+  const { finding, simulation, ignoredFailures, divergentEvents } = playSavedSteps(steps, checkedRun);
   const { property, harm, event, time } = present(finding, 'the harm of a find');
-  const whole = simulation.run();
-  const run = { ...whole, commands: whole.commands.filter(({ afterEvents }) => afterEvents < event) };
-  const kept = { ...steps, property };
+  const fullRun = simulation.run();
+  const run = { ...fullRun, commands: fullRun.commands.filter(({ afterEvents }) => afterEvents < event) };
+  const saved = { ...steps, property };
   const { code } = setup.cluster;
   yield null;
-  const changed = code === undefined || lens === undefined ? null : blameByChange(kept, code, lens.rightTexts);
-  const ranThere = ({ event: { id } }: SeenEvent): boolean =>
-    lens?.trace(run, id)?.lines.some(({ line }) => line === changed?.line) === true;
+  const changed = code === undefined || blameContext === undefined ? null : blameByReverting(saved, code, blameContext.correctSources);
+  const ranThere = ({ event: { id } }: RecordedEvent): boolean =>
+    blameContext?.trace(run, id)?.lines.some(({ line }) => line === changed?.line) === true;
   yield null;
-  const upTo = seen.slice(0, event);
-  const mistake = mistakeIn(upTo, harm, changed === null ? null : ranThere) ?? upTo[(infected[0] ?? passed[0]?.event ?? 0) - 1] ?? null;
-  const lineIn = ({ event: { id, command }, departure, part }: Omit<FindMoment, 'line'>): number | null => {
-    if (code === undefined || lens === undefined) return null;
-    if (departure !== null && command?.type === 'restart') return changed?.line ?? lineOfField(code.text, departure.aspect);
-    const trace = lens.trace(run, id);
+  const upTo = recorded.slice(0, event);
+  const mistake =
+    findMistake(upTo, harm, changed === null ? null : ranThere) ?? upTo[(divergentEvents[0] ?? ignoredFailures[0]?.event ?? 0) - 1] ?? null;
+  const lineIn = ({ event: { id, command }, divergence, part }: Omit<KeyMoment, 'line'>): number | null => {
+    if (code === undefined || blameContext === undefined) return null;
+    if (divergence !== null && command?.type === 'restart') return changed?.line ?? lineOfVolatileField(code.text, divergence.aspect);
+    const trace = blameContext.trace(run, id);
     if (trace === null) return null;
     if (part === 'mistake' && changed !== null && trace.lines.some(({ line }) => line === changed.line)) return changed.line;
-    if (mistake === null || departure === null) return lineOfMoment(trace, mistake?.departure ?? null);
+    if (mistake === null || divergence === null) return lineOfKeyMoment(trace, mistake?.divergence ?? null);
     const isLaterTerm = (mistake.event.message?.message.term ?? 0) > Number(mistake.was.term);
-    return lineOfMistake(trace, departure, paperAsks(mistake, harm), isLaterTerm);
+    return lineOfDivergence(trace, divergence, referenceCheckOf(mistake, harm), isLaterTerm);
   };
-  const moments = momentsOf(upTo, harm, mistake).map((moment) => ({ ...moment, line: lineIn(moment) }));
-  const alike = code && lens && mistake && steps.wait === null ? yield* bugAlike(setup, kept, harm, mistake) : null;
+  const moments = keyMomentsOf(upTo, harm, mistake).map((moment) => ({ ...moment, line: lineIn(moment) }));
+  const similarBug = code && blameContext && mistake && steps.wait === null ? yield* findSimilarBug(setup, saved, harm, mistake) : null;
   const scenario =
     steps.wait === null ? { ...steps.scenario, cluster: setupDocument(setup).cluster } : exportScenario(exportedRun(simulation, null));
-  return { property, harm, run, event, time, scenario, kept, moments, blame: blameOf(changed, moments, harm), alike };
+  return { property, harm, run, event, time, scenario, kept: saved, moments, blame: blameOf(changed, moments, harm), similarBug };
 }
 
 /**
  * Replays a counterexample after the user has changed the code. Returns the updated counterexample if the steps still fail, null
  * if they pass, and `'unknown'` if they couldn't be checked to the end.
  */
-export function* findAgain(
-  { kept, origin }: Pick<HuntFind, 'kept' | 'origin'>,
+export function* recheckCounterexample(
+  { kept, origin }: Pick<FuzzCounterexample, 'kept' | 'origin'>,
   code: ClusterCode,
-  lens: CodeLens,
-): Pieces<null, HuntFind | 'unknown' | null> {
-  const { finding, simulation, isUndecided } = playKeptWith(kept, code);
+  blameContext: BlameContext,
+): Pieces<null, FuzzCounterexample | 'unknown' | null> {
+  const { finding, simulation, isUndecided } = replayAsCheckedRun(kept, code);
   if (finding === null) return isUndecided ? 'unknown' : null;
   if (finding.harm.kind === 'overlong') return 'unknown';
   const { setup } = simulation;
-  return { ...(yield* explained(quarryOf({ setup }), setup, kept, finding.harm, lens)), origin };
+  return { ...(yield* explainCounterexample(createFuzzTarget({ setup }), setup, kept, finding.harm, blameContext)), origin };
 }
 
 /**
  * Returns the name of a known bug that breaks the same property in the same steps, and first diverges from the paper in the same
  * way at the same node. Null if there is none.
  */
-function* bugAlike(
+function* findSimilarBug(
   setup: RunSetup,
-  kept: KeptFind,
-  harm: Harm,
-  { event: { node, kind }, departure }: SeenEvent,
+  saved: SavedCounterexample,
+  failure: FailureKind,
+  { event: { node, kind }, divergence }: RecordedEvent,
 ): Pieces<null, string | null> {
-  if (departure === null) return null;
+  if (divergence === null) return null;
   const { code: _code, ...cluster } = setup.cluster;
   for (const { name } of bugZoo) {
     yield null;
-    const run = runFor(quarryOf({ bugs: [name] }), { ...setup, cluster: { ...cluster, bugs: [name] } }, harm, { compares: true });
-    const seen = watch(run);
-    const { finding } = playKept(kept, run);
-    const first = seen.find((each) => each.departure !== null && !isCautious(each.departure));
-    const isSame = first?.event.node === node && first.event.kind === kind && JSON.stringify(first.departure) === JSON.stringify(departure);
-    if (isSame && finding?.property === kept.property) return name;
+    const run = createReproductionRun(createFuzzTarget({ bugs: [name] }), { ...setup, cluster: { ...cluster, bugs: [name] } }, failure, {
+      compareSteps: true,
+    });
+    const recorded = recordEvents(run);
+    const { finding } = playSavedSteps(saved, run);
+    const first = recorded.find((each) => each.divergence !== null && !isConservative(each.divergence));
+    const isSame =
+      first?.event.node === node && first.event.kind === kind && JSON.stringify(first.divergence) === JSON.stringify(divergence);
+    if (isSame && finding?.property === saved.property) return name;
   }
   return null;
 }
 
-function blameOf(changed: Omit<FindBlame, 'effectLine'> | null, moments: readonly FindMoment[], harm: Harm): FindBlame | null {
+function blameOf(changed: Omit<BlamedLine, 'effectLine'> | null, moments: readonly KeyMoment[], failure: FailureKind): BlamedLine | null {
   const last = moments.at(-1)?.line ?? null;
   // Unless a node threw an error or diverged from the paper, any line would be a guess.
-  const traced = harm.kind === 'stopped' ? last : (moments.find(({ departure }) => departure !== null)?.line ?? null);
+  const traced = failure.kind === 'stopped' ? last : (moments.find(({ divergence }) => divergence !== null)?.line ?? null);
   const blame = changed ?? (traced === null ? null : ({ line: traced, by: 'trace' } as const));
   return blame && { ...blame, effectLine: last === blame.line ? null : last };
 }
@@ -124,18 +135,18 @@ function blameOf(changed: Omit<FindBlame, 'effectLine'> | null, moments: readonl
  * Returns the condition that the paper checks in the diverging step and the user code presumably got wrong. Null if no check is
  * involved and the code only wrote a different value.
  */
-function paperAsks({ event, was, departure }: SeenEvent, harm: Harm): PaperAsks | null {
+function referenceCheckOf({ event, was, divergence }: RecordedEvent, failure: FailureKind): ReferenceCheck | null {
   const message = event.message?.message;
-  if (departure === null || departure.aspect === 'claims') return null;
-  if (message === undefined) return event.command?.type === 'propose' ? 'role' : departure.is === 'leader' ? 'count' : null;
-  const { aspect, is, paper } = departure;
+  if (divergence === null || divergence.aspect === 'claims') return null;
+  if (message === undefined) return event.command?.type === 'propose' ? 'role' : divergence.is === 'leader' ? 'count' : null;
+  const { aspect, is, paper } = divergence;
   if (aspect === 'term' || message.term < Number(was.term)) return 'term';
   if (aspect === 'grants')
     return message.term === was.term && was.vote !== null && was.vote !== message.from ? 'votedFor' : is === true ? 'logs' : null;
   if (aspect === 'accepts') return 'logs';
   if (message.type === 'RequestVoteReply' && (is === 'leader' || paper === 'leader')) return message.voteGranted ? 'count' : 'granted';
   if (aspect !== 'commitIndex' || message.type !== 'AppendEntriesReply') return null;
-  return harm.kind === 'violated' && harm.violation.detail.kind === 'commitsOfOldTerm' ? 'entryTerm' : 'count';
+  return failure.kind === 'violated' && failure.violation.detail.kind === 'commitsOfOldTerm' ? 'entryTerm' : 'count';
 }
 
 function valuesOf({ node }: ObservedNode): NodeValues | null {
@@ -144,28 +155,28 @@ function valuesOf({ node }: ObservedNode): NodeValues | null {
   return { term, vote, role, lastIndex: lastIndex(log), lastTerm: lastTerm(log), commitIndex };
 }
 
-function watch({ simulation, departures }: WatchedRun): SeenEvent[] {
-  const seen: SeenEvent[] = [];
+function recordEvents({ simulation, divergences }: CheckedRun): RecordedEvent[] {
+  const recorded: RecordedEvent[] = [];
   const values = new Map<NodeId | null, NodeValues>(simulation.observed.map((each) => [each.id, valuesOf(each) ?? {}]));
   const writing = new Set<NodeId>();
   simulation.onEvent((event, observed) => {
     const own = observed.find(({ id }) => id === event.node);
     const was = values.get(event.node) ?? {};
     const is = (own && valuesOf(own)) ?? was;
-    const lost = event.command?.type === 'restart' && !writing.has(event.command.node) ? forgotten(was, is) : null;
-    seen.push({ event, is, was, departure: lost ?? departures.get(event.id) ?? null });
+    const lost = event.command?.type === 'restart' && !writing.has(event.command.node) ? stateLostInCrash(was, is) : null;
+    recorded.push({ event, is, was, divergence: lost ?? divergences.get(event.id) ?? null });
     values.set(event.node, is);
     if (own?.node?.writes.length === 0) writing.delete(own.id);
     else if (own?.node) writing.add(own.id);
   });
-  return seen;
+  return recorded;
 }
 
 /**
  * Returns the term, vote or log that a node lost across a restart, as a divergence. Only meaningful if no disk write was in
  * progress when the node crashed.
  */
-function forgotten(was: NodeValues, is: NodeValues): Departure | null {
+function stateLostInCrash(was: NodeValues, is: NodeValues): Divergence | null {
   const aspect = (['term', 'vote', 'lastIndex'] as const).find((each) => was[each] !== undefined && was[each] !== is[each]);
   return aspect === undefined ? null : { aspect, is: is[aspect] ?? null, paper: was[aspect] ?? null };
 }
@@ -174,47 +185,51 @@ function forgotten(was: NodeValues, is: NodeValues): Departure | null {
  * Returns whether a divergence can only delay progress and not break safety: the node commits or applies later than the paper,
  * refuses something, or handles its timer differently.
  */
-function isCautious({ aspect, is, paper }: Departure): boolean {
+function isConservative({ aspect, is, paper }: Divergence): boolean {
   if (aspect === 'commitIndex' || aspect === 'lastApplied') return Number(is) < Number(paper);
   return aspect === 'timer' || ((aspect === 'grants' || aspect === 'accepts') && is === false);
 }
 
 /** The maximum number of events that are searched for the blamed line. Tracing each one replays the run. */
-const MOST_TRACED = 8;
+const MAX_TRACED_EVENTS = 8;
 
 /**
  * Returns the step to present as the mistake: the first one that diverges from the paper, preferring one in which the blamed line
  * ran. For a failure that happens at one event, conservative divergences count only if there are no others.
  */
-function mistakeIn(seen: readonly SeenEvent[], harm: Harm, ranBlamed: ((seen: SeenEvent) => boolean) | null): SeenEvent | undefined {
-  const all = seen.filter(({ departure }) => departure !== null);
-  const bold = all.filter(({ departure }) => departure !== null && !isCautious(departure));
-  const likely = isEvent(harm) && bold.length > 0 ? bold : all;
+function findMistake(
+  recorded: readonly RecordedEvent[],
+  failure: FailureKind,
+  ranBlamed: ((recorded: RecordedEvent) => boolean) | null,
+): RecordedEvent | undefined {
+  const all = recorded.filter(({ divergence }) => divergence !== null);
+  const risky = all.filter(({ divergence }) => divergence !== null && !isConservative(divergence));
+  const likely = happensAtOneEvent(failure) && risky.length > 0 ? risky : all;
   // A restart that loses state explains more than the missing disk write before it.
   const restart = likely.find(({ event }) => event.command?.type === 'restart');
-  return restart ?? (ranBlamed === null ? undefined : likely.slice(0, MOST_TRACED).find(ranBlamed)) ?? likely[0];
+  return restart ?? (ranBlamed === null ? undefined : likely.slice(0, MAX_TRACED_EVENTS).find(ranBlamed)) ?? likely[0];
 }
 
-function isEvent(harm: Harm): boolean {
-  return harm.kind === 'violated' || harm.kind === 'stopped';
+function happensAtOneEvent(failure: FailureKind): boolean {
+  return failure.kind === 'violated' || failure.kind === 'stopped';
 }
 
-function momentsOf(seen: readonly SeenEvent[], harm: Harm, mistake: SeenEvent | null): Omit<FindMoment, 'line'>[] {
-  const end = isEvent(harm) ? seen.at(-1) : undefined;
+function keyMomentsOf(recorded: readonly RecordedEvent[], failure: FailureKind, mistake: RecordedEvent | null): Omit<KeyMoment, 'line'>[] {
+  const end = happensAtOneEvent(failure) ? recorded.at(-1) : undefined;
   const first = mistake ?? end;
   if (first === undefined) return [];
-  const effect = end && mistake ? effectOf(seen, mistake, end) : undefined;
-  const witness = end && witnessOf(seen, harm, first);
-  const parts = new Map<SeenEvent | undefined, FindMoment['part']>();
-  parts.set(witness, (witness?.event.id ?? 0) < first.event.id ? 'before' : 'effect');
+  const effect = end && mistake ? findEffect(recorded, mistake, end) : undefined;
+  const brokenPromise = end && findBrokenPromise(recorded, failure, first);
+  const parts = new Map<RecordedEvent | undefined, KeyMoment['part']>();
+  parts.set(brokenPromise, (brokenPromise?.event.id ?? 0) < first.event.id ? 'before' : 'effect');
   parts.set(effect, 'effect').set(end, 'harm');
   if (mistake !== null) parts.set(mistake, 'mistake');
   parts.delete(undefined);
   // Keep at most three moments. A lost vote only becomes visible in the node's next reply, so keep that and drop the failure,
   // which the title already describes.
-  if (parts.size > 3) parts.delete(mistake?.departure?.aspect === 'vote' ? end : effect);
+  if (parts.size > 3) parts.delete(mistake?.divergence?.aspect === 'vote' ? end : effect);
   return [...parts]
-    .flatMap(([each, part]) => (each ? [{ event: each.event, part, departure: part === 'mistake' ? each.departure : null }] : []))
+    .flatMap(([each, part]) => (each ? [{ event: each.event, part, divergence: part === 'mistake' ? each.divergence : null }] : []))
     .sort((a, b) => a.event.id - b.event.id);
 }
 
@@ -222,8 +237,8 @@ function momentsOf(seen: readonly SeenEvent[], harm: Harm, mistake: SeenEvent | 
  * Returns the later delivery at which the faulty node sent the message that led to the failure, by following the chain of causes
  * back from the failure.
  */
-function effectOf(seen: readonly SeenEvent[], mistake: SeenEvent, end: SeenEvent): SeenEvent | undefined {
-  const causeOf = ({ event: { cause } }: SeenEvent): SeenEvent | undefined => seen[(cause ?? 0) - 1];
+function findEffect(recorded: readonly RecordedEvent[], mistake: RecordedEvent, end: RecordedEvent): RecordedEvent | undefined {
+  const causeOf = ({ event: { cause } }: RecordedEvent): RecordedEvent | undefined => recorded[(cause ?? 0) - 1];
   for (let at = causeOf(end); at !== undefined && at.event.id > mistake.event.id; at = causeOf(at)) {
     if (at.event.node === mistake.event.node && at.event.kind === 'deliver') return at;
   }
@@ -234,18 +249,23 @@ function effectOf(seen: readonly SeenEvent[], mistake: SeenEvent, end: SeenEvent
  * Returns the event that made the promise that the failure breaks: the first vote, the first leader of the term, or the commit.
  * Failing that, returns the event that the mistake undid or built on.
  */
-function witnessOf(seen: readonly SeenEvent[], harm: Harm, { event: { id, node }, departure }: SeenEvent): SeenEvent | undefined {
-  const changes = (aspect: StepAspect): SeenEvent[] => seen.filter(({ is, was }) => is[aspect] !== was[aspect]);
-  const own = (aspect: StepAspect): SeenEvent | undefined => changes(aspect).findLast(({ event }) => event.node === node && event.id < id);
-  const violation = harm.kind === 'violated' ? harm.violation : null;
-  if (departure?.aspect === 'vote' || violation?.property === 'One Vote') return own('vote');
-  const breach = violation?.detail;
-  if (breach?.kind === 'secondLeader') return changes('role').find(({ is }) => is.role === 'leader' && is.term === breach.term);
+function findBrokenPromise(
+  recorded: readonly RecordedEvent[],
+  failure: FailureKind,
+  { event: { id, node }, divergence }: RecordedEvent,
+): RecordedEvent | undefined {
+  const changes = (aspect: StepAspect): RecordedEvent[] => recorded.filter(({ is, was }) => is[aspect] !== was[aspect]);
+  const own = (aspect: StepAspect): RecordedEvent | undefined =>
+    changes(aspect).findLast(({ event }) => event.node === node && event.id < id);
+  const violation = failure.kind === 'violated' ? failure.violation : null;
+  if (divergence?.aspect === 'vote' || violation?.property === 'One Vote') return own('vote');
+  const detail = violation?.detail;
+  if (detail?.kind === 'secondLeader') return changes('role').find(({ is }) => is.role === 'leader' && is.term === detail.term);
   const index = violation?.index ?? Infinity;
   const commit = changes('commitIndex').find(({ is }) => Number(is.commitIndex) >= index);
-  if (commit !== undefined && commit !== seen.at(-1)) return commit;
+  if (commit !== undefined && commit !== recorded.at(-1)) return commit;
   return (
-    (departure === null ? undefined : own(departure.aspect)) ??
+    (divergence === null ? undefined : own(divergence.aspect)) ??
     changes('role').findLast(({ is, event }) => is.role === 'leader' && event.id < id)
   );
 }

@@ -8,16 +8,16 @@ import type { Rules } from '../raft/rules.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/names.ts';
 import type { Run, RunSetup } from '../trace/run.ts';
-import { loadRun } from './catchUp.ts';
-import { converge, healAll } from './converge.ts';
-import { requireLeader } from './liveness.ts';
+import { runLoadArm } from './catchUp.ts';
+import { requireConvergence, repairAllFaults } from './converge.ts';
+import { requireLeaderInRandomMajority } from './liveness.ts';
 import { randomFault, randomRequest, randomSlowness } from './randomCommand.ts';
 import { chance, pick, randomSetup } from './randomSetup.ts';
-import { reportedSetup, reportedStories } from './reportedStories.ts';
-import { earlyCampaign, stories } from './stories.ts';
-import { FEW_NODES, randomMixture, someOf, swarm } from './swarm.ts';
-import { Teller } from './teller.ts';
-import { type FuzzFinding, type RunTerms, type WaitMark, WatchedRun } from './watchedRun.ts';
+import { reportedBugSetup, reportedBugScripts } from './reportedStories.ts';
+import { electDuringLease, faultScripts } from './stories.ts';
+import { SMALL_CLUSTER_SIZES, randomCommandMix, randomIntBetween, runSwarm } from './swarm.ts';
+import { FaultScriptDriver } from './teller.ts';
+import { type DetectedFailure, type CheckedRunOptions, type LivenessCheckStart, CheckedRun } from './watchedRun.ts';
 
 /**
  * The strategies by which a fuzz run is generated. There are several because no single mix of faults finds every bug.
@@ -33,35 +33,35 @@ import { type FuzzFinding, type RunTerms, type WaitMark, WatchedRun } from './wa
  * - `hashicorp`: the seed's own arm, with the option `hashicorpTimers`. No seed selects this arm by itself, so it doesn't change
  *   any seed's run.
  */
-export const ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow', 'reported', 'load', 'hashicorp'] as const;
-export type Arm = (typeof ARMS)[number];
+export const FUZZ_ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow', 'reported', 'load', 'hashicorp'] as const;
+export type FuzzArm = (typeof FUZZ_ARMS)[number];
 
-export interface FuzzOptions extends RunTerms {
+export interface FuzzRunOptions extends CheckedRunOptions {
   readonly rules?: Rules;
   /** The names of the known bugs to switch on. If `rules` is given, the nodes follow those rules instead. */
   readonly bugs?: readonly string[];
   /** The maximum number of events in the fault phase of a run in the `broad` arm. */
   readonly events?: number;
   /** Forces this arm instead of the one that the seed selects. */
-  readonly arm?: Arm | null;
+  readonly arm?: FuzzArm | null;
   /** Converts the randomly generated setup into the one that the run uses. */
-  readonly adapt?: (drawn: RunSetup) => RunSetup;
+  readonly adaptSetup?: (generated: RunSetup) => RunSetup;
   /** Called with the simulation before the random part of the run begins, to add event listeners. */
   readonly watch?: (simulation: Simulation) => void;
 }
 
-export interface FuzzResult {
+export interface FuzzRunResult {
   readonly seed: number;
-  readonly arm: Arm;
+  readonly arm: FuzzArm;
   readonly events: number;
   /** The first failure. Null if the run passed. */
-  readonly finding: FuzzFinding | null;
+  readonly finding: DetectedFailure | null;
   /** True if the linearizability check gave up. */
   readonly undecided: boolean;
   /** The recorded run, for replay. */
   readonly run: Run;
   /** The point at which the run's last liveness check began. Null if it had none. */
-  readonly waiting: WaitMark | null;
+  readonly waiting: LivenessCheckStart | null;
 }
 
 /** Stream numbers that keep the random generators of one seed independent of each other. */
@@ -80,7 +80,7 @@ const STREAM = {
   again: 100,
 };
 /** An arm's probability is proportional to how often it appears in this list. */
-const DRAWN: readonly Arm[] = [
+const WEIGHTED_ARMS: readonly FuzzArm[] = [
   'broad',
   'swarm',
   'swarm',
@@ -98,19 +98,19 @@ const SLOW_SHARE = 0.06;
 const REPORTED_SHARE = 0.1;
 const LOAD_SHARE = 0.06;
 /** The maximum number of extra runs that branch off from a run in which a faulty rule diverged from the paper. */
-const MOST_AGAIN = 3;
+const MAX_BRANCHES = 3;
 
 /**
  * Executes the fuzz run for `seed` and returns its first failure, if any. If a faulty rule diverged from the paper but nothing
  * failed, tries up to three more runs that branch off at a divergence.
  */
-export function fuzz(seed: number, options: FuzzOptions = {}): FuzzResult {
-  const arm = options.arm ?? armOf(seed);
-  let run = beginning(seed, arm, options);
+export function fuzzSeed(seed: number, options: FuzzRunOptions = {}): FuzzRunResult {
+  const arm = options.arm ?? armForSeed(seed);
+  let run = runArm(seed, arm, options);
   let events = run.simulation.eventCount;
   const first = run;
-  for (let again = 0; again < MOST_AGAIN && run.finding === null && first.infected.length > 0; again += 1) {
-    run = goOnFromInfection(first, createPrng(seed, STREAM.again + again), options);
+  for (let branch = 0; branch < MAX_BRANCHES && run.finding === null && first.divergentEvents.length > 0; branch += 1) {
+    run = branchAtDivergence(first, createPrng(seed, STREAM.again + branch), options);
     events += run.simulation.eventCount;
   }
   return {
@@ -124,48 +124,48 @@ export function fuzz(seed: number, options: FuzzOptions = {}): FuzzResult {
   };
 }
 
-export function armOf(seed: number): Arm {
+export function armForSeed(seed: number): FuzzArm {
   if (chance(createPrng(seed, STREAM.isSlow), SLOW_SHARE)) return 'slow';
   if (chance(createPrng(seed, STREAM.isReported), REPORTED_SHARE)) return 'reported';
-  return chance(createPrng(seed, STREAM.isLoad), LOAD_SHARE) ? 'load' : pick(createPrng(seed, STREAM.arm), DRAWN);
+  return chance(createPrng(seed, STREAM.isLoad), LOAD_SHARE) ? 'load' : pick(createPrng(seed, STREAM.arm), WEIGHTED_ARMS);
 }
 
-function reported(seed: number, options: FuzzOptions): WatchedRun {
+function runReportedBugArm(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.reported);
-  const story = pick(prng, reportedStories);
-  const teller = new Teller(started(reportedSetup(prng, seed, story), options), prng);
-  const leader = teller.leader();
-  if (leader !== null && teller.ids.length >= 3) story.tell(teller, leader);
-  return teller.run;
+  const script = pick(prng, reportedBugScripts);
+  const driver = new FaultScriptDriver(startRun(reportedBugSetup(prng, seed, script), options), prng);
+  const leader = driver.waitForLeader();
+  if (leader !== null && driver.ids.length >= 3) script.run(driver, leader);
+  return driver.run;
 }
 
 /** Generates and executes the run for `seed` in the given arm, including its final liveness check if it has one. */
-export function beginning(seed: number, arm: Arm, options: FuzzOptions): WatchedRun {
+export function runArm(seed: number, arm: FuzzArm, options: FuzzRunOptions): CheckedRun {
   if (arm === 'hashicorp') {
-    const { bugs = [], adapt } = options;
-    const withTimers = ({ cluster, ...drawn }: RunSetup): RunSetup => {
-      const setup = { ...drawn, cluster: { ...cluster, bugs, options: { ...cluster.options, hashicorpTimers: true } } };
-      return adapt?.(setup) ?? setup;
+    const { bugs = [], adaptSetup } = options;
+    const withTimers = ({ cluster, ...generated }: RunSetup): RunSetup => {
+      const setup = { ...generated, cluster: { ...cluster, bugs, options: { ...cluster.options, hashicorpTimers: true } } };
+      return adaptSetup?.(setup) ?? setup;
     };
-    return beginning(seed, armOf(seed), { ...options, adapt: withTimers });
+    return runArm(seed, armForSeed(seed), { ...options, adaptSetup: withTimers });
   }
-  if (arm === 'reported') return reported(seed, options);
-  if (arm === 'load') return loadRun(seed, (drawn) => started(drawn, options)).run;
+  if (arm === 'reported') return runReportedBugArm(seed, options);
+  if (arm === 'load') return runLoadArm(seed, (generated) => startRun(generated, options)).run;
   if (arm === 'broad') {
-    const run = trouble(seed, options);
-    if (run.finding === null) repair(run);
+    const run = runBroadFaults(seed, options);
+    if (run.finding === null) repairAndConverge(run);
     return run;
   }
   if (arm === 'hands' || arm === 'slow') {
-    const run = (arm === 'slow' ? slowly : byHand)(seed, options);
-    end(run, createPrng(seed, STREAM.handsEnd), 0.4);
+    const run = (arm === 'slow' ? runSlowNodeFaults : runManualFaults)(seed, options);
+    endWithLivenessCheck(run, createPrng(seed, STREAM.handsEnd), 0.4);
     return run;
   }
   const prng = createPrng(seed, arm === 'stories' ? STREAM.stories : STREAM.swarm);
-  const run = started(arm === 'stories' ? storySetup(prng, seed) : randomSetup(prng, seed, FEW_NODES), options);
-  if (arm === 'stories') tellStories(run, prng, 2, 9);
-  else swarm(run, prng, randomMixture(prng), arm === 'swarm' ? someOf(prng, 150, 600) : someOf(prng, 60, 260));
-  end(run, prng, arm === 'liveness' ? 1 : 0.4);
+  const run = startRun(arm === 'stories' ? scriptSetup(prng, seed) : randomSetup(prng, seed, SMALL_CLUSTER_SIZES), options);
+  if (arm === 'stories') runFaultScripts(run, prng, 2, 9);
+  else runSwarm(run, prng, randomCommandMix(prng), arm === 'swarm' ? randomIntBetween(prng, 150, 600) : randomIntBetween(prng, 60, 260));
+  endWithLivenessCheck(run, prng, arm === 'liveness' ? 1 : 0.4);
   return run;
 }
 
@@ -173,15 +173,15 @@ export function beginning(seed: number, arm: Arm, options: FuzzOptions): Watched
  * Executes the fault phase of the run for `seed` in the `hands` arm, which triggers timers, disk writes and inboxes manually. The
  * faults are left unrepaired.
  */
-export function byHand(seed: number, options: FuzzOptions): WatchedRun {
+export function runManualFaults(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.hands);
-  const run = started(storySetup(prng, seed), options);
-  const teller = new Teller(run, prng);
-  const mixture = { ...randomMixture(prng), hands: pick(prng, [0.05, 0.2, 0.4]) };
+  const run = startRun(scriptSetup(prng, seed), options);
+  const driver = new FaultScriptDriver(run, prng);
+  const mix = { ...randomCommandMix(prng), manualCommands: pick(prng, [0.05, 0.2, 0.4]) };
   for (let left = 3; left > 0 && run.finding === null; left -= 1) {
-    const leader = chance(prng, 0.5) ? teller.leader() : null;
-    if (leader !== null && teller.ids.length > 1) earlyCampaign(teller, leader);
-    swarm(run, prng, mixture, someOf(prng, 50, 300));
+    const leader = chance(prng, 0.5) ? driver.waitForLeader() : null;
+    if (leader !== null && driver.ids.length > 1) electDuringLease(driver, leader);
+    runSwarm(run, prng, mix, randomIntBetween(prng, 50, 300));
   }
   return run;
 }
@@ -190,13 +190,13 @@ export function byHand(seed: number, options: FuzzOptions): WatchedRun {
  * Executes the fault phase of the run for `seed` in the `slow` arm, in which nodes get slow disks, pauses and busy machines. The
  * faults are left unrepaired.
  */
-export function slowly(seed: number, options: FuzzOptions): WatchedRun {
+export function runSlowNodeFaults(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.slow);
-  const run = started(storySetup(prng, seed), options);
-  const mixture = randomMixture(prng);
+  const run = startRun(scriptSetup(prng, seed), options);
+  const mix = randomCommandMix(prng);
   for (let left = 6; left > 0 && run.finding === null; left -= 1) {
-    run.try(randomSlowness(prng, run.simulation));
-    swarm(run, prng, mixture, someOf(prng, 10, 200));
+    run.injectFault(randomSlowness(prng, run.simulation));
+    runSwarm(run, prng, mix, randomIntBetween(prng, 10, 200));
   }
   return run;
 }
@@ -205,43 +205,43 @@ export function slowly(seed: number, options: FuzzOptions): WatchedRun {
  * Ends a run that hasn't failed. With `majorityProbability`, an isolated majority must elect a leader. Otherwise, in half of the
  * cases, all faults are repaired and the cluster must converge.
  */
-function end(run: WatchedRun, prng: Prng, core: number): void {
+function endWithLivenessCheck(run: CheckedRun, prng: Prng, majorityProbability: number): void {
   if (run.finding !== null) return;
-  if (chance(prng, core)) requireLeader(run, prng);
-  else if (chance(prng, 0.5)) repair(run);
+  if (chance(prng, majorityProbability)) requireLeaderInRandomMajority(run, prng);
+  else if (chance(prng, 0.5)) repairAndConverge(run);
 }
 
-function repair(run: WatchedRun): void {
-  healAll(run);
-  converge(run);
+function repairAndConverge(run: CheckedRun): void {
+  repairAllFaults(run);
+  requireConvergence(run);
 }
 
 /** Replays `before` up to an event in which a rule diverged from the paper, then continues with new random choices. */
-function goOnFromInfection(before: WatchedRun, prng: Prng, options: FuzzOptions): WatchedRun {
-  const [first = 0] = before.infected;
-  const from = chance(prng, 0.5) ? first : pick(prng, before.infected);
-  return goOn(before.simulation.run(), from, prng, { ...options, rules: before.rules });
+function branchAtDivergence(before: CheckedRun, prng: Prng, options: FuzzRunOptions): CheckedRun {
+  const [first = 0] = before.divergentEvents;
+  const from = chance(prng, 0.5) ? first : pick(prng, before.divergentEvents);
+  return branchRun(before.simulation.run(), from, prng, { ...options, rules: before.rules });
 }
 
 /**
  * Replays the run `before` up to event `from`, then continues it with new random choices: random commands, or fault scripts if
  * `useScripts` is true.
  */
-export function goOn(before: Run, from: EventId, prng: Prng, options: FuzzOptions, tells = false): WatchedRun {
+export function branchRun(before: Run, from: EventId, prng: Prng, options: FuzzRunOptions, useScripts = false): CheckedRun {
   const { commands, version: _version, ...setup } = before;
   const given = commands.filter(({ afterEvents }) => afterEvents < from);
-  const run = new WatchedRun(setup, options.rules ?? rulesWith(setup.cluster.bugs), given, options);
-  while (run.simulation.eventCount < from && run.finding === null) if (!run.one(Infinity)) break;
+  const run = new CheckedRun(setup, options.rules ?? rulesWith(setup.cluster.bugs), given, options);
+  while (run.simulation.eventCount < from && run.finding === null) if (!run.step(Infinity)) break;
   options.watch?.(run.simulation);
-  if (tells) tellStories(run, prng, 1, 2);
-  else swarm(run, prng, randomMixture(prng), someOf(prng, 0, 150));
-  end(run, prng, 0.5);
+  if (useScripts) runFaultScripts(run, prng, 1, 2);
+  else runSwarm(run, prng, randomCommandMix(prng), randomIntBetween(prng, 0, 150));
+  endWithLivenessCheck(run, prng, 0.5);
   return run;
 }
 
-function started(drawn: RunSetup, options: FuzzOptions): WatchedRun {
-  const { bugs = [], rules = rulesWith(bugs), adapt, watch } = options;
-  const run = new WatchedRun(adapt?.(drawn) ?? { ...drawn, cluster: { ...drawn.cluster, bugs } }, rules, [], options);
+function startRun(generated: RunSetup, options: FuzzRunOptions): CheckedRun {
+  const { bugs = [], rules = rulesWith(bugs), adaptSetup, watch } = options;
+  const run = new CheckedRun(adaptSetup?.(generated) ?? { ...generated, cluster: { ...generated.cluster, bugs } }, rules, [], options);
   watch?.(run.simulation);
   return run;
 }
@@ -250,18 +250,18 @@ function started(drawn: RunSetup, options: FuzzOptions): WatchedRun {
  * Executes the fault phase of the run for `seed` in the `broad` arm, which mixes all kinds of faults and requests. The faults are
  * left unrepaired.
  */
-export function trouble(seed: number, options: FuzzOptions = {}): WatchedRun {
+export function runBroadFaults(seed: number, options: FuzzRunOptions = {}): CheckedRun {
   const { events = 1500 } = options;
   const prng = createPrng(seed, STREAM.broad);
-  const run = started(randomSetup(prng, seed), options);
+  const run = startRun(randomSetup(prng, seed), options);
   // Vary the fault rate, from nearly quiet runs to runs full of faults.
   const faults = pick(prng, [0.005, 0.02, 0.05, 0.15]);
   const proposals = pick(prng, [0.01, 0.05, 0.2]);
   const end = events / 2 + nextBelow(prng, events / 2);
   while (run.simulation.eventCount < end && run.finding === null) {
-    if (chance(prng, faults)) run.try(randomFault(prng, run.simulation));
-    else if (chance(prng, proposals)) run.try(randomRequest(prng, run.simulation));
-    else if (!run.one(Infinity)) run.try(randomFault(prng, run.simulation));
+    if (chance(prng, faults)) run.injectFault(randomFault(prng, run.simulation));
+    else if (chance(prng, proposals)) run.injectFault(randomRequest(prng, run.simulation));
+    else if (!run.step(Infinity)) run.injectFault(randomFault(prng, run.simulation));
   }
   return run;
 }
@@ -272,7 +272,7 @@ export function trouble(seed: number, options: FuzzOptions = {}): WatchedRun {
  * Returns a random cluster of three to five nodes whose messages are fast compared with its timeouts, because fault scripts need
  * a leader to start from.
  */
-function storySetup(prng: Prng, seed: number): RunSetup {
+function scriptSetup(prng: Prng, seed: number): RunSetup {
   const setup = randomSetup(prng, seed, [3, 3, 4, 5, 5]);
   const { options } = setup.cluster;
   const [low] = options.electionTimeoutMs;
@@ -311,14 +311,14 @@ function storySetup(prng: Prng, seed: number): RunSetup {
  * Runs a random number of fault scripts, each starting once there is a leader. After a script, sometimes adds random faults, a
  * liveness check or a full repair.
  */
-function tellStories(run: WatchedRun, prng: Prng, least: number, most: number): void {
-  const teller = new Teller(run, prng);
-  const mixture = randomMixture(prng);
-  for (let left = someOf(prng, least, most); left > 0 && run.finding === null; left -= 1) {
-    const leader = teller.leader();
-    if (leader !== null && teller.ids.length >= 3) pick(prng, stories)(teller, leader);
-    if (chance(prng, 0.2)) swarm(run, prng, mixture, someOf(prng, 5, 40));
-    if (run.finding === null && chance(prng, 0.5)) requireLeader(run, prng);
-    if (run.finding === null && chance(prng, 0.7)) healAll(run);
+function runFaultScripts(run: CheckedRun, prng: Prng, minScripts: number, maxScripts: number): void {
+  const driver = new FaultScriptDriver(run, prng);
+  const mix = randomCommandMix(prng);
+  for (let left = randomIntBetween(prng, minScripts, maxScripts); left > 0 && run.finding === null; left -= 1) {
+    const leader = driver.waitForLeader();
+    if (leader !== null && driver.ids.length >= 3) pick(prng, faultScripts)(driver, leader);
+    if (chance(prng, 0.2)) runSwarm(run, prng, mix, randomIntBetween(prng, 5, 40));
+    if (run.finding === null && chance(prng, 0.5)) requireLeaderInRandomMajority(run, prng);
+    if (run.finding === null && chance(prng, 0.7)) repairAllFaults(run);
   }
 }

@@ -8,11 +8,11 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { Run } from '../trace/run.ts';
-import type { HuntArm, HuntProgress } from './huntFind.ts';
+import type { ScheduledArm, FuzzProgress } from './huntFind.ts';
 import { chance, pick } from './randomSetup.ts';
 
 /** The relative share of events that each arm gets before rewards are taken into account. */
-const SHARES: Readonly<Record<HuntArm, number>> = {
+const BASE_SHARES: Readonly<Record<ScheduledArm, number>> = {
   stories: 5,
   again: 4,
   swarm: 2,
@@ -24,7 +24,7 @@ const SHARES: Readonly<Record<HuntArm, number>> = {
 };
 
 interface ArmRecord {
-  readonly arm: HuntArm;
+  readonly arm: ScheduledArm;
   runs: number;
   events: number;
   departed: number;
@@ -35,20 +35,26 @@ interface ArmRecord {
  * A multi-armed bandit that divides the fuzzer's events among its strategies (arms). An arm that earns rewards gets up to three
  * times its base share. No arm gets less than half of its share, because rewards only hint at where the bug is.
  */
-export class Bandit {
-  readonly #arms: ArmRecord[] = (Object.keys(SHARES) as HuntArm[]).map((arm) => ({ arm, runs: 0, events: 0, departed: 0, reward: 0 }));
+export class ArmScheduler {
+  readonly #arms: ArmRecord[] = (Object.keys(BASE_SHARES) as ScheduledArm[]).map((arm) => ({
+    arm,
+    runs: 0,
+    events: 0,
+    departed: 0,
+    reward: 0,
+  }));
 
   /** Returns the arm that is furthest behind its share. The `again` arm is considered only if `canBranch` is true. */
-  next(canGoOn: boolean): HuntArm {
+  next(canBranch: boolean): ScheduledArm {
     const sum = (of: 'events' | 'reward'): number => this.#arms.reduce((all, each) => all + each[of], 1);
-    const usual = sum('reward') / sum('events');
+    const meanRewardPerEvent = sum('reward') / sum('events');
     const load = ({ arm, events, reward }: ArmRecord): number =>
-      events / (SHARES[arm] * Math.min(3, Math.max(0.5, (reward + 3) / (events * usual + 3))));
-    const open = this.#arms.filter(({ arm }) => canGoOn || arm !== 'again');
-    return open.reduce((least, each) => (load(each) < load(least) ? each : least)).arm;
+      events / (BASE_SHARES[arm] * Math.min(3, Math.max(0.5, (reward + 3) / (events * meanRewardPerEvent + 3))));
+    const open = this.#arms.filter(({ arm }) => canBranch || arm !== 'again');
+    return open.reduce((best, each) => (load(each) < load(best) ? each : best)).arm;
   }
 
-  paid(arm: HuntArm, events: number, departed: boolean, reward: number): void {
+  recordRun(arm: ScheduledArm, events: number, departed: boolean, reward: number): void {
     for (const record of this.#arms.filter((each) => each.arm === arm)) {
       record.runs += 1;
       record.events += events;
@@ -57,68 +63,68 @@ export class Bandit {
     }
   }
 
-  get records(): HuntProgress['arms'] {
+  get records(): FuzzProgress['arms'] {
     return this.#arms.map(({ arm, runs, events, departed }) => ({ arm, runs, events, departed }));
   }
 }
 
 /** A recorded run, and an event in it from which new runs are worth branching off. */
-export interface HuntLead {
+export interface CorpusEntry {
   readonly run: Run;
   readonly event: EventId;
   tries: number;
 }
 
-const MOST_LEADS = 60;
-const MOST_TRIES = 6;
+const MAX_CORPUS_SIZE = 60;
+const MAX_TRIES = 6;
 /** Later events aren't added to the corpus, because every branch has to replay the run up to its event. */
-const LATEST_EVENT = 2500;
+const MAX_BRANCH_EVENT = 2500;
 
 /** A bounded pool of promising moments from earlier runs. When it is full, a new entry replaces a random one. */
-export class Leads {
-  readonly #leads: HuntLead[] = [];
+export class Corpus {
+  readonly #entries: CorpusEntry[] = [];
 
-  get any(): boolean {
-    return this.#leads.length > 0;
+  get hasEntries(): boolean {
+    return this.#entries.length > 0;
   }
 
   add(prng: Prng, run: Run, event: EventId): void {
-    if (event > LATEST_EVENT) return;
-    if (this.#leads.length >= MOST_LEADS) this.#leads.splice(nextBelow(prng, MOST_LEADS), 1);
-    this.#leads.push({ run, event, tries: 0 });
+    if (event > MAX_BRANCH_EVENT) return;
+    if (this.#entries.length >= MAX_CORPUS_SIZE) this.#entries.splice(nextBelow(prng, MAX_CORPUS_SIZE), 1);
+    this.#entries.push({ run, event, tries: 0 });
   }
 
   /**
    * Picks an entry to branch from: sometimes the newest, otherwise the earlier of two random ones, which is cheaper to replay and
    * gives shorter counterexamples. An entry is removed after `MAX_TRIES` picks.
    */
-  take(prng: Prng): HuntLead {
-    const [one, other] = [pick(prng, this.#leads), pick(prng, this.#leads)];
-    const lead = (chance(prng, 0.3) ? this.#leads.at(-1) : null) ?? (one.event < other.event ? one : other);
-    lead.tries += 1;
-    if (lead.tries >= MOST_TRIES) this.#leads.splice(this.#leads.indexOf(lead), 1);
-    return lead;
+  take(prng: Prng): CorpusEntry {
+    const [one, other] = [pick(prng, this.#entries), pick(prng, this.#entries)];
+    const entry = (chance(prng, 0.3) ? this.#entries.at(-1) : null) ?? (one.event < other.event ? one : other);
+    entry.tries += 1;
+    if (entry.tries >= MAX_TRIES) this.#entries.splice(this.#entries.indexOf(entry), 1);
+    return entry;
   }
 }
 
 /** Coverage tracking stops at this many abstract states, because by then nearly every state is new. */
-const MOST_STATES = 200_000;
+const MAX_STATES = 200_000;
 
 /**
  * Tracks which abstract cluster states the fuzzer has reached. An abstract state consists of the nodes' roles and how their
  * terms, logs and commit indexes compare (as in ModelFuzz, 2025).
  */
-export class Novelty {
+export class StateCoverage {
   readonly #seen = new Set<number>();
   /** The events of the latest run that reached a state not seen before. */
-  news: EventId[] = [];
+  newStateEvents: EventId[] = [];
 
   readonly watch = (simulation: Simulation): void => {
-    this.news = [];
+    this.newStateEvents = [];
     simulation.onEvent(({ id, persist }, observed) => {
-      if (persist.length === 0 || this.#seen.size >= MOST_STATES) return;
+      if (persist.length === 0 || this.#seen.size >= MAX_STATES) return;
       const known = this.#seen.size;
-      if (this.#seen.add(abstractState(observed)).size > known) this.news.push(id);
+      if (this.#seen.add(abstractState(observed)).size > known) this.newStateEvents.push(id);
     });
   };
 }
@@ -141,9 +147,9 @@ function abstractState(observed: readonly ObservedNode[]): number {
     const { currentTerm, log } = node ?? disk;
     const role = node === null ? 0 : node.role === 'leader' ? 1 : node.role === 'candidate' ? 2 : 3;
     const behind = [currentTerm < term, lastTerm(log) < entryTerm, lastIndex(log) < index, lastIndex(log) < commit];
-    const own = behind.reduce((bits, is) => 2 * bits + Number(is), role + 4);
+    const nodeState = behind.reduce((bits, is) => 2 * bits + Number(is), role + 4);
     // Add the hashes, so that the order of the nodes doesn't matter.
-    state = (state + Math.imul(Math.imul(own, 0x9e37_79b1) >>> 9, 0x85eb_ca6b)) | 0;
+    state = (state + Math.imul(Math.imul(nodeState, 0x9e37_79b1) >>> 9, 0x85eb_ca6b)) | 0;
   }
   return state;
 }

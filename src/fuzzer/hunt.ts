@@ -24,27 +24,34 @@ import type { Pieces } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
 import type { EventId } from '../trace/names.ts';
 import { defaultOptions, type RunSetup } from '../trace/run.ts';
-import type { CodeLens } from './blame.ts';
-import { explained } from './explainFind.ts';
-import { beginning, type FuzzOptions, goOn } from './fuzzRun.ts';
-import { Bandit, Leads, Novelty } from './guidance.ts';
-import { type Harm, HUNT_EVENTS, type HuntBudget, type HuntFind, type HuntProgress, type HuntTarget } from './huntFind.ts';
-import { gravity, GRAVEST, type Quarry, quarryOf } from './quarry.ts';
+import type { BlameContext } from './blame.ts';
+import { explainCounterexample } from './explainFind.ts';
+import { runArm, type FuzzRunOptions, branchRun } from './fuzzRun.ts';
+import { ArmScheduler, Corpus, StateCoverage } from './guidance.ts';
+import {
+  type FailureKind,
+  DEFAULT_FUZZ_EVENT_BUDGET,
+  type FuzzBudget,
+  type FuzzCounterexample,
+  type FuzzProgress,
+  type FuzzTargetSpec,
+} from './huntFind.ts';
+import { severityOf, MAX_SEVERITY, type FuzzTarget, createFuzzTarget } from './quarry.ts';
 import { chance, pick } from './randomSetup.ts';
-import { keptOf } from './replayFind.ts';
-import { shrink } from './shrink.ts';
+import { toSavedSteps } from './replayFind.ts';
+import { shrinkFailedRun } from './shrink.ts';
 import type { FailedRun } from './shrinkTrial.ts';
-import type { FuzzFinding } from './watchedRun.ts';
+import type { DetectedFailure } from './watchedRun.ts';
 
 /** The default `polish` budget takes a second or two. */
-const USUAL = { runs: Infinity, events: HUNT_EVENTS, polish: 100_000 };
+const DEFAULT_BUDGET = { runs: Infinity, events: DEFAULT_FUZZ_EVENT_BUDGET, polish: 100_000 };
 /** While polishing, the most promising failed run is shrunk once per this many events. */
 const ROUND_EVENTS = 12_000;
 /** A run is abandoned after this many events, so that the fuzzer yields to its caller often. */
-const RUN_EVENTS = 20_000;
+const MAX_RUN_EVENTS = 20_000;
 /** The lower limit once a counterexample that is more than a lack of progress is known, because only a short run can improve on it. */
-const POLISH_RUN_EVENTS = 2500;
-const LONG_STEPS = 24;
+const MAX_POLISH_RUN_EVENTS = 2500;
+const MAX_READABLE_STEPS = 24;
 const STREAM = 0x68756e74;
 
 /**
@@ -53,174 +60,195 @@ const STREAM = 0x68756e74;
  * counterexample in user code names the responsible lines.
  * @throws RangeError for an unknown bug name
  */
-export function* hunt(target: HuntTarget, seed: number, budget: HuntBudget = {}, lens?: CodeLens): Pieces<HuntProgress, HuntProgress> {
-  const { runs, events, polish } = { ...USUAL, ...(budget.runs !== undefined && { events: Infinity }), ...budget };
-  const search = new Search(quarryOf(target), createPrng(seed, STREAM), lens);
-  while (search.find === null && search.runs < runs && search.events < events) {
-    const failure = search.once();
-    if (failure !== null) yield* search.consider(failure);
-    yield search.progress(search.find === null ? 'searching' : 'polishing');
+export function* runFuzzer(
+  spec: FuzzTargetSpec,
+  seed: number,
+  budget: FuzzBudget = {},
+  blameContext?: BlameContext,
+): Pieces<FuzzProgress, FuzzProgress> {
+  const { runs, events, polish } = { ...DEFAULT_BUDGET, ...(budget.runs !== undefined && { events: Infinity }), ...budget };
+  const search = new FuzzSearch(createFuzzTarget(spec), createPrng(seed, STREAM), blameContext);
+  while (search.counterexample === null && search.runs < runs && search.events < events) {
+    const failedRun = search.runOnce();
+    if (failedRun !== null) yield* search.shrinkAndCompare(failedRun);
+    yield search.progress(search.counterexample === null ? 'searching' : 'polishing');
   }
   const found = search.events;
   // Polish four times as long while the counterexample has too many steps to read.
-  const end = (): number => found + polish * (search.find !== null && stepsOf(search.find) > LONG_STEPS ? 4 : 1);
-  while (search.find !== null && search.events < end()) {
-    let best: Failure | null = null;
+  const end = (): number =>
+    found + polish * (search.counterexample !== null && stepCount(search.counterexample) > MAX_READABLE_STEPS ? 4 : 1);
+  while (search.counterexample !== null && search.events < end()) {
+    let best: NumberedFailedRun | null = null;
     for (const round = Math.min(end(), search.events + ROUND_EVENTS); search.events < round;) {
-      const failure = search.once();
-      if (failure !== null && (best === null || isAhead(failure.finding, best.finding))) best = failure;
+      const failedRun = search.runOnce();
+      if (failedRun !== null && (best === null || isMorePromising(failedRun.finding, best.finding))) best = failedRun;
       yield search.progress('polishing');
     }
-    if (best !== null) yield* search.consider(best);
+    if (best !== null) yield* search.shrinkAndCompare(best);
   }
   return search.progress('done');
 }
 
-interface Failure extends FailedRun {
+interface NumberedFailedRun extends FailedRun {
   /** The run's number within the fuzz test, from 1. */
   readonly number: number;
 }
 
-function isAhead(one: FuzzFinding, other: FuzzFinding): boolean {
-  return (gravity(one.harm) - gravity(other.harm) || other.event - one.event) > 0;
+function isMorePromising(one: DetectedFailure, other: DetectedFailure): boolean {
+  return (severityOf(one.harm) - severityOf(other.harm) || other.event - one.event) > 0;
 }
 
-function stepsOf({ scenario }: HuntFind): number {
+function stepCount({ scenario }: FuzzCounterexample): number {
   return scenario.steps?.length ?? 0;
 }
 
-function isBetter(one: HuntFind, other: HuntFind): boolean {
-  const nodes = ({ run }: HuntFind): number => run.cluster.nodes.length;
+function isBetter(one: FuzzCounterexample, other: FuzzCounterexample): boolean {
+  const nodes = ({ run }: FuzzCounterexample): number => run.cluster.nodes.length;
   return (
-    (gravity(one.harm) - gravity(other.harm) || stepsOf(other) - stepsOf(one) || nodes(other) - nodes(one) || other.event - one.event) > 0
+    (severityOf(one.harm) - severityOf(other.harm) ||
+      stepCount(other) - stepCount(one) ||
+      nodes(other) - nodes(one) ||
+      other.event - one.event) > 0
   );
 }
 
 /** Resets the snapshot chunk size to its default. A snapshot in many small chunks takes many steps, none of which shrinking can remove. */
-function withWholeSnapshots({ cluster, ...drawn }: RunSetup): RunSetup {
-  return { ...drawn, cluster: { ...cluster, options: { ...cluster.options, snapshotChunkBytes: defaultOptions.snapshotChunkBytes } } };
+function withDefaultSnapshotChunks({ cluster, ...generated }: RunSetup): RunSetup {
+  return { ...generated, cluster: { ...cluster, options: { ...cluster.options, snapshotChunkBytes: defaultOptions.snapshotChunkBytes } } };
 }
 
-class Search {
+class FuzzSearch {
   runs = 0;
   events = 0;
-  find: HuntFind | null = null;
+  counterexample: FuzzCounterexample | null = null;
   #incomplete = 0;
   #unreproduced = 0;
-  readonly #quarry: Quarry;
+  readonly #target: FuzzTarget;
   readonly #prng: Prng;
-  readonly #lens: CodeLens | undefined;
-  readonly #bandit = new Bandit();
-  readonly #leads = new Leads();
-  readonly #novelty = new Novelty();
-  readonly #passed = new Map<string, number>();
+  readonly #blameContext: BlameContext | undefined;
+  readonly #scheduler = new ArmScheduler();
+  readonly #corpus = new Corpus();
+  readonly #coverage = new StateCoverage();
+  readonly #ignoredCounts = new Map<string, number>();
   /**
    * True once any node has diverged from the paper. From then on divergences guide the search, because they are a far better
    * guide than state coverage.
    */
-  #hasDeparted = false;
+  #hasDiverged = false;
 
-  constructor(quarry: Quarry, prng: Prng, lens: CodeLens | undefined) {
-    this.#quarry = quarry;
+  constructor(target: FuzzTarget, prng: Prng, blameContext: BlameContext | undefined) {
+    this.#target = target;
     this.#prng = prng;
-    this.#lens = lens;
+    this.#blameContext = blameContext;
   }
 
-  progress(phase: HuntProgress['phase']): HuntProgress {
+  progress(phase: FuzzProgress['phase']): FuzzProgress {
     const evidence = { runs: this.runs, incomplete: this.#incomplete, unreproduced: this.#unreproduced };
-    return { phase, ...evidence, events: this.events, arms: this.#bandit.records, find: this.find };
+    return { phase, ...evidence, events: this.events, arms: this.#scheduler.records, counterexample: this.counterexample };
   }
 
   /**
    * Executes one more run, and updates the corpus and the scheduler. Returns the run if it failed at least as severely as the
    * best counterexample so far, otherwise null.
    */
-  once(): Failure | null {
+  runOnce(): NumberedFailedRun | null {
     const prng = this.#prng;
-    const arm = this.#bandit.next(this.#leads.any);
-    const options = this.#options();
-    const lead = arm === 'again' ? this.#leads.take(prng) : null;
+    const arm = this.#scheduler.next(this.#corpus.hasEntries);
+    const options = this.#runOptions();
+    const entry = arm === 'again' ? this.#corpus.take(prng) : null;
     const run =
-      lead === null
-        ? beginning(1 + nextBelow(prng, 999_999_999), arm === 'again' ? 'swarm' : arm, options)
-        : goOn(lead.run, lead.event, prng, options, chance(prng, 0.25));
+      entry === null
+        ? runArm(1 + nextBelow(prng, 999_999_999), arm === 'again' ? 'swarm' : arm, options)
+        : branchRun(entry.run, entry.event, prng, options, chance(prng, 0.25));
     const { simulation, finding } = run;
-    const fresh = (event: number): boolean => event > (lead?.event ?? 0);
-    const departed = run.infected.filter(fresh);
-    this.#hasDeparted ||= departed.length > 0;
-    const passed = this.#rarest(run.passed.filter(({ harm, event }) => fresh(event) && this.#quarry.counts(harm)));
-    const news = this.#hasDeparted ? [] : this.#novelty.news;
-    const marks = [passed, departed, news.slice(-1)].find((events) => events.length > 0) ?? [];
-    const [first] = marks;
-    if (first !== undefined) this.#leads.add(prng, simulation.run(), chance(prng, 0.5) ? first : pick(prng, marks));
+    const isAfterBranch = (event: number): boolean => event > (entry?.event ?? 0);
+    const divergentEvents = run.divergentEvents.filter(isAfterBranch);
+    this.#hasDiverged ||= divergentEvents.length > 0;
+    const ignored = this.#rarestIgnoredEvents(
+      run.ignoredFailures.filter(({ harm, event }) => isAfterBranch(event) && this.#target.isFailure(harm)),
+    );
+    const newStateEvents = this.#hasDiverged ? [] : this.#coverage.newStateEvents;
+    const branchPoints = [ignored, divergentEvents, newStateEvents.slice(-1)].find((events) => events.length > 0) ?? [];
+    const [first] = branchPoints;
+    if (first !== undefined) this.#corpus.add(prng, simulation.run(), chance(prng, 0.5) ? first : pick(prng, branchPoints));
     // Charge at least 10 events per run, so that the budget runs out even if runs have no events.
     const events = Math.max(10, simulation.eventCount);
     // A run that hits its event limit isn't a failure here. For the built-in Raft, `npm run fuzz` reports those, since it can
     // afford to wait for them.
     const failed = finding !== null && finding.harm.kind !== 'overlong';
     // A run that branches off from the corpus nearly always diverges again, so that earns a smaller reward.
-    this.#bandit.paid(arm, events, departed.length > 0, (failed ? 3 : 0) + (first === undefined ? 0 : lead === null ? 1 : 0.5));
+    this.#scheduler.recordRun(
+      arm,
+      events,
+      divergentEvents.length > 0,
+      (failed ? 3 : 0) + (first === undefined ? 0 : entry === null ? 1 : 0.5),
+    );
     this.runs += 1;
     if (!failed && (finding !== null || run.isUndecided)) this.#incomplete += 1;
     this.events += events;
-    const least = this.find === null ? 0 : gravity(this.find.harm);
-    return failed && gravity(finding.harm) >= least ? { run: simulation.run(), finding, waiting: run.waiting, number: this.runs } : null;
+    const minSeverity = this.counterexample === null ? 0 : severityOf(this.counterexample.harm);
+    return failed && severityOf(finding.harm) >= minSeverity
+      ? { run: simulation.run(), finding, waiting: run.waiting, number: this.runs }
+      : null;
   }
 
   /**
    * Returns the events of the kind of ignored failure that the search has seen least often. That kind is the most likely to be
    * close to a more severe failure.
    */
-  #rarest(passed: readonly FuzzFinding[]): EventId[] {
-    const kinds = passed.map(({ harm }) => (harm.kind === 'violated' ? harm.violation.detail.kind : harm.kind));
-    const times = (kind: string): number => this.#passed.get(kind) ?? 0;
-    for (const kind of new Set(kinds)) this.#passed.set(kind, times(kind) + 1);
+  #rarestIgnoredEvents(ignored: readonly DetectedFailure[]): EventId[] {
+    const kinds = ignored.map(({ harm }) => (harm.kind === 'violated' ? harm.violation.detail.kind : harm.kind));
+    const times = (kind: string): number => this.#ignoredCounts.get(kind) ?? 0;
+    for (const kind of new Set(kinds)) this.#ignoredCounts.set(kind, times(kind) + 1);
     const [rarest] = kinds.toSorted((a, b) => times(a) - times(b));
-    return passed.filter((_, i) => kinds[i] === rarest).map(({ event }) => event);
+    return ignored.filter((_, i) => kinds[i] === rarest).map(({ event }) => event);
   }
 
-  #options(): FuzzOptions {
-    const { rules, adapt, instead, counts, safetyOnly, keepsSetup } = this.#quarry;
-    const known = this.find === null ? 0 : gravity(this.find.harm);
+  #runOptions(): FuzzRunOptions {
+    const { rules, adaptSetup, mapFault, isFailure, safetyOnly, hasFixedSetup } = this.#target;
+    const knownSeverity = this.counterexample === null ? 0 : severityOf(this.counterexample.harm);
     // After a mild counterexample, most runs continue past mild failures to see whether they lead to a severe one.
-    const least = known > 0 && (known === GRAVEST || chance(this.#prng, 0.7)) ? GRAVEST : 0;
+    const minSeverity = knownSeverity > 0 && (knownSeverity === MAX_SEVERITY || chance(this.#prng, 0.7)) ? MAX_SEVERITY : 0;
     return {
       rules,
-      adapt: this.find === null || keepsSetup ? adapt : (drawn) => adapt(withWholeSnapshots(drawn)),
-      instead,
-      counts: (harm: Harm) => counts(harm) && gravity(harm) >= least,
-      spares: true,
-      safetyOnly: safetyOnly || known > 0,
-      mostEvents: known > 0 ? POLISH_RUN_EVENTS : RUN_EVENTS,
-      ...(this.#hasDeparted ? {} : { watch: this.#novelty.watch }),
+      adaptSetup:
+        this.counterexample === null || hasFixedSetup ? adaptSetup : (generated) => adaptSetup(withDefaultSnapshotChunks(generated)),
+      mapFault,
+      isFailure: (failure: FailureKind) => isFailure(failure) && severityOf(failure) >= minSeverity,
+      skipNeedlessRepairs: true,
+      safetyOnly: safetyOnly || knownSeverity > 0,
+      maxEvents: knownSeverity > 0 ? MAX_POLISH_RUN_EVENTS : MAX_RUN_EVENTS,
+      ...(this.#hasDiverged ? {} : { watch: this.#coverage.watch }),
     };
   }
 
   /** Shrinks and explains a failed run, and keeps the counterexample if it is the best so far. */
-  *consider(failure: Failure): Pieces<HuntProgress, void> {
-    const { finding, number } = failure;
-    const quarry = this.#quarry;
-    const trial = yield* this.#told(shrink(quarry, failure));
-    const kept = trial && (yield* this.#told(keptOf(quarry, trial, finding.harm)));
-    if (trial === null || kept === null) {
+  *shrinkAndCompare(failedRun: NumberedFailedRun): Pieces<FuzzProgress, void> {
+    const { finding, number } = failedRun;
+    const target = this.#target;
+    const candidate = yield* this.#withProgress(shrinkFailedRun(target, failedRun));
+    const saved = candidate && (yield* this.#withProgress(toSavedSteps(target, candidate, finding.harm)));
+    if (candidate === null || saved === null) {
       this.#unreproduced += 1;
       return;
     }
     const origin = { run: number, events: finding.event };
-    const find = { ...(yield* this.#told(explained(quarry, trial.setup, kept, finding.harm))), origin };
-    if (this.find !== null && !isBetter(find, this.find)) return;
-    const hasLines = this.#lens !== undefined && trial.setup.cluster.code !== undefined;
-    this.find = hasLines ? { ...(yield* this.#told(explained(quarry, trial.setup, kept, finding.harm, this.#lens))), origin } : find;
+    const counterexample = { ...(yield* this.#withProgress(explainCounterexample(target, candidate.setup, saved, finding.harm))), origin };
+    if (this.counterexample !== null && !isBetter(counterexample, this.counterexample)) return;
+    const hasLines = this.#blameContext !== undefined && candidate.setup.cluster.code !== undefined;
+    this.counterexample = hasLines
+      ? { ...(yield* this.#withProgress(explainCounterexample(target, candidate.setup, saved, finding.harm, this.#blameContext))), origin }
+      : counterexample;
   }
 
   /**
    * Runs `work`, which yields the number of events that it has spent. Charges those to the budget and yields the fuzzer's
    * progress instead.
    */
-  *#told<T>(pieces: Pieces<number | null, T>): Pieces<HuntProgress, T> {
+  *#withProgress<T>(work: Pieces<number | null, T>): Pieces<FuzzProgress, T> {
     for (;;) {
-      yield this.progress(this.find === null ? 'shrinking' : 'polishing');
-      const next = pieces.next();
+      yield this.progress(this.counterexample === null ? 'shrinking' : 'polishing');
+      const next = work.next();
       if (next.done === true) return next.value;
       this.events += next.value ?? 0;
     }

@@ -11,7 +11,7 @@ import type { ScenarioDocument } from '../trace/scenario.ts';
 import type { Violation } from '../trace/verdict.ts';
 
 /** Describes what the fuzzer should test. An empty object means the built-in Raft, in random clusters of every kind. */
-export interface HuntTarget {
+export interface FuzzTargetSpec {
   /** User code to test: a complete Raft or a single rule. The thread must have called `allowCode`. */
   readonly code?: ClusterCode;
   /** The names of known bugs to switch on. */
@@ -22,7 +22,7 @@ export interface HuntTarget {
    */
   readonly setup?: Omit<RunSetup, 'seed'>;
   /** Restricts the fuzzer to these categories of faults. By default it uses all that the target supports. */
-  readonly faults?: readonly HuntFault[];
+  readonly faults?: readonly FaultCategory[];
   /**
    * Skips the liveness checks, so that only violated invariants and thrown errors count. Meant for code that isn't expected to
    * make progress yet.
@@ -31,14 +31,14 @@ export interface HuntTarget {
 }
 
 /** The number of simulated events after which the fuzzer gives up by default. This takes 30 to 60 seconds on one CPU core. */
-export const HUNT_EVENTS = 4_000_000;
+export const DEFAULT_FUZZ_EVENT_BUDGET = 4_000_000;
 
 /** The categories of faults that the user can allow or forbid in a fuzz test. */
-export const HUNT_FAULTS = ['crashes', 'pauses', 'partitions', 'messages', 'clocks', 'disks', 'snapshots', 'members'] as const;
-export type HuntFault = (typeof HUNT_FAULTS)[number];
+export const FAULT_CATEGORIES = ['crashes', 'pauses', 'partitions', 'messages', 'clocks', 'disks', 'snapshots', 'members'] as const;
+export type FaultCategory = (typeof FAULT_CATEGORIES)[number];
 
 /** Limits how long the fuzzer runs. The limits count work instead of time, so the result is the same on every machine. */
-export interface HuntBudget {
+export interface FuzzBudget {
   /** The search gives up after this many runs or after `events` events, whichever comes first. */
   readonly runs?: number;
   readonly events?: number;
@@ -50,10 +50,10 @@ export interface HuntBudget {
  * The strategies (arms) among which the fuzzer divides its budget. `again` branches off from a promising moment of an earlier
  * run; `FUZZ_ARMS` describes the others.
  */
-export type HuntArm = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow' | 'reported';
+export type ScheduledArm = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow' | 'reported';
 
 /** Counts the runs of a fuzz test, to judge how much it means that no counterexample was found. */
-export interface HuntEvidence {
+export interface FuzzRunCounts {
   readonly runs: number;
   /** The number of runs that were abandoned as too long, or whose linearizability couldn't be decided. */
   readonly incomplete: number;
@@ -61,9 +61,9 @@ export interface HuntEvidence {
   readonly unreproduced: number;
 }
 
-export const NO_EVIDENCE: HuntEvidence = { runs: 0, incomplete: 0, unreproduced: 0 };
+export const ZERO_RUN_COUNTS: FuzzRunCounts = { runs: 0, incomplete: 0, unreproduced: 0 };
 
-export function sumOfEvidence(a: HuntEvidence, b: HuntEvidence): HuntEvidence {
+export function addRunCounts(a: FuzzRunCounts, b: FuzzRunCounts): FuzzRunCounts {
   return { runs: a.runs + b.runs, incomplete: a.incomplete + b.incomplete, unreproduced: a.unreproduced + b.unreproduced };
 }
 
@@ -71,12 +71,12 @@ export function sumOfEvidence(a: HuntEvidence, b: HuntEvidence): HuntEvidence {
  * Returns whether a fuzz test without a counterexample may be reported as passed: no run failed, and more than half of the runs
  * were checked to their end.
  */
-export function isConclusive({ runs, incomplete, unreproduced }: HuntEvidence): boolean {
+export function isConclusive({ runs, incomplete, unreproduced }: FuzzRunCounts): boolean {
   return unreproduced === 0 && incomplete < runs / 2;
 }
 
 /** The state of a fuzz test while it runs, and its result once `phase` is `done`. */
-export interface HuntProgress extends HuntEvidence {
+export interface FuzzProgress extends FuzzRunCounts {
   /**
    * `shrinking`: a run has failed and is being reduced. `polishing`: the fuzzer has a counterexample and is looking for a more
    * severe or shorter one.
@@ -84,19 +84,19 @@ export interface HuntProgress extends HuntEvidence {
   readonly phase: 'searching' | 'shrinking' | 'polishing' | 'done';
   readonly events: number;
   /** Statistics for each arm. `departed` counts the runs in which a node diverged from the paper. */
-  readonly arms: readonly { readonly arm: HuntArm; readonly runs: number; readonly events: number; readonly departed: number }[];
+  readonly arms: readonly { readonly arm: ScheduledArm; readonly runs: number; readonly events: number; readonly departed: number }[];
   /** The best counterexample so far, already shrunk. Null if none has been found. */
-  readonly find: HuntFind | null;
+  readonly counterexample: FuzzCounterexample | null;
 }
 
 /** The part of a counterexample that is needed to replay it with other code, for example as a regression test. It is stored as JSON. */
-export interface KeptFind {
+export interface SavedCounterexample {
   /** The property that failed, as `violatedPropertyName` names it. */
   readonly property: string;
   /** The steps that lead to the failure, without the user's code. */
   readonly scenario: ScenarioDocument;
   /** The liveness goal that the cluster must reach after the steps. Null if the steps themselves show the failure. */
-  readonly wait: FindWait | null;
+  readonly wait: LivenessGoal | null;
 }
 
 /**
@@ -105,13 +105,13 @@ export interface KeptFind {
  * - `agreement`: after all faults are repaired, all members converge.
  * - `catchUp`: after all faults are repaired, all members catch up while writes continue.
  */
-export type FindWait = { readonly for: 'leader'; readonly core: readonly NodeId[] } | { readonly for: 'agreement' } | CatchUpWait;
+export type LivenessGoal = { readonly for: 'leader'; readonly core: readonly NodeId[] } | { readonly for: 'agreement' } | CatchUpGoal;
 
 /**
  * A liveness goal: every member must catch up on the network described here while writes continue, and `newVoter`, if given, must
  * become a voter.
  */
-export interface CatchUpWait {
+export interface CatchUpGoal {
   readonly for: 'catchUp';
   readonly newVoter: NodeId | null;
   /** The range of message latencies, as fractions of the minimum election timeout. */
@@ -121,10 +121,10 @@ export interface CatchUpWait {
 }
 
 /** A short failing run that the fuzzer found, together with its explanation. */
-export interface HuntFind {
+export interface FuzzCounterexample {
   readonly property: string;
   /** The failure that the run shows. */
-  readonly harm: Harm;
+  readonly harm: FailureKind;
   /** The recorded run. It includes the target's code and bugs, so it can be played on its own. */
   readonly run: Run;
   /** The event at which the failure shows. A liveness failure's `time` may be long after this event. */
@@ -133,26 +133,26 @@ export interface HuntFind {
   /** The same run as a scenario file, including the code and the wait for the liveness goal. */
   readonly scenario: ScenarioDocument;
   /** The form in which the counterexample is saved and replayed with other code. */
-  readonly kept: KeptFind;
+  readonly kept: SavedCounterexample;
   /** Up to three events that explain the failure, oldest first. */
-  readonly moments: readonly FindMoment[];
+  readonly moments: readonly KeyMoment[];
   /** The line of user code that is responsible. Null if there is no user code or no line can be named. */
-  readonly blame: FindBlame | null;
+  readonly blame: BlamedLine | null;
   /** The name of a known bug that fails in the same way as the user's code in these steps. Null if there is none. */
-  readonly alike: string | null;
+  readonly similarBug: string | null;
   /** The random run that was shrunk to this one: its number within the fuzz test, and its number of events up to the failure. */
   readonly origin: { readonly run: number; readonly events: number };
 }
 
 /** One of the few events that explain a counterexample to the user. */
-export interface FindMoment {
+export interface KeyMoment {
   readonly event: TraceEvent;
   /**
    * The event's role. `mistake`: a node diverges from the paper. `before` and `effect`: an earlier or later event that makes the
    * mistake matter. `harm`: the failure itself.
    */
   readonly part: 'before' | 'mistake' | 'effect' | 'harm';
-  readonly departure: Departure | null;
+  readonly divergence: Divergence | null;
   /** The line of user code that made the decision in this event, from 1. Null if it is unknown. */
   readonly line: number | null;
 }
@@ -187,14 +187,14 @@ export type StepAspect =
  * The first aspect in which a node's step differs from what the paper prescribes. `is` holds the node's value and `paper` the
  * expected one.
  */
-export interface Departure {
+export interface Divergence {
   readonly aspect: StepAspect;
   readonly is: string | number | boolean | null;
   readonly paper: string | number | boolean | null;
 }
 
 /** The line of user code (from 1) that is held responsible for a counterexample. */
-export interface FindBlame {
+export interface BlamedLine {
   readonly line: number;
   /**
    * How the line was identified.
@@ -208,7 +208,7 @@ export interface FindBlame {
 }
 
 /** The ways in which a fuzz run can fail, each with the details needed to describe it. */
-export type Harm =
+export type FailureKind =
   | { readonly kind: 'violated'; readonly violation: Violation }
   /** A node threw an error. For user code, `slip` holds the diagnostic. */
   | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string; readonly slip?: CodeSlip }
@@ -241,18 +241,18 @@ export type ClusterLag =
   | { readonly kind: 'joint' | 'down' | 'unsaved'; readonly node: NodeId }
   | { readonly kind: 'uncommitted' | 'unapplied'; readonly node: NodeId; readonly index: LogIndex; readonly last: LogIndex }
   | { readonly kind: 'astray'; readonly node: NodeId; readonly leader: NodeId }
-  | { readonly kind: 'differs'; readonly node: NodeId; readonly leader: NodeId; readonly part: NodePart };
+  | { readonly kind: 'differs'; readonly node: NodeId; readonly leader: NodeId; readonly part: NodeStatePart };
 
-export type NodePart = 'log' | 'members' | 'sessions' | 'data';
+export type NodeStatePart = 'log' | 'members' | 'sessions' | 'data';
 
 /**
  * Returns the name of the property that a failure violates. The name is shown to the user, and used to decide whether two
  * failures are of the same kind.
  */
-export function propertyOf(harm: Harm): string {
-  switch (harm.kind) {
+export function violatedPropertyName(failure: FailureKind): string {
+  switch (failure.kind) {
     case 'violated':
-      return harm.violation.property;
+      return failure.violation.property;
     case 'stopped':
       return 'No node stops by itself';
     case 'overlong':
@@ -262,7 +262,7 @@ export function propertyOf(harm: Harm): string {
     case 'restless':
       return 'A leader stays';
     case 'noLeader':
-      return harm.core === null ? 'A leader emerges' : 'Liveness';
+      return failure.core === null ? 'A leader emerges' : 'Liveness';
     case 'noCommit':
       return 'Liveness';
     case 'unequal':

@@ -13,18 +13,18 @@ import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import { follows, isReliable, quicken, stopClients } from './converge.ts';
-import { chance, pick, shuffled } from './randomSetup.ts';
-import type { WatchedRun } from './watchedRun.ts';
+import { followsLeader, isNetworkReliable, speedUpNetworkAndDisks, stopClients } from './converge.ts';
+import { chance, pick, shuffledCopy } from './randomSetup.ts';
+import type { CheckedRun } from './watchedRun.ts';
 
 /** A quorum must be following a leader within this many maximum election timeouts. */
-const TIMEOUTS = 40;
+const MAX_TIMEOUTS = 40;
 /**
  * A missing leader counts as a failure only if the paper's rules elect one from the same state within this many timeouts.
  * Otherwise a bug can't be told from bad luck.
  */
-const PAPER_TIMEOUTS = 10;
-const PAPER_EVENTS = 50_000;
+const REFERENCE_TIMEOUTS = 10;
+const MAX_REFERENCE_EVENTS = 50_000;
 
 /**
  * Isolates a random majority that is able to elect a leader, and reports a failure if it doesn't elect one in time.
@@ -32,46 +32,46 @@ const PAPER_EVENTS = 50_000;
  * The majority normally gets fast messages, fast disks and accurate clocks. With a replaced rule, half of the checks keep the
  * run's slow conditions instead, and a failure counts only if the paper's rules elect a leader quickly from the same state.
  */
-export function requireLeader(run: WatchedRun, prng: Prng): void {
+export function requireLeaderInRandomMajority(run: CheckedRun, prng: Prng): void {
   const { simulation } = run;
   // A user's complete Raft always gets good conditions, because it may be slower than the paper's and still be correct.
-  const asItIs = chance(prng, 0.5) && !run.isPaper && !run.isForeign;
-  if (run.terms.safetyOnly === true) return;
-  for (const { id } of [...simulation.observed]) bringBack(run, id);
+  const keepConditions = chance(prng, 0.5) && !run.isReference && !run.runsUserCode;
+  if (run.options.safetyOnly === true) return;
+  for (const { id } of [...simulation.observed]) restartOrResume(run, id);
   // First process the inputs that were queued for frozen nodes. One may be a membership change, and the majority must come from
   // the configuration after it (seed 102639).
-  while (run.finding === null && simulation.nextEventAt() === simulation.now && run.one(simulation.now));
-  const core = chooseCore(prng, simulation.observed);
-  if (core === null || run.finding !== null || !run.try({ type: 'partition', groups: [core] })) return;
+  while (run.finding === null && simulation.nextEventAt() === simulation.now && run.step(simulation.now));
+  const majority = chooseElectableMajority(prng, simulation.observed);
+  if (majority === null || run.finding !== null || !run.injectFault({ type: 'partition', groups: [majority] })) return;
   stopLosses(run);
   for (const { id } of [...simulation.observed]) {
-    if (!core.includes(id) && chance(prng, 0.5)) run.try({ type: 'crash', node: id });
+    if (!majority.includes(id) && chance(prng, 0.5)) run.injectFault({ type: 'crash', node: id });
   }
-  awaitLeader(run, core, asItIs);
+  awaitLeader(run, majority, keepConditions);
 }
 
 /**
  * Isolates the given majority and reports a failure if it doesn't elect a leader in time. Does nothing if these nodes can't elect
  * one, which can happen when a run is replayed with different faults.
  */
-export function requireLeaderOf(run: WatchedRun, core: readonly NodeId[]): void {
-  if (run.terms.safetyOnly === true) return;
+export function requireLeaderInMajority(run: CheckedRun, majority: readonly NodeId[]): void {
+  if (run.options.safetyOnly === true) return;
   const { simulation } = run;
-  for (const id of core) bringBack(run, id);
+  for (const id of majority) restartOrResume(run, id);
   const nodes = simulation.observed.flatMap(({ node }) => (node === null ? [] : [node]));
-  const members = nodes.filter(({ id }) => core.includes(id));
+  const members = nodes.filter(({ id }) => majority.includes(id));
   const hasNewest = members.some((node) => nodes.every((other) => compareLogs(node, other) >= 0));
   const absent = absentVoters(simulation.observed);
-  const present = (half: readonly NodeId[]): NodeId[] => half.filter((id) => !absent.includes(id));
+  const withoutAbsent = (half: readonly NodeId[]): NodeId[] => half.filter((id) => !absent.includes(id));
   const couldLead = ({ config }: SeenNode): boolean =>
-    [config.voters, config.votersOutgoing].every((half) => isMajority(present(half), core));
-  if (members.length < core.length || !hasNewest || !members.every(couldLead)) return;
+    [config.voters, config.votersOutgoing].every((half) => isMajority(withoutAbsent(half), majority));
+  if (members.length < majority.length || !hasNewest || !members.every(couldLead)) return;
   const { cuts } = simulation.conditions;
   const isCut = (from: NodeId, to: NodeId): boolean => cuts.some((cut) => cut.from === from && cut.to === to);
-  const isAlone = core.every((to) => nodes.every(({ id }) => isCut(id, to) !== core.includes(id)));
-  run.mend({ type: 'partition', groups: [core] }, !isAlone);
+  const isAlone = majority.every((to) => nodes.every(({ id }) => isCut(id, to) !== majority.includes(id)));
+  run.repair({ type: 'partition', groups: [majority] }, !isAlone);
   stopLosses(run);
-  awaitLeader(run, core, !run.isPaper && !run.isForeign);
+  awaitLeader(run, majority, !run.isReference && !run.runsUserCode);
 }
 
 /**
@@ -84,77 +84,83 @@ function absentVoters(observed: readonly ObservedNode[]): NodeId[] {
   return observed.filter(({ id, disk }) => lastIndex(disk.log) === 0 && wasAdded(id)).map(({ id }) => id);
 }
 
-function bringBack(run: WatchedRun, node: NodeId): void {
-  if (!run.give({ type: 'restart', node })) run.give({ type: 'resume', node });
+function restartOrResume(run: CheckedRun, node: NodeId): void {
+  if (!run.apply({ type: 'restart', node })) run.apply({ type: 'resume', node });
 }
 
-function stopLosses(run: WatchedRun): void {
-  run.mend({ type: 'network', link: null, settings: { loss: 0, duplicate: 0 } }, !isReliable(run));
+function stopLosses(run: CheckedRun): void {
+  run.repair({ type: 'network', link: null, settings: { loss: 0, duplicate: 0 } }, !isNetworkReliable(run));
   stopClients(run);
 }
 
-function awaitLeader(run: WatchedRun, core: readonly NodeId[], asItIs: boolean): void {
+function awaitLeader(run: CheckedRun, majority: readonly NodeId[], keepConditions: boolean): void {
   const { simulation } = run;
   for (const { id, message, deliverAt } of simulation.inFlight()) {
-    if (deliverAt === null && core.includes(message.from) && core.includes(message.to)) run.give({ type: 'deliver', message: id });
+    if (deliverAt === null && majority.includes(message.from) && majority.includes(message.to)) run.apply({ type: 'deliver', message: id });
   }
-  if (!asItIs) {
-    quicken(run);
-    for (const node of core) {
-      const isTrue = simulation.observed.some(({ id, clockRate }) => id === node && clockRate === 1);
-      run.mend({ type: 'clockRate', node, rate: 1 }, !isTrue);
+  if (!keepConditions) {
+    speedUpNetworkAndDisks(run);
+    for (const node of majority) {
+      const hasAccurateClock = simulation.observed.some(({ id, clockRate }) => id === node && clockRate === 1);
+      run.repair({ type: 'clockRate', node, rate: 1 }, !hasAccurateClock);
     }
   }
-  run.waitFor({ for: 'leader', core });
-  const start = run.isPaper || run.isForeign || absentVoters(simulation.observed).length > 0 ? null : simulation.checkpoint();
+  run.beginLivenessCheck({ for: 'leader', core: majority });
+  const start = run.isReference || run.runsUserCode || absentVoters(simulation.observed).length > 0 ? null : simulation.checkpoint();
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
-  const until = simulation.now + TIMEOUTS * high;
-  while (run.finding === null && run.one(until)) if (isLed(run, core)) return run.isForeign ? requireCommit(run, core) : undefined;
-  if (run.finding === null && (start === null || paperElects(start, core))) run.report({ kind: 'noLeader', core, timeouts: TIMEOUTS });
+  const until = simulation.now + MAX_TIMEOUTS * high;
+  while (run.finding === null && run.step(until))
+    if (hasLeaderWithQuorum(run, majority)) return run.runsUserCode ? requireCommit(run, majority) : undefined;
+  if (run.finding === null && (start === null || referenceElectsLeader(start, majority)))
+    run.report({ kind: 'noLeader', core: majority, timeouts: MAX_TIMEOUTS });
 }
 
 /**
  * Reports a failure unless the majority commits a new entry, which catches user code that waits for more nodes than a majority.
  * The time limit allows for backtracking through the log one entry at a time.
  */
-function requireCommit(run: WatchedRun, core: readonly NodeId[]): void {
+function requireCommit(run: CheckedRun, majority: readonly NodeId[]): void {
   const { simulation } = run;
-  const nodes = (): SeenNode[] => simulation.observed.flatMap(({ id, node }) => (node !== null && core.includes(id) ? [node] : []));
+  const nodes = (): SeenNode[] => simulation.observed.flatMap(({ id, node }) => (node !== null && majority.includes(id) ? [node] : []));
   const longest = Math.max(...nodes().map(({ log }) => lastIndex(log)));
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
-  let asked = 0;
-  for (let left = 4 * (TIMEOUTS / 2 + longest); left > 0 && run.finding === null; left -= 1) {
+  let proposedInTerm = 0;
+  for (let left = 4 * (MAX_TIMEOUTS / 2 + longest); left > 0 && run.finding === null; left -= 1) {
     if (nodes().some(({ commitIndex }) => commitIndex > longest)) return;
-    const leader = nodes().find(({ role, currentTerm }) => role === 'leader' && currentTerm >= asked);
-    if (leader !== undefined && (leader.currentTerm > asked || lastIndex(leader.log) <= longest)) {
-      asked = leader.currentTerm;
-      run.give({ type: 'propose', to: leader.id, command: { set: ['end', 'last'] } });
+    const leader = nodes().find(({ role, currentTerm }) => role === 'leader' && currentTerm >= proposedInTerm);
+    if (leader !== undefined && (leader.currentTerm > proposedInTerm || lastIndex(leader.log) <= longest)) {
+      proposedInTerm = leader.currentTerm;
+      run.apply({ type: 'propose', to: leader.id, command: { set: ['end', 'last'] } });
     }
-    run.to(simulation.now + high / 4);
+    run.runUntil(simulation.now + high / 4);
   }
-  run.report({ kind: 'noCommit', core });
+  run.report({ kind: 'noCommit', core: majority });
 }
 
 /**
  * Picks a random set of nodes that is able to elect a leader. Starts with a voter that has the newest log, and adds nodes until
  * the set holds a quorum of every member's configuration. Null if there is no such set.
  */
-export function chooseCore(prng: Prng, observed: readonly ObservedNode[]): NodeId[] | null {
+export function chooseElectableMajority(prng: Prng, observed: readonly ObservedNode[]): NodeId[] | null {
   const nodes = observed.flatMap(({ node }) => (node === null ? [] : [node]));
   const newest = nodes.filter((node) => nodes.every((other) => compareLogs(node, other) >= 0) && voters(node).includes(node.id));
   if (newest.length === 0) return null;
   const first = pick(prng, newest);
-  const core: NodeId[] = [first.id];
-  const rest = shuffled(
+  const majority: NodeId[] = [first.id];
+  const rest = shuffledCopy(
     prng,
     nodes.filter(({ id }) => id !== first.id),
   );
   for (;;) {
-    const short = core.map((id) => nodes.find((node) => node.id === id)).find((node) => node !== undefined && !hasQuorum(node, core));
-    if (short === undefined) return core;
-    const next = rest.find(({ id }) => !core.includes(id) && short !== undefined && lacking(short, core).includes(id));
+    const short = majority
+      .map((id) => nodes.find((node) => node.id === id))
+      .find((node) => node !== undefined && !hasQuorum(node, majority));
+    if (short === undefined) return majority;
+    const next = rest.find(
+      ({ id }) => !majority.includes(id) && short !== undefined && votersShortOfMajority(short, majority).includes(id),
+    );
     if (next === undefined) return null;
-    core.push(next.id);
+    majority.push(next.id);
   }
 }
 
@@ -167,12 +173,12 @@ function voters({ config }: SeenNode): readonly NodeId[] {
 }
 
 /** Returns the voters of each half of a (possibly joint) configuration that has no majority among `ids` yet. */
-function lacking({ config }: SeenNode, ids: readonly NodeId[]): readonly NodeId[] {
+function votersShortOfMajority({ config }: SeenNode, ids: readonly NodeId[]): readonly NodeId[] {
   return [config.voters, config.votersOutgoing].filter((half) => !isMajority(half, ids)).flat();
 }
 
 function hasQuorum(node: SeenNode, ids: readonly NodeId[]): boolean {
-  return lacking(node, ids).length === 0;
+  return votersShortOfMajority(node, ids).length === 0;
 }
 
 function isMajority(half: readonly NodeId[], ids: readonly NodeId[]): boolean {
@@ -180,11 +186,11 @@ function isMajority(half: readonly NodeId[], ids: readonly NodeId[]): boolean {
 }
 
 /** Returns whether a node in `majority` is a leader, and a quorum of its configuration within `majority` follows it. */
-function isLed(run: Pick<WatchedRun, 'simulation' | 'isForeign'>, core: readonly NodeId[]): boolean {
+function hasLeaderWithQuorum(run: Pick<CheckedRun, 'simulation' | 'runsUserCode'>, majority: readonly NodeId[]): boolean {
   const { observed } = run.simulation;
   return observed.some(({ id, node }) => {
-    if (node?.role !== 'leader' || !core.includes(id)) return false;
-    const followers = observed.filter((o) => core.includes(o.id) && follows(run, o.node, node));
+    if (node?.role !== 'leader' || !majority.includes(id)) return false;
+    const followers = observed.filter((o) => majority.includes(o.id) && followsLeader(run, o.node, node));
     return hasQuorum(
       node,
       followers.map((o) => o.id),
@@ -193,14 +199,14 @@ function isLed(run: Pick<WatchedRun, 'simulation' | 'isForeign'>, core: readonly
 }
 
 /** Returns whether nodes that follow the paper's rules from the state `start` elect a leader within `REFERENCE_TIMEOUTS`. */
-function paperElects(start: SimulationState, core: readonly NodeId[]): boolean {
+function referenceElectsLeader(start: SimulationState, majority: readonly NodeId[]): boolean {
   const host = new InlineHost();
   const simulation = restoreInline(start, host);
   const [, high] = start.setup.cluster.options.electionTimeoutMs;
-  const until = simulation.now + PAPER_TIMEOUTS * high;
-  for (let left = PAPER_EVENTS; left > 0; left -= 1) {
+  const until = simulation.now + REFERENCE_TIMEOUTS * high;
+  for (let left = MAX_REFERENCE_EVENTS; left > 0; left -= 1) {
     if (!runOne(simulation, host, until)) return false;
-    if (isLed({ simulation, isForeign: false }, core)) return true;
+    if (hasLeaderWithQuorum({ simulation, runsUserCode: false }, majority)) return true;
   }
   return false;
 }

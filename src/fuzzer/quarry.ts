@@ -7,24 +7,24 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
 import { type ClusterCode, freshCluster, type RunSetup } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
-import { type Harm, HUNT_FAULTS, type HuntFault, type HuntTarget } from './huntFind.ts';
-import { WatchedRun } from './watchedRun.ts';
+import { type FailureKind, FAULT_CATEGORIES, type FaultCategory, type FuzzTargetSpec } from './huntFind.ts';
+import { CheckedRun } from './watchedRun.ts';
 
-export interface Quarry {
+export interface FuzzTarget {
   readonly rules: Rules;
   /** Converts a randomly generated setup into one that suits the target. */
-  readonly adapt: (drawn: RunSetup) => RunSetup;
+  readonly adaptSetup: (generated: RunSetup) => RunSetup;
   /** Returns the command to apply in place of a generated one. Null if the command isn't allowed for this target. */
-  readonly instead: (command: RunCommand) => RunCommand | null;
+  readonly mapFault: (command: RunCommand) => RunCommand | null;
   /** Returns whether a failure should be reported for this target. */
-  readonly counts: (harm: Harm) => boolean;
+  readonly isFailure: (failure: FailureKind) => boolean;
   readonly safetyOnly: boolean;
   /** True if the user supplied the cluster, its options, the network and the disk. Shrinking then keeps the nodes and the options. */
-  readonly keepsSetup: boolean;
+  readonly hasFixedSetup: boolean;
 }
 
 /** The commands in each category of faults. Repairs, client requests and timer commands are in no category, so they are always allowed. */
-const commandsOf: Readonly<Record<HuntFault, readonly CommandType[]>> = {
+const commandsByFault: Readonly<Record<FaultCategory, readonly CommandType[]>> = {
   crashes: ['crash'],
   pauses: ['pause'],
   partitions: ['partition', 'cut'],
@@ -40,34 +40,41 @@ const commandsOf: Readonly<Record<HuntFault, readonly CommandType[]>> = {
  * snapshots only if it implements them.
  * @throws RangeError for an unknown bug name
  */
-export function quarryOf(target: HuntTarget): Quarry {
-  const { setup, safetyOnly = false } = target;
-  const code = target.code ?? setup?.cluster.code;
-  const bugs = [...new Set([...(setup?.cluster.bugs ?? []), ...(target.bugs ?? [])])];
-  const whole = code?.rule === undefined ? code : undefined;
-  const beyond: readonly HuntFault[] = whole === undefined ? [] : takesSnapshots(whole) ? ['members'] : ['members', 'snapshots'];
-  const faults = (target.faults ?? HUNT_FAULTS).filter((fault) => !beyond.includes(fault));
-  const barred = new Set(HUNT_FAULTS.filter((fault) => !faults.includes(fault)).flatMap((fault) => commandsOf[fault]));
+export function createFuzzTarget(spec: FuzzTargetSpec): FuzzTarget {
+  const { setup, safetyOnly = false } = spec;
+  const code = spec.code ?? setup?.cluster.code;
+  const bugs = [...new Set([...(setup?.cluster.bugs ?? []), ...(spec.bugs ?? [])])];
+  const completeRaft = code?.rule === undefined ? code : undefined;
+  const unsupportedFaults: readonly FaultCategory[] =
+    completeRaft === undefined ? [] : supportsSnapshots(completeRaft) ? ['members'] : ['members', 'snapshots'];
+  const faults = (spec.faults ?? FAULT_CATEGORIES).filter((fault) => !unsupportedFaults.includes(fault));
+  const disabledCommands = new Set(FAULT_CATEGORIES.filter((fault) => !faults.includes(fault)).flatMap((fault) => commandsByFault[fault]));
   return {
     rules: rulesWith(bugs),
-    adapt(drawn) {
-      const chosen = setup === undefined ? within(faults, whole === undefined ? drawn : plain(drawn, whole)) : timed(setup, drawn.seed);
+    adaptSetup(generated) {
+      const chosen =
+        setup === undefined
+          ? restrictToFaults(faults, completeRaft === undefined ? generated : figure2Setup(generated, completeRaft))
+          : withTimedNetwork(setup, generated.seed);
       return { ...chosen, cluster: { ...chosen.cluster, bugs, ...(code && { code }) } };
     },
-    instead(command) {
+    mapFault(command) {
       // Fault scripts use a leadership transfer to get a particular leader. A user's Raft has no transfer, so the successor
       // starts an election instead.
-      if (whole !== undefined && command.type === 'transfer') return { type: 'campaign', node: command.to };
-      return barred.has(command.type) ? null : command;
+      if (completeRaft !== undefined && command.type === 'transfer') return { type: 'campaign', node: command.to };
+      return disabledCommands.has(command.type) ? null : command;
     },
-    counts: (harm) => whole === undefined || harm.kind !== 'violated' || !(isLeftOpen(harm.violation) || isHarmless(harm.violation)),
+    isFailure: (failure) =>
+      completeRaft === undefined ||
+      failure.kind !== 'violated' ||
+      !(isAllowedByPaper(failure.violation) || isHarmlessViolation(failure.violation)),
     safetyOnly,
-    keepsSetup: setup !== undefined,
+    hasFixedSetup: setup !== undefined,
   };
 }
 
 /** Returns whether a violation describes something that the built-in Raft never does, but that a correct implementation may do. */
-export function isLeftOpen({ detail }: Violation): boolean {
+export function isAllowedByPaper({ detail }: Violation): boolean {
   // A duplicated rejection lowers nextIndex twice, which only resends some entries.
   if (detail.kind === 'nextNotAfterMatch') return true;
   // Figure 2's own min(leaderCommit, index of last new entry) lowers commitIndex when a message ends before it.
@@ -79,7 +86,7 @@ export function isLeftOpen({ detail }: Violation): boolean {
  * Returns whether a violation contradicts the paper without endangering any data or election. In a user's complete Raft, such a
  * violation is only a remark and not a failure.
  */
-export function isHarmless({ detail }: Violation): boolean {
+export function isHarmlessViolation({ detail }: Violation): boolean {
   // A vote request promises nothing. If the candidate also becomes leader before its vote is saved, it can break Election Safety,
   // which is reported.
   if (detail.kind === 'voteNotDurable') return detail.isSaving === true;
@@ -88,7 +95,7 @@ export function isHarmless({ detail }: Violation): boolean {
   return detail.kind === 'matchFell' || detail.kind === 'preVoteBinds' || detail.kind === 'wonAndDoesNotLead';
 }
 
-function timed({ cluster, network, disk }: Omit<RunSetup, 'seed'>, seed: number): RunSetup {
+function withTimedNetwork({ cluster, network, disk }: Omit<RunSetup, 'seed'>, seed: number): RunSetup {
   return { seed, cluster, network: { ...network, mode: 'timed' }, disk: { fsyncMs: disk.fsyncMs } };
 }
 
@@ -98,10 +105,10 @@ const RARE_SIZES = [2, 6, 7];
  * Restricts a generated setup to what a Raft that implements only Figure 2 can run: at least two nodes, including those that run
  * the user's code, all of them voters, and no extensions such as PreVote.
  */
-function plain(drawn: RunSetup, { nodes = [] }: ClusterCode): RunSetup {
-  const least = Math.max(2, ...nodes.map((id) => Number(id.slice(1)) || 0));
+function figure2Setup(generated: RunSetup, { nodes = [] }: ClusterCode): RunSetup {
+  const minSize = Math.max(2, ...nodes.map((id) => Number(id.slice(1)) || 0));
   const options = {
-    ...drawn.cluster.options,
+    ...generated.cluster.options,
     noOpOnElection: false,
     preVote: false,
     checkQuorum: false,
@@ -110,15 +117,15 @@ function plain(drawn: RunSetup, { nodes = [] }: ClusterCode): RunSetup {
     maxSessions: null,
   };
   // User code counts its own majorities, and may get that wrong only for cluster sizes that are otherwise rarely generated.
-  const size = RARE_SIZES[drawn.seed % 24] ?? drawn.cluster.nodes.length;
-  return { ...drawn, cluster: freshCluster(Math.max(least, size), options) };
+  const size = RARE_SIZES[generated.seed % 24] ?? generated.cluster.nodes.length;
+  return { ...generated, cluster: freshCluster(Math.max(minSize, size), options) };
 }
 
 /** Removes from a generated setup the faults whose categories aren't in `faults`. */
-function within(faults: readonly HuntFault[], drawn: RunSetup): RunSetup {
-  const { cluster, network, disk } = drawn;
+function restrictToFaults(faults: readonly FaultCategory[], generated: RunSetup): RunSetup {
+  const { cluster, network, disk } = generated;
   return {
-    seed: drawn.seed,
+    seed: generated.seed,
     cluster: faults.includes('snapshots') ? cluster : { ...cluster, options: { ...cluster.options, snapshotThreshold: null } },
     network: faults.includes('messages') ? network : { ...network, loss: 0, duplicate: 0, reorder: false },
     disk: faults.includes('disks') ? disk : { fsyncMs: [0, 0] },
@@ -126,21 +133,21 @@ function within(faults: readonly HuntFault[], drawn: RunSetup): RunSetup {
 }
 
 /** Returns whether the user's code mentions both snapshot handlers. Code that doesn't is never asked to take a snapshot, or sent one. */
-function takesSnapshots({ text }: ClusterCode): boolean {
+function supportsSnapshots({ text }: ClusterCode): boolean {
   return /\bonSnapshot\b/.test(text) && /\bonInstallSnapshot\b/.test(text);
 }
 
 /** Creates a run with the same setup in which every node is the built-in Raft with the paper's rules, without user code or bugs. */
-export function paperRun(setup: RunSetup): WatchedRun {
+export function createReferenceRun(setup: RunSetup): CheckedRun {
   const { code: _code, ...cluster } = setup.cluster;
-  return new WatchedRun({ ...setup, cluster: { ...cluster, bugs: [] } }, paperRules, [], { spares: true });
+  return new CheckedRun({ ...setup, cluster: { ...cluster, bugs: [] } }, paperRules, [], { skipNeedlessRepairs: true });
 }
 
 /**
  * The properties whose violation clients can observe, or soon will. The other invariants are intermediate guarantees that lead up
  * to these.
  */
-const GRAVE = new Set([
+const SEVERE_PROPERTIES = new Set([
   'Election Safety',
   'Leader Append-Only',
   'Log Matching',
@@ -150,7 +157,7 @@ const GRAVE = new Set([
   'Linearizability',
 ]);
 
-export const GRAVEST = 2;
+export const MAX_SEVERITY = 2;
 
 /**
  * Ranks a failure from 0 to 2.
@@ -158,12 +165,12 @@ export const GRAVEST = 2;
  * - 1: another invariant is violated, or a node throws an error.
  * - 0: the cluster makes no progress.
  */
-export function gravity(harm: Harm): number {
-  if (harm.kind === 'stopped') return 1;
-  if (harm.kind === 'misled' || harm.kind === 'wrongResult') return GRAVEST;
-  if (harm.kind !== 'violated') return 0;
-  const { property, detail } = harm.violation;
+export function severityOf(failure: FailureKind): number {
+  if (failure.kind === 'stopped') return 1;
+  if (failure.kind === 'misled' || failure.kind === 'wrongResult') return MAX_SEVERITY;
+  if (failure.kind !== 'violated') return 0;
+  const { property, detail } = failure.violation;
   // A leader without a majority is bad because a second leader can follow. Rank it lower, so that the fuzzer looks for the run
   // that shows both.
-  return GRAVE.has(property) && detail.kind !== 'electedWithoutQuorum' ? GRAVEST : 1;
+  return SEVERE_PROPERTIES.has(property) && detail.kind !== 'electedWithoutQuorum' ? MAX_SEVERITY : 1;
 }

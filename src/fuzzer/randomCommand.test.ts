@@ -2,17 +2,17 @@ import { expect, it } from 'vitest';
 import { createPrng } from '../base/prng.ts';
 import { paperRules } from '../raft/rules.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
-import { randomFault, randomHand, randomRequest, randomSlowness } from './randomCommand.ts';
-import { drawnKinds } from './swarm.ts';
-import { WatchedRun } from './watchedRun.ts';
+import { randomFault, randomManualCommand, randomRequest, randomSlowness } from './randomCommand.ts';
+import { swarmCommandPolicy } from './swarm.ts';
+import { CheckedRun } from './watchedRun.ts';
 
 it('chance draws every kind of command that it is said to', () => {
-  const run = new WatchedRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk }, paperRules);
-  run.try({ type: 'crash', node: 'S1' });
+  const run = new CheckedRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk }, paperRules);
+  run.injectFault({ type: 'crash', node: 'S1' });
   const prng = createPrng(1);
-  const drawn = [randomFault, randomRequest, randomHand, randomSlowness].flatMap((draw) =>
+  const drawn = [randomFault, randomRequest, randomManualCommand, randomSlowness].flatMap((draw) =>
     Array.from({ length: 500 }, () => draw(prng, run.simulation).type),
   );
-  const wanted = Object.entries(drawnKinds).flatMap(([kind, when]) => (when === 'never' ? [] : [kind]));
+  const wanted = Object.entries(swarmCommandPolicy).flatMap(([kind, when]) => (when === 'never' ? [] : [kind]));
   expect(new Set(drawn)).toEqual(new Set(wanted));
 });

@@ -5,7 +5,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { ClientSettings } from '../trace/client.ts';
 import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
 import type { MessageId } from '../trace/names.ts';
-import { chance, pick, trustsClocks } from './randomSetup.ts';
+import { chance, pick, usesLeaseReads } from './randomSetup.ts';
 
 /** Returns a random fault or repair of a process, link, message, clock or disk. The command may not be applicable in the current state. */
 export function randomFault(prng: Prng, simulation: Simulation): RunCommand {
@@ -24,7 +24,7 @@ function processFault(prng: Prng, simulation: Simulation): RunCommand {
   ];
   if (repairs.length > 0 && chance(prng, 0.5)) return pick(prng, repairs);
   // Lease reads need leaders that last, so start no early elections in such runs. The `hands` arm and the fault scripts cover those.
-  const early: RunCommand[] = trustsClocks(simulation.setup)
+  const early: RunCommand[] = usesLeaseReads(simulation.setup)
     ? []
     : [
         { type: 'campaign', node },
@@ -52,8 +52,8 @@ function linkFault(prng: Prng, simulation: Simulation): RunCommand {
 }
 
 function messageFault(prng: Prng, simulation: Simulation): RunCommand {
-  const flying = simulation.inFlight();
-  const message: MessageId = flying.length === 0 ? 0 : pick(prng, flying).id;
+  const inFlight = simulation.inFlight();
+  const message: MessageId = inFlight.length === 0 ? 0 : pick(prng, inFlight).id;
   return pick<RunCommand>(prng, [
     { type: 'drop', message },
     { type: 'duplicate', message },
@@ -69,7 +69,7 @@ function otherFault(prng: Prng, simulation: Simulation): RunCommand {
   const node = randomNode(prng, simulation);
   const link = chance(prng, 0.5) ? randomLink(prng, simulation) : null;
   const { clockDriftBound } = simulation.setup.cluster.options;
-  const clocks: RunCommand[] = trustsClocks(simulation.setup)
+  const clocks: RunCommand[] = usesLeaseReads(simulation.setup)
     ? [{ type: 'clockRate', node, rate: pick(prng, [1, 1, 1 + clockDriftBound]) }]
     : [
         { type: 'clockRate', node, rate: pick(prng, [0.3, 0.5, 1, 1, 2, 5]) },
@@ -115,20 +115,20 @@ function randomLink(prng: Prng, simulation: Simulation): LinkEnd {
 // Requests to the cluster: writes (some in client sessions, with retries), reads, membership changes and leadership transfers.
 
 const KEYS = ['x', 'y', 'z'];
-const MOST_NODES = 9;
+const MAX_NODES = 9;
 
 /**
  * Returns a random request, usually addressed to a leader: a write, a read, a leadership transfer or a membership change. May
  * also add a node, or start or stop a client.
  */
 export function randomRequest(prng: Prng, simulation: Simulation): RunCommand {
-  const to = asked(prng, simulation);
+  const to = randomRecipient(prng, simulation);
   const draw = nextBelow(prng, 100);
   if (draw < 45) return { type: 'propose', to, command: randomDictCommand(prng, simulation, to) };
-  if (draw < 57) return inSession(prng, simulation, to);
+  if (draw < 57) return randomSessionRequest(prng, simulation, to);
   if (draw < 75) return randomRead(prng, simulation, to);
   if (draw < 82) return { type: 'transfer', from: to, to: randomNode(prng, simulation) };
-  if (draw < 85 && simulation.observed.length < MOST_NODES) {
+  if (draw < 85 && simulation.observed.length < MAX_NODES) {
     return { type: 'addNode', node: `S${simulation.observed.length + 1}` };
   }
   if (draw < 88) return randomClient(prng, simulation);
@@ -139,7 +139,7 @@ export function randomRequest(prng: Prng, simulation: Simulation): RunCommand {
 function randomClient(prng: Prng, simulation: Simulation): RunCommand {
   const client = pick(prng, ['k1', 'k2', 'k3']);
   if (chance(prng, 0.3)) return { type: 'stopClient', client };
-  const modes = trustsClocks(simulation.setup) ? (['lease', null] as const) : (['readIndex', 'log', null] as const);
+  const modes = usesLeaseReads(simulation.setup) ? (['lease', null] as const) : (['readIndex', 'log', null] as const);
   const settings: ClientSettings = {
     does: pick(prng, ['append', 'set', 'mixed']),
     key: pick(prng, ['k', 'l']),
@@ -161,7 +161,7 @@ function randomClient(prng: Prng, simulation: Simulation): RunCommand {
 }
 
 /** Picks the node to send a request to: a leader nine times out of ten, if there is one. */
-function asked(prng: Prng, simulation: Simulation): NodeId {
+function randomRecipient(prng: Prng, simulation: Simulation): NodeId {
   const leaders = simulation.observed.filter(({ node }) => node?.role === 'leader');
   return leaders.length > 0 && chance(prng, 0.9) ? pick(prng, leaders).id : randomNode(prng, simulation);
 }
@@ -183,11 +183,11 @@ function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp
  * Returns the next command of a client session. Retries the previous command instead if it wasn't acknowledged, and occasionally
  * even if it was.
  */
-function inSession(prng: Prng, simulation: Simulation, to: NodeId): RequestCommand {
+function randomSessionRequest(prng: Prng, simulation: Simulation, to: NodeId): RequestCommand {
   const client = pick(prng, ['c1', 'c2', 'c3']);
   const last = simulation.requests.findLast((request) => request.op === 'propose' && request.command?.client === client);
   const before = last?.op === 'propose' ? last.command : null;
-  if (before !== null && (!answeredFor(simulation, before) || chance(prng, 0.2))) {
+  if (before !== null && (!wasAcknowledged(simulation, before) || chance(prng, 0.2))) {
     return { type: 'propose', to, command: before };
   }
   const seq = (before?.seq ?? 0) + 1;
@@ -195,14 +195,14 @@ function inSession(prng: Prng, simulation: Simulation, to: NodeId): RequestComma
 }
 
 /** Returns whether any attempt of this session command got OK. */
-function answeredFor(simulation: Simulation, { client, seq }: DictCommand): boolean {
+function wasAcknowledged(simulation: Simulation, { client, seq }: DictCommand): boolean {
   return simulation.requests.some(
     (request) => request.op === 'propose' && request.command?.client === client && request.command?.seq === seq && request.status === 'ok',
   );
 }
 
 function randomRead(prng: Prng, simulation: Simulation, to: NodeId): RunCommand {
-  const modes = trustsClocks(simulation.setup)
+  const modes = usesLeaseReads(simulation.setup)
     ? (['lease', 'lease', 'readIndex', 'log', 'local'] as const)
     : (['readIndex', 'readIndex', 'log', 'local'] as const);
   return { type: 'read', to, key: pick(prng, [...KEYS, 'list']), mode: pick(prng, modes) };
@@ -230,7 +230,7 @@ function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunComma
  * Returns a random command that takes manual control of something that normally happens by itself: firing a timer early, holding
  * or completing a disk write, or processing a node's inbox out of order. The command may not be applicable in the current state.
  */
-export function randomHand(prng: Prng, simulation: Simulation): RunCommand {
+export function randomManualCommand(prng: Prng, simulation: Simulation): RunCommand {
   const { observed } = simulation;
   const paused = observed.filter(({ status }) => status === 'paused');
   const writing = observed.filter(({ id }) => simulation.waitingAt(id).writes.length > 0);

@@ -12,7 +12,7 @@ export function pick<T>(prng: Prng, from: readonly T[]): T {
 }
 
 /** Returns a copy of `from` in random order. */
-export function shuffled<T>(prng: Prng, from: readonly T[]): T[] {
+export function shuffledCopy<T>(prng: Prng, from: readonly T[]): T[] {
   const left = [...from];
   const order: T[] = [];
   while (left.length > 0) order.push(...left.splice(nextBelow(prng, left.length), 1));
@@ -65,7 +65,7 @@ function randomCluster(prng: Prng, sizes: readonly number[]): ClusterSetup {
  * Returns whether a fuzz run with this setup makes lease reads. Its faults must then keep all clocks within the drift bound, on
  * which leases rely (dissertation §6.4.1).
  */
-export function trustsClocks({ cluster }: RunSetup): boolean {
+export function usesLeaseReads({ cluster }: RunSetup): boolean {
   return cluster.options.checkQuorum && cluster.options.clockDriftBound > 0;
 }
 
@@ -74,7 +74,7 @@ export function trustsClocks({ cluster }: RunSetup): boolean {
  * only on the seed.
  */
 export function randomSetup(prng: Prng, seed: number, sizes: readonly number[] = ANY_SIZE): RunSetup {
-  const someTimes = [0, 0, 0.02, 0.1, 0.3];
+  const faultRates = [0, 0, 0.02, 0.1, 0.3];
   return {
     seed,
     cluster: randomCluster(prng, sizes),
@@ -87,8 +87,8 @@ export function randomSetup(prng: Prng, seed: number, sizes: readonly number[] =
         [0, 0],
         [0, 200],
       ] as const),
-      loss: pick(prng, someTimes),
-      duplicate: pick(prng, someTimes),
+      loss: pick(prng, faultRates),
+      duplicate: pick(prng, faultRates),
       reorder: chance(prng, 0.7),
     },
     disk: {

@@ -9,19 +9,19 @@ import { scheduleOf } from '../scenarios/schedule/schedule.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
-import type { Harm, KeptFind } from './huntFind.ts';
-import { type Quarry, quarryOf } from './quarry.ts';
-import { isLike, runFor } from './shrink.ts';
-import { awaitEnd, play, type ShrinkTrial } from './shrinkTrial.ts';
-import { WatchedRun } from './watchedRun.ts';
+import type { FailureKind, SavedCounterexample } from './huntFind.ts';
+import { type FuzzTarget, createFuzzTarget } from './quarry.ts';
+import { isSameFailure, createReproductionRun } from './shrink.ts';
+import { checkLivenessGoal, playCandidate, type ShrinkCandidate } from './shrinkTrial.ts';
+import { CheckedRun } from './watchedRun.ts';
 
 /** The outcome of replaying a saved counterexample. */
-export interface ReplayedFind {
+export interface ReplayResult {
   /**
    * The failure that the replay shows: one of the original property if that still fails, otherwise the first other one. Null if
    * the replay passes.
    */
-  readonly harm: Harm | null;
+  readonly harm: FailureKind | null;
   /** True if the linearizability check gave up, so that a replay without a failure proves nothing. */
   readonly isUndecided: boolean;
   readonly run: Run;
@@ -31,8 +31,8 @@ export interface ReplayedFind {
 }
 
 /** Replays a saved counterexample with the user code `code`. Without `code`, uses the built-in Raft with the counterexample's own bugs. */
-export function replayFind(kept: KeptFind, code?: ClusterCode): ReplayedFind {
-  const { finding, simulation, isUndecided } = playKeptWith(kept, code);
+export function replayCounterexample(saved: SavedCounterexample, code?: ClusterCode): ReplayResult {
+  const { finding, simulation, isUndecided } = replayAsCheckedRun(saved, code);
   return {
     harm: finding?.harm ?? null,
     isUndecided,
@@ -46,15 +46,23 @@ export function replayFind(kept: KeptFind, code?: ClusterCode): ReplayedFind {
  * Replays a saved counterexample like `replayCounterexample`, but returns the `CheckedRun` itself. If another property fails
  * first, replays once more to see whether the original one fails later.
  */
-export function playKeptWith(kept: KeptFind, code?: ClusterCode): WatchedRun {
-  const { setup } = scenarioOf(kept.scenario);
-  const quarry = quarryOf({ setup, ...(code && { code }) });
+export function replayAsCheckedRun(saved: SavedCounterexample, code?: ClusterCode): CheckedRun {
+  const { setup } = scenarioOf(saved.scenario);
+  const target = createFuzzTarget({ setup, ...(code && { code }) });
   const cluster = { ...setup.cluster, ...(code && { code }) };
-  const played = (counts: Quarry['counts']): WatchedRun =>
-    playKept(kept, new WatchedRun({ ...setup, cluster }, quarry.rules, [], { counts, spares: true, compares: null, mostEvents: 60_000 }));
-  const first = played(quarry.counts);
-  if (first.finding === null || first.finding.property === kept.property || kept.wait !== null) return first;
-  const same = played((harm) => harm.kind === 'violated' && harm.violation.property === kept.property);
+  const replayWith = (isFailure: FuzzTarget['isFailure']): CheckedRun =>
+    playSavedSteps(
+      saved,
+      new CheckedRun({ ...setup, cluster }, target.rules, [], {
+        isFailure,
+        skipNeedlessRepairs: true,
+        compareSteps: null,
+        maxEvents: 60_000,
+      }),
+    );
+  const first = replayWith(target.isFailure);
+  if (first.finding === null || first.finding.property === saved.property || saved.wait !== null) return first;
+  const same = replayWith((failure) => failure.kind === 'violated' && failure.violation.property === saved.property);
   return same.finding === null ? first : same;
 }
 
@@ -63,18 +71,18 @@ function scenarioOf(document: ScenarioDocument): Scenario {
 }
 
 /** Limits a replay, because faulty nodes may reply to each other for ever, and a step that delivers all messages would then never end. */
-const MOST_EVENTS_OF_STEPS = 60_000;
+const MAX_REPLAY_EVENTS = 60_000;
 
 /**
  * Plays the steps of a saved counterexample on a fresh `run` until the first failure. If there is none, checks the
  * counterexample's liveness goal. Returns `run`.
  */
-export function playKept({ scenario, wait }: Omit<KeptFind, 'property'>, run: WatchedRun): WatchedRun {
+export function playSavedSteps({ scenario, wait }: Omit<SavedCounterexample, 'property'>, run: CheckedRun): CheckedRun {
   const steps = scenarioPieces(scenarioOf(scenario), run.world, kindsOnly);
-  while (steps.next().done !== true && run.finding === null && run.simulation.eventCount < MOST_EVENTS_OF_STEPS);
+  while (steps.next().done !== true && run.finding === null && run.simulation.eventCount < MAX_REPLAY_EVENTS);
   const events = run.simulation.eventCount;
-  if (events >= MOST_EVENTS_OF_STEPS) run.report({ kind: 'overlong', events });
-  if (wait !== null && run.finding === null) awaitEnd(run, wait);
+  if (events >= MAX_REPLAY_EVENTS) run.report({ kind: 'overlong', events });
+  if (wait !== null && run.finding === null) checkLivenessGoal(run, wait);
   return run;
 }
 
@@ -82,22 +90,26 @@ export function playKept({ scenario, wait }: Omit<KeptFind, 'property'>, run: Wa
  * Converts a shrunk candidate into the steps of a saved counterexample, as few as still reproduce the failure `expected`. Null if
  * the failure doesn't occur when the candidate is played as a scenario.
  */
-export function* keptOf(quarry: Quarry, trial: ShrinkTrial, wanted: Harm): Pieces<null, Omit<KeptFind, 'property'> | null> {
-  const { wait, setup } = trial;
-  const run = runFor(quarry, setup, wanted);
-  play(run, { ...trial, wait: null });
+export function* toSavedSteps(
+  target: FuzzTarget,
+  candidate: ShrinkCandidate,
+  expected: FailureKind,
+): Pieces<null, Omit<SavedCounterexample, 'property'> | null> {
+  const { wait, setup } = candidate;
+  const run = createReproductionRun(target, setup, expected);
+  playCandidate(run, { ...candidate, wait: null });
   const exported = exportedRun(run.simulation, null);
   /** Returns the event at which a scenario shows the expected failure, or Infinity if it doesn't. */
-  const shownAt = (scenario: ScenarioDocument): number => {
-    const { finding } = playKept({ scenario, wait }, runFor(quarry, setup, wanted));
-    return finding !== null && isLike(finding.harm, wanted) ? finding.event : Infinity;
+  const failureEventOf = (scenario: ScenarioDocument): number => {
+    const { finding } = playSavedSteps({ scenario, wait }, createReproductionRun(target, setup, expected));
+    return finding !== null && isSameFailure(finding.harm, expected) ? finding.event : Infinity;
   };
-  const makeWorld = (start: RunSetup, commands: Run['commands']): WatchedRun['world'] =>
-    new WatchedRun(start, quarry.rules, commands, { compares: null }).world;
-  const byHand = setup.network.mode === 'manual' ? [scheduleOf(exported, makeWorld).document] : [];
-  const scenario = [...byHand, exportScenario(exported)].map(withoutCode).find((document) => shownAt(document) < Infinity);
+  const makeWorld = (start: RunSetup, commands: Run['commands']): CheckedRun['world'] =>
+    new CheckedRun(start, target.rules, commands, { compareSteps: null }).world;
+  const manualDocuments = setup.network.mode === 'manual' ? [scheduleOf(exported, makeWorld).document] : [];
+  const scenario = [...manualDocuments, exportScenario(exported)].map(withoutCode).find((document) => failureEventOf(document) < Infinity);
   if (scenario === undefined) return null;
-  return { scenario: byHand.length === 0 ? scenario : yield* terser(scenario, shownAt), wait };
+  return { scenario: manualDocuments.length === 0 ? scenario : yield* condenseSteps(scenario, failureEventOf), wait };
 }
 
 function withoutCode({ description: _description, cluster: { code: _code, ...cluster }, ...rest }: ScenarioDocument): ScenarioDocument {
@@ -108,12 +120,15 @@ function withoutCode({ description: _description, cluster: { code: _code, ...clu
  * Shortens a scenario without losing its failure. Replaces sequences of single deliveries with one step that delivers everything,
  * provided that the run grows by only a few events. Then removes the steps that aren't needed.
  */
-function* terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument) => number): Pieces<null, ScenarioDocument> {
-  const mostEvents = 2 * shownAt(document) + 10;
+function* condenseSteps(
+  document: ScenarioDocument,
+  failureEventOf: (document: ScenarioDocument) => number,
+): Pieces<null, ScenarioDocument> {
+  const maxEvents = 2 * failureEventOf(document) + 10;
   let steps = document.steps ?? [];
-  const takes = (from: number, count: number, ...instead: StepDocument[]): boolean => {
-    const fewer = steps.toSpliced(from, count, ...instead);
-    if (shownAt({ ...document, steps: fewer }) > mostEvents) return false;
+  const tryReplace = (from: number, count: number, ...replacement: StepDocument[]): boolean => {
+    const fewer = steps.toSpliced(from, count, ...replacement);
+    if (failureEventOf({ ...document, steps: fewer }) > maxEvents) return false;
     steps = fewer;
     return true;
   };
@@ -124,14 +139,14 @@ function* terser(document: ScenarioDocument, shownAt: (document: ScenarioDocumen
     const end = steps.findIndex((step, i) => i >= from && (!('deliver' in step || 'heartbeat' in step) || (i > from && 'at' in step)));
     for (let count = (end < 0 ? steps.length : end) - from; count >= 3; count -= 1) {
       const when = at === undefined ? {} : { at };
-      if (takes(from, count, { quiesce: true, ...when }) || takes(from, count, { settle: true, ...when })) break;
+      if (tryReplace(from, count, { quiesce: true, ...when }) || tryReplace(from, count, { settle: true, ...when })) break;
     }
   }
   for (let before = Infinity; steps.length < before;) {
     before = steps.length;
     yield null;
     // Keep `addNode` steps, because later steps can't refer to a node that never joined.
-    for (let at = steps.length - 1; at >= 0; at -= 1) if (!('addNode' in (steps[at] ?? {}))) takes(at, 1);
+    for (let at = steps.length - 1; at >= 0; at -= 1) if (!('addNode' in (steps[at] ?? {}))) tryReplace(at, 1);
   }
   return { ...document, steps };
 }

@@ -19,42 +19,54 @@
  */
 import type { Pieces } from '../base/pieces.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { type Harm, propertyOf } from './huntFind.ts';
-import { gravity, GRAVEST, paperRun, type Quarry } from './quarry.ts';
+import { type FailureKind, violatedPropertyName } from './huntFind.ts';
+import { severityOf, MAX_SEVERITY, createReferenceRun, type FuzzTarget } from './quarry.ts';
 import {
-  fewerNodes,
-  plainerStart,
-  plainMoves,
-  plainOptions,
-  preparedStarts,
-  quickDisks,
-  roundTimes,
+  reduceClusterSize,
+  simplifyStartState,
+  simplifyMoves,
+  resetOptionsToDefaults,
+  replacePrefixWithStartState,
+  makeDisksInstant,
+  simplifyTimes,
   type Simplifier,
-  withoutRoutine,
+  removeRoutineMoves,
 } from './simpler.ts';
-import { type FailedRun, play, timedTrial, type ShrinkTrial, trialsByHand } from './shrinkTrial.ts';
-import { type RunTerms, WatchedRun } from './watchedRun.ts';
+import { type FailedRun, playCandidate, timedCandidate, type ShrinkCandidate, manualCandidates } from './shrinkTrial.ts';
+import { type CheckedRunOptions, CheckedRun } from './watchedRun.ts';
 
 /** Starting a run costs about as much as this many events, and is charged to the budget accordingly. */
-const START_EVENTS = 30;
-const SHRINK_EVENTS = 50_000;
+const RUN_START_COST = 30;
+const SHRINK_EVENT_BUDGET = 50_000;
 /** Liveness failures get this multiple of the budget, because their replays have many more, but cheaper, events. */
-const WAIT_TIMES = 3;
+const LIVENESS_BUDGET_FACTOR = 3;
 /** Shrinking yields to its caller after about this many events. */
-const PIECE_EVENTS = 2000;
+const EVENTS_PER_YIELD = 2000;
 
 /** Returns whether two failures violate the same property with the same severity. */
-export function isLike(harm: Harm, wanted: Harm): boolean {
-  return propertyOf(harm) === propertyOf(wanted) && gravity(harm) === gravity(wanted);
+export function isSameFailure(failure: FailureKind, expected: FailureKind): boolean {
+  return violatedPropertyName(failure) === violatedPropertyName(expected) && severityOf(failure) === severityOf(expected);
 }
 
 /**
  * Creates a fresh run for reproducing the failure `expected`. If that failure has the highest severity, the run ignores all other
  * failures, so that a milder one on the way doesn't end it early.
  */
-export function runFor(quarry: Quarry, setup: RunSetup, wanted: Harm, terms: RunTerms = {}): WatchedRun {
-  const counts = (harm: Harm): boolean => quarry.counts(harm) && (gravity(wanted) < GRAVEST || isLike(harm, wanted));
-  return new WatchedRun(setup, quarry.rules, [], { counts, spares: true, compares: null, mostEvents: 60_000, ...terms });
+export function createReproductionRun(
+  target: FuzzTarget,
+  setup: RunSetup,
+  expected: FailureKind,
+  options: CheckedRunOptions = {},
+): CheckedRun {
+  const isFailure = (failure: FailureKind): boolean =>
+    target.isFailure(failure) && (severityOf(expected) < MAX_SEVERITY || isSameFailure(failure, expected));
+  return new CheckedRun(setup, target.rules, [], {
+    isFailure,
+    skipNeedlessRepairs: true,
+    compareSteps: null,
+    maxEvents: 60_000,
+    ...options,
+  });
 }
 
 /**
@@ -62,61 +74,61 @@ export function runFor(quarry: Quarry, setup: RunSetup, wanted: Harm, terms: Run
  * rules. Null if not even the original run meets these conditions. Yields regularly, with the number of events spent since the
  * previous yield.
  */
-export function* shrink(quarry: Quarry, failed: FailedRun): Pieces<number, ShrinkTrial | null> {
+export function* shrinkFailedRun(target: FuzzTarget, failed: FailedRun): Pieces<number, ShrinkCandidate | null> {
   const { finding } = failed;
-  const timed = timedTrial(failed);
-  const shrinking = new Shrinking(quarry, timed, finding.harm, SHRINK_EVENTS * (timed.wait === null ? 1 : WAIT_TIMES));
-  const starts = timed.wait === null && finding.event > 0 ? [...trialsByHand(failed, quarry.rules), timed] : [timed];
-  if (!(yield* shrinking.takeFirst(starts, true))) return null;
-  const ofSetup = quarry.keepsSetup ? [] : [plainOptions, fewerNodes];
-  const prepared: Simplifier = (trial) => preparedStarts(trial, shrinking.fresh(trial));
-  const routine: Simplifier = (trial) => withoutRoutine(trial, shrinking.fresh(trial));
+  const timed = timedCandidate(failed);
+  const shrinker = new Shrinker(target, timed, finding.harm, SHRINK_EVENT_BUDGET * (timed.wait === null ? 1 : LIVENESS_BUDGET_FACTOR));
+  const starts = timed.wait === null && finding.event > 0 ? [...manualCandidates(failed, target.rules), timed] : [timed];
+  if (!(yield* shrinker.acceptFirstFailing(starts, true))) return null;
+  const setupSimplifiers = target.hasFixedSetup ? [] : [resetOptionsToDefaults, reduceClusterSize];
+  const prepared: Simplifier = (candidate) => replacePrefixWithStartState(candidate, shrinker.createRun(candidate));
+  const routine: Simplifier = (candidate) => removeRoutineMoves(candidate, shrinker.createRun(candidate));
   // Apply the cheap simplifiers that remove the most first, so that the many replays of `removeMoves` are short.
-  yield* shrinking.simplify([routine, quickDisks, prepared], 1);
-  yield* shrinking.simplify([roundTimes, ...ofSetup], 1);
-  for (let before = ''; before !== shrinking.text && shrinking.goesOn;) {
-    before = shrinking.text;
-    yield* shrinking.leaveOut();
-    yield* shrinking.simplify([quickDisks, prepared, ...ofSetup, roundTimes, plainerStart, plainMoves], Infinity);
+  yield* shrinker.simplify([routine, makeDisksInstant, prepared], 1);
+  yield* shrinker.simplify([simplifyTimes, ...setupSimplifiers], 1);
+  for (let before = ''; before !== shrinker.bestKey && shrinker.hasBudget;) {
+    before = shrinker.bestKey;
+    yield* shrinker.removeMoves();
+    yield* shrinker.simplify([makeDisksInstant, prepared, ...setupSimplifiers, simplifyTimes, simplifyStartState, simplifyMoves], Infinity);
   }
-  yield shrinking.untold();
-  return shrinking.best;
+  yield shrinker.takeUnreportedEvents();
+  return shrinker.best;
 }
 
-class Shrinking {
-  best: ShrinkTrial;
-  readonly #quarry: Quarry;
-  readonly #wanted: Harm;
-  readonly #mostEvents: number;
+class Shrinker {
+  best: ShrinkCandidate;
+  readonly #target: FuzzTarget;
+  readonly #expected: FailureKind;
+  readonly #maxEvents: number;
   #spent = 0;
-  #told = 0;
+  #reported = 0;
   /** The keys of the short candidates already tried. Simplifiers offer the same candidates again after each success. */
-  readonly #refused = new Set<string>();
+  readonly #tried = new Set<string>();
 
-  constructor(quarry: Quarry, first: ShrinkTrial, wanted: Harm, mostEvents: number) {
+  constructor(target: FuzzTarget, first: ShrinkCandidate, expected: FailureKind, maxEvents: number) {
     this.best = first;
-    this.#quarry = quarry;
-    this.#wanted = wanted;
-    this.#mostEvents = mostEvents;
+    this.#target = target;
+    this.#expected = expected;
+    this.#maxEvents = maxEvents;
   }
 
-  get goesOn(): boolean {
-    return this.#spent < this.#mostEvents;
+  get hasBudget(): boolean {
+    return this.#spent < this.#maxEvents;
   }
 
-  get text(): string {
-    return textOf(this.best);
+  get bestKey(): string {
+    return cacheKeyOf(this.best);
   }
 
-  untold(): number {
-    const events = this.#spent - this.#told;
-    this.#told = this.#spent;
+  takeUnreportedEvents(): number {
+    const events = this.#spent - this.#reported;
+    this.#reported = this.#spent;
     return events;
   }
 
-  fresh({ setup }: ShrinkTrial): WatchedRun {
-    const run = runFor(this.#quarry, setup, this.#wanted);
-    this.#spent += START_EVENTS;
+  createRun({ setup }: ShrinkCandidate): CheckedRun {
+    const run = createReproductionRun(this.#target, setup, this.#expected);
+    this.#spent += RUN_START_COST;
     run.simulation.onEvent(() => (this.#spent += 1));
     return run;
   }
@@ -124,7 +136,7 @@ class Shrinking {
   /** Applies each simplifier in turn, until it offers no failing candidate or has succeeded `times` times. */
   *simplify(simplifiers: readonly Simplifier[], times: number): Pieces<number, void> {
     for (const simplifier of simplifiers) {
-      for (let left = times; left > 0 && (yield* this.takeFirst(simplifier(this.best)));) left -= 1;
+      for (let left = times; left > 0 && (yield* this.acceptFirstFailing(simplifier(this.best)));) left -= 1;
     }
   }
 
@@ -132,51 +144,51 @@ class Shrinking {
    * Removes moves by greedy delta debugging (Zeller), working backwards from the end. Starts with half of the moves at once and
    * halves the chunk size. Chunks of up to four moves, such as a message with its reply, are tried at every position.
    */
-  *leaveOut(): Pieces<number, void> {
+  *removeMoves(): Pieces<number, void> {
     for (let chunk = Math.ceil(this.best.moves.length / 2); chunk >= 1; chunk = chunk <= 4 ? chunk - 1 : Math.ceil(chunk / 2)) {
-      for (let end = this.best.moves.length; end > 0 && this.goesOn;) {
+      for (let end = this.best.moves.length; end > 0 && this.hasBudget;) {
         const from = Math.max(0, end - chunk);
-        const took = yield* this.takeFirst([{ ...this.best, moves: this.best.moves.toSpliced(from, end - from) }]);
+        const took = yield* this.acceptFirstFailing([{ ...this.best, moves: this.best.moves.toSpliced(from, end - from) }]);
         end = Math.min(this.best.moves.length, took || chunk > 4 ? from : end - 1);
       }
     }
   }
 
   /** Replaces `best` with the first of `candidates` that still fails. Returns whether there was one. */
-  *takeFirst(candidates: Iterable<ShrinkTrial>, atAnyCost = false): Pieces<number, boolean> {
+  *acceptFirstFailing(candidates: Iterable<ShrinkCandidate>, ignoreBudget = false): Pieces<number, boolean> {
     for (const candidate of candidates) {
-      if (!this.goesOn && !atAnyCost) return false;
-      if (this.#spent - this.#told > PIECE_EVENTS) yield this.untold();
-      const text = candidate.moves.length > 40 ? null : textOf(candidate);
-      if (text !== null && this.#refused.has(text)) continue;
-      if (text !== null) this.#refused.add(text);
-      if (this.#take(candidate)) return true;
+      if (!this.hasBudget && !ignoreBudget) return false;
+      if (this.#spent - this.#reported > EVENTS_PER_YIELD) yield this.takeUnreportedEvents();
+      const key = candidate.moves.length > 40 ? null : cacheKeyOf(candidate);
+      if (key !== null && this.#tried.has(key)) continue;
+      if (key !== null) this.#tried.add(key);
+      if (this.#tryAccept(candidate)) return true;
     }
     return false;
   }
 
-  #take(trial: ShrinkTrial): boolean {
-    const run = this.fresh(trial);
-    const moves = play(run, trial);
-    const { finding, passed } = run;
+  #tryAccept(candidate: ShrinkCandidate): boolean {
+    const run = this.createRun(candidate);
+    const moves = playCandidate(run, candidate);
+    const { finding, ignoredFailures } = run;
     // Reject a start state that already violates an invariant (at event 0), because it proves nothing about the nodes.
-    if (finding === null || (passed[0] ?? finding).event === 0 || !isLike(finding.harm, this.#wanted)) return false;
-    if (!run.isPaper && !this.#isCleanByThePaper(trial)) return false;
-    this.best = { ...trial, moves, until: trial.wait === null ? Math.min(trial.until, finding.time) : trial.until };
+    if (finding === null || (ignoredFailures[0] ?? finding).event === 0 || !isSameFailure(finding.harm, this.#expected)) return false;
+    if (!run.isReference && !this.#passesWithPaperRules(candidate)) return false;
+    this.best = { ...candidate, moves, until: candidate.wait === null ? Math.min(candidate.until, finding.time) : candidate.until };
     return true;
   }
 
-  #isCleanByThePaper(trial: ShrinkTrial): boolean {
-    const { setup, wait } = trial;
+  #passesWithPaperRules(candidate: ShrinkCandidate): boolean {
+    const { setup, wait } = candidate;
     // Starting from empty logs, the paper's rules are safe whatever happens, so no replay is needed.
     if (wait === null && setup.cluster.nodes.every(({ term }) => term === 0)) return true;
-    const paper = paperRun(setup);
-    play(paper, trial);
-    this.#spent += START_EVENTS + paper.simulation.eventCount;
-    return paper.finding === null;
+    const reference = createReferenceRun(setup);
+    playCandidate(reference, candidate);
+    this.#spent += RUN_START_COST + reference.simulation.eventCount;
+    return reference.finding === null;
   }
 }
 
-function textOf({ setup, ...rest }: ShrinkTrial): string {
+function cacheKeyOf({ setup, ...rest }: ShrinkCandidate): string {
   return JSON.stringify([{ ...setup, cluster: { ...setup.cluster, code: null } }, rest]);
 }

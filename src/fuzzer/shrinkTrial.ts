@@ -16,36 +16,36 @@ import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import { defaultDisk, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
 import { requireCatchUp } from './catchUp.ts';
-import { converge, healAll } from './converge.ts';
-import type { FindWait } from './huntFind.ts';
-import { requireLeaderOf } from './liveness.ts';
-import { type FuzzFinding, type WaitMark, WatchedRun } from './watchedRun.ts';
+import { requireConvergence, repairAllFaults } from './converge.ts';
+import type { LivenessGoal } from './huntFind.ts';
+import { requireLeaderInMajority } from './liveness.ts';
+import { type DetectedFailure, type LivenessCheckStart, CheckedRun } from './watchedRun.ts';
 
-export type TrialMove =
+export type ShrinkMove =
   /** Applies a command. In a timed run, `afterEvents` fixes its position among the events of the same instant. */
   | { readonly at: VirtualMs; readonly command: RunCommand; readonly afterEvents?: EventId }
   /** Delivers the message in flight that is most similar to `message`. If `again` is true, a copy stays in flight. */
   | { readonly at: VirtualMs; readonly message: Message; readonly again: boolean };
 
 /** A version of a failing run that the shrinker can simplify and replay. */
-export interface ShrinkTrial {
+export interface ShrinkCandidate {
   readonly setup: RunSetup;
-  readonly moves: readonly TrialMove[];
+  readonly moves: readonly ShrinkMove[];
   /** The time up to which a timed run continues, before its liveness check begins or it ends. */
   readonly until: VirtualMs;
   /** The liveness goal to check after the moves. Null if the moves themselves show the failure. */
-  readonly wait: FindWait | null;
+  readonly wait: LivenessGoal | null;
 }
 
 /** A recorded run with its failure, and the point at which its last liveness check began. */
 export interface FailedRun {
   readonly run: Run;
-  readonly finding: FuzzFinding;
-  readonly waiting: WaitMark | null;
+  readonly finding: DetectedFailure;
+  readonly waiting: LivenessCheckStart | null;
 }
 
 /** Converts a failed run into a candidate that keeps its timed network and applies its commands at their original times. */
-export function timedTrial({ run: { commands: all, version: _version, ...setup }, finding, waiting }: FailedRun): ShrinkTrial {
+export function timedCandidate({ run: { commands: all, version: _version, ...setup }, finding, waiting }: FailedRun): ShrinkCandidate {
   const mark = finding.harm.kind === 'violated' || finding.harm.kind === 'stopped' ? null : waiting;
   const commands = all.slice(0, mark?.commands);
   const moves = commands.filter(({ afterEvents }) => afterEvents < finding.event).map(({ time, ...rest }) => ({ at: time, ...rest }));
@@ -56,25 +56,29 @@ export function timedTrial({ run: { commands: all, version: _version, ...setup }
  * Converts a failed run into two candidates with a manual network and manual disks, in which every delivery, timeout and disk
  * write is an explicit move. The first has only the events that caused the failure. The second has all events up to the failure.
  */
-export function trialsByHand({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkTrial[] {
+export function manualCandidates({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkCandidate[] {
   const { commands, version: _version, ...setup } = run;
-  const happenings = record(new WatchedRun(setup, rules, commands, { compares: null }).world, event);
+  const happenings = record(new CheckedRun(setup, rules, commands, { compareSteps: null }).world, event);
   const named = harm.kind === 'violated' ? harm.violation.nodes : [];
   const latest = named.flatMap((id) => happenings.findLast((each) => each.event.node === id)?.event.id ?? []);
   const origins = originsOf(happenings);
-  const byHand = { ...setup, network: { ...defaultNetwork, mode: 'manual' as const }, disk: { ...defaultDisk, mode: 'manual' as const } };
+  const manualSetup = {
+    ...setup,
+    network: { ...defaultNetwork, mode: 'manual' as const },
+    disk: { ...defaultDisk, mode: 'manual' as const },
+  };
   return [coneOf(happenings, [event, ...latest]), happenings].map((part) => {
     const lastOf = new Map<number, Happening>();
     const originOf = ({ id }: Envelope): number => origins.get(id) ?? id;
     for (const each of part)
       if (each.event.kind === 'deliver' && each.event.message !== null) lastOf.set(originOf(each.event.message), each);
-    const moves = part.flatMap((each): TrialMove[] => {
+    const moves = part.flatMap((each): ShrinkMove[] => {
       const { kind, message, time: at } = each.event;
       if (kind === 'deliver' && message !== null) return [{ at, message: message.message, again: lastOf.get(originOf(message)) !== each }];
       const command = commandFor(each);
       return command === null ? [] : [{ at, command }];
     });
-    return { setup: byHand, moves, until: 0, wait: null };
+    return { setup: manualSetup, moves, until: 0, wait: null };
   });
 }
 
@@ -83,7 +87,7 @@ const WITH_CLOCKS = { led: null, timed: true, fromManual: false, gathers: false 
  * Commands that a manual run doesn't need. An undelivered message needs no partition or drop, and a node that gets no input
  * needn't be frozen.
  */
-const NEEDLESS: ReadonlySet<RunCommand['type']> = new Set(['partition', 'cut', 'heal', 'drop', 'pause', 'resume', 'slow']);
+const UNNEEDED_COMMANDS: ReadonlySet<RunCommand['type']> = new Set(['partition', 'cut', 'heal', 'drop', 'pause', 'resume', 'slow']);
 
 function commandFor(happening: Happening): RunCommand | null {
   const { event, before, completesWrite, clockDue } = happening;
@@ -95,7 +99,7 @@ function commandFor(happening: Happening): RunCommand | null {
     if (before?.leads === true) return { type: 'heartbeat', node };
     return before?.mayCampaign === true ? { type: 'campaign', node } : { type: 'timer', node, which: 'election' };
   }
-  if (kind !== 'command' || command === null || NEEDLESS.has(command.type) || !isCarriedOver(happening, WITH_CLOCKS)) return null;
+  if (kind !== 'command' || command === null || UNNEEDED_COMMANDS.has(command.type) || !isCarriedOver(happening, WITH_CLOCKS)) return null;
   // A request to a frozen node waits in its inbox, and appears again as a later event when it is handled.
   if (before?.status === 'paused' && happening.opensRequest !== null) return null;
   return command.type === 'advance' ? { ...command, look: false } : command;
@@ -105,87 +109,88 @@ function commandFor(happening: Happening): RunCommand | null {
  * Plays `candidate` on `run`, which must be a fresh run of its setup, until the first failure. Returns the moves that could be
  * applied, updated to what actually happened. `afterMove` is called after each of them.
  */
-export function play(run: WatchedRun, trial: ShrinkTrial, afterMove?: () => void): TrialMove[] {
-  const made = trial.setup.network.mode === 'manual' ? playByHand(run, trial.moves, afterMove) : playTimed(run, trial, afterMove);
-  if (trial.wait !== null && run.finding === null) awaitEnd(run, trial.wait);
-  return made;
+export function playCandidate(run: CheckedRun, candidate: ShrinkCandidate, afterMove?: () => void): ShrinkMove[] {
+  const applied =
+    candidate.setup.network.mode === 'manual' ? playManual(run, candidate.moves, afterMove) : playTimed(run, candidate, afterMove);
+  if (candidate.wait !== null && run.finding === null) checkLivenessGoal(run, candidate.wait);
+  return applied;
 }
 
 /** Continues `run` until it reaches the liveness goal, and reports a failure to `run` if it doesn't. */
-export function awaitEnd(run: WatchedRun, wait: FindWait): void {
-  if (wait.for === 'leader') return requireLeaderOf(run, wait.core);
-  if (wait.for === 'catchUp') return void requireCatchUp(run, wait);
-  healAll(run);
-  converge(run);
+export function checkLivenessGoal(run: CheckedRun, goal: LivenessGoal): void {
+  if (goal.for === 'leader') return requireLeaderInMajority(run, goal.core);
+  if (goal.for === 'catchUp') return void requireCatchUp(run, goal);
+  repairAllFaults(run);
+  requireConvergence(run);
 }
 
 /**
  * Applies each command at its time. Among events of the same instant, keeps the command as close to its original position as the
  * removed moves allow.
  */
-function playTimed(run: WatchedRun, { moves, until }: ShrinkTrial, afterMove?: () => void): TrialMove[] {
+function playTimed(run: CheckedRun, { moves, until }: ShrinkCandidate, afterMove?: () => void): ShrinkMove[] {
   const { simulation } = run;
-  const made: TrialMove[] = [];
+  const applied: ShrinkMove[] = [];
   let shift = 0;
   for (const move of moves) {
     if (!('command' in move)) continue;
     const { at, afterEvents, command } = move;
     for (let next = simulation.nextEventAt(); run.finding === null; next = simulation.nextEventAt()) {
       if (next === null || next > at || (next === at && simulation.eventCount >= (afterEvents ?? Infinity) + shift)) break;
-      run.one(at);
+      run.step(at);
     }
     if (run.finding !== null) break;
-    if (simulation.now < at && (simulation.nextEventAt() ?? Infinity) > at) run.one(at);
+    if (simulation.now < at && (simulation.nextEventAt() ?? Infinity) > at) run.step(at);
     const before = simulation.eventCount;
-    if (!run.give(command)) continue;
-    made.push(afterEvents === undefined ? move : { ...move, afterEvents: before });
+    if (!run.apply(command)) continue;
+    applied.push(afterEvents === undefined ? move : { ...move, afterEvents: before });
     shift = before - (afterEvents ?? before);
     afterMove?.();
   }
-  run.to(until);
-  return made;
+  run.runUntil(until);
+  return applied;
 }
 
-function playByHand(run: WatchedRun, moves: readonly TrialMove[], afterMove?: () => void): TrialMove[] {
+function playManual(run: CheckedRun, moves: readonly ShrinkMove[], afterMove?: () => void): ShrinkMove[] {
   const { simulation } = run;
-  const made: TrialMove[] = [];
-  const flying: Envelope[] = [];
+  const applied: ShrinkMove[] = [];
+  const inFlight: Envelope[] = [];
   simulation.onEvent(({ sent, removed }) => {
-    if (removed.length === 0) flying.push(...sent);
+    if (removed.length === 0) inFlight.push(...sent);
   });
   for (const move of moves) {
     if (run.finding !== null) break;
     simulation.passTo(move.at);
     if ('command' in move) {
-      if (!run.give(move.command)) continue;
-      made.push(move);
+      if (!run.apply(move.command)) continue;
+      applied.push(move);
     } else {
-      const [envelope] = flying.splice(mostLike(flying, move.message), 1);
+      const [envelope] = inFlight.splice(indexOfMostSimilar(inFlight, move.message), 1);
       if (envelope === undefined) continue;
-      if (move.again) run.give({ type: 'duplicate', message: envelope.id });
-      run.give({ type: 'deliver', message: envelope.id });
-      made.push({ ...move, message: envelope.message });
+      if (move.again) run.apply({ type: 'duplicate', message: envelope.id });
+      run.apply({ type: 'deliver', message: envelope.id });
+      applied.push({ ...move, message: envelope.message });
     }
-    run.to(simulation.now);
+    run.runUntil(simulation.now);
     afterMove?.();
   }
-  return made;
+  return applied;
 }
 
 /**
  * Returns the index of the message that has the same type, sender and receiver as `wanted`, and the most fields in common with
  * it. Returns `inFlight.length` if there is none.
  */
-function mostLike(flying: readonly Envelope[], wanted: Message): number {
-  let [best, most] = [flying.length, -1];
-  flying.forEach(({ message }, at) => {
+function indexOfMostSimilar(inFlight: readonly Envelope[], wanted: Message): number {
+  let [best, bestScore] = [inFlight.length, -1];
+  inFlight.forEach(({ message }, at) => {
     if (message.type !== wanted.type || message.from !== wanted.from || message.to !== wanted.to) return;
-    let same = 0;
+    let score = 0;
     for (const [field, value] of Object.entries(wanted)) {
       const other: unknown = Reflect.get(message, field);
-      if (Array.isArray(value) ? Array.isArray(other) && other.length === value.length : other === value) same += 1;
+      if (Array.isArray(value) ? Array.isArray(other) && other.length === value.length : other === value) score += 1;
     }
-    if (same >= most) [best, most] = [at, same];
+    if (score >= bestScore) [best, bestScore] = [at, score];
   });
   return best;
 }

@@ -6,11 +6,11 @@ import { nextBelow, type Prng } from '../base/prng.ts';
 import type { NodeId, ReadMode } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
-import { randomHand, randomFault, randomRequest } from './randomCommand.ts';
-import { chance, pick, trustsClocks } from './randomSetup.ts';
-import type { WatchedRun } from './watchedRun.ts';
+import { randomManualCommand, randomFault, randomRequest } from './randomCommand.ts';
+import { chance, pick, usesLeaseReads } from './randomSetup.ts';
+import type { CheckedRun } from './watchedRun.ts';
 
-export const FEW_NODES: readonly number[] = [3, 3, 3, 3, 4, 5];
+export const SMALL_CLUSTER_SIZES: readonly number[] = [3, 3, 3, 3, 4, 5];
 
 /**
  * Says for every command type whether a swarm run may leave it out (`optional`), always allows it, or never generates it.
@@ -18,7 +18,7 @@ export const FEW_NODES: readonly number[] = [3, 3, 3, 3, 4, 5];
  * Add a new command type both here and to `randomCommand.ts`; a test checks that the two agree. Add it at the end, or every seed
  * would produce a different run.
  */
-export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always' | 'never'>> = {
+export const swarmCommandPolicy: Readonly<Record<CommandType, 'optional' | 'always' | 'never'>> = {
   campaign: 'optional',
   heartbeat: 'optional',
   crash: 'optional',
@@ -54,54 +54,54 @@ export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always' | 'n
   // The fuzzer doesn't generate code.
   code: 'never',
 };
-const OPTIONAL = (Object.keys(drawnKinds) as CommandType[]).filter((kind) => drawnKinds[kind] === 'optional');
-const MOST_DRAWS = 20;
+const OPTIONAL_COMMANDS = (Object.keys(swarmCommandPolicy) as CommandType[]).filter((kind) => swarmCommandPolicy[kind] === 'optional');
+const MAX_DRAWS = 20;
 
 /** The commands that one swarm run may use. The numbers are the probabilities of each kind of action per step. */
-export interface Mixture {
+export interface CommandMix {
   /** The command types that this run leaves out. */
-  readonly without: ReadonlySet<CommandType>;
+  readonly excludedCommands: ReadonlySet<CommandType>;
   readonly faults: number;
   readonly requests: number;
   /** The probability of writing to the newest leader and then reading from the other nodes that believe they lead. */
-  readonly rivals: number;
+  readonly staleLeaderProbes: number;
   /** The probability of manually triggering something that normally happens by itself, such as a timer. */
-  readonly hands: number;
+  readonly manualCommands: number;
 }
 
 /** Returns a random mix that leaves out each optional command type with probability ½. Repairs are never left out. */
-export function randomMixture(prng: Prng): Mixture {
+export function randomCommandMix(prng: Prng): CommandMix {
   return {
-    without: new Set(OPTIONAL.filter(() => chance(prng, 0.5))),
+    excludedCommands: new Set(OPTIONAL_COMMANDS.filter(() => chance(prng, 0.5))),
     faults: pick(prng, [0.02, 0.1, 0.25]),
     requests: pick(prng, [0.02, 0.1, 0.25]),
-    rivals: pick(prng, [0, 0.02, 0.1]),
-    hands: 0,
+    staleLeaderProbes: pick(prng, [0, 0.02, 0.1]),
+    manualCommands: 0,
   };
 }
 
 /** Continues `run` for about `events` more events, or until it fails, injecting random commands from `mix`. */
-export function swarm(run: WatchedRun, prng: Prng, mixture: Mixture, events: number): void {
+export function runSwarm(run: CheckedRun, prng: Prng, mix: CommandMix, events: number): void {
   const { simulation } = run;
-  const { faults, requests, rivals, hands } = mixture;
+  const { faults, requests, staleLeaderProbes, manualCommands } = mix;
   const end = simulation.eventCount + events;
   const draw = (make: typeof randomFault): void => {
-    for (let draws = 0; draws < MOST_DRAWS; draws += 1) {
+    for (let draws = 0; draws < MAX_DRAWS; draws += 1) {
       const command: RunCommand = make(prng, simulation);
-      if (!mixture.without.has(command.type)) return void run.try(command);
+      if (!mix.excludedCommands.has(command.type)) return void run.injectFault(command);
     }
   };
   while (simulation.eventCount < end && run.finding === null) {
     if (chance(prng, faults)) draw(randomFault);
     else if (chance(prng, requests)) draw(randomRequest);
-    else if (hands > 0 && chance(prng, hands)) draw(randomHand);
-    else if (rivals > 0 && chance(prng, rivals)) readWhatIsWrittenElsewhere(run, prng);
-    else if (!run.one(Infinity)) run.try(randomFault(prng, simulation));
+    else if (manualCommands > 0 && chance(prng, manualCommands)) draw(randomManualCommand);
+    else if (staleLeaderProbes > 0 && chance(prng, staleLeaderProbes)) probeStaleLeaders(run, prng);
+    else if (!run.step(Infinity)) run.injectFault(randomFault(prng, simulation));
   }
 }
 
 /** Returns a random integer from `low` to `high`, inclusive. */
-export function someOf(prng: Prng, low: number, high: number): number {
+export function randomIntBetween(prng: Prng, low: number, high: number): number {
   return low + nextBelow(prng, high - low + 1);
 }
 
@@ -109,10 +109,10 @@ export function someOf(prng: Prng, low: number, high: number): number {
 // leader (dissertation §6.4).
 
 const KEY = 'x';
-const MOST_EVENTS_TO_WRITE = 60;
+const MAX_EVENTS_PER_WRITE = 60;
 
 /** Returns the nodes that believe they are the leader, highest term first. */
-export function believers({ observed }: Simulation): NodeId[] {
+export function claimedLeaders({ observed }: Simulation): NodeId[] {
   const leaders = observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
   return leaders.sort((a, b) => b.currentTerm - a.currentTerm).map(({ id }) => id);
 }
@@ -121,25 +121,25 @@ export function believers({ observed }: Simulation): NodeId[] {
  * Tries to provoke a stale read if several nodes believe they are the leader. Writes a new value through the newest one and, once
  * the write gets OK, reads it from the others.
  */
-export function readWhatIsWrittenElsewhere(run: WatchedRun, prng: Prng): void {
+export function probeStaleLeaders(run: CheckedRun, prng: Prng): void {
   const { simulation } = run;
-  const [newest, ...rivals] = believers(simulation);
-  if (newest === undefined || rivals.length === 0) return;
-  if (write(run, newest)) for (const rival of rivals) readFrom(run, prng, rival);
+  const [newest, ...staleLeaders] = claimedLeaders(simulation);
+  if (newest === undefined || staleLeaders.length === 0) return;
+  if (writeAndWait(run, newest)) for (const rival of staleLeaders) sendLinearizableRead(run, prng, rival);
 }
 
 /** Proposes a new value to node `to` and runs a few events. Returns whether the write got OK in that time. */
-export function write(run: WatchedRun, to: NodeId): boolean {
+export function writeAndWait(run: CheckedRun, to: NodeId): boolean {
   const { simulation } = run;
-  run.try({ type: 'propose', to, command: { set: [KEY, `v${simulation.requests.length + 1}`] } });
+  run.injectFault({ type: 'propose', to, command: { set: [KEY, `v${simulation.requests.length + 1}`] } });
   const request = simulation.requests.at(-1)?.id ?? 0;
   const isOk = (): boolean => simulation.requests[request - 1]?.status === 'ok';
-  for (let left = MOST_EVENTS_TO_WRITE; left > 0 && !isOk() && run.finding === null; left -= 1) if (!run.one(Infinity)) break;
+  for (let left = MAX_EVENTS_PER_WRITE; left > 0 && !isOk() && run.finding === null; left -= 1) if (!run.step(Infinity)) break;
   return isOk();
 }
 
 /** Asks node `to` for the key that `writeAndWait` writes, using a random read mode that must be linearizable. */
-export function readFrom(run: WatchedRun, prng: Prng, to: NodeId): void {
-  const modes: readonly ReadMode[] = trustsClocks(run.simulation.setup) ? ['lease', 'readIndex'] : ['readIndex'];
-  run.try({ type: 'read', to, key: KEY, mode: pick(prng, modes) });
+export function sendLinearizableRead(run: CheckedRun, prng: Prng, to: NodeId): void {
+  const modes: readonly ReadMode[] = usesLeaseReads(run.simulation.setup) ? ['lease', 'readIndex'] : ['readIndex'];
+  run.injectFault({ type: 'read', to, key: KEY, mode: pick(prng, modes) });
 }

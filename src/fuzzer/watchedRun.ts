@@ -12,16 +12,16 @@ import { Simulation } from '../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { besideFigure2, besideTheCore, comparedRules } from './departure.ts';
-import { type Departure, type FindWait, type Harm, propertyOf } from './huntFind.ts';
+import { compareStepsWithFigure2, compareStepsWithCore, compareRulesWithPaper } from './departure.ts';
+import { type Divergence, type LivenessGoal, type FailureKind, violatedPropertyName } from './huntFind.ts';
 
 /**
  * A failure together with the event and the virtual time at which it was detected. `property` names the violated property, and
  * `harm` holds the details.
  */
-export interface FuzzFinding {
+export interface DetectedFailure {
   readonly property: string;
-  readonly harm: Harm;
+  readonly harm: FailureKind;
   readonly event: number;
   readonly time: VirtualMs;
 }
@@ -31,98 +31,98 @@ export interface FuzzFinding {
  * paper's rules had a sixth of this. Without a limit, a livelocked run would keep the fuzzer busy for minutes and look like a
  * hang.
  */
-export const MOST_EVENTS = 200_000;
+export const DEFAULT_MAX_RUN_EVENTS = 200_000;
 
 /** Controls which faults may be injected into a checked run, and which failures end it. */
-export interface RunTerms {
-  readonly mostEvents?: number;
+export interface CheckedRunOptions {
+  readonly maxEvents?: number;
   /** Returns the command to apply in place of an injected fault, or null to skip it. */
-  readonly instead?: (command: RunCommand) => RunCommand | null;
+  readonly mapFault?: (command: RunCommand) => RunCommand | null;
   /** Returns whether a failure ends the run. If not, it is added to `ignoredFailures` and the run continues. */
-  readonly counts?: (harm: Harm) => boolean;
+  readonly isFailure?: (failure: FailureKind) => boolean;
   /** Skips the liveness checks. */
   readonly safetyOnly?: boolean;
   /** Leaves out repair commands when there is nothing to repair, to keep a run short for a human reader. */
-  readonly spares?: boolean;
+  readonly skipNeedlessRepairs?: boolean;
   /**
    * Controls the comparison with the paper. True compares every step in full and fills `divergences`. Null turns the comparison
    * off. By default, it does only as much as the fuzzer's guidance needs.
    */
-  readonly compares?: true | null;
+  readonly compareSteps?: true | null;
 }
 
 /**
  * The point in a run at which fault injection ended and a liveness check began. `wait` is the check's goal, and `commands` and
  * `events` count what had happened by then.
  */
-export interface WaitMark {
-  readonly wait: FindWait;
+export interface LivenessCheckStart {
+  readonly wait: LivenessGoal;
   readonly commands: number;
   readonly events: EventId;
   readonly time: VirtualMs;
 }
 
 /** A simulation that checks every invariant after every event and records the first failure. */
-export class WatchedRun {
+export class CheckedRun {
   readonly simulation: Simulation;
   readonly rules: Rules;
-  readonly terms: RunTerms;
+  readonly options: CheckedRunOptions;
   /**
    * True if the run has a user's complete Raft, rather than no user code or a single rule. Only the state that Figure 2 names can
    * be read from such nodes.
    */
-  readonly isForeign: boolean;
+  readonly runsUserCode: boolean;
   /** True if all nodes run the built-in Raft with the paper's rules unchanged. */
-  readonly isPaper: boolean;
+  readonly isReference: boolean;
   /** The first failure that counts, or null. The run need not continue after it. */
-  finding: FuzzFinding | null = null;
+  finding: DetectedFailure | null = null;
   /** The earlier failures that `options.isFailure` rejected. */
-  readonly passed: FuzzFinding[] = [];
+  readonly ignoredFailures: DetectedFailure[] = [];
   /** The events in which a node decided differently from the paper. */
-  readonly infected: EventId[] = [];
+  readonly divergentEvents: EventId[] = [];
   /** The details of those divergences by event, where they are known. */
-  readonly departures = new Map<EventId, Departure>();
+  readonly divergences = new Map<EventId, Divergence>();
   /** The start of the most recent liveness check. Null if there hasn't been one. */
-  waiting: WaitMark | null = null;
+  waiting: LivenessCheckStart | null = null;
   readonly #host: InlineHost;
   readonly #checker: Checker;
-  #differed: Departure | boolean = false;
+  #pendingDivergence: Divergence | boolean = false;
 
-  constructor(setup: RunSetup, rules: Rules, commands: readonly RecordedCommand[] = [], terms: RunTerms = {}) {
+  constructor(setup: RunSetup, rules: Rules, commands: readonly RecordedCommand[] = [], options: CheckedRunOptions = {}) {
     const { code } = setup.cluster;
     this.rules = rules;
-    this.terms = terms;
-    this.isForeign = code !== undefined && code.rule === undefined;
-    this.isPaper = code === undefined && rules === paperRules;
+    this.options = options;
+    this.runsUserCode = code !== undefined && code.rule === undefined;
+    this.isReference = code === undefined && rules === paperRules;
     const simulation = Simulation.create(setup, commands);
     this.simulation = simulation;
-    this.#host = new InlineHost(this.#program(setup));
+    this.#host = new InlineHost(this.#createProgram(setup));
     for (const start of simulation.boot()) simulation.booted(start.id, this.#host.start(start));
     const checker = createChecker(setup.cluster, simulation.observed);
     this.#checker = checker;
     for (const violation of checker.violations) this.report({ kind: 'violated', violation });
     simulation.onEvent((event, observed) => {
-      if (this.#differed !== false) this.infected.push(event.id);
-      if (typeof this.#differed === 'object') this.departures.set(event.id, this.#differed);
-      this.#differed = false;
+      if (this.#pendingDivergence !== false) this.divergentEvents.push(event.id);
+      if (typeof this.#pendingDivergence === 'object') this.divergences.set(event.id, this.#pendingDivergence);
+      this.#pendingDivergence = false;
       for (const violation of checker.afterEvent(event, observed, simulation.requests)) this.report({ kind: 'violated', violation });
       if (event.error !== null)
         this.report({ kind: 'stopped', node: event.node ?? '', error: event.error, ...(event.slip && { slip: event.slip }) });
     });
   }
 
-  #program({ cluster }: RunSetup): NodeProgram {
+  #createProgram({ cluster }: RunSetup): NodeProgram {
     const { code } = cluster;
-    const { compares } = this.terms;
-    const departed = (departure: Departure): void => void (this.#differed = departure);
+    const { compareSteps } = this.options;
+    const onDivergence = (divergence: Divergence): void => void (this.#pendingDivergence = divergence);
     if (code === undefined) {
-      if (compares === null || this.isPaper) return new CoreProgram(this.rules);
-      const program = new CoreProgram(comparedRules(this.rules, () => (this.#differed ||= true)));
-      return compares === true ? besideTheCore(program, departed) : program;
+      if (compareSteps === null || this.isReference) return new CoreProgram(this.rules);
+      const program = new CoreProgram(compareRulesWithPaper(this.rules, () => (this.#pendingDivergence ||= true)));
+      return compareSteps === true ? compareStepsWithCore(program, onDivergence) : program;
     }
     const program = programOf(cluster);
-    if (compares === null) return program;
-    return this.isForeign ? besideFigure2(program, code.nodes, departed) : besideTheCore(program, departed);
+    if (compareSteps === null) return program;
+    return this.runsUserCode ? compareStepsWithFigure2(program, code.nodes, onDivergence) : compareStepsWithCore(program, onDivergence);
   }
 
   /** True if the linearizability check gave up, so that property is neither confirmed nor violated. */
@@ -131,24 +131,24 @@ export class WatchedRun {
   }
 
   /** Records a failure at the current event, unless the run has already failed. */
-  report(harm: Harm): void {
+  report(failure: FailureKind): void {
     if (this.finding !== null) return;
     const { eventCount: event, now: time } = this.simulation;
-    const finding = { property: propertyOf(harm), harm, event, time };
+    const finding = { property: violatedPropertyName(failure), harm: failure, event, time };
     // A run that has hit its event limit can't continue, so that failure is never ignored.
-    if (harm.kind === 'overlong' || (this.terms.counts?.(harm) ?? true)) this.finding = finding;
-    else this.passed.push(finding);
+    if (failure.kind === 'overlong' || (this.options.isFailure?.(failure) ?? true)) this.finding = finding;
+    else this.ignoredFailures.push(finding);
   }
 
   /** Records that fault injection ends here, and that the run only waits for `goal` from now on. */
-  waitFor(wait: FindWait): void {
+  beginLivenessCheck(goal: LivenessGoal): void {
     const { commandsDone: commands, eventCount: events, now: time } = this.simulation;
-    this.waiting = { wait, commands, events, time };
+    this.waiting = { wait: goal, commands, events, time };
   }
 
   /** Runs the next event if one is due by `until`, and returns whether it did. Reports a failure if the run has reached its event limit. */
-  one(until: VirtualMs): boolean {
-    return this.simulation.eventCount < (this.terms.mostEvents ?? MOST_EVENTS) ? this.#next(until) : this.#giveUp();
+  step(until: VirtualMs): boolean {
+    return this.simulation.eventCount < (this.options.maxEvents ?? DEFAULT_MAX_RUN_EVENTS) ? this.#next(until) : this.#giveUp();
   }
 
   #next(until: VirtualMs): boolean {
@@ -166,23 +166,23 @@ export class WatchedRun {
   }
 
   /** Runs all events up to the time `until`, or up to the first failure. */
-  to(until: VirtualMs): void {
-    while (this.finding === null && this.one(until));
+  runUntil(until: VirtualMs): void {
+    while (this.finding === null && this.step(until));
   }
 
   /** Applies a fault or request, as mapped by `options.mapFault`. Returns false if it is forbidden or not applicable now. */
-  try(command: RunCommand): boolean {
-    const allowed = this.terms.instead === undefined ? command : this.terms.instead(command);
-    return allowed !== null && this.give(allowed);
+  injectFault(command: RunCommand): boolean {
+    const allowed = this.options.mapFault === undefined ? command : this.options.mapFault(command);
+    return allowed !== null && this.apply(allowed);
   }
 
   /** Applies a repair, which `options.mapFault` can't forbid. Skips it if it isn't needed and `options.skipNeedlessRepairs` is set. */
-  mend(command: RunCommand, isNeeded: boolean): void {
-    if (isNeeded || this.terms.spares !== true) this.give(command);
+  repair(command: RunCommand, isNeeded: boolean): void {
+    if (isNeeded || this.options.skipNeedlessRepairs !== true) this.apply(command);
   }
 
   /** Applies `command` if it is applicable now, and returns whether it was. */
-  give(command: RunCommand): boolean {
+  apply(command: RunCommand): boolean {
     if (this.simulation.whyNot(command) !== null) return false;
     this.simulation.command(command);
     this.#next(this.simulation.now);
@@ -194,7 +194,8 @@ export class WatchedRun {
     return {
       simulation: this.simulation,
       runOne: (until) => runOne(this.simulation, this.#host, until),
-      violations: () => [...this.passed, this.finding].flatMap((each) => (each?.harm.kind === 'violated' ? [each.harm.violation] : [])),
+      violations: () =>
+        [...this.ignoredFailures, this.finding].flatMap((each) => (each?.harm.kind === 'violated' ? [each.harm.violation] : [])),
       linearizable: () => null,
       traceHash: () => '',
     };

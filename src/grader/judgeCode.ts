@@ -5,10 +5,10 @@
  */
 import type { Pieces } from '../base/pieces.ts';
 import { programOf } from '../hosts/nodeProgram.ts';
-import { type CodeLens, mendingChange } from '../fuzzer/blame.ts';
-import { hunt } from '../fuzzer/hunt.ts';
-import { type Harm, type HuntEvidence, isConclusive } from '../fuzzer/huntFind.ts';
-import { replayFind } from '../fuzzer/replayFind.ts';
+import { type BlameContext, findFaultyChange } from '../fuzzer/blame.ts';
+import { runFuzzer } from '../fuzzer/hunt.ts';
+import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/huntFind.ts';
+import { replayCounterexample } from '../fuzzer/replayFind.ts';
 import { loadRaft } from '../userCode/loadCode.ts';
 import { checkCode } from '../userCode/runCode.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../userCode/texts/variants.ts';
@@ -37,7 +37,7 @@ export interface CodeReading {
   /** Returns whether the code persists fields of its own, which the prepared disks of spec tests lack. */
   keepsMore?(text: string): boolean;
   /** The means to trace the code and blame a line. Null if that is impossible, as for an external program. */
-  readonly lens: CodeLens | null;
+  readonly lens: BlameContext | null;
 }
 
 /** Fields that a prepared disk either has, or that correctly start out empty. */
@@ -58,7 +58,7 @@ const PREPARED = [
 export const asJavaScript: CodeReading = {
   takesSnapshots: (text) => checkCode(text).snapshots,
   keepsMore: (text) => checkCode(text).runs && loadRaft(text).persistent.some((field) => !PREPARED.includes(field)),
-  lens: { trace: traceEvent, rightTexts: [WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] },
+  lens: { trace: traceEvent, correctSources: [WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] },
 };
 
 /** The fuzzer's budget, in events: about a second on one core, plus half a second to find a shorter counterexample. */
@@ -99,13 +99,13 @@ function lineInTrace(mismatch: TestMismatch, trace: CodeTrace | null, text: stri
   return text.split('\n').findIndex((each) => /\bpersistentState\b.*=/.test(each)) + 1 || null;
 }
 
-function harmOfFind(found: Harm): CodeHarm {
+function harmOfFind(found: FailureKind): CodeHarm {
   if (found.kind === 'violated') return harmOfViolation(found.violation);
   if (found.kind === 'misled' && found.told === 'ok' && found.times === 0) return 'losesData';
   return found.kind === 'misled' || found.kind === 'wrongResult' ? 'unsafe' : 'noProgress';
 }
 
-function huntedFinding(found: Harm, run: Run, event: EventId): TestFinding {
+function huntedFinding(found: FailureKind, run: Run, event: EventId): TestFinding {
   const node = found.kind === 'stopped' ? found.node : found.kind === 'violated' ? (found.violation.nodes[0] ?? null) : null;
   return { mismatch: { kind: 'hunted', found }, scene: 0, harm: harmOfFind(found), run, event, node, line: null };
 }
@@ -114,7 +114,7 @@ function huntedFinding(found: Harm, run: Run, event: EventId): TestFinding {
  * Builds a skipped verdict for runs that show neither a pass nor a failure. There is no run to display, so the finding has an
  * empty one.
  */
-function inconclusiveVerdict(test: OwnTestId, evidence: HuntEvidence, code: ClusterCode): TestVerdict {
+function inconclusiveVerdict(test: OwnTestId, evidence: FuzzRunCounts, code: ClusterCode): TestVerdict {
   const cluster = { ...freshCluster(3), code };
   const run: Run = { version: RUN_VERSION, seed: 1, cluster, network: defaultNetwork, disk: defaultDisk, commands: [] };
   const finding = {
@@ -195,13 +195,15 @@ class Judge {
       const code = run.cluster.code ?? this.#code;
       const traced = lineInTrace(mismatch, lens.trace(run, event), text);
       const passes = (other: string): boolean => passesScene(test, scene, this.#compiled({ ...code, text: other }));
-      return mendingChange(text, lens.rightTexts, passes, traced)?.line ?? lineOfFaultyFunction(text, lens.rightTexts, passes, traced);
+      return (
+        findFaultyChange(text, lens.correctSources, passes, traced)?.line ?? lineOfFaultyFunction(text, lens.correctSources, passes, traced)
+      );
     }
     // A long run usually fails well after the mistake, so its last event would blame an innocent line. Prefer a failed spec test.
     const isExplained = this.verdicts.some((each) => each.status === 'failed' && isSentence(each.test));
     if (isExplained) return null;
-    const ours = lens.rightTexts.map(bareCode);
-    const changed = mendingChange(text, lens.rightTexts, (other) => ours.includes(bareCode(other)));
+    const ours = lens.correctSources.map(bareCode);
+    const changed = findFaultyChange(text, lens.correctSources, (other) => ours.includes(bareCode(other)));
     return changed?.line ?? (node === null || event > MOST_TRACED ? null : lineInTrace(mismatch, lens.trace(run, event), text));
   }
 
@@ -246,7 +248,7 @@ class Judge {
 
   *kept({ kept = [] }: JudgeRequest): Pieces<TestVerdict, void> {
     for (const { name, find } of kept) {
-      const { harm, isUndecided, run, event } = replayFind(find, this.#code);
+      const { harm, isUndecided, run, event } = replayCounterexample(find, this.#code);
       const verdict =
         harm === null && isUndecided
           ? inconclusiveVerdict('kept', { runs: 1, incomplete: 1, unreproduced: 0 }, this.#code)
@@ -281,14 +283,21 @@ class Judge {
   }
 
   *#fuzz({ code = this.#code }: JudgedProgram): Pieces<null, TestVerdict> {
-    const pieces = hunt({ code }, this.#seed ?? 1, RANDOM_BUDGET, this.#reading.lens ?? undefined);
+    const pieces = runFuzzer({ code }, this.#seed ?? 1, RANDOM_BUDGET, this.#reading.lens ?? undefined);
     let next = pieces.next();
     for (; next.done !== true; next = pieces.next()) yield null;
-    const { runs, incomplete, unreproduced, find } = next.value;
+    const { runs, incomplete, unreproduced, counterexample } = next.value;
     this.randomRuns = runs;
     this.#checkedRuns = runs - incomplete;
-    if (find === null && !isConclusive(next.value)) return inconclusiveVerdict('randomFaults', { runs, incomplete, unreproduced }, code);
-    return verdictOf('randomFaults', find && { ...huntedFinding(find.harm, find.run, find.event), line: find.blame?.line ?? null });
+    if (counterexample === null && !isConclusive(next.value))
+      return inconclusiveVerdict('randomFaults', { runs, incomplete, unreproduced }, code);
+    return verdictOf(
+      'randomFaults',
+      counterexample && {
+        ...huntedFinding(counterexample.harm, counterexample.run, counterexample.event),
+        line: counterexample.blame?.line ?? null,
+      },
+    );
   }
 }
 

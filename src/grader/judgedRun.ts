@@ -7,7 +7,7 @@ import { createChecker } from '../checking/checker.ts';
 import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
 import { NodeFailure } from '../hosts/host.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
-import { isHarmless, isLeftOpen } from '../fuzzer/quarry.ts';
+import { isHarmlessViolation, isAllowedByPaper } from '../fuzzer/quarry.ts';
 import type { Entry, NodeId } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';
@@ -126,8 +126,9 @@ export class JudgedRun {
       for (const violation of checker.afterEvent(event, observed)) {
         this.violations.push(violation);
         // The built-in core must satisfy every invariant. User code may break those that a correct Raft needn't keep.
-        if (cluster.code === undefined || !(isLeftOpen(violation) || isHarmless(violation))) this.#noteBroken(violation, event.node);
-        else if (isHarmless(violation)) {
+        if (cluster.code === undefined || !(isAllowedByPaper(violation) || isHarmlessViolation(violation)))
+          this.#noteBroken(violation, event.node);
+        else if (isHarmlessViolation(violation)) {
           this.remark ??= this.finding({ kind: 'property', violation }, 'differs', { event: event.id, node: event.node });
         }
       }

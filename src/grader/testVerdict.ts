@@ -1,5 +1,5 @@
 /** Defines the grader's requests and results as plain data. `i18n/en/ownTests.ts` turns them into sentences. */
-import type { Harm, HuntEvidence, KeptFind } from '../fuzzer/huntFind.ts';
+import type { FailureKind, FuzzRunCounts, SavedCounterexample } from '../fuzzer/huntFind.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
@@ -27,7 +27,7 @@ export interface JudgeRequest {
 /** A failing run that the user saved as a test. It is replayed with the code being graded, and passes if the failure is gone. */
 export interface KeptTest {
   readonly name: string;
-  readonly find: KeptFind;
+  readonly find: SavedCounterexample;
 }
 
 /** The result of one grader test. */
@@ -136,11 +136,11 @@ interface MismatchValues extends SmallMismatches, LabMismatches {
   /** The nodes exchanged messages until the event limit was reached. */
   endless: { events: number };
   /** The fuzzer or a regression test found a failure. */
-  hunted: { found: Harm };
+  hunted: { found: FailureKind };
   /** The test fails in a cluster with built-in nodes, but passes when all nodes run the user code. */
   otherFormat: FormatDifference;
   /** The fuzzer found no counterexample, but has too little evidence for a pass. */
-  inconclusive: { evidence: HuntEvidence };
+  inconclusive: { evidence: FuzzRunCounts };
   /** The code is non-deterministic: a replay of the same run differed from this event onwards. */
   unsteady: { made: 'again' | 'fromCheckpoint' };
 }

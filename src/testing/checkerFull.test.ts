@@ -4,7 +4,7 @@
  * everything after every event finds no more than looking at what changed.
  */
 import { describe, expect, it } from 'vitest';
-import { trouble } from '../fuzzer/fuzzRun.ts';
+import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { createChecker, type Checker } from '../checking/checker.ts';
 import { sweep } from './sweep.ts';
 
@@ -16,7 +16,7 @@ describe('the paper’s rules with everything on', () => {
   it.each(batches)(`break nothing, however thoroughly one looks: seeds from %i, ${SEEDS_PER_TEST} of them`, (first) => {
     for (let seed = first; seed < first + SEEDS_PER_TEST; seed += 1) {
       let thorough: Checker | null = null;
-      const run = trouble(seed, {
+      const run = runBroadFaults(seed, {
         events: 700,
         watch: (simulation) => {
           const checker = createChecker(simulation.setup.cluster, simulation.observed, { thorough: true });

@@ -1,7 +1,7 @@
 /** The same run gives the same trace: again, replayed, from a checkpoint, looked at on the way, in other slices of time. */
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextBelow, nextMs } from '../base/prng.ts';
-import { trouble } from '../fuzzer/fuzzRun.ts';
+import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { beginInline, commandNow, InlineHost, restoreInline, runEvents, runOne, runUntil } from '../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -24,7 +24,7 @@ interface Recorded {
 function record(seed: number, events = 500): Recorded {
   const hash = createTraceHash();
   const watch = (simulation: Simulation): void => simulation.onEvent((event) => hashEvent(hash, event));
-  const { simulation } = trouble(seed, { events, watch });
+  const { simulation } = runBroadFaults(seed, { events, watch });
   return { run: simulation.run(), events: simulation.eventCount, trace: traceDigest(hash), end: simulation.checkpoint() };
 }
 

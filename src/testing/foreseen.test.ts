@@ -7,7 +7,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { rulesWith } from '../bugs/registry.ts';
-import { trouble } from '../fuzzer/fuzzRun.ts';
+import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { beginInline, type InlineHost } from '../hosts/inline/inlineHost.ts';
 import { foretell } from '../hosts/inline/foretell.ts';
 import { foresee, type Foreseen } from '../raft/foresee.ts';
@@ -49,7 +49,7 @@ function supposed(event: TraceEvent, waited: ReadonlySet<MessageId>): Suppositio
 function compare(seed: number, bugs: readonly string[], told: Told): string | null {
   const events: TraceEvent[] = [];
   const first = createTraceHash();
-  const { simulation: before } = trouble(seed, {
+  const { simulation: before } = runBroadFaults(seed, {
     bugs,
     events: EVENTS,
     watch: (simulation) =>

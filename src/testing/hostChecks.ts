@@ -3,7 +3,7 @@
  * this thread (hostContract.ts), and in a real browser for those of workers.
  */
 import { createPrng, nextBelow } from '../base/prng.ts';
-import { fuzz } from '../fuzzer/fuzzRun.ts';
+import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
 import { boot, drive } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
 import { beginInline, runEvents, runOne } from '../hosts/inline/inlineHost.ts';
@@ -226,7 +226,7 @@ const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<voi
 
   'every outcome and the memory after every step are the core’s, through crashes and restarts': async (_host, makeHost) => {
     for (const seed of RUN_SEEDS) {
-      const { run } = fuzz(seed, { arm: 'broad', events: 400 });
+      const { run } = fuzzSeed(seed, { arm: 'broad', events: 400 });
       await withHost(makeHost, async (host) => {
         const compared = new Compared(host);
         await traceOn(compared, run, 700);
@@ -236,13 +236,13 @@ const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<voi
   },
 
   'so are they where a leader keeps its log for a follower, and takes snapshots short of lastApplied': async (_host, makeHost) => {
-    const { run, events } = fuzz(17, { arm: 'load' });
+    const { run, events } = fuzzSeed(17, { arm: 'load' });
     await withHost(makeHost, async (host) => void (await traceOn(new Compared(host), run, events)));
   },
 
   'the same run gives the same trace as on this thread': async (_host, makeHost) => {
     for (const seed of RUN_SEEDS) {
-      const { run } = fuzz(seed, { arm: 'broad', events: 400 });
+      const { run } = fuzzSeed(seed, { arm: 'broad', events: 400 });
       await withHost(makeHost, async (host) => {
         equal(await traceOn(host, run, 700), inlineTrace(run, 700), `trace of seed ${seed}`);
       });

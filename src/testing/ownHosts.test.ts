@@ -6,7 +6,7 @@ import { allowCode } from '../hosts/nodeProgram.ts';
 import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
 import type { PortHandover, ToNode } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
-import { fuzz } from '../fuzzer/fuzzRun.ts';
+import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
 import { runCode } from '../userCode/runCode.ts';
 import { ours, rewritten } from '../userCode/code.testkit.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../userCode/texts/variants.ts';
@@ -36,12 +36,12 @@ const SEEDS = sweep([1], [1, 2]);
 
 /** Random trouble, which goes on past whatever breaks. In its middle the code is changed. */
 function troubled(code: ClusterCode, seed: number): { run: Run; events: number } {
-  const { run, events } = fuzz(seed, {
+  const { run, events } = fuzzSeed(seed, {
     arm: 'broad',
     events: EVENTS,
     safetyOnly: true,
-    counts: () => false,
-    adapt: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, code } }),
+    isFailure: () => false,
+    adaptSetup: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, code } }),
   });
   const middle = run.commands.length >> 1;
   const changed = run.commands.map((one, i) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextBelow } from '../base/prng.ts';
-import { trouble } from '../fuzzer/fuzzRun.ts';
+import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { runUntil } from '../hosts/inline/inlineHost.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';
@@ -37,7 +37,7 @@ function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
 function fuzzedRun(seed: number): ExportedRun & { readonly hash: string } {
   const hash = createTraceHash();
   const watch = (simulation: Simulation): void => simulation.onEvent((event) => hashEvent(hash, event));
-  const { simulation } = trouble(seed, { events: 600, watch });
+  const { simulation } = runBroadFaults(seed, { events: 600, watch });
   return { ...exportedRun(simulation, null), hash: traceDigest(hash) };
 }
 
@@ -61,7 +61,7 @@ describe('an exported run', () => {
   );
 
   it.each(sweep([9], [3, 4, 9]))('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
-    const { simulation } = trouble(seed, { events: 300 });
+    const { simulation } = runBroadFaults(seed, { events: 300 });
     const { schedule, simulation: byHand } = compareSchedule(simulation.run(), simulation.eventCount);
     expect(schedule.timed).toBe(true);
     const hash = createTraceHash();

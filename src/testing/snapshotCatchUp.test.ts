@@ -1,6 +1,6 @@
 /** A follower catches up from a snapshot while a client keeps writing, and the log that its leader keeps for it is bounded. P7 */
 import { describe, expect, it } from 'vitest';
-import { WatchedRun } from '../fuzzer/watchedRun.ts';
+import { CheckedRun } from '../fuzzer/watchedRun.ts';
 import type { SeenNode } from '../checking/logView.ts';
 import type { NoteKind, NoteValues } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
@@ -38,12 +38,12 @@ class BusyCluster {
   readonly events: TraceEvent[] = [];
   /** The most entries that S1's log has held. */
   longestLog = 0;
-  readonly #run: WatchedRun;
+  readonly #run: CheckedRun;
 
   constructor({ options, role = 'voter', clients = 1, seed = 1, rules = paperRules }: Start = {}) {
     const fresh = freshCluster(4, { ...NARROW, ...options });
     const voters = role === 'voter' ? fresh.voters : ['S1', 'S2', 'S3'];
-    this.#run = new WatchedRun(setupOf({ seed, cluster: { ...fresh, voters, learners: role === 'learner' ? ['S4'] : [] } }), rules);
+    this.#run = new CheckedRun(setupOf({ seed, cluster: { ...fresh, voters, learners: role === 'learner' ? ['S4'] : [] } }), rules);
     this.#run.simulation.onEvent((event) => {
       this.events.push(event);
       this.longestLog = Math.max(this.longestLog, this.#run.simulation.observed[0]?.node?.log.entries.length ?? 0);
@@ -56,13 +56,13 @@ class BusyCluster {
   }
 
   do(command: RunCommand): this {
-    expect(this.#run.give(command)).toBe(true);
+    expect(this.#run.apply(command)).toBe(true);
     return this;
   }
 
   /** Fails if an invariant breaks meanwhile. */
   pass(ms: number): this {
-    this.#run.to(this.#run.simulation.now + ms);
+    this.#run.runUntil(this.#run.simulation.now + ms);
     expect(this.#run.finding).toBeNull();
     return this;
   }

@@ -1,6 +1,6 @@
 /** How soon the hunt finds each bug of the zoo and how short it makes the run, in processor time. */
 import { type Bug, bugZoo } from '../../bugs/zoo.ts';
-import { hunt } from '../../fuzzer/hunt.ts';
+import { runFuzzer } from '../../fuzzer/hunt.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type BenchRow, median } from './benchTable.ts';
@@ -22,7 +22,7 @@ function processorSeconds(): number {
 export function timeHunts(bug: string, seeds: readonly number[]): TimedHunt[] {
   return seeds.map((seed) => {
     const began = processorSeconds();
-    const pieces = hunt({ bugs: [bug] }, seed);
+    const pieces = runFuzzer({ bugs: [bug] }, seed);
     let broke: number | null = null;
     let next = pieces.next();
     for (; next.done !== true; next = pieces.next()) {
@@ -31,9 +31,9 @@ export function timeHunts(bug: string, seeds: readonly number[]): TimedHunt[] {
       else broke ??= processorSeconds();
     }
     const ended = processorSeconds();
-    const { find } = next.value;
-    const steps = find?.scenario.steps?.length ?? null;
-    return { finding: (broke ?? ended) - began, shrinking: ended - (broke ?? ended), steps, property: find?.property ?? null };
+    const { counterexample } = next.value;
+    const steps = counterexample?.scenario.steps?.length ?? null;
+    return { finding: (broke ?? ended) - began, shrinking: ended - (broke ?? ended), steps, property: counterexample?.property ?? null };
   });
 }
 

@@ -4,10 +4,10 @@ import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { createLinearizability } from '../../checking/linearizability/linearizability.ts';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
-import { fuzz } from '../../fuzzer/fuzzRun.ts';
+import { fuzzSeed } from '../../fuzzer/fuzzRun.ts';
 import { randomSetup } from '../../fuzzer/randomSetup.ts';
-import { FEW_NODES, randomMixture, someOf, swarm } from '../../fuzzer/swarm.ts';
-import { WatchedRun } from '../../fuzzer/watchedRun.ts';
+import { SMALL_CLUSTER_SIZES, randomCommandMix, randomIntBetween, runSwarm } from '../../fuzzer/swarm.ts';
+import { CheckedRun } from '../../fuzzer/watchedRun.ts';
 import { exploreCore, testedBounds } from '../../model/exploration.ts';
 
 // How fast the exhaustive search goes through states of the real core, every invariant checked and the model beside it.
@@ -38,7 +38,7 @@ export function benchFuzz(firstSeed: number, runs: number): FuzzFigures {
   const began = performance.now();
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
-    const result = fuzz(seed, { arm: 'broad' });
+    const result = fuzzSeed(seed, { arm: 'broad' });
     if (result.finding !== null) throw new Error(`seed ${seed}, while measuring: ${result.finding.property}`);
     events += result.events;
   }
@@ -59,8 +59,8 @@ export function benchShortRuns(firstSeed: number, runs: number): ShortRunFigures
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
     const prng = createPrng(seed, 2);
-    const run = new WatchedRun(randomSetup(prng, seed, FEW_NODES), rulesWith([]));
-    swarm(run, prng, randomMixture(prng), someOf(prng, 150, 300));
+    const run = new CheckedRun(randomSetup(prng, seed, SMALL_CLUSTER_SIZES), rulesWith([]));
+    runSwarm(run, prng, randomCommandMix(prng), randomIntBetween(prng, 150, 300));
     if (run.finding !== null) throw new Error(`seed ${seed}, while measuring: ${run.finding.property}`);
     events += run.simulation.eventCount;
   }

@@ -1,7 +1,7 @@
 /** `raft-playground fuzz`: random runs with every invariant checked after every event. Each failure comes with a command that reproduces it. */
 import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fuzz, type FuzzResult } from '../../fuzzer/fuzzRun.ts';
+import { fuzzSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { en } from '../../i18n/en/en.ts';
 import { harmText } from '../../i18n/en/huntWords.ts';
@@ -62,7 +62,7 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
   for (const seed of seedsIn(settings)) {
     if (tally.failures >= MAX_FAILURES) break;
     const arm = settings.arm ?? (bugs.length === 0 && seed % HASHICORP_EVERY === 0 ? 'hashicorp' : null);
-    const result = cones === null ? fuzz(seed, { bugs, events, arm }) : fuzzSchedules(seed, { bugs, events, arm }, cones);
+    const result = cones === null ? fuzzSeed(seed, { bugs, events, arm }) : fuzzSchedules(seed, { bugs, events, arm }, cones);
     tally.add(result);
     reportFailure(result, settings, terminal);
     terminal.progress(`seed ${seed}: ${totals()}`, LOG_PROGRESS_MS);
@@ -72,7 +72,7 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
   return tally.exitCode;
 }
 
-function reportFailure(result: FuzzResult | ScheduleFuzzResult, settings: FuzzSettings, { print, printError, style }: Terminal): void {
+function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: FuzzSettings, { print, printError, style }: Terminal): void {
   const printLine = (line: string): void => print(`${line}\n`);
   const { seed, finding, run } = result;
   if (finding === null) return;

@@ -1,10 +1,16 @@
 /** `raft-playground hunt`: fuzzes a target, reduces the first counterexample, and prints it. docs/hunt.md */
-import type { HuntProgress } from '../../fuzzer/huntFind.ts';
+import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { hunt } from '../../fuzzer/hunt.ts';
-import { HUNT_EVENTS, HUNT_FAULTS, type HuntFind, type HuntTarget, isConclusive } from '../../fuzzer/huntFind.ts';
+import { runFuzzer } from '../../fuzzer/hunt.ts';
+import {
+  DEFAULT_FUZZ_EVENT_BUDGET,
+  FAULT_CATEGORIES,
+  type FuzzCounterexample,
+  type FuzzTargetSpec,
+  isConclusive,
+} from '../../fuzzer/huntFind.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { hunting } from '../../i18n/en/huntWords.ts';
 import { slipSentence } from '../../i18n/en/slips.ts';
@@ -32,8 +38,8 @@ import { commaSeparated, integer, invalidValue, oneOf } from '../parser/values.t
 import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const FORMATS = {
-  scenario: (find: HuntFind, name: string) => printScenario({ ...find.scenario, name, description: plain(hunting.harm(find)) }),
-  link: (find: HuntFind, title: string) => `${linkOfFind(find, title)}\n`,
+  scenario: (find: FuzzCounterexample, name: string) => printScenario({ ...find.scenario, name, description: plain(hunting.harm(find)) }),
+  link: (find: FuzzCounterexample, title: string) => `${linkOfFind(find, title)}\n`,
   test: playwrightTestOfFind,
 };
 
@@ -43,10 +49,18 @@ const OPTIONS = {
   nodes: { value: 'S1,S2', parse: parseNodes, help: 'Run your code on these nodes only, and the built-in Raft on the others' },
   rule: { value: 'NAME', parse: parseRule, help: 'Your file replaces only this rule, such as logIsUpToDate' },
   'run-code': RUN_CODE_OPTION,
-  faults: { value: 'LIST', parse: parseFaults, help: `Inject only these faults, separated by commas: ${HUNT_FAULTS.join(', ')}; or none` },
+  faults: {
+    value: 'LIST',
+    parse: parseFaults,
+    help: `Inject only these faults, separated by commas: ${FAULT_CATEGORIES.join(', ')}; or none`,
+  },
   ...SEED_OPTIONS,
   runs: { value: 'N', parse: integer(1), help: 'Give up a seed after N runs' },
-  events: { value: 'N', parse: integer(1), help: `Give up a seed after N events. Default: ${grouped(HUNT_EVENTS)}, under a minute` },
+  events: {
+    value: 'N',
+    parse: integer(1),
+    help: `Give up a seed after N events. Default: ${grouped(DEFAULT_FUZZ_EVENT_BUDGET)}, under a minute`,
+  },
   as: {
     value: 'FORMAT',
     parse: oneOf(['scenario', 'link', 'test']),
@@ -91,21 +105,28 @@ export const huntCommand = defineCommand(
   },
 );
 
-function huntSeeds(target: HuntTarget, seeds: SeedRange, { runs, events, as, json }: HuntArguments['options'], terminal: Terminal): number {
+function huntSeeds(
+  target: FuzzTargetSpec,
+  seeds: SeedRange,
+  { runs, events, as, json }: HuntArguments['options'],
+  terminal: Terminal,
+): number {
   const { print, printError, style } = terminal;
   const budget = { ...(runs !== undefined && { runs }), ...(events !== undefined && { events }) };
   const isZoo = target.code === undefined && target.setup === undefined && target.bugs?.length !== 0;
   const totals = { runs: 0, events: 0, incomplete: 0, unreproduced: 0 };
   for (const seed of seedsIn(seeds)) {
-    const { find, ...done } = runWithProgress(hunt(target, seed, budget, codeLens()), terminal, (progress) => progressLine(seed, progress));
-    if (find !== null) {
-      const report = counterexampleLines(find, seed);
+    const { counterexample, ...done } = runWithProgress(runFuzzer(target, seed, budget, codeLens()), terminal, (progress) =>
+      progressLine(seed, progress),
+    );
+    if (counterexample !== null) {
+      const report = counterexampleLines(counterexample, seed);
       if (terminal.isInteractive && as === undefined && !json) {
         const hint = `To watch it, add "> found.json" to this command, and then run: ${COMMAND} found.json`;
         print(asText([statusLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
       } else {
         for (const line of report) printError(line);
-        print(FORMATS[as ?? 'scenario'](find, hunting.runTitle(find)));
+        print(FORMATS[as ?? 'scenario'](counterexample, hunting.runTitle(counterexample)));
       }
       return isZoo ? EXIT.ok : EXIT.failed;
     }
@@ -117,12 +138,12 @@ function huntSeeds(target: HuntTarget, seeds: SeedRange, { runs, events, as, jso
   return isConclusive(totals) ? EXIT.ok : EXIT.undecided;
 }
 
-function progressLine(seed: number, { phase, runs, events }: HuntProgress): string {
+function progressLine(seed: number, { phase, runs, events }: FuzzProgress): string {
   const activity = phase === 'searching' ? 'searching' : 'reducing a counterexample';
   return `Seed ${seed}, ${activity}: run ${grouped(runs)}, ${grouped(events)} events`;
 }
 
-function counterexampleLines(find: HuntFind, seed: number): string[] {
+function counterexampleLines(find: FuzzCounterexample, seed: number): string[] {
   const blame = hunting.blame(find);
   const source = find.blame && find.run.cluster.code?.text.split('\n')[find.blame.line - 1];
   const moments = find.moments.map((moment, i) => {
@@ -154,7 +175,7 @@ function printZooTable(seeds: readonly number[], { print, progress }: Terminal):
 }
 
 /** Returns null if the command line names no target. */
-function targetOf({ options, operands: [named], given }: HuntArguments): HuntTarget | null {
+function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTargetSpec | null {
   const { nodes, rule, faults, core } = options;
   const file = named !== undefined && !mayBeName(named) ? named : null;
   const bugs = [...(file === null && named !== undefined ? [named] : []), ...options.bug].map(bugName);
@@ -196,7 +217,7 @@ function parseRule(text: string, option: string): string {
 }
 
 /** Keeps the order of `HUNT_FAULTS`, so that the order on the command line doesn't change the runs. */
-function parseFaults(text: string, option: string): (typeof HUNT_FAULTS)[number][] {
-  const names = text === 'none' ? [] : commaSeparated(oneOf(HUNT_FAULTS))(text, option);
-  return HUNT_FAULTS.filter((fault) => names.includes(fault));
+function parseFaults(text: string, option: string): (typeof FAULT_CATEGORIES)[number][] {
+  const names = text === 'none' ? [] : commaSeparated(oneOf(FAULT_CATEGORIES))(text, option);
+  return FAULT_CATEGORIES.filter((fault) => names.includes(fault));
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { present } from '../../base/assert.ts';
-import { fuzz, type FuzzResult } from '../../fuzzer/fuzzRun.ts';
+import { fuzzSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -9,9 +9,9 @@ import { reduceFailure, scenarioText } from './counterexample.ts';
 
 const bugs = ['votes-blindly'];
 
-function firstFailure(): FuzzResult {
+function firstFailure(): FuzzRunResult {
   for (let seed = 1; seed <= 300; seed += 1) {
-    const result = fuzz(seed, { bugs, arm: 'swarm' });
+    const result = fuzzSeed(seed, { bugs, arm: 'swarm' });
     if (result.finding !== null) return result;
   }
   throw new Error('No seed shows the bug.');

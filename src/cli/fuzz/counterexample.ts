@@ -1,10 +1,10 @@
 /** Reduces a run that the fuzzer found, and writes it as a scenario. */
 import { finish } from '../../base/pieces.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
-import type { FuzzResult } from '../../fuzzer/fuzzRun.ts';
-import { quarryOf } from '../../fuzzer/quarry.ts';
-import { runFor, shrink } from '../../fuzzer/shrink.ts';
-import { play } from '../../fuzzer/shrinkTrial.ts';
+import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
+import { createFuzzTarget } from '../../fuzzer/quarry.ts';
+import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';
+import { playCandidate } from '../../fuzzer/shrinkTrial.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
 import { exportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/names.ts';
@@ -21,14 +21,14 @@ export interface FuzzCounterexample {
 }
 
 /** A smaller run that fails in the same way; null if there is none. */
-export function reduceFailure(result: FuzzResult, bugs: readonly string[]): FuzzCounterexample | null {
+export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): FuzzCounterexample | null {
   const { finding } = result;
   if (finding === null || finding.harm.kind === 'overlong') return null;
-  const quarry = quarryOf({ bugs });
-  const trial = finish(shrink(quarry, { ...result, finding }));
+  const quarry = createFuzzTarget({ bugs });
+  const trial = finish(shrinkFailedRun(quarry, { ...result, finding }));
   if (trial === null) return null;
-  const small = runFor(quarry, trial.setup, finding.harm);
-  play(small, trial);
+  const small = createReproductionRun(quarry, trial.setup, finding.harm);
+  playCandidate(small, trial);
   return small.finding && { run: small.simulation.run(), event: small.finding.event, detail: plain(harmText(small.finding.harm)) };
 }
 

@@ -1,10 +1,10 @@
 /** Measures how many seeds the fuzzer needs to find a bug. */
 import { bugZoo } from '../../bugs/zoo.ts';
-import { fuzz, type FuzzOptions, type FuzzResult } from '../../fuzzer/fuzzRun.ts';
+import { fuzzSeed, type FuzzRunOptions, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import type { Terminal } from '../io/terminal.ts';
 
-export interface FuzzFailure extends FuzzResult {
-  readonly finding: NonNullable<FuzzResult['finding']>;
+export interface FuzzFailure extends FuzzRunResult {
+  readonly finding: NonNullable<FuzzRunResult['finding']>;
 }
 
 /** How much work it took to find a failure. */
@@ -17,11 +17,11 @@ export interface FailureSearch {
 }
 
 /** Runs the seeds `first`, `first` + 1 and so on until one fails, but at most `most` of them. */
-export function firstFailure(first: number, most: number, options: FuzzOptions): FailureSearch {
+export function firstFailure(first: number, most: number, options: FuzzRunOptions): FailureSearch {
   const began = performance.now();
   let events = 0;
   for (let seeds = 1; seeds <= most; seeds += 1) {
-    const result = fuzz(first + seeds - 1, options);
+    const result = fuzzSeed(first + seeds - 1, options);
     events += result.events;
     const { finding } = result;
     if (finding !== null) return { seeds, events, ms: performance.now() - began, found: { ...result, finding } };
@@ -33,7 +33,7 @@ export function firstFailure(first: number, most: number, options: FuzzOptions):
 const START_DISTANCE = 1000;
 
 /** Hunts every bug of the zoo from `starts` starting seeds, and prints a row for each. Returns whether every hunt found its bug. */
-export function huntZoo(first: number, most: number, starts: number, options: FuzzOptions, { print, progress }: Terminal): boolean {
+export function huntZoo(first: number, most: number, starts: number, options: FuzzRunOptions, { print, progress }: Terminal): boolean {
   const printLine = (line: string): void => print(`${line}\n`);
   printLine(`of ${starts} starting seeds, each up to ${most} seeds: median / worst`);
   printLine(row('', 'seeds', 'events', 'seconds', 'as'));

@@ -11,17 +11,17 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
-import type { FuzzFinding } from '../../fuzzer/watchedRun.ts';
+import type { DetectedFailure } from '../../fuzzer/watchedRun.ts';
 import { harmText } from '../../i18n/en/huntWords.ts';
 import { wording } from '../../i18n/en/steps.ts';
 import { plain } from '../../i18n/text.ts';
-import { byHand, slowly, type FuzzOptions, type FuzzResult, trouble } from '../../fuzzer/fuzzRun.ts';
+import { runManualFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runBroadFaults } from '../../fuzzer/fuzzRun.ts';
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
 
 /** A fuzz result whose finding is already worded. */
-export interface ScheduleFuzzResult extends Omit<FuzzResult, 'finding' | 'waiting'> {
-  readonly finding: (Omit<FuzzFinding, 'harm'> & { readonly detail: string }) | null;
+export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'waiting'> {
+  readonly finding: (Omit<DetectedFailure, 'harm'> & { readonly detail: string }) | null;
 }
 
 /** A schedule that was made and carried out. */
@@ -34,9 +34,12 @@ export interface ScheduleComparison {
 }
 
 /** The trouble of `seed`, broad, slow or by hand, held against its schedule and against the cones of so many events: that of what was found, else any. */
-export function fuzzSchedules(seed: number, options: FuzzOptions, cones: number): ScheduleFuzzResult {
+export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: number): ScheduleFuzzResult {
   const arm = options.arm ?? (seed % 5 === 0 ? 'slow' : seed % 2 === 0 ? 'hands' : 'broad');
-  const { simulation, finding, isUndecided } = (arm === 'hands' ? byHand : arm === 'slow' ? slowly : trouble)(seed, options);
+  const { simulation, finding, isUndecided } = (arm === 'hands' ? runManualFaults : arm === 'slow' ? runSlowNodeFaults : runBroadFaults)(
+    seed,
+    options,
+  );
   const { eventCount } = simulation;
   const run = simulation.run();
   const prng = createPrng(seed, 0x636f_6e65);

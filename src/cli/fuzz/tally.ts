@@ -1,5 +1,5 @@
 /** Counts the fuzzer's runs, and says what they come to. */
-import type { FuzzResult } from '../../fuzzer/fuzzRun.ts';
+import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { isConclusive } from '../../fuzzer/huntFind.ts';
 
 export class FuzzTally {
@@ -8,7 +8,7 @@ export class FuzzTally {
   #events = 0;
   #undecided = 0;
 
-  add({ events, finding, undecided }: Pick<FuzzResult, 'events' | 'undecided'> & { readonly finding: object | null }): void {
+  add({ events, finding, undecided }: Pick<FuzzRunResult, 'events' | 'undecided'> & { readonly finding: object | null }): void {
     this.#runs += 1;
     this.#events += events;
     if (finding !== null) this.failures += 1;

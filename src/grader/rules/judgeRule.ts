@@ -4,8 +4,8 @@
  */
 import { present } from '../../base/assert.ts';
 import type { Pieces } from '../../base/pieces.ts';
-import { hunt } from '../../fuzzer/hunt.ts';
-import { type Harm, isConclusive } from '../../fuzzer/huntFind.ts';
+import { runFuzzer } from '../../fuzzer/hunt.ts';
+import { type FailureKind, isConclusive } from '../../fuzzer/huntFind.ts';
 import { Slipped } from '../../userCode/guards.ts';
 import { checkCode, ruleOf } from '../../userCode/runCode.ts';
 import { paperRules } from '../../raft/rules.ts';
@@ -36,7 +36,7 @@ export interface RuleScene {
   /** The most instructive call of the rule in this run. */
   readonly asked: AskedCase | null;
   /** What goes wrong in this run, or null if nothing does. `hunted` marks a failure that the fuzzer found. */
-  readonly harm: RuleHarm | { readonly kind: 'hunted'; readonly found: Harm } | null;
+  readonly harm: RuleHarm | { readonly kind: 'hunted'; readonly found: FailureKind } | null;
 }
 
 /** The result of grading a learner's implementation of one rule. */
@@ -92,7 +92,7 @@ export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<R
     if (table.wrong === null) return { is: 'right', table, scene };
     if (harm !== null) return { is: 'wrong', table, scene, hunted: null };
 
-    const pieces = hunt({ code, ...(exercise.rule === 'countsVote' && { setup: WITHOUT_PRE_VOTE }) }, 1, budget);
+    const pieces = runFuzzer({ code, ...(exercise.rule === 'countsVote' && { setup: WITHOUT_PRE_VOTE }) }, 1, budget);
     let next = pieces.next();
     for (let told = -Infinity; next.done !== true; next = pieces.next()) {
       const { runs } = next.value;
@@ -100,16 +100,16 @@ export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<R
       if (isNews) told = runs;
       yield isNews ? { is: 'wrong', table, scene, hunted: { runs, isOver: false } } : null;
     }
-    const { runs, incomplete, find } = next.value;
+    const { runs, incomplete, counterexample } = next.value;
     const hunted = { runs: runs - incomplete, isOver: true, isInconclusive: !isConclusive(next.value) };
-    if (find === null) return { is: 'wrong', table, scene, hunted };
+    if (counterexample === null) return { is: 'wrong', table, scene, hunted };
     const found: RuleScene = {
       name: null,
-      run: find.run,
-      event: find.event,
-      events: find.event,
-      asked: askedIn(exercise, written, find.run, find.event),
-      harm: { kind: 'hunted', found: find.harm },
+      run: counterexample.run,
+      event: counterexample.event,
+      events: counterexample.event,
+      asked: askedIn(exercise, written, counterexample.run, counterexample.event),
+      harm: { kind: 'hunted', found: counterexample.harm },
     };
     return { is: 'wrong', table, scene: found, hunted };
   } catch (error) {

@@ -5,15 +5,15 @@
 import { grouped } from '../../base/numberText.ts';
 import {
   type ClusterLag,
-  type Departure,
-  type FindMoment,
-  type Harm,
-  type HuntArm,
-  type HuntEvidence,
-  type HuntFault,
-  type HuntFind,
+  type Divergence,
+  type KeyMoment,
+  type FailureKind,
+  type ScheduledArm,
+  type FuzzRunCounts,
+  type FaultCategory,
+  type FuzzCounterexample,
   isConclusive,
-  type NodePart,
+  type NodeStatePart,
   type StepAspect,
 } from '../../fuzzer/huntFind.ts';
 import { noteOnTop } from '../../trace/reasonRanks.ts';
@@ -24,7 +24,12 @@ import { agree, counted, entry, node, nodes, term } from './nouns.ts';
 import { slipSentence } from './slips.ts';
 import { violation } from './violations.ts';
 
-const parts: Readonly<Record<NodePart, string>> = { log: 'log', members: 'list of members', sessions: 'table of sessions', data: 'data' };
+const parts: Readonly<Record<NodeStatePart, string>> = {
+  log: 'log',
+  members: 'list of members',
+  sessions: 'table of sessions',
+  data: 'data',
+};
 
 function lagText(lag: ClusterLag): Text {
   switch (lag.kind) {
@@ -47,7 +52,7 @@ function lagText(lag: ClusterLag): Text {
   }
 }
 
-const harms: Sentences<Harm> = {
+const harms: Sentences<FailureKind> = {
   violated: (of) => violation(of.violation.detail),
   stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${slipSentence(of.slip)}` : `: ${of.error}`}`,
   overlong: (of) => say`After ${grouped(of.events)} events the run still goes on.`,
@@ -70,7 +75,7 @@ const harms: Sentences<Harm> = {
 };
 
 /** Describes a failure that the fuzzer found, in a full sentence. */
-export function harmText(harm: Harm): Text {
+export function harmText(harm: FailureKind): Text {
   return told(harms, harm);
 }
 
@@ -101,7 +106,7 @@ function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation
   return titles[property] ?? say`${who} broke ${property}`;
 }
 
-const titles: Sentences<Harm> = {
+const titles: Sentences<FailureKind> = {
   violated: (of) => violationTitle(of.violation),
   stopped: (of) => say`${node(of.node)} stopped with an error`,
   overlong: () => say`The run doesn’t end`,
@@ -122,17 +127,17 @@ const titles: Sentences<Harm> = {
   wrongResult: () => say`A client got a wrong answer`,
 };
 
-const valueOf = (value: Departure['is']): string => (value === null ? 'empty' : String(value));
+const valueOf = (value: Divergence['is']): string => (value === null ? 'empty' : String(value));
 const differs =
   (name: string) =>
-  (who: Piece, { is, paper }: Departure): Text =>
+  (who: Piece, { is, paper }: Divergence): Text =>
     say`${who}’s ${name} is ${valueOf(is)} now. By the paper it’s ${valueOf(paper)}.`;
 const would =
   (yes: string, no: string) =>
-  (who: Piece, { paper }: Departure): Text =>
+  (who: Piece, { paper }: Divergence): Text =>
     say`By the paper, ${who} ${paper === true ? yes : no} here.`;
 
-const departures: Readonly<Record<StepAspect, (who: Piece, departure: Departure) => Text>> = {
+const departures: Readonly<Record<StepAspect, (who: Piece, departure: Divergence) => Text>> = {
   term: differs('currentTerm'),
   claims: (who, { is, paper }) => say`${who} says that its log ends with ${valueOf(is)}, but it ends with ${valueOf(paper)}.`,
   grants: would('gives its vote', 'refuses its vote'),
@@ -153,32 +158,35 @@ const departures: Readonly<Record<StepAspect, (who: Piece, departure: Departure)
 };
 
 /** Describes a key moment of a counterexample. The title says what happened, and the detail says why it matters. */
-function moment({ harm, event: last }: HuntFind, { event, departure }: FindMoment): { readonly title: Text; readonly detail: Text } {
+function moment(
+  { harm, event: last }: FuzzCounterexample,
+  { event, divergence }: KeyMoment,
+): { readonly title: Text; readonly detail: Text } {
   // For a manually triggered step, describe what the node did instead of the command that triggered it.
   const note = event.kind === 'command' ? noteOnTop(event) : null;
   const title = say`${note === null ? briefly(event) : ofNote(event, note).brief}.`;
-  if (departure !== null) return { title, detail: departures[departure.aspect](node(event.node ?? ''), departure) };
+  if (divergence !== null) return { title, detail: departures[divergence.aspect](node(event.node ?? ''), divergence) };
   return { title, detail: event.id === last ? harmText(harm) : [] };
 }
 
-function blame({ blame: of }: HuntFind): string | null {
+function blame({ blame: of }: FuzzCounterexample): string | null {
   if (of === null) return null;
   if (of.by === 'change') return `Your line ${of.line} did it.`;
   return of.by === 'gap' ? `Something is missing after your line ${of.line}.` : `Begin to look at your line ${of.line}.`;
 }
 
 /** Returns a counterexample's short label: the violated property, or the kind of failure if no property is violated. */
-function label({ harm, property }: HuntFind): string {
+function label({ harm, property }: FuzzCounterexample): string {
   if (harm.kind === 'violated') return property;
   if (harm.kind === 'misled' || harm.kind === 'wrongResult') return 'Wrong answer';
   return harm.kind === 'stopped' ? 'A node stops' : 'No progress';
 }
 
 const runs = (count: number): string => `${grouped(count)} ${agree(count, 'run', 'runs')}`;
-const steps = ({ scenario }: HuntFind): string => counted(scenario.steps?.length ?? 0, 'step');
+const steps = ({ scenario }: FuzzCounterexample): string => counted(scenario.steps?.length ?? 0, 'step');
 
 /** Summarises a fuzzing session that found no counterexample, and says whether that result is conclusive. */
-export function noFind(evidence: HuntEvidence): string {
+export function noFind(evidence: FuzzRunCounts): string {
   const { runs: all, incomplete, unreproduced } = evidence;
   if (unreproduced > 0) return `No verdict: ${runs(unreproduced)} went wrong, but not again as a scenario.`;
   if (!isConclusive(evidence)) return `No verdict: ${runs(incomplete)} of ${grouped(all)} couldn’t be checked to the end.`;
@@ -186,7 +194,7 @@ export function noFind(evidence: HuntEvidence): string {
 }
 
 /** Summarises a cancelled fuzzing session. `isShrinking` means that a run had failed and was still being shrunk. */
-function cancelled(evidence: HuntEvidence, isShrinking: boolean): string {
+function cancelled(evidence: FuzzRunCounts, isShrinking: boolean): string {
   const head = `Cancelled after ${runs(evidence.runs)}.`;
   if (isShrinking) return `${head} The last one broke, and wasn’t made short yet.`;
   if (evidence.runs === 0) return head;
@@ -194,22 +202,22 @@ function cancelled(evidence: HuntEvidence, isShrinking: boolean): string {
 }
 
 export const hunting = {
-  title: ({ harm }: HuntFind): Text => told(titles, harm),
-  harm: ({ harm }: HuntFind): Text => harmText(harm),
+  title: ({ harm }: FuzzCounterexample): Text => told(titles, harm),
+  harm: ({ harm }: FuzzCounterexample): Text => harmText(harm),
   label,
   moment,
   blame,
-  origin: (find: HuntFind) =>
+  origin: (find: FuzzCounterexample) =>
     `Random run ${grouped(find.origin.run)} broke after ${grouped(find.origin.events)} events. It’s down to ${steps(find)}.`,
   noFind,
-  testName: (find: HuntFind) => `Never again: ${plain(told(titles, find.harm))}`,
-  runTitle: (find: HuntFind) => `Found: ${label(find)}`,
+  testName: (find: FuzzCounterexample) => `Never again: ${plain(told(titles, find.harm))}`,
+  runTitle: (find: FuzzCounterexample) => `Found: ${label(find)}`,
   find: {
     moments: 'How it comes about',
     line: (line: number) => `Line ${line}`,
     /** Labels for the role of each key moment, shown beside the moments' numbers above the code. */
     parts: { before: 'before', mistake: 'the mistake', effect: 'what it led to', harm: 'the harm' } satisfies Record<
-      FindMoment['part'],
+      KeyMoment['part'],
       string
     >,
     ran: 'The lines that did it',
@@ -223,7 +231,7 @@ export const hunting = {
     with: 'With the mistake',
     isWithout: 'The same steps, with every node following the paper.',
     sideBySide: 'Side by side',
-    withoutTitle: (find: HuntFind) => `Found: ${label(find)}, by the paper’s rules`,
+    withoutTitle: (find: FuzzCounterexample) => `Found: ${label(find)}, by the paper’s rules`,
     keep: 'Keep',
     share: 'Share',
     keepTest: 'Keep as a test',
@@ -240,23 +248,23 @@ export const hunting = {
     found: 'Found in the background',
     close: 'Close',
     waits: 'Random runs will try your code in the background',
-    status: (evidence: HuntEvidence) =>
+    status: (evidence: FuzzRunCounts) =>
       isConclusive(evidence) ? `${runs(evidence.runs - evidence.incomplete)} in the background: nothing broken` : noFind(evidence),
     shrinks: 'A run in the background broke something. Making it short …',
-    broken: (find: HuntFind) => `Found in the background: ${label(find)}`,
+    broken: (find: FuzzCounterexample) => `Found in the background: ${label(find)}`,
     alarmTitle: 'Found in the background. Click to see the run.',
     more: 'Keep looking',
     stuck: 'A run in the background didn’t come back and was ended',
     tryAgain: 'Try again',
-    earlier: (find: HuntFind) => `Before your change: ${label(find)}`,
+    earlier: (find: FuzzCounterexample) => `Before your change: ${label(find)}`,
     changed: 'The code has changed',
     checking: 'The steps haven’t run with your change yet.',
     mended: 'Mended',
-    isMended: (find: HuntFind) =>
+    isMended: (find: FuzzCounterexample) =>
       `With your change, the same ${steps(find)} ${find.scenario.steps?.length === 1 ? 'breaks' : 'break'} nothing.`,
     was: (title: string) => `Before the change: ${title}.`,
-    next: (find: HuntFind) => `Show the next find: ${label(find)}`,
-    better: (find: HuntFind) => `Show a better one: ${steps(find)}`,
+    next: (find: FuzzCounterexample) => `Show the next find: ${label(find)}`,
+    better: (find: FuzzCounterexample) => `Show a better one: ${steps(find)}`,
     still: 'It still breaks after your change.',
     nothing: 'Nothing has been found in this text.',
   },
@@ -283,7 +291,7 @@ export const hunting = {
       disks: 'slow disks',
       snapshots: 'snapshots',
       members: 'changes of members',
-    } satisfies Record<HuntFault, string>,
+    } satisfies Record<FaultCategory, string>,
     start: 'Start the hunt',
     again: 'Hunt again',
     cancel: 'Cancel',
@@ -307,7 +315,7 @@ export const hunting = {
       broad: ['Everything', 'long runs, up to seven nodes'],
       slow: ['Slow nodes', 'stalls and slow disks'],
       reported: ['Reports', 'what mistakes of real systems needed'],
-    } satisfies Record<HuntArm, readonly [name: string, does: string]>,
+    } satisfies Record<ScheduledArm, readonly [name: string, does: string]>,
     command: 'The same hunt on the command line',
   },
 };

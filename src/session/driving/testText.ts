@@ -2,7 +2,7 @@
  * Generates the source of a Playwright test that reproduces a scenario, for the *Copy as Playwright test* action (see
  * docs/playwright.md).
  */
-import type { HuntFind } from '../../fuzzer/huntFind.ts';
+import type { FuzzCounterexample } from '../../fuzzer/huntFind.ts';
 import type { ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 
 /**
@@ -24,7 +24,7 @@ const words: readonly [step: string, call: (value: never) => string][] = [
  * Generates a regression test from a fuzzer's counterexample. The test replays its steps and, for a liveness failure, then waits
  * for the progress that was missing. It fails until the bug is fixed.
  */
-export function playwrightTestOfFind({ scenario: { cluster }, kept: { scenario, wait } }: HuntFind, name: string): string {
+export function playwrightTestOfFind({ scenario: { cluster }, kept: { scenario, wait } }: FuzzCounterexample, name: string): string {
   const steps = { ...scenario, cluster, name };
   if (wait === null) return playwrightTest(steps);
   return playwrightTest(steps, wait.for === 'leader' ? ['leader()'] : ['leader()', `write('x', 'last')`, 'agreement()']);

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { firstFailure } from '../../cli/fuzz/firstFailure.ts';
-import { loadRun } from '../../fuzzer/catchUp.ts';
-import { armOf, fuzz } from '../../fuzzer/fuzzRun.ts';
-import { quarryOf } from '../../fuzzer/quarry.ts';
-import { shrink } from '../../fuzzer/shrink.ts';
-import { WatchedRun } from '../../fuzzer/watchedRun.ts';
+import { runLoadArm } from '../../fuzzer/catchUp.ts';
+import { armForSeed, fuzzSeed } from '../../fuzzer/fuzzRun.ts';
+import { createFuzzTarget } from '../../fuzzer/quarry.ts';
+import { shrinkFailedRun } from '../../fuzzer/shrink.ts';
+import { CheckedRun } from '../../fuzzer/watchedRun.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { variantOf } from '../brokenVariants.ts';
 import { fullOnly, sweep } from '../sweep.ts';
@@ -16,15 +16,15 @@ const PROPERTY = 'Followers catch up under load';
 
 describe('a leader that compacts away what follows the snapshot it has just sent', () => {
   it('is found by the seeds that `npm run fuzz` runs by default, and the same seed is clean with the right rule', () => {
-    const seeds = Array.from({ length: 200 }, (_, i) => i + 1).filter((seed) => armOf(seed) === 'load');
-    const seed = seeds.find((each) => fuzz(each, { rules }).finding?.property === PROPERTY) ?? expect.fail('not found');
-    expect(fuzz(seed).finding).toBeNull();
+    const seeds = Array.from({ length: 200 }, (_, i) => i + 1).filter((seed) => armForSeed(seed) === 'load');
+    const seed = seeds.find((each) => fuzzSeed(each, { rules }).finding?.property === PROPERTY) ?? expect.fail('not found');
+    expect(fuzzSeed(seed).finding).toBeNull();
   });
 
   fullOnly(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
     const found = firstFailure(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
     expect(found.finding.property).toBe(PROPERTY);
-    const trial = finish(shrink({ ...quarryOf({}), rules }, found));
+    const trial = finish(shrinkFailedRun({ ...createFuzzTarget({}), rules }, found));
     expect(trial?.wait?.for).toBe('catchUp');
     expect(trial?.moves.length).toBeLessThan(found.waiting?.commands ?? 0);
   });
@@ -34,8 +34,8 @@ it('with the right rules the runs end with a verdict, and many of them need the 
   let needed = 0;
   for (let seed = 101; seed <= sweep(105, 140); seed += 1) {
     let isKept = false;
-    const { verdict } = loadRun(seed, (drawn) => {
-      const run = new WatchedRun(drawn, paperRules);
+    const { verdict } = runLoadArm(seed, (drawn) => {
+      const run = new CheckedRun(drawn, paperRules);
       run.simulation.onEvent(({ notes }) => void (isKept ||= notes.some(({ what }) => what === 'logKept')));
       return run;
     });

@@ -13,8 +13,8 @@ import { FuzzTally } from '../../cli/fuzz/tally.ts';
 import { huntCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { findAgain } from '../../fuzzer/explainFind.ts';
-import { fuzz, type FuzzOptions } from '../../fuzzer/fuzzRun.ts';
+import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
+import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import * as replayFind from '../../fuzzer/replayFind.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';
 import { runCode } from '../../userCode/runCode.ts';
@@ -53,7 +53,7 @@ it('hunt has no verdict when linearizability is undecided', async () => {
 });
 
 it('hunt has no verdict when a run failed and its scenario does not', async () => {
-  vi.spyOn(replayFind, 'keptOf').mockImplementation(function* () {
+  vi.spyOn(replayFind, 'toSavedSteps').mockImplementation(function* () {
     yield null;
     return null;
   });
@@ -65,7 +65,7 @@ it('a find isn’t fixed by code with which its steps don’t end, or can’t be
   const steps = [{ campaign: 'S1' }, { settle: true } as const];
   const scenario = { version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2'] }, steps } as const;
   const find = { kept: { scenario, wait: null, property: 'Election Safety' }, origin: { run: 1, events: 1 } };
-  const again = (text: string): unknown => finish(findAgain(find, { text }, codeLens()));
+  const again = (text: string): unknown => finish(recheckCounterexample(find, { text }, codeLens()));
   expect(again(WHOLE_RAFT)).toBeNull();
   const endless = WHOLE_RAFT.replace(/function onAppendEntriesReply\(.*\{\n/, '$&  sendEntries(node, node.peers[0]);\n');
   expect(again(endless)).toBe('unknown');
@@ -99,7 +99,7 @@ it.each([
 it('fuzz has no verdict when linearizability is undecided', () => {
   const tallyOfOne = (): FuzzTally => {
     const tally = new FuzzTally();
-    tally.add(fuzz(1, { arm: 'swarm' }));
+    tally.add(fuzzSeed(1, { arm: 'swarm' }));
     return tally;
   };
   expect(tallyOfOne().exitCode).toBe(0);
@@ -110,8 +110,8 @@ it('fuzz has no verdict when linearizability is undecided', () => {
 
 it('fuzz --schedules fails when the run breaks a property with no bug asked for', () => {
   const bugs = ['half-is-enough'];
-  const seed = [1, 2, 3, 4, 5, 6, 7, 8].find((each) => fuzz(each, { bugs, arm: 'broad' }).finding?.harm.kind === 'violated') ?? 0;
-  const brokenCore: FuzzOptions = { rules: rulesWith(bugs), adapt: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, bugs } }) };
+  const seed = [1, 2, 3, 4, 5, 6, 7, 8].find((each) => fuzzSeed(each, { bugs, arm: 'broad' }).finding?.harm.kind === 'violated') ?? 0;
+  const brokenCore: FuzzRunOptions = { rules: rulesWith(bugs), adaptSetup: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, bugs } }) };
   expect(fuzzSchedules(seed, { bugs, arm: 'broad' }, 0).finding).toBeNull();
   expect(fuzzSchedules(seed, { ...brokenCore, arm: 'broad' }, 0).finding).toMatchObject({ property: 'Election Safety' });
 });

@@ -4,21 +4,33 @@
  * `npm run fuzz` goes on from here for as long as one likes.
  */
 import { describe, expect, it } from 'vitest';
-import { armOf, ARMS, fuzz, trouble, type Arm } from '../../fuzzer/fuzzRun.ts';
-import { MOST_EVENTS } from '../../fuzzer/watchedRun.ts';
+import { armForSeed, FUZZ_ARMS, fuzzSeed, runBroadFaults, type FuzzArm } from '../../fuzzer/fuzzRun.ts';
+import { DEFAULT_MAX_RUN_EVENTS } from '../../fuzzer/watchedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { replayRun } from '../replayRun.ts';
 import { fullOnly, sweep } from '../sweep.ts';
 
 const SEEDS_PER_TEST = sweep(4, 100);
-const TESTS: Record<Arm, number> = { broad: 8, swarm: 5, liveness: 5, stories: 5, hands: 5, slow: 2, reported: 2, load: 1, hashicorp: 1 };
+const TESTS: Record<FuzzArm, number> = {
+  broad: 8,
+  swarm: 5,
+  liveness: 5,
+  stories: 5,
+  hands: 5,
+  slow: 2,
+  reported: 2,
+  load: 1,
+  hashicorp: 1,
+};
 
 describe('random runs hold every invariant, elect a leader where that is possible, and become equal', () => {
-  const batches = ARMS.flatMap((arm) => Array.from({ length: sweep(1, TESTS[arm]) }, (_, i) => [arm, 1 + i * SEEDS_PER_TEST] as const));
+  const batches = FUZZ_ARMS.flatMap((arm) =>
+    Array.from({ length: sweep(1, TESTS[arm]) }, (_, i) => [arm, 1 + i * SEEDS_PER_TEST] as const),
+  );
   it.each(batches)(`%s: seeds from %i, ${SEEDS_PER_TEST} of them`, (arm, first) => {
     for (let seed = first; seed < first + SEEDS_PER_TEST; seed += 1) {
-      const { finding } = fuzz(seed, { arm, events: 900 });
+      const { finding } = fuzzSeed(seed, { arm, events: 900 });
       expect(finding, `npm run fuzz -- --arm ${arm} --seed ${seed} --events 900`).toBeNull();
     }
   });
@@ -26,37 +38,37 @@ describe('random runs hold every invariant, elect a leader where that is possibl
 
 describe('the random runs', () => {
   it('are the same for the same seed', () => {
-    for (const arm of ARMS)
-      for (const seed of sweep([1], [1, 2, 3])) expect(fuzz(seed, { arm, events: 300 })).toEqual(fuzz(seed, { arm, events: 300 }));
+    for (const arm of FUZZ_ARMS)
+      for (const seed of sweep([1], [1, 2, 3])) expect(fuzzSeed(seed, { arm, events: 300 })).toEqual(fuzzSeed(seed, { arm, events: 300 }));
   });
 
   it('are the same with the same bug, those that go on from where it mattered too', () => {
     const bugs = ['drops-stale-pre-votes'];
-    for (let seed = 1; seed <= sweep(4, 20); seed += 1) expect(fuzz(seed, { bugs })).toEqual(fuzz(seed, { bugs }));
+    for (let seed = 1; seed <= sweep(4, 20); seed += 1) expect(fuzzSeed(seed, { bugs })).toEqual(fuzzSeed(seed, { bugs }));
   });
 
   it('share the arms out by seed, each in every shard', () => {
     for (const shard of [0, 1, 2, 3]) {
       const seeds = Array.from({ length: 120 }, (_, i) => 4 * i + shard);
-      expect(new Set(seeds.map(armOf))).toEqual(new Set(ARMS.filter((arm) => arm !== 'hashicorp')));
+      expect(new Set(seeds.map(armForSeed))).toEqual(new Set(FUZZ_ARMS.filter((arm) => arm !== 'hashicorp')));
     }
   });
 
   it('end, and say so, when they go on for longer than any run should', () => {
-    for (const arm of ARMS) {
-      const { finding, events } = fuzz(3, { arm, mostEvents: 100 });
+    for (const arm of FUZZ_ARMS) {
+      const { finding, events } = fuzzSeed(3, { arm, maxEvents: 100 });
       expect([arm, finding?.property]).toEqual([arm, 'A run ends']);
       // Commands are events too, and may come after the last that was allowed.
       expect(events).toBeLessThan(150);
     }
-    expect(MOST_EVENTS).toBeGreaterThan(100_000);
+    expect(DEFAULT_MAX_RUN_EVENTS).toBeGreaterThan(100_000);
   });
 
   fullOnly(it)('come to what is rare: every command, every role, conflicts, joint troubles of all kinds', () => {
     const commands = new Set<CommandType>();
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed += 1) {
-      const { simulation } = trouble(seed, { events: 800 });
+      const { simulation } = runBroadFaults(seed, { events: 800 });
       for (const { command } of simulation.run().commands) commands.add(command.type);
       const { cluster, network } = simulation.setup;
       seen.add(`${cluster.nodes.length} nodes`).add(network.reorder ? 'reorder' : 'fifo');

@@ -8,10 +8,10 @@ import { finish } from '../../base/pieces.ts';
 import { huntCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { findAgain } from '../../fuzzer/explainFind.ts';
+import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
-import type { HuntBudget, HuntFind, HuntTarget } from '../../fuzzer/huntFind.ts';
-import { replayFind } from '../../fuzzer/replayFind.ts';
+import type { FuzzBudget, FuzzCounterexample, FuzzTargetSpec } from '../../fuzzer/huntFind.ts';
+import { replayCounterexample } from '../../fuzzer/replayFind.ts';
 import { runCode } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -26,10 +26,10 @@ import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 allowCode(runCode);
 
-const { hunt } = hunts;
+const { runFuzzer: hunt } = hunts;
 
-function found(target: HuntTarget, budget: HuntBudget = {}, lens = codeLens()): HuntFind {
-  return present(finish(hunt(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).find, 'a find');
+function found(target: FuzzTargetSpec, budget: FuzzBudget = {}, lens = codeLens()): FuzzCounterexample {
+  return present(finish(hunt(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).counterexample, 'a find');
 }
 
 function violatedBy(text: string): string[] {
@@ -37,7 +37,7 @@ function violatedBy(text: string): string[] {
   return runScenario(scenario, createInlineWorld(scenario.setup), wording).state.violations.map(({ property }) => property);
 }
 
-const stepsOf = ({ scenario }: HuntFind): number => scenario.steps?.length ?? Infinity;
+const stepsOf = ({ scenario }: FuzzCounterexample): number => scenario.steps?.length ?? Infinity;
 const lineWith = (text: string, part: string): number => text.split('\n').findIndex((line) => line.includes(part)) + 1;
 const withText = (was: string, is: string): { code: { text: string } } => ({ code: { text: edited(WHOLE_RAFT, [was, is]) } });
 
@@ -70,15 +70,17 @@ describe('a bug of the zoo', () => {
 
   fullOnly(it)('that breaks no property is kept with the leader that never comes', () => {
     const { kept, harm } = found({ bugs: ['learners-refuse-votes'] });
-    expect(replayFind(kept).harm).toEqual(harm);
+    expect(replayCounterexample(kept).harm).toEqual(harm);
     expect(harm.kind).toBe('noLeader');
-    expect(replayFind({ ...kept, scenario: { ...kept.scenario, cluster: { ...kept.scenario.cluster, bugs: [] } } }).harm).toBeNull();
+    expect(
+      replayCounterexample({ ...kept, scenario: { ...kept.scenario, cluster: { ...kept.scenario.cluster, bugs: [] } } }).harm,
+    ).toBeNull();
   });
 
   it('isn’t found without the trouble that it needs, and a given cluster stays as it is', () => {
     const bugs = ['returns-with-empty-disk'];
     const runs = sweep(8, 40);
-    expect(finish(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({ runs, find: null });
+    expect(finish(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({ runs, counterexample: null });
     const setup = { cluster: freshCluster(4, { preVote: true }), network: defaultNetwork, disk: defaultDisk };
     const { nodes, options } = found({ bugs, setup }).run.cluster;
     expect([nodes.length, options]).toEqual([4, setup.cluster.options]);
@@ -90,15 +92,15 @@ describe('somebody’s code', () => {
     const { code } = withText('isFree && isUpToDate', 'isFree');
     const find = found({ code });
     const line = lineWith(WHOLE_RAFT, 'isFree && isUpToDate');
-    expect(find).toMatchObject({ property: 'Leader Completeness', blame: { line, by: 'change' }, alike: 'votes-blindly' });
-    expect(find.moments.find(({ part }) => part === 'mistake')).toMatchObject({ line, departure: { aspect: 'grants', paper: false } });
-    expect(finish(findAgain(find, { text: `\n\n${code.text}` }, codeLens()))).toMatchObject({ blame: { line: line + 2 } });
-    expect(finish(findAgain(find, { text: WHOLE_RAFT }, codeLens()))).toBeNull();
+    expect(find).toMatchObject({ property: 'Leader Completeness', blame: { line, by: 'change' }, similarBug: 'votes-blindly' });
+    expect(find.moments.find(({ part }) => part === 'mistake')).toMatchObject({ line, divergence: { aspect: 'grants', paper: false } });
+    expect(finish(recheckCounterexample(find, { text: `\n\n${code.text}` }, codeLens()))).toMatchObject({ blame: { line: line + 2 } });
+    expect(finish(recheckCounterexample(find, { text: WHOLE_RAFT }, codeLens()))).toBeNull();
   });
 
   it('has its line named by the first step that differs from the paper’s, where no right text is like it', () => {
     const { code } = withText('  node.leaderId = from;\n', '  node.leaderId = from;\n  node.votedFor = undefined;\n');
-    const { blame } = found({ code }, {}, { ...codeLens(), rightTexts: [] });
+    const { blame } = found({ code }, {}, { ...codeLens(), correctSources: [] });
     expect(blame).toMatchObject({ line: lineWith(code.text, 'votedFor = undefined'), by: 'trace' });
   });
 
@@ -128,7 +130,7 @@ describe('somebody’s code', () => {
       1,
     ),
   )('is never condemned when it’s right: %s', (_name, text) => {
-    expect(finish(hunt({ code: { text } }, 3, { events: sweep(1000, 12_000) })).find).toBeNull();
+    expect(finish(hunt({ code: { text } }, 3, { events: sweep(1000, 12_000) })).counterexample).toBeNull();
   });
 });
 
@@ -148,7 +150,7 @@ describe('the command', () => {
     // The command has no option for how long a find is polished, which takes most of its time.
     const polish = sweep({ polish: 0 }, {});
     const spy = vi
-      .spyOn(hunts, 'hunt')
+      .spyOn(hunts, 'runFuzzer')
       .mockImplementation((target, seed, budget, lens) => hunt(target, seed, { ...budget, ...polish }, lens));
     onTestFinished(() => spy.mockRestore());
     const { text } = withText('isFree && isUpToDate', 'isFree').code;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
-import { chooseCore } from '../../fuzzer/liveness.ts';
+import { chooseElectableMajority } from '../../fuzzer/liveness.ts';
 import { nodeOf } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';
@@ -18,7 +18,7 @@ function nodesOf(config: Configuration, others: Record<string, Configuration> = 
 /** The cores of 60 seeds, each as one word. */
 function cores(nodes: readonly RaftNode[]): Set<string | null> {
   const observed = nodes.map((node) => ({ id: node.id, node }) as unknown as ObservedNode);
-  return new Set(Array.from({ length: 60 }, (_, seed) => chooseCore(createPrng(seed), observed)?.sort().join(' ') ?? null));
+  return new Set(Array.from({ length: 60 }, (_, seed) => chooseElectableMajority(createPrng(seed), observed)?.sort().join(' ') ?? null));
 }
 
 const voters = (...ids: string[]): Configuration => ({ voters: ids, votersOutgoing: [], learners: [] });

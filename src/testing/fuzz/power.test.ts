@@ -1,14 +1,14 @@
 /** Does fuzzing find what is wrong? With a rule broken, some runs from a fixed seed on have to show it, and shrink to a short story. */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { fuzz, type FuzzOptions } from '../../fuzzer/fuzzRun.ts';
+import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import { firstFailure, type FuzzFailure } from '../../cli/fuzz/firstFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { variantOf } from '../brokenVariants.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 /** The first run from seed 1 on in which something is wrong. @throws if there is none */
-function firstFinding(options: FuzzOptions, most = 300): FuzzFailure {
+function firstFinding(options: FuzzRunOptions, most = 300): FuzzFailure {
   const { found } = firstFailure(1, most, options);
   if (found === null) throw new Error(`${most} runs and nothing found`);
   return found;
@@ -22,8 +22,8 @@ describe('every bug of the zoo is found from seed 1 on, and the seed that finds 
   )('%s: %s', (name, breaks) => {
     const { seed, arm, finding } = firstFinding({ bugs: [name] });
     if (breaks === 'Liveness') expect(['Liveness', 'A leader emerges', 'All become equal']).toContain(finding.property);
-    expect(fuzz(seed, { bugs: [name] })).toMatchObject({ arm, finding });
-    expect(fuzz(seed)).toMatchObject({ arm, finding: null });
+    expect(fuzzSeed(seed, { bugs: [name] })).toMatchObject({ arm, finding });
+    expect(fuzzSeed(seed)).toMatchObject({ arm, finding: null });
   });
 });
 
@@ -37,14 +37,14 @@ fullOnly(describe)('so is what was once seen by tests of the core alone', () => 
   it.each(cases)('%s: %s: %s', (rule, does, property) => {
     const { seed, finding } = firstFinding({ rules: variantOf(rule, does) });
     expect(finding.property).toBe(property);
-    expect(fuzz(seed).finding).toBeNull();
+    expect(fuzzSeed(seed).finding).toBeNull();
   });
 });
 
 describe('a majority without a leader', () => {
   it('is nobody’s fault where the paper’s rules have none either, or the mistake has no part in it', () => {
     for (let seed = 1; seed <= sweep(10, 200); seed += 1) {
-      const { finding } = fuzz(seed, { bugs: ['lease-without-drift'], arm: 'liveness' });
+      const { finding } = fuzzSeed(seed, { bugs: ['lease-without-drift'], arm: 'liveness' });
       expect([null, 'Linearizability'], `seed ${seed}`).toContain(finding?.property ?? null);
     }
   });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
-import { hunt } from '../../fuzzer/hunt.ts';
+import { runFuzzer } from '../../fuzzer/hunt.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';
 import { unsteadiness } from '../../grader/lab/playLab.ts';
 import { scenesOf } from '../../grader/specTests/judgeSentences.ts';
@@ -68,9 +68,9 @@ describe('the first test that fails names the rule', () => {
     expect(failed(judgement)[0]?.test).toBe(wrong.told);
     expect(failed(judgement)[0]?.finding?.line).toBeGreaterThan(0);
     if (wrong.breaks !== true || ['unsafe', 'losesData'].includes(judgement.worst?.finding?.harm ?? '')) return;
-    expect(finish(hunt({ code: { text: wrong.text }, safetyOnly: true }, 1, { events: 70_000, polish: 0 })).find?.harm.kind).toBe(
-      'violated',
-    );
+    expect(
+      finish(runFuzzer({ code: { text: wrong.text }, safetyOnly: true }, 1, { events: 70_000, polish: 0 })).counterexample?.harm.kind,
+    ).toBe('violated');
   });
 
   test.each(sampleOf(subtleMistakes, 2))('$does', (wrong) => {
@@ -166,8 +166,8 @@ test('the first stages pass while the later functions are unwritten', () => {
 
 test('a kept run fails until its mistake is mended', () => {
   const text = mistake('votes for all who ask');
-  const { find } = finish(hunt({ code: { text } }, 1, { polish: 0 }));
-  const kept = [{ name: 'two votes', find: find?.kept ?? expect.unreachable() }];
+  const { counterexample } = finish(runFuzzer({ code: { text } }, 1, { polish: 0 }));
+  const kept = [{ name: 'two votes', find: counterexample?.kept ?? expect.unreachable() }];
   expect(judged(text, { stages: [], kept }).verdicts).toMatchObject([{ name: 'two votes', status: 'failed' }]);
   expect(judged(WHOLE_RAFT, { stages: [], kept }).verdicts).toMatchObject([{ status: 'passed' }]);
 });

@@ -4,7 +4,7 @@ import { finish } from '../../base/pieces.ts';
 import { judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
-import type { HuntProgress } from '../../fuzzer/huntFind.ts';
+import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';
 import * as lab from '../../grader/lab/playLab.ts';
 import { runCode } from '../../userCode/runCode.ts';
@@ -19,9 +19,9 @@ function* giving<T>(result: T): Generator<never, T> {
 }
 
 /** What `test` prints, and the status of the test with random faults, if its hunt ends like this. The lab's tests pass without a run. */
-function tested(end: Partial<HuntProgress>, quick = false): { status: string | undefined; printed: string } {
-  const clean: HuntProgress = { phase: 'done', runs: 10, incomplete: 0, unreproduced: 0, events: 1000, arms: [], find: null };
-  vi.spyOn(hunts, 'hunt').mockReturnValue(giving({ ...clean, ...end }));
+function tested(end: Partial<FuzzProgress>, quick = false): { status: string | undefined; printed: string } {
+  const clean: FuzzProgress = { phase: 'done', runs: 10, incomplete: 0, unreproduced: 0, events: 1000, arms: [], counterexample: null };
+  vi.spyOn(hunts, 'runFuzzer').mockReturnValue(giving({ ...clean, ...end }));
   vi.spyOn(lab, 'playLab').mockImplementation(() => giving({ cluster: { remark: null }, finding: null } as never));
   vi.spyOn(lab, 'unsteadiness').mockReturnValue(giving(null));
   const judgement = finish(judgeCode({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], quick }));
@@ -47,7 +47,7 @@ it.each([{ incomplete: 5 }, { unreproduced: 1 }])('is skipped, and says why, wit
 });
 
 it('claims nothing when a run broke, or when none was made', () => {
-  const { find } = finish(hunts.hunt({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
-  expect(tested({ find })).toEqual({ status: 'failed', printed: withoutClaim });
+  const { counterexample } = finish(hunts.runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
+  expect(tested({ counterexample })).toEqual({ status: 'failed', printed: withoutClaim });
   expect(tested({}, true)).toEqual({ status: undefined, printed: expect.not.stringContaining('Nothing broke') as string });
 });

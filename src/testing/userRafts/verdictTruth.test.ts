@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
-import { hunt } from '../../fuzzer/hunt.ts';
+import { runFuzzer } from '../../fuzzer/hunt.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';
 import { labTests } from '../../grader/lab/labTests.ts';
 import { playLab } from '../../grader/lab/playLab.ts';
@@ -84,7 +84,9 @@ describe('a harmless deviation is a remark', () => {
       1,
     ),
   )('under random faults: %s', (name) => {
-    expect(finish(hunt({ code: { text: legal(name) } }, 1, { events: sweep(3000, 25_000), polish: 0 })).find?.harm).toBeUndefined();
+    expect(
+      finish(runFuzzer({ code: { text: legal(name) } }, 1, { events: sweep(3000, 25_000), polish: 0 })).counterexample?.harm,
+    ).toBeUndefined();
   });
 });
 

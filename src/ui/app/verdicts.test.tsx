@@ -5,8 +5,8 @@ import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vites
 import { finish } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { hunt } from '../../fuzzer/hunt.ts';
-import type { HuntProgress } from '../../fuzzer/huntFind.ts';
+import { runFuzzer } from '../../fuzzer/hunt.ts';
+import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { runCode } from '../../userCode/runCode.ts';
 import type { EngineCall } from '../../session/contract/engineProtocol.ts';
@@ -129,11 +129,11 @@ describe('the invariants', () => {
 });
 
 describe('a hunt without a find', () => {
-  const clean: HuntProgress = { phase: 'done', runs: 10, incomplete: 0, unreproduced: 0, events: 1000, arms: [], find: null };
+  const clean: FuzzProgress = { phase: 'done', runs: 10, incomplete: 0, unreproduced: 0, events: 1000, arms: [], counterexample: null };
   const weak = [{ incomplete: 5 }, { unreproduced: 1 }];
   const NOTHING_WRONG = new RegExp(`${CHECK_MARK}|nothing (wrong|(had )?broken)`, 'i');
 
-  function panel(progress: Partial<HuntProgress>, end: NonNullable<PanelHunt['end']>['is']): Promise<string> {
+  function panel(progress: Partial<FuzzProgress>, end: NonNullable<PanelHunt['end']>['is']): Promise<string> {
     const result = { ...clean, ...progress };
     const choice = { kind: 'core', bug: '', faults: [] } as const;
     huntStore.setState({ hunt: { text: null, choice, seed: 1, seconds: 1, progress: result, end: { is: end, result, error: 'x' } } });
@@ -172,10 +172,10 @@ describe('a hunt without a find', () => {
     [null, true],
     ['unknown', false],
   ])('in the background, when the steps of a find come to %s, calls it fixed: %s', async (findAgain, isFixed) => {
-    const { find } = finish(hunt({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
-    await inBackground(`${findAgain}`, 'wrong', { hunt: { ...clean, find } });
+    const { counterexample } = finish(runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
+    await inBackground(`${findAgain}`, 'wrong', { hunt: { ...clean, counterexample } });
     await inBackground(`${findAgain}`, 'changed', { hunt: clean, findAgain });
-    expect(backgroundStore.getState()).toMatchObject({ find: null, mended: isFixed ? find : null });
+    expect(backgroundStore.getState()).toMatchObject({ find: null, mended: isFixed ? counterexample : null });
   });
 });
 

@@ -1,7 +1,7 @@
 /** Every run that comes with the page, and some of the fuzzer's: setup, commands, and how far it goes. */
 import { present } from '../../../base/assert.ts';
 import { finish } from '../../../base/pieces.ts';
-import { fuzz } from '../../../fuzzer/fuzzRun.ts';
+import { fuzzSeed } from '../../../fuzzer/fuzzRun.ts';
 import { challenges, course, findTheBug } from '../../../scenarios/course.ts';
 import { comparisons } from '../../../scenarios/comparisons.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
@@ -79,7 +79,7 @@ export function fuzzedRun(seed: number, bugs: readonly string[] = []): NamedRun 
     name: `seed ${seed}${bugs.length === 0 ? '' : ` with ${bugs.join(', ')}`}`,
     make: () => {
       let made: Simulation | null = null;
-      fuzz(seed, { bugs, watch: (simulation) => (made = simulation) });
+      fuzzSeed(seed, { bugs, watch: (simulation) => (made = simulation) });
       const simulation = present<Simulation>(made, 'a run');
       return { setup: simulation.setup, commands: simulation.run().commands, events: simulation.eventCount };
     },

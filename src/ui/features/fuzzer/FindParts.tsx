@@ -5,7 +5,7 @@
 import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
 import { findBug } from '../../../bugs/zoo.ts';
-import type { FindMoment, HuntFind } from '../../../fuzzer/huntFind.ts';
+import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/huntFind.ts';
 import { printScenario } from '../../../scenarios/export/export.ts';
 import { playwrightTestOfFind } from '../../../session/driving/testText.ts';
 import { linkOfFind } from '../../../session/links/findExports.ts';
@@ -36,7 +36,7 @@ export function MomentNumber({ number, small = false }: { number: number; small?
  * Returns a function that opens `counterexample` on the stage with its faulty code or bug, unless it is already open that way.
  * The function resolves to whether the counterexample is open.
  */
-export function useShowing(find: HuntFind): () => Promise<boolean> {
+export function useShowing(find: FuzzCounterexample): () => Promise<boolean> {
   const page = usePage();
   const words = useHuntWords();
   return async () => {
@@ -48,13 +48,13 @@ export function useShowing(find: HuntFind): () => Promise<boolean> {
   };
 }
 
-export function Moments({ find }: { find: HuntFind }) {
+export function Moments({ find }: { find: FuzzCounterexample }) {
   const page = usePage();
   const words = useHuntWords();
   const show = useShowing(find);
   const isStaged = useHunt(({ staged }) => staged?.find === find && !staged.isWithout);
   const at = useClusterState(({ frame }) => (isStaged ? find.moments.find(({ event }) => event.id === frame.eventCount) : undefined));
-  const go = async (moment: FindMoment): Promise<void> => {
+  const go = async (moment: KeyMoment): Promise<void> => {
     if (!(await show())) return;
     page.pause();
     page.first.seekEvent(moment.event.id);
@@ -91,15 +91,15 @@ export function Moments({ find }: { find: HuntFind }) {
 }
 
 /** Shows which real implementations had the same bug, and which random run the counterexample was shrunk from. */
-export function FindNotes({ find }: { find: HuntFind }) {
+export function FindNotes({ find }: { find: FuzzCounterexample }) {
   const words = useHuntWords();
   const { bugs, nodes } = find.run.cluster;
-  const bug = findBug(find.alike ?? bugs[0] ?? '');
+  const bug = findBug(find.similarBug ?? bugs[0] ?? '');
   return (
     <div className={styles.notes}>
       {bug !== null && (
         <p>
-          {find.alike !== null && words.find.alike(bug.name)} {words.find.seenIn(bug.seenIn)}
+          {find.similarBug !== null && words.find.alike(bug.name)} {words.find.seenIn(bug.seenIn)}
         </p>
       )}
       <p>
@@ -109,7 +109,7 @@ export function FindNotes({ find }: { find: HuntFind }) {
   );
 }
 
-export function PlayFind({ find }: { find: HuntFind }) {
+export function PlayFind({ find }: { find: FuzzCounterexample }) {
   const page = usePage();
   const words = useHuntWords().find;
   const show = useShowing(find);
@@ -132,7 +132,7 @@ export function PlayFind({ find }: { find: HuntFind }) {
  * Buttons that replay a counterexample's steps with the paper's rules, either in place of the faulty run or side by side with it.
  * Renders nothing if the counterexample has neither a bug nor user code.
  */
-export function PaperButtons({ find }: { find: HuntFind }) {
+export function PaperButtons({ find }: { find: FuzzCounterexample }) {
   const page = usePage();
   const words = useHuntWords();
   const show = useShowing(find);
@@ -154,7 +154,7 @@ export function PaperButtons({ find }: { find: HuntFind }) {
   );
 }
 
-export function KeepMenu({ find, label }: { find: HuntFind; label: string }) {
+export function KeepMenu({ find, label }: { find: FuzzCounterexample; label: string }) {
   const page = usePage();
   const words = useHuntWords();
   const name = words.runTitle(find);

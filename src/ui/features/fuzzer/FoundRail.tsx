@@ -4,7 +4,7 @@
  */
 import { Check, CircleAlert, X } from 'lucide-react';
 import { Fragment, useEffect } from 'react';
-import type { HuntFind } from '../../../fuzzer/huntFind.ts';
+import type { FuzzCounterexample } from '../../../fuzzer/huntFind.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { plain } from '../../../i18n/text.ts';
@@ -119,7 +119,7 @@ export function FoundRail() {
             <>
               <h2>{plain(words.title(find))}</h2>
               <p>{words.blame(find) ?? <Said text={words.harm(find)} still />}</p>
-              {find.blame !== null && find.moments.every(({ event, departure }) => event.id !== find.event || departure !== null) && (
+              {find.blame !== null && find.moments.every(({ event, divergence }) => event.id !== find.event || divergence !== null) && (
                 <p className={styles.harm}>
                   <Said text={words.harm(find)} still />
                 </p>
@@ -143,7 +143,7 @@ export function FoundRail() {
   );
 }
 
-function Mended({ find, isStale }: { find: HuntFind; isStale: boolean }) {
+function Mended({ find, isStale }: { find: FuzzCounterexample; isStale: boolean }) {
   const words = useHuntWords();
   return (
     <>
@@ -159,7 +159,7 @@ function Mended({ find, isStale }: { find: HuntFind; isStale: boolean }) {
   );
 }
 
-function Found({ find }: { find: HuntFind }) {
+function Found({ find }: { find: FuzzCounterexample }) {
   const words = useHuntWords();
   const isWithout = useHunt(({ staged }) => staged?.isWithout === true);
   const isCurrent = useDesk(({ text }) => text === find.run.cluster.code?.text);
@@ -183,7 +183,7 @@ function Found({ find }: { find: HuntFind }) {
   );
 }
 
-function KeepTest({ find }: { find: HuntFind }) {
+function KeepTest({ find }: { find: FuzzCounterexample }) {
   const words = useHuntWords();
   const name = useDesk(({ open }) => open?.name ?? '');
   const isKept = useKeptTests(name).some((test) => isSameTest(test, find.kept));
@@ -195,7 +195,7 @@ function KeepTest({ find }: { find: HuntFind }) {
   );
 }
 
-function lineMarks({ moments, blame }: HuntFind): LineMark[] {
+function lineMarks({ moments, blame }: FuzzCounterexample): LineMark[] {
   const lines = new Set([...moments.map(({ line }) => line), blame?.line ?? null].filter((line) => line !== null));
   return [...lines].map((line) => {
     const numbers = moments.flatMap((moment, i) => (moment.line === line ? [<MomentNumber key={i} number={i + 1} small />] : []));
@@ -208,7 +208,7 @@ function lineMarks({ moments, blame }: HuntFind): LineMark[] {
   });
 }
 
-function MarksHead({ find }: { find: HuntFind }) {
+function MarksHead({ find }: { find: FuzzCounterexample }) {
   const words = useHuntWords().find;
   return (
     <span className={styles.marksHead}>

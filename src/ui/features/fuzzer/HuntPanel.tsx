@@ -6,7 +6,14 @@ import { Check } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { grouped } from '../../../base/numberText.ts';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
-import { HUNT_EVENTS, HUNT_FAULTS, type HuntFind, type HuntProgress, isConclusive, NO_EVIDENCE } from '../../../fuzzer/huntFind.ts';
+import {
+  DEFAULT_FUZZ_EVENT_BUDGET,
+  FAULT_CATEGORIES,
+  type FuzzCounterexample,
+  type FuzzProgress,
+  isConclusive,
+  ZERO_RUN_COUNTS,
+} from '../../../fuzzer/huntFind.ts';
 import { plain } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
@@ -42,7 +49,7 @@ function Choosing() {
   const chosen = useHunt((state) => state.choice);
   const { bugs, code, nodes } = setup.cluster;
   const bugOnShow = findBug(bugs[0] ?? '')?.name;
-  const choice = chosen ?? { kind: code === undefined ? 'bug' : 'run', bug: bugOnShow ?? 'clears-its-vote', faults: HUNT_FAULTS };
+  const choice = chosen ?? { kind: code === undefined ? 'bug' : 'run', bug: bugOnShow ?? 'clears-its-vote', faults: FAULT_CATEGORIES };
   const change = (part: Partial<HuntChoice>): void => huntStore.setState({ choice: { ...choice, ...part } });
   useEffect(() => {
     // Preselect the known bug of the current run, since that is most likely the one that the user wants to fuzz.
@@ -78,9 +85,9 @@ function Choosing() {
       </div>
       <fieldset className={styles.faults}>
         <legend>{words.trouble}</legend>
-        {HUNT_FAULTS.map((fault) => {
+        {FAULT_CATEGORIES.map((fault) => {
           const isOn = choice.faults.includes(fault);
-          const faults = HUNT_FAULTS.filter((each) => (each === fault ? !isOn : choice.faults.includes(each)));
+          const faults = FAULT_CATEGORIES.filter((each) => (each === fault ? !isOn : choice.faults.includes(each)));
           return (
             <label key={fault}>
               <input type="checkbox" checked={isOn} onChange={() => change({ faults })} />
@@ -103,15 +110,15 @@ function Hunting({ hunt }: { hunt: PanelHunt }) {
   const words = all.panel;
   const { choice, progress, end, seed } = hunt;
   const page = usePage();
-  const find = progress?.find ?? null;
-  const evidence = progress ?? NO_EVIDENCE;
+  const find = progress?.counterexample ?? null;
+  const evidence = progress ?? ZERO_RUN_COUNTS;
   const ended = end && {
     done: all.noFind(evidence),
     cancelled: words.cancelled(evidence, progress?.phase === 'shrinking'),
     stuck: words.stuck,
     failed: words.failed(end.is === 'failed' ? end.error : ''),
   };
-  const share = Math.min(99, Math.floor((100 * (progress?.events ?? 0)) / HUNT_EVENTS));
+  const share = Math.min(99, Math.floor((100 * (progress?.events ?? 0)) / DEFAULT_FUZZ_EVENT_BUDGET));
   const going = progress?.phase === 'shrinking' ? words.phases.shrinking : words.share(share);
   const sentence = find === null ? (ended?.[end?.is ?? 'done'] ?? going) : plain(all.title(find));
   const isStale = useIsStale(hunt);
@@ -157,11 +164,11 @@ function Hunting({ hunt }: { hunt: PanelHunt }) {
 }
 
 function commandOf({ kind, bug, faults }: HuntChoice, seed: number): string {
-  const trouble = faults.length < HUNT_FAULTS.length ? ` --faults ${faults.join() || 'none'}` : '';
+  const trouble = faults.length < FAULT_CATEGORIES.length ? ` --faults ${faults.join() || 'none'}` : '';
   return `npx raft-playground hunt ${kind === 'bug' ? bug : '--core'}${trouble} --seed ${seed}`;
 }
 
-function Found({ find, note }: { find: HuntFind; note: string | null }) {
+function Found({ find, note }: { find: FuzzCounterexample; note: string | null }) {
   const page = usePage();
   const words = useHuntWords();
   const staged = useHunt((state) => state.staged);
@@ -210,7 +217,7 @@ function Figures({ hunt: { progress, seconds } }: { hunt: PanelHunt }) {
   );
 }
 
-function Arms({ progress: { arms } }: { progress: HuntProgress }) {
+function Arms({ progress: { arms } }: { progress: FuzzProgress }) {
   const words = useHuntWords().panel;
   const all = arms.reduce((sum, { events }) => sum + events, 0) || 1;
   const departs = arms.some(({ departed }) => departed > 0);

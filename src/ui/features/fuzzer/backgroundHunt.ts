@@ -5,7 +5,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { type HuntEvidence, type HuntFind, type HuntProgress, NO_EVIDENCE, sumOfEvidence } from '../../../fuzzer/huntFind.ts';
+import { type FuzzRunCounts, type FuzzCounterexample, type FuzzProgress, ZERO_RUN_COUNTS, addRunCounts } from '../../../fuzzer/huntFind.ts';
 import { isTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
@@ -27,15 +27,15 @@ interface BackgroundState extends AboutText {
    * a counterexample was found.
    */
   readonly phase: 'waiting' | 'checking' | 'searching' | 'shrinking' | 'resting' | 'stuck';
-  readonly evidence: HuntEvidence;
-  readonly find: HuntFind | null;
+  readonly evidence: FuzzRunCounts;
+  readonly find: FuzzCounterexample | null;
   /** True if the counterexample was found before the last change to the code, and still fails. */
   readonly still: boolean;
   /** The previous counterexample, if a change to the code has fixed it. */
-  readonly mended: HuntFind | null;
+  readonly mended: FuzzCounterexample | null;
 }
 
-const fresh: BackgroundState = { text: null, phase: 'waiting', evidence: NO_EVIDENCE, find: null, still: false, mended: null };
+const fresh: BackgroundState = { text: null, phase: 'waiting', evidence: ZERO_RUN_COUNTS, find: null, still: false, mended: null };
 export const backgroundStore = createStore<BackgroundState>(() => fresh);
 
 /** Returns the background fuzzer's state. `isStale` is true if the editor's code has changed since these results. */
@@ -52,7 +52,7 @@ class BackgroundHunt {
   #round = 0;
   #rounds = 0;
   /** The totals of the rounds that have finished. */
-  #evidence = NO_EVIDENCE;
+  #evidence = ZERO_RUN_COUNTS;
   #work = new AbortController();
 
   constructor() {
@@ -74,12 +74,12 @@ class BackgroundHunt {
       backgroundStore.setState(fresh);
     }
     this.#code = code;
-    [this.#round, this.#rounds, this.#evidence] = [0, isOurs ? 1 : ROUNDS, NO_EVIDENCE];
+    [this.#round, this.#rounds, this.#evidence] = [0, isOurs ? 1 : ROUNDS, ZERO_RUN_COUNTS];
     backgroundStore.setState(({ text, find, mended }) => {
-      if (code === null || code.text === text) return { phase: 'waiting', evidence: NO_EVIDENCE };
+      if (code === null || code.text === text) return { phase: 'waiting', evidence: ZERO_RUN_COUNTS };
       return (find ?? mended) === null
-        ? { text: code.text, phase: 'waiting', evidence: NO_EVIDENCE }
-        : { phase: 'checking', evidence: NO_EVIDENCE };
+        ? { text: code.text, phase: 'waiting', evidence: ZERO_RUN_COUNTS }
+        : { phase: 'checking', evidence: ZERO_RUN_COUNTS };
     });
     this.#begin(QUIET_MS);
   }
@@ -101,7 +101,7 @@ class BackgroundHunt {
     await new Promise((resolve) => setTimeout(resolve, afterMs));
     let stuck = 0;
     while (!signal.aborted && backgroundStore.getState().find === null && this.#round < this.#rounds && stuck < MOST_STUCK) {
-      const onProgress = (progress: HuntProgress): void => this.#tell(progress);
+      const onProgress = (progress: FuzzProgress): void => this.#tell(progress);
       const order = { target: { code }, seed: this.#round + 1, budget: { events: ROUND_EVENTS }, clean: this.#clean };
       const end = await startJob('hunt', order, { signal, onProgress, lane: LANE });
       if (signal.aborted) return;
@@ -111,18 +111,18 @@ class BackgroundHunt {
         continue;
       }
       this.#tell(end.result);
-      this.#evidence = sumOfEvidence(this.#evidence, end.result);
-      if (end.result.find === null) this.#clean = code.text;
+      this.#evidence = addRunCounts(this.#evidence, end.result);
+      if (end.result.counterexample === null) this.#clean = code.text;
     }
     if (!signal.aborted) backgroundStore.setState({ phase: stuck < MOST_STUCK ? 'resting' : 'stuck' });
   }
 
-  #tell(progress: HuntProgress): void {
-    const { phase, find } = progress;
+  #tell(progress: FuzzProgress): void {
+    const { phase, counterexample } = progress;
     backgroundStore.setState((state) => ({
-      phase: phase === 'searching' || find !== null ? 'searching' : phase === 'shrinking' ? 'shrinking' : state.phase,
-      evidence: sumOfEvidence(this.#evidence, progress),
-      find: sameFind(state.find, find),
+      phase: phase === 'searching' || counterexample !== null ? 'searching' : phase === 'shrinking' ? 'shrinking' : state.phase,
+      evidence: addRunCounts(this.#evidence, progress),
+      find: sameFind(state.find, counterexample),
       still: false,
     }));
   }

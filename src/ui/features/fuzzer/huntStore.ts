@@ -4,7 +4,13 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { HUNT_FAULTS, type HuntFault, type HuntFind, type HuntProgress, type HuntTarget } from '../../../fuzzer/huntFind.ts';
+import {
+  FAULT_CATEGORIES,
+  type FaultCategory,
+  type FuzzCounterexample,
+  type FuzzProgress,
+  type FuzzTargetSpec,
+} from '../../../fuzzer/huntFind.ts';
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { runOfFind } from '../../../session/links/findExports.ts';
@@ -17,7 +23,7 @@ import { timelineStore } from '../../state/timelineStore.ts';
 export interface HuntChoice {
   readonly kind: 'bug' | 'run' | 'core';
   readonly bug: string;
-  readonly faults: readonly HuntFault[];
+  readonly faults: readonly FaultCategory[];
 }
 
 /** A running or finished fuzz test that was started from the panel. */
@@ -25,10 +31,10 @@ export interface PanelHunt extends AboutText {
   readonly choice: HuntChoice;
   readonly seed: number;
   /** The latest progress report. Null until the first one arrives. */
-  readonly progress: HuntProgress | null;
+  readonly progress: FuzzProgress | null;
   readonly seconds: number;
   /** How the job ended. Null while it is running. */
-  readonly end: JobEnd<HuntProgress> | null;
+  readonly end: JobEnd<FuzzProgress> | null;
 }
 
 interface HuntState {
@@ -37,7 +43,7 @@ interface HuntState {
   /** The fuzz test that the panel shows. Null while the panel shows its form. */
   readonly hunt: PanelHunt | null;
   /** The counterexample that is open on the stage, and whether its steps are shown with the paper's rules instead of the faulty ones. */
-  readonly staged: { readonly find: HuntFind; readonly isWithout: boolean } | null;
+  readonly staged: { readonly find: FuzzCounterexample; readonly isWithout: boolean } | null;
   /** The run that was open before the first counterexample, for the user to return to. */
   readonly left: KeptRun | null;
 }
@@ -55,8 +61,8 @@ let calledOff = new AbortController();
  */
 const seeds = new Map<string, number>();
 
-function targetOf({ kind, bug, faults }: HuntChoice, { seed: _seed, ...setup }: RunSetup): HuntTarget {
-  const trouble = faults.length < HUNT_FAULTS.length ? { faults } : {};
+function targetOf({ kind, bug, faults }: HuntChoice, { seed: _seed, ...setup }: RunSetup): FuzzTargetSpec {
+  const trouble = faults.length < FAULT_CATEGORIES.length ? { faults } : {};
   if (kind === 'run') return { setup, ...trouble };
   return kind === 'bug' ? { bugs: [bug], ...trouble } : trouble;
 }
@@ -79,7 +85,10 @@ export async function startHunt(choice: HuntChoice, setup: RunSetup): Promise<vo
     hunt = { ...hunt, ...news, seconds: (performance.now() - began) / 1000 };
     if (signal === calledOff.signal) huntStore.setState({ choice, hunt });
   };
-  const withFind = (progress: HuntProgress): HuntProgress => ({ ...progress, find: sameFind(hunt.progress?.find ?? null, progress.find) });
+  const withFind = (progress: FuzzProgress): FuzzProgress => ({
+    ...progress,
+    counterexample: sameFind(hunt.progress?.counterexample ?? null, progress.counterexample),
+  });
   tell({});
   const end = await startJob('hunt', { target, seed, budget: {} }, { signal, onProgress: (now) => tell({ progress: withFind(now) }) });
   tell({ end, ...(end.is === 'done' && { progress: withFind(end.result) }) });
@@ -89,7 +98,7 @@ export async function startHunt(choice: HuntChoice, setup: RunSetup): Promise<vo
  * Returns `known` if `reported` is the same counterexample, otherwise `reported`. Every progress report carries a new copy, and
  * this keeps the object's identity stable.
  */
-export function sameFind(known: HuntFind | null, told: HuntFind | null): HuntFind | null {
+export function sameFind(known: FuzzCounterexample | null, told: FuzzCounterexample | null): FuzzCounterexample | null {
   return known !== null && known.origin.run === told?.origin.run ? known : told;
 }
 
@@ -123,7 +132,7 @@ async function opened(page: Page, open: () => Promise<boolean>): Promise<boolean
  * Opens a counterexample's run on the stage, paused at the failure, and remembers the user's previous run. Resolves to whether it
  * was opened.
  */
-export async function showFind(page: Page, find: HuntFind, title: string): Promise<boolean> {
+export async function showFind(page: Page, find: FuzzCounterexample, title: string): Promise<boolean> {
   const before = huntStore.getState().staged === null ? page.kept() : huntStore.getState().left;
   const { code } = find.run.cluster;
   if (code !== undefined) trustCode(code.text);
@@ -135,7 +144,7 @@ export async function showFind(page: Page, find: HuntFind, title: string): Promi
 }
 
 /** Replays the steps of the counterexample on the stage with the paper's rules, in place of the bug or the user's code. */
-export async function showWithout(page: Page, find: HuntFind, title: string): Promise<void> {
+export async function showWithout(page: Page, find: FuzzCounterexample, title: string): Promise<void> {
   page.endComparison();
   if (!(await opened(page, () => page.rerun({ bugs: [], core: true }, title)))) return;
   stage({ find, isWithout: true });
@@ -146,7 +155,7 @@ export async function showWithout(page: Page, find: HuntFind, title: string): Pr
  * Updates the counterexample on the stage after the editor has rerun it with changed code. Null means that its steps no longer
  * fail, which removes its key moments.
  */
-export function restage(find: HuntFind | null): void {
+export function restage(find: FuzzCounterexample | null): void {
   const { staged } = huntStore.getState();
   if (staged !== null) stage(find === null ? { ...staged, find: { ...staged.find, moments: [] } } : { ...staged, find });
 }

@@ -1,6 +1,6 @@
 /** Finds of the hunt that somebody has kept as tests, by the name of their text. They stay on this device. */
 import { useStore } from 'zustand';
-import type { KeptFind } from '../../../fuzzer/huntFind.ts';
+import type { SavedCounterexample } from '../../../fuzzer/huntFind.ts';
 import type { KeptTest } from '../../../grader/testVerdict.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { fieldsIn, SharedEntries } from '../shared.ts';
@@ -20,7 +20,7 @@ export function useKeptTests(text: string): readonly KeptTest[] {
   return useStore(kept.store, (all) => all[text] ?? NONE);
 }
 
-export function isSameTest({ find }: KeptTest, other: KeptFind): boolean {
+export function isSameTest({ find }: KeptTest, other: SavedCounterexample): boolean {
   return JSON.stringify(find.scenario) === JSON.stringify(other.scenario);
 }
 
@@ -33,6 +33,6 @@ export function keepTest(text: string, test: KeptTest): void {
   });
 }
 
-export function dropTest(text: string, find: KeptFind): void {
+export function dropTest(text: string, find: SavedCounterexample): void {
   kept.put(text, (all = []) => all.filter((each) => !isSameTest(each, find)));
 }
