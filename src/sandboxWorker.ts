@@ -11,7 +11,7 @@ import type { PortHandover, ToNode } from './hosts/worker/protocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import { serveGrading } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
-import { runCode } from './userCode/runCode.ts';
+import { createUserCodeProgram } from './userCode/runCode.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { Engine } from './session/engine/engine.ts';
 import { answerAboutCode } from './session/engine/handlerRun.ts';
@@ -57,7 +57,7 @@ function runsCode(port: MessagePort): () => void {
     port.postMessage(null);
   };
   allowCode((code, rules): NodeProgram => {
-    const program = runCode(code, rules);
+    const program = createUserCodeProgram(code, rules);
     return {
       create: (start) => program.create(start),
       step: (node, input) => {
@@ -104,7 +104,7 @@ function beGrading(role: 'answer' | 'grader', port: MessagePort): void {
 }
 
 function beNode(port: MessagePort): void {
-  allowCode(runCode);
+  allowCode(createUserCodeProgram);
   const answer = createNodeProcess();
   port.onmessage = ({ data }: MessageEvent<ToNode>) => port.postMessage(answer(data));
 }

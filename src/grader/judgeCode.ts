@@ -9,11 +9,11 @@ import { type BlameContext, findFaultyChange } from '../fuzzer/blame.ts';
 import { runFuzzer } from '../fuzzer/hunt.ts';
 import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/huntFind.ts';
 import { replayCounterexample } from '../fuzzer/replayFind.ts';
-import { loadRaft } from '../userCode/loadCode.ts';
-import { checkCode } from '../userCode/runCode.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../userCode/texts/variants.ts';
+import { loadRaftCached } from '../userCode/loadCode.ts';
+import { checkUserCode } from '../userCode/runCode.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
-import { traceEvent } from '../userCode/traceCode.ts';
+import { traceUserCodeAt } from '../userCode/traceCode.ts';
 import type { CodeMark, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run, RUN_VERSION } from '../trace/run.ts';
@@ -56,9 +56,9 @@ const PREPARED = [
 
 /** Inspects user code by loading it as JavaScript or TypeScript on this thread. */
 export const asJavaScript: CodeReading = {
-  takesSnapshots: (text) => checkCode(text).snapshots,
-  keepsMore: (text) => checkCode(text).runs && loadRaft(text).persistent.some((field) => !PREPARED.includes(field)),
-  lens: { trace: traceEvent, correctSources: [WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] },
+  takesSnapshots: (text) => checkUserCode(text).snapshots,
+  keepsMore: (text) => checkUserCode(text).runs && loadRaftCached(text).persistentFields.some((field) => !PREPARED.includes(field)),
+  lens: { trace: traceUserCodeAt, correctSources: [WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE] },
 };
 
 /** The fuzzer's budget, in events: about a second on one core, plus half a second to find a shorter counterexample. */

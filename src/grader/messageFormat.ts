@@ -2,7 +2,7 @@
  * Detects whether user code's messages differ from those of the built-in core. If they do, a failure in a mixed cluster proves
  * nothing about the code: it may be waiting for a field that built-in nodes never send.
  */
-import { ownFieldNames } from '../userCode/ownMessages.ts';
+import { extraFieldNamesOf } from '../userCode/ownMessages.ts';
 import { type JudgedProgram, TestEnded } from './judgedRun.ts';
 import { voteScenes } from './specTests/electionScenes.ts';
 import { snapshotScenes } from './specTests/lastingScenes.ts';
@@ -25,7 +25,7 @@ export function formatDifference(everywhere: JudgedProgram, takesSnapshots: bool
     cluster.simulation.onEvent(({ sent }) => {
       for (const { message } of sent) {
         preVotes ||= message.type === 'PreVote';
-        for (const name of ownFieldNames(message)) if (!SUPPLIED.includes(name)) fields.add(name);
+        for (const name of extraFieldNamesOf(message)) if (!SUPPLIED.includes(name)) fields.add(name);
       }
     });
     try {

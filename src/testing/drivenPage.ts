@@ -6,7 +6,7 @@ import { vi } from 'vitest';
 import { scenarioCommand as command } from '../cli/commands/scenario.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';
-import { runCode } from '../userCode/runCode.ts';
+import { createUserCodeProgram } from '../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
@@ -29,7 +29,7 @@ export async function drivenPage(): Promise<{ readonly page: Page; readonly driv
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('location', { search: '' });
   vi.stubGlobal('navigator', { languages: ['en'] });
-  allowCode(runCode);
+  allowCode(createUserCodeProgram);
   const page = createPageWith(Object.assign(new Bench(), { engine: englishLine, thread: sandboxThread }));
   await page.openScenario('{"version":1,"cluster":{"nodes":["S1"]}}', 'the first run');
   return { page, driver: driverOf(page) };

@@ -7,18 +7,18 @@ import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
 import type { PortHandover, ToNode } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
-import { runCode } from '../userCode/runCode.ts';
-import { ours, rewritten } from '../userCode/code.testkit.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../userCode/texts/variants.ts';
+import { createUserCodeProgram } from '../userCode/runCode.ts';
+import { editReferenceRaft, applyEdits } from '../userCode/code.testkit.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
-import { traceNext } from '../userCode/traceCode.ts';
+import { traceNextEvent } from '../userCode/traceCode.ts';
 import { readLink, writeLink } from '../session/links/link.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCode, type Run } from '../trace/run.ts';
 import { styles } from './userRafts/rightRafts.ts';
 import { sampleOf, sweep } from './sweep.ts';
 
-allowCode(runCode);
+allowCode(createUserCodeProgram);
 
 /** The real process behind the real port, on this thread. */
 function standIn(): Worker {
@@ -67,21 +67,24 @@ describe.each(
   sampleOf<[string, ClusterCode]>(
     [
       ['the whole Raft among ours', { text: WHOLE_RAFT, nodes: ['S2'] }],
-      ['snapshots', { text: SNAPSHOT_RAFT }],
+      ['snapshots', { text: SNAPSHOT_RAFT_SOURCE }],
       ['classes', { text: styles.classes }],
       [
         'entries of a class',
         {
-          text: `${ours('{ term: node.currentTerm, command }', 'Object.assign(new Entry(), { term: node.currentTerm, command })', '  // 1. The', '  node.last = entries[0];\n  // 1. The')}class Entry {}`,
+          text: `${editReferenceRaft('{ term: node.currentTerm, command }', 'Object.assign(new Entry(), { term: node.currentTerm, command })', '  // 1. The', '  node.last = entries[0];\n  // 1. The')}class Entry {}`,
         },
       ],
       ['types', { text: styles.typed }],
       ['one rule', { text: 'const mayCommit = () => true', rule: 'mayCommit' }],
-      ['saves that are left out', { text: rewritten(SAVING_RAFT, '  });\n  node.save();\n', '  });\n') }],
-      ['any snapshot is installed', { text: rewritten(SNAPSHOT_RAFT, 'lastIncludedIndex <= node.commitIndex', 'false') }],
-      ['a log in memory', { text: ours('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],') }],
-      ['the wrong entry applied', { text: ours('log[node.lastApplied]', 'log[node.lastApplied - 1]') }],
-      ['slips now and then', { text: ours('  // 1. The', '  if (node.random() < 0.05) node.x.y;\n  // 1. The') }],
+      ['saves that are left out', { text: applyEdits(MANUAL_SAVE_RAFT_SOURCE, '  });\n  node.save();\n', '  });\n') }],
+      ['any snapshot is installed', { text: applyEdits(SNAPSHOT_RAFT_SOURCE, 'lastIncludedIndex <= node.commitIndex', 'false') }],
+      [
+        'a log in memory',
+        { text: editReferenceRaft('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],') },
+      ],
+      ['the wrong entry applied', { text: editReferenceRaft('log[node.lastApplied]', 'log[node.lastApplied - 1]') }],
+      ['slips now and then', { text: editReferenceRaft('  // 1. The', '  if (node.random() < 0.05) node.x.y;\n  // 1. The') }],
     ],
     4,
   ),
@@ -95,7 +98,7 @@ describe.each(
     let { simulation } = beginInline(run, run.commands);
     const again: string[] = [];
     for (let to = 7; simulation.eventCount < wanted.length; to += 7) {
-      const trace = traceNext(simulation);
+      const trace = traceNextEvent(simulation);
       const at = simulation.eventCount;
       const host = InlineHost.of(run.cluster);
       simulation = restoreInline(structuredClone(simulation.checkpoint()), host);
@@ -124,7 +127,7 @@ describe.each(
 it('keeps new code from now on in a link, for little more than what has changed', () => {
   const cluster = { ...freshCluster(3), code: { text: WHOLE_RAFT } };
   const setup = { seed: 1, cluster, network: defaultNetwork, disk: defaultDisk };
-  const command = { type: 'code', text: ours('term <= node', 'term < node'), nodes: ['S2'], lines: [36, 36] } as const;
+  const command = { type: 'code', text: editReferenceRaft('term <= node', 'term < node'), nodes: ['S2'], lines: [36, 36] } as const;
   const branch = {
     id: 0,
     partedAt: 0,

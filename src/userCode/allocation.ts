@@ -19,7 +19,7 @@ let bytesLeft = 0;
  * The bytes already charged for each large object in this step, so that a method which returns the same array again isn't charged
  * twice.
  */
-let charged: WeakMap<object, number> | null = null;
+let chargedBytes: WeakMap<object, number> | null = null;
 
 /**
  * Resets the allocation budget at the start of a step. Correct code may copy its log a few times per entry, so the budget grows
@@ -27,10 +27,10 @@ let charged: WeakMap<object, number> | null = null;
  */
 export function resetAllocation(logLength: number): void {
   bytesLeft = MEMORY_LIMIT_MB * MB + 4 * ITEM_BYTES * logLength ** 2;
-  charged = null;
+  chargedBytes = null;
 }
 
-function bytesOf(value: unknown): number {
+function estimateBytes(value: unknown): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 0;
   if (Array.isArray(value)) return value.length * ITEM_BYTES;
@@ -42,13 +42,13 @@ function bytesOf(value: unknown): number {
  * Deducts the size of a new value, or the growth of a known one, from the step's allocation budget. Returns false if the budget
  * is exceeded.
  */
-export function chargeValue(value: unknown): boolean {
-  let bytes = bytesOf(value);
+export function chargeAllocation(value: unknown): boolean {
+  let bytes = estimateBytes(value);
   if (bytes < SMALL_BYTES) return true;
   if (typeof value === 'object' && value !== null) {
-    const before = (charged ??= new WeakMap()).get(value) ?? 0;
+    const before = (chargedBytes ??= new WeakMap()).get(value) ?? 0;
     if (bytes <= before) return true;
-    charged.set(value, bytes);
+    chargedBytes.set(value, bytes);
     bytes -= before;
   }
   return (bytesLeft -= bytes) >= 0;
@@ -58,7 +58,7 @@ export function chargeValue(value: unknown): boolean {
  * Deducts the size of an array that is about to be built from the items of `source` from the step's allocation budget. Returns
  * false if the budget is exceeded.
  */
-export function chargeCopy(source: unknown): boolean {
+export function chargeArrayCopy(source: unknown): boolean {
   const count = source instanceof Map || source instanceof Set ? source.size : (source as { length?: unknown } | null | undefined)?.length;
   return typeof count !== 'number' || !(count * ITEM_BYTES >= SMALL_BYTES) || (bytesLeft -= count * ITEM_BYTES) >= 0;
 }

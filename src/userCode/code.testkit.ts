@@ -10,46 +10,46 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import { defaultNetwork, freshCluster, type ClusterCode } from '../trace/run.ts';
-import { runCode } from './runCode.ts';
+import { createUserCodeProgram } from './runCode.ts';
 import { WHOLE_RAFT } from './texts/wholeRaft.ts';
 
 /**
  * Applies search-and-replace edits to a source. `edits` alternates between a string to find and its replacement.
  * @throws Error if a string to find is missing
  */
-export function rewritten(text: string, ...edits: readonly string[]): string {
-  const [was, is, ...rest] = edits;
-  if (was === undefined || is === undefined) return text;
-  if (!text.includes(was)) throw new Error(`the text doesn't have ${was}`);
-  return rewritten(
-    text.replace(was, () => is),
+export function applyEdits(source: string, ...edits: readonly string[]): string {
+  const [search, replacement, ...rest] = edits;
+  if (search === undefined || replacement === undefined) return source;
+  if (!source.includes(search)) throw new Error(`the text doesn't have ${search}`);
+  return applyEdits(
+    source.replace(search, () => replacement),
     ...rest,
   );
 }
 
 /** Returns the source of the reference Raft with the given search-and-replace edits (see `applyEdits`). */
-export const ours = (...edits: readonly string[]): string => rewritten(WHOLE_RAFT, ...edits);
+export const editReferenceRaft = (...edits: readonly string[]): string => applyEdits(WHOLE_RAFT, ...edits);
 
 /** A snippet that allocates 2.4 GB inside calls of built-ins, where the estimate in allocation.ts can't see it. */
-export const UNCOUNTED_MEMORY = 'const big = Array(1e6).fill(0.5); Array(300).fill(0).map(big.slice.bind(big, 0, 1e6));';
+export const UNTRACKED_ALLOCATION_SOURCE = 'const big = Array(1e6).fill(0.5); Array(300).fill(0).map(big.slice.bind(big, 0, 1e6));';
 
 /**
  * Returns the 1-based number of the first line that contains `words` (by default a marker comment with an exclamation mark), or
  * null if there is none.
  */
-export function lineWith(text: string, words = '/*!*/'): number | null {
-  return text.split('\n').findIndex((line) => line.includes(words)) + 1 || null;
+export function findLineContaining(source: string, words = '/*!*/'): number | null {
+  return source.split('\n').findIndex((line) => line.includes(words)) + 1 || null;
 }
 
 /** A small simulated cluster that runs user code, records every event and checks the invariants. */
-export class CodeRun {
+export class UserCodeRun {
   readonly simulation: Simulation;
   readonly events: TraceEvent[] = [];
   readonly #host: InlineHost;
   readonly #checker: Checker;
 
   constructor(code: ClusterCode | string, size = 3, options: Partial<RaftOptions> = {}) {
-    allowCode(runCode);
+    allowCode(createUserCodeProgram);
     const cluster = { ...freshCluster(size, options), code: typeof code === 'string' ? { text: code } : code };
     const { simulation, host } = beginInline({ seed: 1, cluster, network: defaultNetwork, disk: { fsyncMs: [1, 3] } });
     this.simulation = simulation;
@@ -61,7 +61,7 @@ export class CodeRun {
     });
   }
 
-  get violated(): string[] {
+  get violatedProperties(): string[] {
     return this.#checker.violations.map(({ property }) => property);
   }
 
@@ -74,11 +74,11 @@ export class CodeRun {
   }
 
   /** The value of the key `x` on each node. */
-  get xs(): unknown[] {
+  get valuesOfX(): unknown[] {
     return this.simulation.observed.map(({ node }) => node?.dict.get('x'));
   }
 
-  seen(id: string): ObservedNode {
+  observe(id: string): ObservedNode {
     return this.simulation.observed[Number(id.slice(1)) - 1] as ObservedNode;
   }
 
@@ -87,16 +87,16 @@ export class CodeRun {
     return this;
   }
 
-  do(...commands: readonly RunCommand[]): this {
+  apply(...commands: readonly RunCommand[]): this {
     for (const command of commands) commandNow(this.simulation, this.#host, command);
     return this;
   }
 
   write(value: string): this {
-    return this.do({ type: 'propose', to: this.leader, command: { set: ['x', value] } }).wait(200);
+    return this.apply({ type: 'propose', to: this.leader, command: { set: ['x', value] } }).wait(200);
   }
 
   reboot(node: string): this {
-    return this.do({ type: 'crash', node }, { type: 'restart', node });
+    return this.apply({ type: 'crash', node }, { type: 'restart', node });
   }
 }

@@ -5,25 +5,27 @@
 import type { Node } from '@babel/types';
 import { nearest } from '../base/nearest.ts';
 import type { CodeSlip } from '../trace/code.ts';
-import { declaredLines, type LoadedCode, type OwnFields, type RaftModule } from './loadCode.ts';
-import { unpack } from './packedValue.ts';
-import { nameOf, rootOf } from './rewrite.ts';
-import { bare, childrenOf, isFunction, lineOf } from './scopes.ts';
-import { HANDLERS, MESSAGE_FIELDS, NODE_MEMBERS } from './texts/nodeInterface.ts';
+import { findDeclarationLines, type LoadedUserCode, type UserObject, type UserRaftModule } from './loadCode.ts';
+import { unpackValue } from './packedValue.ts';
+import { identifierNameOf, rootVariableOf } from './rewrite.ts';
+import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf } from './scopes.ts';
+import { NODE_HANDLERS, MESSAGE_FIELDS, NODE_API_MEMBERS } from './texts/nodeInterface.ts';
 
 /** Returns warnings about code that runs but probably doesn't do what its author meant. A warning never stops a node. */
-export function doubtsOf(loaded: LoadedCode, module: RaftModule): CodeSlip[] {
-  const uses = usesOf(loaded.tree);
-  return [...missingHandlers(loaded, module), ...misspeltFields(uses, module), ...uses.changedMessages];
+export function findLintWarnings(loaded: LoadedUserCode, module: UserRaftModule): CodeSlip[] {
+  const uses = collectFieldUses(loaded.tree);
+  return [...findMissingHandlers(loaded, module), ...findMisspeltFields(uses, module), ...uses.changedMessages];
 }
 
-function missingHandlers({ named, tree }: LoadedCode, { handlers, snapshots }: RaftModule): CodeSlip[] {
-  const lines = declaredLines(tree);
-  const others = Object.keys(named).filter((name) => typeof named[name] === 'function' && !(name in handlers));
-  return HANDLERS.flatMap(({ name }): CodeSlip[] => {
+function findMissingHandlers({ topLevel, tree }: LoadedUserCode, { handlers, snapshots }: UserRaftModule): CodeSlip[] {
+  const lines = findDeclarationLines(tree);
+  const others = Object.keys(topLevel).filter((name) => typeof topLevel[name] === 'function' && !(name in handlers));
+  return NODE_HANDLERS.flatMap(({ name }): CodeSlip[] => {
     if (name in handlers) return [];
-    const alike = others.filter((other) => /^(on|handle)/i.test(other));
-    const near = alike.find((other) => other.replace(/^handle/, 'on').replace(/Response$/, 'Reply') === name) ?? nearest(name, alike);
+    const handlerLikeNames = others.filter((other) => /^(on|handle)/i.test(other));
+    const near =
+      handlerLikeNames.find((other) => other.replace(/^handle/, 'on').replace(/Response$/, 'Reply') === name) ??
+      nearest(name, handlerLikeNames);
     // `onMessage` is optional, because each handler may adopt a higher term itself. It is reported only if it looks misspelt.
     const isNeeded = name === 'onMessage' ? false : snapshots || !name.includes('Snapshot');
     return isNeeded || (near !== null && name === 'onMessage')
@@ -46,10 +48,11 @@ interface FieldUses {
 
 const MESSAGE_HANDLER = /^on(Message|RequestVote|AppendEntries|InstallSnapshot)(Reply)?$/;
 
-function usesOf(tree: Node): FieldUses {
+function collectFieldUses(tree: Node): FieldUses {
   const [read, assigned, readOfMessage] = [new Map<string, number>(), new Map<string, number>(), new Map<string, number>()];
   const uses: FieldUses = { read, assigned, readOfMessage, keys: new Set(), mentioned: new Set(), changedMessages: [] };
-  const add = (to: Map<string, number>, key: Node): void => void (to.has(nameOf(key)) || to.set(nameOf(key), lineOf(key)));
+  const add = (to: Map<string, number>, key: Node): void =>
+    void (to.has(identifierNameOf(key)) || to.set(identifierNameOf(key), startLineOf(key)));
   const addAll = (to: Map<string, number>, pattern: Node | undefined): void => {
     if (pattern?.type !== 'ObjectPattern') return;
     for (const one of pattern.properties) if (one.type === 'ObjectProperty' && !one.computed) add(to, one.key);
@@ -60,35 +63,37 @@ function usesOf(tree: Node): FieldUses {
    * variable that the enclosing function has passed to `send()` to the warning about a later change, if any.
    */
   const visit = (node: Node, parent: Node, message: string | null, sent: Map<string, CodeSlip | null>): void => {
-    if (isFunction(node) && 'params' in node) {
-      const name = 'id' in node && node.id ? nameOf(node.id) : parent.type === 'VariableDeclarator' ? nameOf(parent.id) : '';
+    if (isFunctionNode(node) && 'params' in node) {
+      const name =
+        'id' in node && node.id ? identifierNameOf(node.id) : parent.type === 'VariableDeclarator' ? identifierNameOf(parent.id) : '';
       const [first, second] = node.params as Node[];
       if (/^on[A-Z]/.test(name) && first?.type === 'Identifier') self = first.name;
       const isHandler = MESSAGE_HANDLER.test(name);
       if (isHandler) addAll(readOfMessage, second);
-      const own = new Map<string, CodeSlip | null>();
-      for (const child of childrenOf(node)) visit(child, node, isHandler && second !== undefined ? nameOf(second) : message, own);
-      for (const slip of own.values()) if (slip !== null) uses.changedMessages.push(slip);
+      const sentInFunction = new Map<string, CodeSlip | null>();
+      for (const child of childNodesOf(node))
+        visit(child, node, isHandler && second !== undefined ? identifierNameOf(second) : message, sentInFunction);
+      for (const warning of sentInFunction.values()) if (warning !== null) uses.changedMessages.push(warning);
       return;
     }
     if (node.type === 'VariableDeclarator' && node.init?.type === 'Identifier') {
       if (node.init.name === self || node.init.name === message) addAll(node.init.name === self ? read : readOfMessage, node.id);
     }
-    if (node.type === 'ObjectProperty') (parent.type === 'ObjectExpression' ? uses.keys : uses.mentioned).add(nameOf(node.key));
+    if (node.type === 'ObjectProperty') (parent.type === 'ObjectExpression' ? uses.keys : uses.mentioned).add(identifierNameOf(node.key));
     if (node.type === 'MemberExpression' && !node.computed) {
-      const of = nameOf(bare(node.object));
+      const of = identifierNameOf(unwrapExpression(node.object));
       const isSet = (parent.type === 'AssignmentExpression' && parent.left === node) || parent.type === 'UpdateExpression';
       if (of === self) add(isSet ? assigned : read, node.property);
-      else (isSet ? uses.keys : uses.mentioned).add(nameOf(node.property));
+      else (isSet ? uses.keys : uses.mentioned).add(identifierNameOf(node.property));
       if (of === message && !isSet) add(readOfMessage, node.property);
-      const root = rootOf(node) ?? '';
-      const changed = { kind: 'changedMessage', text: `${of}.${nameOf(node.property)}`, line: lineOf(node) } as const;
+      const root = rootVariableOf(node) ?? '';
+      const changed = { kind: 'changedMessage', text: `${of}.${identifierNameOf(node.property)}`, line: startLineOf(node) } as const;
       if (isSet && of === message) uses.changedMessages.push({ ...changed, sent: false });
       else if (isSet && of === root && sent.has(root)) sent.set(root, { ...changed, sent: true });
     }
-    for (const child of childrenOf(node)) visit(child, node, message, sent);
+    for (const child of childNodesOf(node)) visit(child, node, message, sent);
     // Sending the variable again clears the warning: reusing a message object as a template is fine.
-    if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression' && nameOf(node.callee.property) === 'send') {
+    if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression' && identifierNameOf(node.callee.property) === 'send') {
       if (node.arguments[1]?.type === 'Identifier') sent.set(node.arguments[1].name, null);
     }
   };
@@ -96,17 +101,25 @@ function usesOf(tree: Node): FieldUses {
   return uses;
 }
 
-function misspeltFields({ read, assigned, readOfMessage, keys, mentioned }: FieldUses, { initial, constants }: RaftModule): CodeSlip[] {
-  const known = [...Object.keys(unpack(initial, constants) as OwnFields), ...NODE_MEMBERS.map(({ name }) => name)];
+function findMisspeltFields(
+  { read, assigned, readOfMessage, keys, mentioned }: FieldUses,
+  { initialState, constants }: UserRaftModule,
+): CodeSlip[] {
+  const known = [...Object.keys(unpackValue(initialState, constants) as UserObject), ...NODE_API_MEMBERS.map(({ name }) => name)];
   const ofMessages = ['type', 'from', 'term', ...Object.values(MESSAGE_FIELDS).flat()];
-  const doubts = (uses: Map<string, number>, isRead: boolean, names: readonly string[], isUsed: (field: string) => boolean): CodeSlip[] =>
+  const warningsFor = (
+    uses: Map<string, number>,
+    isRead: boolean,
+    names: readonly string[],
+    isUsed: (field: string) => boolean,
+  ): CodeSlip[] =>
     [...uses].flatMap(([field, line]): CodeSlip[] => {
       const near = names.includes(field) || isUsed(field) ? null : nearest(field, names);
       return near === null ? [] : [{ kind: 'misspeltField', field, near, read: isRead, line }];
     });
   return [
-    ...doubts(read, true, [...known, ...assigned.keys()], (field) => keys.has(field)),
-    ...doubts(assigned, false, known, (field) => read.has(field) || mentioned.has(field)),
-    ...doubts(readOfMessage, true, [...ofMessages, ...keys], () => false),
+    ...warningsFor(read, true, [...known, ...assigned.keys()], (field) => keys.has(field)),
+    ...warningsFor(assigned, false, known, (field) => read.has(field) || mentioned.has(field)),
+    ...warningsFor(readOfMessage, true, [...ofMessages, ...keys], () => false),
   ];
 }

@@ -16,18 +16,18 @@ import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
-import { cut, described, Slipped, type UnplacedSlip } from './guards.ts';
-import type { OwnFields, RaftModule } from './loadCode.ts';
-import { commandIn, isRecord, isWhole } from './ownEntries.ts';
-import { NO_CONSTANTS, pack } from './packedValue.ts';
-import { CodeProgram } from './runCode.ts';
+import { truncateText, describeValue, UserCodeError, type DiagnosticWithoutLine } from './guards.ts';
+import type { UserObject, UserRaftModule } from './loadCode.ts';
+import { extractCommand, isRecord, isWholeNumber } from './ownEntries.ts';
+import { NO_CONSTANTS, packValue } from './packedValue.ts';
+import { UserCodeProgram } from './runCode.ts';
 
 /**
  * Writes a line to the process that runs `node`, and returns the line that it replies with. `input` names the kind of input for
  * error messages.
  * @throws UserCodeError
  */
-export type AskProgram = (node: NodeId, line: string, input: string) => string;
+export type ExecTransport = (node: NodeId, line: string, input: string) => string;
 
 /** One input line and its reply. `before` links to the previous exchange, back to the node's start. */
 interface Exchange {
@@ -38,13 +38,13 @@ interface Exchange {
 }
 
 /** One line that an external program read or wrote. */
-export interface ProgramLine {
+export interface ExecTranscriptLine {
   readonly is: 'read' | 'written';
   readonly text: string;
 }
 
 /** The fields and methods of the `node` argument (see userNode.ts) that this adapter uses. */
-interface HandledNode {
+interface HandlerNode {
   readonly id: NodeId;
   readonly peers: NodeId[];
   currentTerm: unknown;
@@ -59,17 +59,17 @@ interface HandledNode {
   restore(snapshot: unknown): void;
 }
 
-const PERSISTENT = { currentTerm: 0, votedFor: null, log: [], snapshot: null };
-const INITIAL = pack({ ...PERSISTENT, role: 'follower', commitIndex: 0 }, NO_CONSTANTS);
-const ANSWER_FIELDS = ['role', 'commitIndex', 'save', 'restore', 'apply', 'send', 'resetElectionTimer', 'snapshots'];
+const PERSISTENT_STATE = { currentTerm: 0, votedFor: null, log: [], snapshot: null };
+const INITIAL_STATE = packValue({ ...PERSISTENT_STATE, role: 'follower', commitIndex: 0 }, NO_CONSTANTS);
+const REPLY_FIELDS = ['role', 'commitIndex', 'save', 'restore', 'apply', 'send', 'resetElectionTimer', 'snapshots'];
 /** The runner gives up after the program has exited this many times, because every exit costs a new process. */
-const EXITS_MAX = 10;
+const MAX_EXITS = 10;
 
-function fail(what: UnplacedSlip): never {
-  throw new Slipped({ ...what, line: null });
+function fail(diagnostic: DiagnosticWithoutLine): never {
+  throw new UserCodeError({ ...diagnostic, line: null });
 }
 
-const badReply = (field: string, value: unknown): never => fail({ kind: 'badReply', field, value: described(value) });
+const badReply = (field: string, value: unknown): never => fail({ kind: 'badReply', field, value: describeValue(value) });
 
 /** Reads an array from a reply. Null counts as empty, because Go encodes a nil slice as null. */
 function listOf(field: string, value: unknown): unknown[] {
@@ -77,37 +77,37 @@ function listOf(field: string, value: unknown): unknown[] {
 }
 
 /** Encodes a command as an opaque string, so that the program needn't know the shapes of commands or preserve the order of their keys. */
-const textOf = (command: unknown): string | null => (command === null ? null : JSON.stringify(command));
+const encodeCommand = (command: unknown): string | null => (command === null ? null : JSON.stringify(command));
 
-function commandOf(text: unknown): Command {
+function decodeCommand(text: unknown): Command {
   try {
-    return typeof text === 'string' ? commandIn(JSON.parse(text)) : null;
+    return typeof text === 'string' ? extractCommand(JSON.parse(text)) : null;
   } catch {
     return null;
   }
 }
 
-const toldEntry = (entry: unknown): object => ({ ...(entry as object), command: textOf((entry as OwnFields)['command']) });
-const heardEntry = (entry: unknown): unknown => (isRecord(entry) ? { ...entry, command: commandOf(entry['command']) } : entry);
+const encodeEntry = (entry: unknown): object => ({ ...(entry as object), command: encodeCommand((entry as UserObject)['command']) });
+const decodeEntry = (entry: unknown): unknown => (isRecord(entry) ? { ...entry, command: decodeCommand(entry['command']) } : entry);
 
 /** Parses and validates a reply. Its messages are sorted by receiver, because a program may iterate over its peers in any order. */
-function readAnswer(line: string): OwnFields {
+function parseReply(line: string): UserObject {
   let answer: unknown;
   try {
     answer = JSON.parse(line);
   } catch {
     answer = null;
   }
-  if (!isRecord(answer) || Array.isArray(answer)) fail({ kind: 'garbage', text: cut(line, 200) });
-  for (const field in answer) if (!ANSWER_FIELDS.includes(field)) badReply(field, answer[field]);
+  if (!isRecord(answer) || Array.isArray(answer)) fail({ kind: 'garbage', text: truncateText(line, 200) });
+  for (const field in answer) if (!REPLY_FIELDS.includes(field)) badReply(field, answer[field]);
   const send = listOf('send', answer['send']).map((message) => (isRecord(message) ? message : badReply('send', answer['send'])));
   return { ...answer, send: send.sort((a, b) => Number(String(a['to']) > String(b['to'])) - Number(String(a['to']) < String(b['to']))) };
 }
 
-function saveTo(node: HandledNode, save: unknown): void {
+function applySave(node: HandlerNode, save: unknown): void {
   if (save === undefined || save === null) return;
   if (!isRecord(save)) badReply('save', save);
-  const { currentTerm, votedFor, snapshot, logFrom, entries } = save as OwnFields;
+  const { currentTerm, votedFor, snapshot, logFrom, entries } = save as UserObject;
   if (currentTerm !== undefined) node.currentTerm = currentTerm;
   if (votedFor !== undefined) node.votedFor = votedFor;
   if (isRecord(snapshot)) {
@@ -117,22 +117,22 @@ function saveTo(node: HandledNode, save: unknown): void {
   }
   const added = listOf('save.entries', entries);
   if (!logFrom && added.length === 0) return;
-  const kept = isWhole(logFrom) ? logFrom - 1 - (node.snapshot?.lastIncludedIndex ?? 0) : -1;
+  const kept = isWholeNumber(logFrom) ? logFrom - 1 - (node.snapshot?.lastIncludedIndex ?? 0) : -1;
   if (kept < 0 || kept > node.log.length) badReply('save.logFrom', logFrom);
   node.log.length = kept;
-  for (const entry of added) node.log.push(heardEntry(entry));
+  for (const entry of added) node.log.push(decodeEntry(entry));
 }
 
-function carryOut(node: HandledNode, answer: OwnFields): void {
+function applyReply(node: HandlerNode, answer: UserObject): void {
   const { role, commitIndex, save, restore, apply, send, resetElectionTimer } = answer;
-  saveTo(node, save);
+  applySave(node, save);
   node.role = role ?? node.role;
   node.commitIndex = commitIndex ?? node.commitIndex;
   if (restore === true) node.restore(node.snapshot);
-  for (const command of listOf('apply', apply)) node.apply(commandOf(command));
+  for (const command of listOf('apply', apply)) node.apply(decodeCommand(command));
   if (resetElectionTimer === true) node.resetElectionTimer();
-  for (const { to, ...message } of send as OwnFields[]) {
-    if (message['type'] === 'AppendEntries') message['entries'] = listOf('entries', message['entries']).map(heardEntry);
+  for (const { to, ...message } of send as UserObject[]) {
+    if (message['type'] === 'AppendEntries') message['entries'] = listOf('entries', message['entries']).map(decodeEntry);
     node.send(to, message);
   }
 }
@@ -141,54 +141,62 @@ function carryOut(node: HandledNode, answer: OwnFields): void {
 export class ExecRunner {
   readonly takesSnapshots: boolean;
   /** The error after which further tests are pointless, such as a program that hangs or keeps exiting. Null while the program is usable. */
-  gaveUp: CodeSlip | null = null;
-  readonly #ask: AskProgram;
-  readonly #module: RaftModule;
+  fatalError: CodeSlip | null = null;
+  readonly #transport: ExecTransport;
+  readonly #module: UserRaftModule;
   /** The latest exchange of each node state. The key is `RaftNode.own`, which copies of a node share. */
-  readonly #pasts = new WeakMap<OwnPart, Exchange>();
+  readonly #historyByState = new WeakMap<OwnPart, Exchange>();
   /** The latest exchange of each node's operating system process. */
-  readonly #heard = new Map<NodeId, Exchange>();
+  readonly #historyByProcess = new Map<NodeId, Exchange>();
   /** The latest exchange of the node that is being stepped. */
-  #past: Exchange | null = null;
+  #history: Exchange | null = null;
   #now: LocalMs = 0;
   #exits = 0;
-  #listener: { readonly node: NodeId; readonly lines: ProgramLine[] } | null = null;
+  #transcript: { readonly node: NodeId; readonly lines: ExecTranscriptLine[] } | null = null;
 
   /**
    * Starts the program once, to check that it replies and to learn whether it supports snapshots.
    * @throws UserCodeError
    */
-  constructor(ask: AskProgram) {
-    this.#ask = ask;
-    const start = { input: 'start', id: 'S1', peers: ['S2', 'S3'], ...PERSISTENT, commitIndex: 0 };
-    this.takesSnapshots = readAnswer(ask('S1', JSON.stringify(start), 'start'))['snapshots'] === true;
+  constructor(transport: ExecTransport) {
+    this.#transport = transport;
+    const start = { input: 'start', id: 'S1', peers: ['S2', 'S3'], ...PERSISTENT_STATE, commitIndex: 0 };
+    this.takesSnapshots = parseReply(transport('S1', JSON.stringify(start), 'start'))['snapshots'] === true;
     const handlers = {
-      onElectionTimeout: (node: HandledNode) => this.#handle(node, 'electionTimeout', {}),
-      onHeartbeatTimeout: (node: HandledNode) => this.#handle(node, 'heartbeatTimeout', {}),
-      onCommand: (node: HandledNode, command: Command) => this.#handle(node, 'command', { command: textOf(command) }),
-      onMessage: (node: HandledNode, message: OwnFields) => {
-        const told =
-          message['type'] === 'AppendEntries' ? { ...message, entries: (message['entries'] as unknown[]).map(toldEntry) } : message;
-        this.#handle(node, 'message', { message: told }, String(message['type']));
+      onElectionTimeout: (node: HandlerNode) => this.#handle(node, 'electionTimeout', {}),
+      onHeartbeatTimeout: (node: HandlerNode) => this.#handle(node, 'heartbeatTimeout', {}),
+      onCommand: (node: HandlerNode, command: Command) => this.#handle(node, 'command', { command: encodeCommand(command) }),
+      onMessage: (node: HandlerNode, message: UserObject) => {
+        const payload =
+          message['type'] === 'AppendEntries' ? { ...message, entries: (message['entries'] as unknown[]).map(encodeEntry) } : message;
+        this.#handle(node, 'message', { message: payload }, String(message['type']));
       },
-      ...(this.takesSnapshots && { onSnapshot: (node: HandledNode, snapshot: Snapshot) => this.#handle(node, 'snapshot', { snapshot }) }),
+      ...(this.takesSnapshots && { onSnapshot: (node: HandlerNode, snapshot: Snapshot) => this.#handle(node, 'snapshot', { snapshot }) }),
     };
-    const noText = { sites: [], constants: NO_CONSTANTS, lines: new Map<string, number>() };
-    const persistent = Object.keys(PERSISTENT);
-    this.#module = { handlers, initial: INITIAL, persistent, base: 0, savesByHand: false, snapshots: this.takesSnapshots, ...noText };
+    const sourceless = { sites: [], constants: NO_CONSTANTS, lines: new Map<string, number>() };
+    const persistent = Object.keys(PERSISTENT_STATE);
+    this.#module = {
+      handlers,
+      initialState: INITIAL_STATE,
+      persistentFields: persistent,
+      placeholderCount: 0,
+      savesByHand: false,
+      snapshots: this.takesSnapshots,
+      ...sourceless,
+    };
   }
 
   /** Creates the node program; pass this function to `allowCode`. The source in `code` is ignored. */
-  readonly run = (code: ClusterCode, rules: Rules): NodeProgram => {
-    const program = new CodeProgram(code, rules, { raft: () => this.#module, rule: (_, rule) => fail({ kind: 'noRule', rule }) });
+  readonly createProgram = (code: ClusterCode, rules: Rules): NodeProgram => {
+    const program = new UserCodeProgram(code, rules, { raft: () => this.#module, rule: (_, rule) => fail({ kind: 'noRule', rule }) });
     return {
       create: (start) => program.create(start),
       step: (node, input) => {
-        const before = (node.own && this.#pasts.get(node.own)) ?? null;
-        this.#past = before;
+        const before = (node.own && this.#historyByState.get(node.own)) ?? null;
+        this.#history = before;
         this.#now = input.now;
         const outcome = program.step(node, input);
-        this.#keepPast(node);
+        this.#storeHistory(node);
         return outcome;
       },
     };
@@ -198,29 +206,29 @@ export class ExecRunner {
    * Replays `run` up to `event`, and returns the lines that the program of `node` read and wrote since it last started. The
    * thread must have passed `createProgram` to `allowCode`.
    */
-  linesOf(run: Run, event: EventId, node: NodeId): readonly ProgramLine[] {
-    const lines: ProgramLine[] = [];
-    this.#listener = { node, lines };
+  transcriptOf(run: Run, event: EventId, node: NodeId): readonly ExecTranscriptLine[] {
+    const lines: ExecTranscriptLine[] = [];
+    this.#transcript = { node, lines };
     try {
       const { simulation, host } = beginInline(run, run.commands);
       runEvents(simulation, host, event);
     } finally {
-      this.#listener = null;
+      this.#transcript = null;
     }
     return lines;
   }
 
-  #keepPast(node: RaftNode): void {
-    if (node.own === undefined || this.#past === null) return;
+  #storeHistory(node: RaftNode): void {
+    if (node.own === undefined || this.#history === null) return;
     node.own = { ...node.own };
-    this.#pasts.set(node.own, this.#past);
+    this.#historyByState.set(node.own, this.#history);
   }
 
-  #handle(node: HandledNode, input: string, given: object, name = input): void {
-    if (this.gaveUp !== null) throw new Slipped(this.gaveUp);
+  #handle(node: HandlerNode, input: string, given: object, name = input): void {
+    if (this.fatalError !== null) throw new UserCodeError(this.fatalError);
     try {
       const { id, peers, currentTerm, votedFor, snapshot, commitIndex } = node;
-      if (this.#past !== null) this.#bringBack(id, this.#past);
+      if (this.#history !== null) this.#replayHistory(id, this.#history);
       else
         this.#exchange(id, 'start', {
           input: 'start',
@@ -229,38 +237,39 @@ export class ExecRunner {
           currentTerm,
           votedFor,
           snapshot,
-          log: node.log.map(toldEntry),
+          log: node.log.map(encodeEntry),
           commitIndex,
         });
-      carryOut(node, this.#exchange(id, name, { input, now: this.#now, ...given }));
+      applyReply(node, this.#exchange(id, name, { input, now: this.#now, ...given }));
     } catch (error) {
-      this.#heard.delete(node.id);
-      const slip = error instanceof Slipped ? error.slip : null;
-      const isBroken = slip?.kind === 'exited' ? (this.#exits += 1) >= EXITS_MAX : /^(silent|garbage|differs)$/.test(slip?.kind ?? '');
-      if (isBroken) this.gaveUp = slip;
+      this.#historyByProcess.delete(node.id);
+      const diagnostic = error instanceof UserCodeError ? error.slip : null;
+      const isBroken =
+        diagnostic?.kind === 'exited' ? (this.#exits += 1) >= MAX_EXITS : /^(silent|garbage|differs)$/.test(diagnostic?.kind ?? '');
+      if (isBroken) this.fatalError = diagnostic;
       throw error;
     }
   }
 
-  #exchange(id: NodeId, input: string, told: object): OwnFields {
-    const line = JSON.stringify(told);
-    const lines = this.#listener?.node === id ? this.#listener.lines : null;
+  #exchange(id: NodeId, input: string, payload: object): UserObject {
+    const line = JSON.stringify(payload);
+    const lines = this.#transcript?.node === id ? this.#transcript.lines : null;
     if (lines !== null && input === 'start') lines.length = 0;
     lines?.push({ is: 'read', text: line });
-    const answer = this.#ask(id, line, input);
+    const answer = this.#transport(id, line, input);
     lines?.push({ is: 'written', text: answer });
-    this.#past = { before: this.#past, input, line, answer };
-    this.#heard.set(id, this.#past);
-    return readAnswer(answer);
+    this.#history = { before: this.#history, input, line, answer };
+    this.#historyByProcess.set(id, this.#history);
+    return parseReply(answer);
   }
 
-  #bringBack(id: NodeId, past: Exchange): void {
-    if (this.#heard.get(id) === past) return;
+  #replayHistory(id: NodeId, past: Exchange): void {
+    if (this.#historyByProcess.get(id) === past) return;
     const all: Exchange[] = [];
     for (let one: Exchange | null = past; one !== null; one = one.before) all.push(one);
     for (const { input, line, answer } of all.reverse()) {
-      const again = this.#ask(id, line, input);
-      if (again !== answer && JSON.stringify(readAnswer(again)) !== JSON.stringify(readAnswer(answer))) fail({ kind: 'differs', input });
+      const again = this.#transport(id, line, input);
+      if (again !== answer && JSON.stringify(parseReply(again)) !== JSON.stringify(parseReply(answer))) fail({ kind: 'differs', input });
     }
   }
 }

@@ -10,10 +10,10 @@ const GLOBALS = `Object Function Array Map Set WeakMap WeakSet Number String Boo
   Int32Array Uint32Array Uint8Array Float64Array parseInt parseFloat isNaN isFinite encodeURIComponent decodeURIComponent
   structuredClone`.split(/\s+/);
 
-const builtIns = new WeakSet<object>();
+const frozenBuiltIns = new WeakSet<object>();
 
 /** Returns whether `value` was frozen by `freezeDeeply`, as the built-ins are. */
-export const isFrozenBuiltIn = (value: object): boolean => builtIns.has(value);
+export const isFrozenBuiltIn = (value: object): boolean => frozenBuiltIns.has(value);
 
 const isObject = (value: unknown): value is object => (typeof value === 'object' && value !== null) || typeof value === 'function';
 
@@ -61,13 +61,13 @@ function withPlainErrors(clone: (value: unknown) => unknown): (value: unknown) =
 
 /** Freezes the given values and everything reachable from them through properties, accessors and prototypes. */
 export function freezeDeeply(roots: readonly unknown[]): void {
-  const waiting = [...roots];
-  for (const value of waiting) {
-    if (!isObject(value) || builtIns.has(value)) continue;
-    builtIns.add(Object.freeze(value));
-    waiting.push(Object.getPrototypeOf(value));
+  const queue = [...roots];
+  for (const value of queue) {
+    if (!isObject(value) || frozenBuiltIns.has(value)) continue;
+    frozenBuiltIns.add(Object.freeze(value));
+    queue.push(Object.getPrototypeOf(value));
     for (const key of Reflect.ownKeys(value))
-      waiting.push(...(Object.values(Object.getOwnPropertyDescriptor(value, key) ?? {}) as unknown[]));
+      queue.push(...(Object.values(Object.getOwnPropertyDescriptor(value, key) ?? {}) as unknown[]));
   }
 }
 

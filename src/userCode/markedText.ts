@@ -7,11 +7,11 @@
  *   $$branched(point0, $$compared(point1, term, node.currentTerm))
  */
 import type { Function as FunctionNode, Node } from '@babel/types';
-import { nameOf, Rewriter } from './rewrite.ts';
-import { bare, childrenOf, isFunction, lineOf, namesIn } from './scopes.ts';
+import { identifierNameOf, Instrumenter } from './rewrite.ts';
+import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf, patternIdentifiers } from './scopes.ts';
 
 /** Describes a trace point: its line, and what the instrumenter knows about the syntax there. */
-export type MarkPlace = { readonly line: number } & (
+export type TracePoint = { readonly line: number } & (
   | { readonly is: 'statement'; readonly lines: readonly number[] }
   /** `names` lists the variables that the function's parameters bind. */
   | { readonly is: 'function'; readonly lines: readonly number[]; readonly names: readonly string[] }
@@ -32,37 +32,41 @@ const range = (from: number, to: number): number[] => Array.from({ length: Math.
  * Guesses whether an identifier holds a Raft term, such as `term`, `myLastTerm` or `termAt`, so that the page can display its
  * value as one.
  */
-export function isTermName(name: string): boolean {
+export function looksLikeTermName(name: string): boolean {
   return /(^t|T|_t)erm$|^term(At|Of)/.test(name);
 }
 
 /** Guesses from the identifiers in an expression whether it is a Raft term, as for `node.log[i].term`, `lastTerm(node)` or `myTerm + 1`. */
-function isTerm(node: Node): boolean {
-  const it = bare(node);
-  if (it.type === 'MemberExpression' || it.type === 'OptionalMemberExpression') return !it.computed && isTerm(it.property);
-  if (it.type === 'CallExpression') return isTerm(it.callee);
-  return it.type === 'BinaryExpression' || it.type === 'LogicalExpression' ? isTerm(it.left) : isTermName(nameOf(it));
+function looksLikeTerm(node: Node): boolean {
+  const inner = unwrapExpression(node);
+  if (inner.type === 'MemberExpression' || inner.type === 'OptionalMemberExpression')
+    return !inner.computed && looksLikeTerm(inner.property);
+  if (inner.type === 'CallExpression') return looksLikeTerm(inner.callee);
+  return inner.type === 'BinaryExpression' || inner.type === 'LogicalExpression'
+    ? looksLikeTerm(inner.left)
+    : looksLikeTermName(identifierNameOf(inner));
 }
 
 /** Returns the lines of a statement, without those of nested statements and function bodies. */
-function ownLines(node: Node): number[] {
+function directLinesOf(node: Node): number[] {
   if (/^(If|While|For\w*|Switch|Try|DoWhile|Labeled)Statement$/.test(node.type)) {
-    const inner = childrenOf(node).filter(({ type }) => !/Statement$|^SwitchCase$|^CatchClause$/.test(type));
-    return [lineOf(node), ...inner.flatMap(ownLines)];
+    const inner = childNodesOf(node).filter(({ type }) => !/Statement$|^SwitchCase$|^CatchClause$/.test(type));
+    return [startLineOf(node), ...inner.flatMap(directLinesOf)];
   }
   const others = new Set<number>();
   const visit = (one: Node): void => {
-    if (!isFunction(one)) return childrenOf(one).forEach(visit);
+    if (!isFunctionNode(one)) return childNodesOf(one).forEach(visit);
     const { body } = one as FunctionNode;
-    const [first, last] = body.type === 'BlockStatement' ? [lineOf(body) + 1, -1] : [Math.max(lineOf(body), lineOf(one) + 1), 0];
+    const [first, last] =
+      body.type === 'BlockStatement' ? [startLineOf(body) + 1, -1] : [Math.max(startLineOf(body), startLineOf(one) + 1), 0];
     for (const line of range(first, (body.loc?.end.line ?? 0) + last)) others.add(line);
     return undefined;
   };
   visit(node);
-  return range(lineOf(node), node.loc?.end.line ?? 0).filter((line) => !others.has(line));
+  return range(startLineOf(node), node.loc?.end.line ?? 0).filter((line) => !others.has(line));
 }
 
-function leaves(node: Node): boolean {
+function endsInReturn(node: Node): boolean {
   const last = node.type === 'BlockStatement' ? node.body.at(-1) : node;
   return last?.type === 'ReturnStatement';
 }
@@ -71,71 +75,88 @@ function leaves(node: Node): boolean {
  * An instrumenter that inserts trace points as well as runtime checks. It appends a description of each point to the array passed
  * to its constructor.
  */
-export class MarkingRewriter extends Rewriter {
-  readonly #places: MarkPlace[];
+export class TracingInstrumenter extends Instrumenter {
+  readonly #points: TracePoint[];
 
-  constructor(source: string, places: MarkPlace[]) {
+  constructor(source: string, points: TracePoint[]) {
     super(source);
-    this.#places = places;
+    this.#points = points;
   }
 
-  protected override before(node: Node): string {
-    return `${super.before(node)}$$at(${this.#place({ is: 'statement', line: lineOf(node), lines: ownLines(node) })});`;
+  protected override statementPrefix(node: Node): string {
+    return `${super.statementPrefix(node)}$$at(${this.#addPoint({ is: 'statement', line: startLineOf(node), lines: directLinesOf(node) })});`;
   }
 
-  protected override entered(node: FunctionNode): string {
-    const names = node.params.flatMap(namesIn).map(({ name }) => name);
+  protected override functionPrefix(node: FunctionNode): string {
+    const names = node.params.flatMap(patternIdentifiers).map(({ name }) => name);
     const given = names.filter((name) => name !== 'this');
-    const lines = node.body.type === 'BlockStatement' ? range(lineOf(node), lineOf(node.body)) : [lineOf(node)];
-    return `$$entered(${this.#place({ is: 'function', line: lineOf(node), lines, names: given })},[${given.join()}]);`;
+    const lines = node.body.type === 'BlockStatement' ? range(startLineOf(node), startLineOf(node.body)) : [startLineOf(node)];
+    return `$$entered(${this.#addPoint({ is: 'function', line: startLineOf(node), lines, names: given })},[${given.join()}]);`;
   }
 
-  protected override condition(node: Node, owner: Node): string {
+  protected override emitCondition(node: Node, owner: Node): string {
     const isIf = owner.type === 'IfStatement';
-    const place = this.#place({ is: 'condition', line: lineOf(node), of: isIf ? 'if' : 'other', leaves: isIf && leaves(owner.consequent) });
+    const point = this.#addPoint({
+      is: 'condition',
+      line: startLineOf(node),
+      of: isIf ? 'if' : 'other',
+      leaves: isIf && endsInReturn(owner.consequent),
+    });
     // A loop's condition counts as a statement, because it runs again in every iteration.
     const again = /^(While|For)Statement$/.test(owner.type)
-      ? `$$at(${this.#place({ is: 'statement', line: lineOf(node), lines: ownLines(node) })}),`
+      ? `$$at(${this.#addPoint({ is: 'statement', line: startLineOf(node), lines: directLinesOf(node) })}),`
       : '';
-    return `(${again}$$branched(${place},${this.#part(node)}))`;
+    return `(${again}$$branched(${point},${this.#emitOperands(node)}))`;
   }
 
   protected override emit(node: Node): string {
     if (node.type === 'BinaryExpression' && isComparison(node)) {
       const { left, right, operator } = node;
-      const place = this.#place({
+      const point = this.#addPoint({
         is: 'comparison',
-        line: lineOf(node),
-        text: this.textOf(node),
+        line: startLineOf(node),
+        text: this.excerptOf(node),
         operator,
-        ofTerms: isTerm(left) || isTerm(right),
+        ofTerms: looksLikeTerm(left) || looksLikeTerm(right),
       });
-      return `($$compared(${place},${this.emit(left)},${this.emit(right)}))`;
+      return `($$compared(${point},${this.emit(left)},${this.emit(right)}))`;
     }
     // `x || 0` supplies a default value, so it isn't traced as a condition.
-    if (node.type === 'LogicalExpression' && isLogic(node) && !/Literal$|^(Object|Array|New)Expression$/.test(bare(node.right).type))
-      return this.#part(node);
-    if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier' && node.init && !isFunction(bare(node.init))) {
-      const place = this.#place({ is: 'variable', line: lineOf(node), variable: node.id.start ?? 0 });
-      return super.emit(node).replace(/=([^]*)/, (_, value: string) => `=$$named(${place},$$count(),${value})`);
+    if (
+      node.type === 'LogicalExpression' &&
+      isLogic(node) &&
+      !/Literal$|^(Object|Array|New)Expression$/.test(unwrapExpression(node.right).type)
+    )
+      return this.#emitOperands(node);
+    if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier' && node.init && !isFunctionNode(unwrapExpression(node.init))) {
+      const point = this.#addPoint({ is: 'variable', line: startLineOf(node), variable: node.id.start ?? 0 });
+      return super.emit(node).replace(/=([^]*)/, (_, value: string) => `=$$named(${point},$$count(),${value})`);
     }
     return super.emit(node);
   }
 
   /** Emits a condition so that each of its smallest operands reports its value. */
-  #part(node: Node): string {
-    const it = bare(node);
-    if (it.type === 'LogicalExpression' && isLogic(it)) return `(${this.#part(it.left)}${it.operator}${this.#part(it.right)})`;
-    if (isComparison(it) || it.type === 'BooleanLiteral') return this.emit(it);
-    const negated = it.type === 'UnaryExpression' && it.operator === '!';
-    const asked = negated ? bare(it.argument) : it;
-    if (isLogic(asked) || isComparison(asked)) return `!${this.#part(asked)}`;
-    const variable = asked.type === 'Identifier' ? (this.bindingOf(asked.name)?.id ?? null) : null;
-    const place = this.#place({ is: 'part', line: lineOf(it), text: this.textOf(it), negated, ofTerms: isTerm(asked), variable });
-    return `($$tested(${place},$$count(),(${this.emit(asked)})))`;
+  #emitOperands(node: Node): string {
+    const inner = unwrapExpression(node);
+    if (inner.type === 'LogicalExpression' && isLogic(inner))
+      return `(${this.#emitOperands(inner.left)}${inner.operator}${this.#emitOperands(inner.right)})`;
+    if (isComparison(inner) || inner.type === 'BooleanLiteral') return this.emit(inner);
+    const negated = inner.type === 'UnaryExpression' && inner.operator === '!';
+    const operand = negated ? unwrapExpression(inner.argument) : inner;
+    if (isLogic(operand) || isComparison(operand)) return `!${this.#emitOperands(operand)}`;
+    const variable = operand.type === 'Identifier' ? (this.bindingOf(operand.name)?.id ?? null) : null;
+    const point = this.#addPoint({
+      is: 'part',
+      line: startLineOf(inner),
+      text: this.excerptOf(inner),
+      negated,
+      ofTerms: looksLikeTerm(operand),
+      variable,
+    });
+    return `($$tested(${point},$$count(),(${this.emit(operand)})))`;
   }
 
-  #place(place: MarkPlace): string {
-    return `$$places[${this.#places.push(place) - 1}]`;
+  #addPoint(point: TracePoint): string {
+    return `$$places[${this.#points.push(point) - 1}]`;
   }
 }

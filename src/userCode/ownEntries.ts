@@ -6,57 +6,60 @@
 import { decodeState } from '../raft/snapshotState.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { Command, Entry, Snapshot } from '../raft/types.ts';
-import type { OwnFields } from './loadCode.ts';
-import { pack, samePacked, unpack, type Constants } from './packedValue.ts';
+import type { UserObject } from './loadCode.ts';
+import { packValue, isSamePackedValue, unpackValue, type TopLevelConstants } from './packedValue.ts';
 
 /**
  * A standard log entry that was created by user code. `written` holds the packed original; it is absent if the original had only
  * a term, a command and perhaps an index.
  */
-export interface OwnEntry extends Entry {
+export interface UserLogEntry extends Entry {
   readonly written?: PackedValue;
 }
 
 /** Returns whether `value` is a safe integer of 0 or more. */
-export const isWhole = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+export const isWholeNumber = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 /** Returns whether `value` is a non-null object. Arrays count too. */
-export const isRecord = (value: unknown): value is OwnFields => typeof value === 'object' && value !== null;
+export const isRecord = (value: unknown): value is UserObject => typeof value === 'object' && value !== null;
 
-const isText = (value: unknown): boolean => typeof value === 'string';
-const isPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value.every(isText);
+const isString = (value: unknown): boolean => typeof value === 'string';
+const isPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value.every(isString);
 const OPERATIONS = new Map<string, (value: unknown) => boolean>([
   ['set', isPair],
   ['append', isPair],
-  ['delete', isText],
-  ['read', isText],
-  ['cas', (value) => Array.isArray(value) && value.length === 3 && value.every((part, at) => isText(part) || (at === 1 && part === null))],
+  ['delete', isString],
+  ['read', isString],
+  [
+    'cas',
+    (value) => Array.isArray(value) && value.length === 3 && value.every((part, at) => isString(part) || (at === 1 && part === null)),
+  ],
 ]);
 
 /** Commands that have already been validated and frozen. */
-const sound = new WeakSet<object>();
+const validatedCommands = new WeakSet<object>();
 
 /**
  * Finds the client command in a value from user code: the value itself, or a field of any name up to two levels deep. Returns a
  * frozen command, or null (a no-op) if there is none.
  */
-export function commandIn(value: unknown, depth = 0): Command {
+export function extractCommand(value: unknown, depth = 0): Command {
   if (!isRecord(value)) return null;
-  if (sound.has(value)) return value as Command;
-  const command: OwnFields = {};
+  if (validatedCommands.has(value)) return value as Command;
+  const command: UserObject = {};
   let operations = 0;
   for (const key in value) {
     const part = value[key];
     if (OPERATIONS.get(key)?.(part) === true && (operations += 1) === 1)
       command[key] = Array.isArray(part) ? Object.freeze(part.slice()) : part;
-    else if (key === 'client' ? isText(part) : key === 'seq' && isWhole(part)) command[key] = part;
+    else if (key === 'client' ? isString(part) : key === 'seq' && isWholeNumber(part)) command[key] = part;
   }
   if (operations > 0) {
-    sound.add(Object.freeze(command));
+    validatedCommands.add(Object.freeze(command));
     return command as Command;
   }
   if (depth < 2) {
     for (const key in value) {
-      const inner = commandIn(value[key], depth + 1);
+      const inner = extractCommand(value[key], depth + 1);
       if (inner !== null) return inner;
     }
   }
@@ -64,17 +67,17 @@ export function commandIn(value: unknown, depth = 0): Command {
 }
 
 /** Compares two commands by deep equality. */
-export function sameCommand(a: unknown, b: unknown): boolean {
+export function isSameCommand(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (!isRecord(a) || !isRecord(b)) return false;
-  for (const key in a) if (!sameCommand(a[key], b[key])) return false;
+  for (const key in a) if (!isSameCommand(a[key], b[key])) return false;
   for (const key in b) if (!(key in a)) return false;
   return true;
 }
 
 /** Returns whether two entries have the same term, command and user-defined fields. Their indexes aren't compared. */
-export function sameOwnEntry(a: OwnEntry, b: OwnEntry): boolean {
-  return a === b || (a.term === b.term && sameCommand(a.command, b.command) && samePacked(a.written, b.written));
+export function isSameUserEntry(a: UserLogEntry, b: UserLogEntry): boolean {
+  return a === b || (a.term === b.term && isSameCommand(a.command, b.command) && isSamePackedValue(a.written, b.written));
 }
 
 /**
@@ -82,31 +85,31 @@ export function sameOwnEntry(a: OwnEntry, b: OwnEntry): boolean {
  * valid term.
  * @throws NotSerializableError
  */
-export function entryOf(written: unknown, index: number, constants: Constants): OwnEntry | null {
-  if (!isRecord(written) || !isWhole(written['term'])) return null;
-  const { term, command: given = null } = written;
-  const command = commandIn(given) ?? commandIn(written);
-  let isPlain = sameCommand(given, command) && Object.getPrototypeOf(written) === Object.prototype;
-  for (const key in written) isPlain &&= key === 'term' || key === 'command' || key === 'index';
-  if (isPlain && written['index'] === index && given === command && Object.isFrozen(written)) return written as unknown as Entry;
-  return Object.freeze(isPlain ? { index, term, command } : { index, term, command, written: pack(written, constants) });
+export function entryFromUserCode(userEntry: unknown, index: number, constants: TopLevelConstants): UserLogEntry | null {
+  if (!isRecord(userEntry) || !isWholeNumber(userEntry['term'])) return null;
+  const { term, command: given = null } = userEntry;
+  const command = extractCommand(given) ?? extractCommand(userEntry);
+  let isPlain = isSameCommand(given, command) && Object.getPrototypeOf(userEntry) === Object.prototype;
+  for (const key in userEntry) isPlain &&= key === 'term' || key === 'command' || key === 'index';
+  if (isPlain && userEntry['index'] === index && given === command && Object.isFrozen(userEntry)) return userEntry as unknown as Entry;
+  return Object.freeze(isPlain ? { index, term, command } : { index, term, command, written: packValue(userEntry, constants) });
 }
 
 /** Caches unpacked entries separately for each loaded source, because an entry may be an instance of a class that the source defines. */
-const unpackedFor = new WeakMap<Constants, WeakMap<OwnEntry, object>>();
+const unpackedEntries = new WeakMap<TopLevelConstants, WeakMap<UserLogEntry, object>>();
 
 /** Converts a standard log entry back into the frozen object that user code sees, including its user-defined fields. */
-export function writtenOf(entry: OwnEntry, constants: Constants): object {
-  if (entry.written === undefined) return Object.isFrozen(entry) ? entry : frozenWhole(entry);
-  let unpacked = unpackedFor.get(constants);
-  if (unpacked === undefined) unpackedFor.set(constants, (unpacked = new WeakMap()));
-  let written = unpacked.get(entry);
-  if (written === undefined) unpacked.set(entry, (written = frozenWhole(unpack(entry.written, constants) as object)));
-  return written;
+export function entryForUserCode(entry: UserLogEntry, constants: TopLevelConstants): object {
+  if (entry.written === undefined) return Object.isFrozen(entry) ? entry : freezeRecursively(entry);
+  let unpacked = unpackedEntries.get(constants);
+  if (unpacked === undefined) unpackedEntries.set(constants, (unpacked = new WeakMap()));
+  let userEntry = unpacked.get(entry);
+  if (userEntry === undefined) unpacked.set(entry, (userEntry = freezeRecursively(unpackValue(entry.written, constants) as object)));
+  return userEntry;
 }
 
-function frozenWhole(value: object): object {
-  for (const part of Object.values(Object.freeze(value))) if (isRecord(part) && !Object.isFrozen(part)) frozenWhole(part);
+function freezeRecursively(value: object): object {
+  for (const part of Object.values(Object.freeze(value))) if (isRecord(part) && !Object.isFrozen(part)) freezeRecursively(part);
   return value;
 }
 
@@ -114,18 +117,18 @@ function frozenWhole(value: object): object {
  * Validates a snapshot that comes from user code. Returns null if the value means "no snapshot yet", and undefined if it is
  * malformed. If its data equals that of `known`, the data isn't decoded again.
  */
-export function snapshotIn(value: unknown, known: Snapshot | null): Snapshot | null | undefined {
+export function parseUserSnapshot(value: unknown, known: Snapshot | null): Snapshot | null | undefined {
   if (value === null || value === undefined) return null;
   if (!isRecord(value)) return undefined;
   const { lastIncludedIndex, lastIncludedTerm, data } = value;
   if (lastIncludedIndex === 0) return null;
-  if (!isWhole(lastIncludedIndex) || !isWhole(lastIncludedTerm) || typeof data !== 'string') return undefined;
+  if (!isWholeNumber(lastIncludedIndex) || !isWholeNumber(lastIncludedTerm) || typeof data !== 'string') return undefined;
   if (known?.data === data && known.lastIncludedIndex === lastIncludedIndex && known.lastIncludedTerm === lastIncludedTerm) return known;
   const snapshot = { lastIncludedIndex, lastIncludedTerm, data };
-  return known?.data === data || isState(snapshot) ? snapshot : undefined;
+  return known?.data === data || hasValidData(snapshot) ? snapshot : undefined;
 }
 
-function isState(snapshot: Snapshot): boolean {
+function hasValidData(snapshot: Snapshot): boolean {
   try {
     return Array.isArray(decodeState(snapshot).config.voters);
   } catch {

@@ -9,18 +9,18 @@ import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
 import { ExecRunner } from './execNode.ts';
-import { NO_CONSTANTS, pack, unpack } from './packedValue.ts';
-import { CodeRun, lineWith, ours, rewritten } from './code.testkit.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from './texts/variants.ts';
+import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
+import { UserCodeRun, findLineContaining, editReferenceRaft, applyEdits } from './code.testkit.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './texts/variants.ts';
 import { WHOLE_RAFT } from './texts/wholeRaft.ts';
-import { traceEvent } from './traceCode.ts';
+import { traceUserCodeAt } from './traceCode.ts';
 
 /** Elects, writes, loses its leader, and writes again. */
-function lived(run: CodeRun): CodeRun {
+function lived(run: UserCodeRun): UserCodeRun {
   return run.wait().write('1').write('2').reboot(run.leader).wait(1000).write('3');
 }
 
-const fieldsOf = (run: CodeRun, id: string): unknown => unpack(run.seen(id).node?.own?.fields ?? [], NO_CONSTANTS);
+const fieldsOf = (run: UserCodeRun, id: string): unknown => unpackValue(run.observe(id).node?.own?.fields ?? [], NO_CONSTANTS);
 const everywhere = (text: string, ...edits: string[]): string =>
   edits.length === 0 ? text : everywhere(text.replaceAll(new RegExp(edits[0] ?? '', 'g'), edits[1] ?? ''), ...edits.slice(2));
 const ELECTED = '  onHeartbeatTimeout(node);\n}\n\nfunction isMajority';
@@ -28,9 +28,9 @@ const PUSH = '  node.log.push({ term: node.currentTerm, command });\n';
 
 describe('a right Raft breaks nothing and gets its commands done', () => {
   it.each([1, 2, 4])('with %i nodes', (size) => {
-    for (const text of [WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT]) {
-      const run = lived(new CodeRun(text, size, { snapshotThreshold: 2 }));
-      expect([run.xs, run.violated]).toEqual([Array(size).fill('3'), []]);
+    for (const text of [WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE]) {
+      const run = lived(new UserCodeRun(text, size, { snapshotThreshold: 2 }));
+      expect([run.valuesOfX, run.violatedProperties]).toEqual([Array(size).fill('3'), []]);
     }
   });
 
@@ -47,11 +47,16 @@ describe('a right Raft breaks nothing and gets its commands done', () => {
     ],
     [
       'with other entries',
-      ours('currentTerm, command }', 'currentTerm, cmd: { command }, by: new Set([node.id]) }', '].command)', '].cmd.command)'),
+      editReferenceRaft(
+        'currentTerm, command }',
+        'currentTerm, cmd: { command }, by: new Set([node.id]) }',
+        '].command)',
+        '].cmd.command)',
+      ),
     ],
     [
       'with a no-op that it doesn’t apply',
-      ours(
+      editReferenceRaft(
         ELECTED,
         `  node.log.push({ term: node.currentTerm, command: 'noop' });\n${ELECTED}`,
         '    node.apply(',
@@ -60,46 +65,57 @@ describe('a right Raft breaks nothing and gets its commands done', () => {
     ],
     [
       'that takes commands in batches',
-      ours(
+      editReferenceRaft(
         `${PUSH}  onHeartbeatTimeout(node);\n`,
         '  (node.queue ??= []).push(command);\n',
         'function onHeartbeatTimeout(node) {\n',
         `function onHeartbeatTimeout(node) {\nfor (const command of node.queue?.splice(0) ?? []) ${PUSH}`,
       ),
     ],
-    ['that compares entries by ===', ours('node.log[index]?.term !== entry.term', 'node.log[index] !== entry')],
-    ['that uses up its message', ours('  reply({ success: true', '  entries.length = 0;\n  reply({ success: true')],
-    ['with a commitIndex on disk', ours('  commitIndex: 0,\n', '', '  votedFor: null,\n', '  votedFor: null,\n  commitIndex: 0,\n')],
+    ['that compares entries by ===', editReferenceRaft('node.log[index]?.term !== entry.term', 'node.log[index] !== entry')],
+    ['that uses up its message', editReferenceRaft('  reply({ success: true', '  entries.length = 0;\n  reply({ success: true')],
+    [
+      'with a commitIndex on disk',
+      editReferenceRaft('  commitIndex: 0,\n', '', '  votedFor: null,\n', '  votedFor: null,\n  commitIndex: 0,\n'),
+    ],
   ])('%s', (_, text) => {
-    const run = lived(new CodeRun(text));
-    expect([run.xs, run.violated, run.simulation.requests.map(({ status }) => status)]).toEqual([['3', '3', '3'], [], ['ok', 'ok', 'ok']]);
+    const run = lived(new UserCodeRun(text));
+    expect([run.valuesOfX, run.violatedProperties, run.simulation.requests.map(({ status }) => status)]).toEqual([
+      ['3', '3', '3'],
+      [],
+      ['ok', 'ok', 'ok'],
+    ]);
     expect(run.events.flatMap(({ notes }) => notes.filter(({ what }) => what === 'unlikePaper'))).toEqual([]);
   });
 
   it.each(['S1', 'S2', 'S3'])('as %s among the core’s nodes, with pre-votes and snapshots in chunks', (id) => {
-    const run = new CodeRun({ text: SNAPSHOT_RAFT, nodes: [id] }, 3, { preVote: true, snapshotThreshold: 2, snapshotChunkBytes: 40 });
-    lived(run.do({ type: 'crash', node: 'S1' }))
-      .do({ type: 'restart', node: 'S1' })
+    const run = new UserCodeRun({ text: SNAPSHOT_RAFT_SOURCE, nodes: [id] }, 3, {
+      preVote: true,
+      snapshotThreshold: 2,
+      snapshotChunkBytes: 40,
+    });
+    lived(run.apply({ type: 'crash', node: 'S1' }))
+      .apply({ type: 'restart', node: 'S1' })
       .wait(1000);
-    expect([run.xs, run.violated]).toEqual([['3', '3', '3'], []]);
+    expect([run.valuesOfX, run.violatedProperties]).toEqual([['3', '3', '3'], []]);
     expect(run.events.some(({ node, notes }) => node === 'S1' && notes.some(({ what }) => what === 'snapshotInstalled'))).toBe(true);
   });
 
   it('alone, and tells a client nothing before its disk has the entry', () => {
-    const run = new CodeRun(WHOLE_RAFT, 1).wait();
+    const run = new UserCodeRun(WHOLE_RAFT, 1).wait();
     run
-      .do({ type: 'propose', to: 'S1', command: { set: ['x', 'lost'] } })
+      .apply({ type: 'propose', to: 'S1', command: { set: ['x', 'lost'] } })
       .reboot('S1')
       .wait()
       .write('1');
-    expect([run.simulation.requests.map(({ status }) => status), run.violated]).toEqual([['unknown', 'ok'], []]);
+    expect([run.simulation.requests.map(({ status }) => status), run.violatedProperties]).toEqual([['unknown', 'ok'], []]);
   });
 });
 
 describe('a crash', () => {
   it('leaves what is declared persistent, whatever its name, and nothing else', () => {
     const counts = 'node.seen.set(from, new Set([term])); node.heard += 1; node.undeclared = 1;';
-    const text = ours(
+    const text = editReferenceRaft(
       '  votedFor: null,',
       '  votedFor: null, seen: new Map(),',
       '  lastApplied: 0,',
@@ -107,41 +123,41 @@ describe('a crash', () => {
       '  // 1. The',
       `${counts}\n// 1. The`,
     );
-    const run = new CodeRun(text).wait();
+    const run = new UserCodeRun(text).wait();
     const fields = fieldsOf(run.reboot(run.follower), run.follower);
     expect(fields).toMatchObject({ currentTerm: 1, seen: new Map([[run.leader, new Set([1])]]), heard: 0 });
     expect(fields).not.toHaveProperty('undeclared');
   });
 
   it.each(['currentTerm: 0', 'votedFor: null', 'log: [{ term: 0 }]'])('takes %s when it is volatile, and that is seen', (field) => {
-    const run = lived(new CodeRun(ours(`  ${field},`, '', '  lastApplied: 0,', `  lastApplied: 0, ${field},`)));
-    expect(run.violated).toContain('Persist Before Send');
+    const run = lived(new UserCodeRun(editReferenceRaft(`  ${field},`, '', '  lastApplied: 0,', `  lastApplied: 0, ${field},`)));
+    expect(run.violatedProperties).toContain('Persist Before Send');
   });
 
   it('takes what wasn’t saved by hand', () => {
-    const run = new CodeRun(rewritten(SAVING_RAFT, '  });\n  node.save();\n', '  });\n')).wait().write('1');
-    expect(run.reboot(run.follower).seen(run.follower).node?.log.entries).toEqual([]);
+    const run = new UserCodeRun(applyEdits(MANUAL_SAVE_RAFT_SOURCE, '  });\n  node.save();\n', '  });\n')).wait().write('1');
+    expect(run.reboot(run.follower).observe(run.follower).node?.log.entries).toEqual([]);
   });
 });
 
 it('packs sets, maps, odd numbers and one object in two places, as JSON can hold them', () => {
   const shared = { n: NaN, u: undefined };
   const value = { list: Object.assign([1], { S2: 3 }), set: new Set([shared]), map: new Map([[1, shared]]), typed: Int32Array.of(4) };
-  const packed = pack(value, NO_CONSTANTS);
-  const copy = unpack(JSON.parse(JSON.stringify(packed)) as typeof packed, NO_CONSTANTS) as typeof value;
+  const packed = packValue(value, NO_CONSTANTS);
+  const copy = unpackValue(JSON.parse(JSON.stringify(packed)) as typeof packed, NO_CONSTANTS) as typeof value;
   expect(copy).toStrictEqual(value);
   expect(copy.set.has(copy.map.get(1) as typeof shared)).toBe(true);
-  expect(pack(copy, NO_CONSTANTS, packed)).toBe(packed);
+  expect(packValue(copy, NO_CONSTANTS, packed)).toBe(packed);
 });
 
 it('carries a field of the code’s own in a message, as a copy', () => {
-  const text = ours(
+  const text = editReferenceRaft(
     '    prevLogIndex,\n',
     '    prevLogIndex, round: node.votes,\n',
     '  // 1. The',
     '  node.told = message.round;\n  // 1. The',
   );
-  const run = new CodeRun(text, 2).wait();
+  const run = new UserCodeRun(text, 2).wait();
   expect(fieldsOf(run, run.follower)).toMatchObject({ told: new Set(['S1', 'S2']) });
 });
 
@@ -153,31 +169,40 @@ it.each<[RunCommand, string]>([
   [{ type: 'read', to: 'S2', key: 'x', mode: 'readIndex' }, 'reads'],
   [{ type: 'compact', node: 'S1', upTo: null }, 'snapshots'],
 ])('refuses what the code can’t do: %j', (command, feature) => {
-  const { simulation } = new CodeRun({ text: WHOLE_RAFT, nodes: ['S2'] }).wait().write('1');
+  const { simulation } = new UserCodeRun({ text: WHOLE_RAFT, nodes: ['S2'] }).wait().write('1');
   expect(simulation.whyNot(command)).toEqual({ kind: 'notInCode', node: 'S2', feature });
 });
 
 describe('new code from now on', () => {
-  const counting = ours('  lastApplied: 0,', '  lastApplied: 0, beats: 0,', '  // 1. The', '  node.beats += 1;\n  // 1. The');
+  const counting = editReferenceRaft('  lastApplied: 0,', '  lastApplied: 0, beats: 0,', '  // 1. The', '  node.beats += 1;\n  // 1. The');
 
   it('keeps memory and disk, and reaches a node that is down when it starts', () => {
-    const run = new CodeRun(WHOLE_RAFT).wait().write('1');
+    const run = new UserCodeRun(WHOLE_RAFT).wait().write('1');
     const { leader, follower } = run;
-    run.do({ type: 'crash', node: follower }, { type: 'code', text: counting }).write('2').do({ type: 'restart', node: follower }).wait();
-    expect([run.leader, run.seen(leader).node?.currentTerm, run.xs, run.violated]).toEqual([leader, 1, ['2', '2', '2'], []]);
+    run
+      .apply({ type: 'crash', node: follower }, { type: 'code', text: counting })
+      .write('2')
+      .apply({ type: 'restart', node: follower })
+      .wait();
+    expect([run.leader, run.observe(leader).node?.currentTerm, run.valuesOfX, run.violatedProperties]).toEqual([
+      leader,
+      1,
+      ['2', '2', '2'],
+      [],
+    ]);
     expect(run.simulation.observed.map(({ node }) => node?.code?.text === counting)).toEqual([true, true, true]);
     expect((fieldsOf(run, follower) as { beats: number }).beats).toBeGreaterThan(5);
   });
 
   it('goes only to the nodes that are named, and takes over from the core', () => {
-    const run = new CodeRun({ text: WHOLE_RAFT, nodes: [] }).wait().write('1');
+    const run = new UserCodeRun({ text: WHOLE_RAFT, nodes: [] }).wait().write('1');
     const { leader } = run;
     run
-      .do({ type: 'code', text: counting, nodes: [leader] })
+      .apply({ type: 'code', text: counting, nodes: [leader] })
       .wait(1000)
       .write('2');
     expect(run.simulation.observed.filter(({ node }) => node?.own).map(({ id }) => id)).toEqual([leader]);
-    expect([run.xs, run.violated]).toEqual([['2', '2', '2'], []]);
+    expect([run.valuesOfX, run.violatedProperties]).toEqual([['2', '2', '2'], []]);
   });
 
   it.each([
@@ -191,11 +216,11 @@ describe('new code from now on', () => {
 });
 
 /** The follower has missed an entry and asks for votes. Gives the event in which the other follower hears that. */
-function behind(text: string): { run: CodeRun; asked: TraceEvent } {
-  const run = new CodeRun(text).wait();
+function behind(text: string): { run: UserCodeRun; asked: TraceEvent } {
+  const run = new UserCodeRun(text).wait();
   const { leader, follower } = run;
-  run.do({ type: 'crash', node: follower }).write('1').do({ type: 'crash', node: leader }, { type: 'restart', node: follower });
-  const from = run.do({ type: 'campaign', node: follower }).events.length;
+  run.apply({ type: 'crash', node: follower }).write('1').apply({ type: 'crash', node: leader }, { type: 'restart', node: follower });
+  const from = run.apply({ type: 'campaign', node: follower }).events.length;
   return {
     run,
     asked: run
@@ -206,7 +231,7 @@ function behind(text: string): { run: CodeRun; asked: TraceEvent } {
 }
 
 describe('what is said of a step', () => {
-  const blind = ours(' && isFree && isUpToDate', ' && isFree');
+  const blind = editReferenceRaft(' && isFree && isUpToDate', ' && isFree');
 
   it('names the paper’s rule only where the code went by it', () => {
     expect(behind(WHOLE_RAFT).asked.notes.at(-1)).toMatchObject({ what: 'voteRefused', rule: 'logIsUpToDate' });
@@ -223,10 +248,10 @@ describe('what is said of a step', () => {
 
   it('has the lines that ran, what they compared, set and sent, and the part that decided', () => {
     const { run, asked } = behind(WHOLE_RAFT);
-    const trace = traceEvent(run.simulation.run(), asked.id);
-    const at = (words: string): CodeMark[] | undefined => trace?.marks.filter(({ line }) => line === lineWith(WHOLE_RAFT, words));
+    const trace = traceUserCodeAt(run.simulation.run(), asked.id);
+    const at = (words: string): CodeMark[] | undefined => trace?.marks.filter(({ line }) => line === findLineContaining(WHOLE_RAFT, words));
     expect(trace?.handlers).toEqual(['onMessage', 'onRequestVote']);
-    expect(trace?.lines.map(({ line }) => line)).not.toContain(lineWith(WHOLE_RAFT, 'node.votedFor = from'));
+    expect(trace?.lines.map(({ line }) => line)).not.toContain(findLineContaining(WHOLE_RAFT, 'node.votedFor = from'));
     expect(at('node.currentTerm = term')).toMatchObject([{ kind: 'set', field: 'currentTerm', from: { term: 1 }, to: { term: 2 } }]);
     expect(at('lastLogTerm > myLastTerm')).toMatchObject([
       { kind: 'compared', left: { term: 0 }, operator: '>', right: { term: 1 }, result: false },
@@ -236,9 +261,12 @@ describe('what is said of a step', () => {
   });
 
   it('counts rounds, keeps what is printed, and ends with the slip', () => {
-    const text = ours('  node.currentTerm += 1;', "  console.log('at', node.id);\n  for (let i = 0; ; i += 1) node.n = i; /*!*/");
-    const run = new CodeRun(text).wait();
-    const trace = traceEvent(run.simulation.run(), 1);
+    const text = editReferenceRaft(
+      '  node.currentTerm += 1;',
+      "  console.log('at', node.id);\n  for (let i = 0; ; i += 1) node.n = i; /*!*/",
+    );
+    const run = new UserCodeRun(text).wait();
+    const trace = traceUserCodeAt(run.simulation.run(), 1);
     expect(trace).toMatchObject({ cut: true, slip: run.events[0]?.slip });
     expect(trace?.marks.slice(1, 4)).toMatchObject([
       { kind: 'printed', text: `at ${trace?.node}` },
@@ -256,7 +284,7 @@ describe('a program that keeps its state to itself', () => {
       term = line.includes('"start"') ? 0 : term + step();
       return JSON.stringify({ save: { currentTerm: term } });
     });
-    const program = runner.run({ text: '' }, paperRules);
+    const program = runner.createProgram({ text: '' }, paperRules);
     const start = Simulation.create({
       seed: 1,
       cluster: freshCluster(3),

@@ -15,84 +15,84 @@ import { encodeState } from '../raft/snapshotState.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { addNote, beginStep, nextDeadline } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, RequestOp, SessionStamp } from '../raft/types.ts';
-import { beginGuarding, described, guard, guarded, slip } from './guards.ts';
-import { BUDGET, type OwnFields, type RaftModule } from './loadCode.ts';
-import { commandIn, sameCommand, snapshotIn } from './ownEntries.ts';
-import { isFromOwnCode, posted, received } from './ownMessages.ts';
-import { notesOf, stateBefore } from './ownNotes.ts';
-import { beginProcess, keepProcess, resumeProcess, type DictOrder, type OwnProcess, type OwnStep } from './ownProcess.ts';
-import { save, show, showPersistent, startTimer } from './shownState.ts';
+import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, throwDiagnostic } from './guards.ts';
+import { OPERATION_BUDGET, type UserObject, type UserRaftModule } from './loadCode.ts';
+import { extractCommand, isSameCommand, parseUserSnapshot } from './ownEntries.ts';
+import { isFromUserCode, messageFromUserCode, messageForUserCode } from './ownMessages.ts';
+import { inferNotes, captureStateBefore } from './ownNotes.ts';
+import { startProcess, storeProcess, restoreProcess, type StateMachineOperation, type UserProcess, type UserStep } from './ownProcess.ts';
+import { savePersistentState, syncFromUserState, syncPersistentState, startElectionTimer } from './shownState.ts';
 
 /** Receives a callback for each handler call, sent message and other action of user code while a step is traced. */
-export interface StepWatcher {
-  calls(handler: string, node: OwnFields): void;
-  sends(message: Message): void;
-  does(what: 'resetElectionTimer' | 'apply' | 'save' | 'restore' | 'random', value?: unknown): void;
+export interface UserStepObserver {
+  onHandlerCall(handler: string, node: UserObject): void;
+  onSend(message: Message): void;
+  onAction(what: 'resetElectionTimer' | 'apply' | 'save' | 'restore' | 'random', value?: unknown): void;
 }
 
 /** Holds the observer of the step that is being traced, or null if none is. */
-export const watching = { by: null as StepWatcher | null };
+export const stepObserver = { current: null as UserStepObserver | null };
 
 /**
  * The flood limit. No correct Raft sends this many extra messages within `BURST_MS`, apart from an allowance for the length of
  * its log. One reply per message, or one message per peer for other inputs, isn't extra.
  */
-const BURST_MAX = 1000;
+const MAX_BURST_MESSAGES = 1000;
 const BURST_MS = 100;
 
 /** The step in progress, on which the methods of `node` operate. */
-let current: OwnStep;
+let currentStep: UserStep;
 /** The `apply` and `restore` calls of the step in progress. They are queued until its handlers have returned. */
-let orders: DictOrder[] = [];
+let queuedOperations: StateMachineOperation[] = [];
 
 /** The methods that user code calls on `node`. Their names are public API. */
-const methods = {
-  send(to: unknown, said: unknown): void {
-    const { process, sendNow, sendAfterPersist, persist, now } = current;
+const nodeMethods = {
+  send(to: unknown, userMessage: unknown): void {
+    const { process, sendNow, sendAfterPersist, persist, now } = currentStep;
     const { memory } = process;
     const isKnown = process.peers.includes(to as NodeId) || (to !== memory.id && memory.config.learners.includes(to as NodeId));
-    if (!isKnown) slip({ kind: 'unknownReceiver', value: described(to), self: to === memory.id });
-    const message = posted(current, to as NodeId, said);
+    if (!isKnown) throwDiagnostic({ kind: 'unknownReceiver', value: describeValue(to), self: to === memory.id });
+    const message = messageFromUserCode(currentStep, to as NodeId, userMessage);
     if (
-      current.heard !== null
+      currentStep.inbound !== null
         ? sendNow.length + sendAfterPersist.length > 0
         : sendNow.length + sendAfterPersist.length >= process.peers.length
     ) {
       const [since, count] = now - process.burst[0] > BURST_MS ? [now, 0] : process.burst;
-      const most = BURST_MAX + 2 * process.peers.length * lastIndex(memory.log);
-      if (count >= most) slip({ kind: 'flood', messages: most });
+      const maxMessages = MAX_BURST_MESSAGES + 2 * process.peers.length * lastIndex(memory.log);
+      if (count >= maxMessages) throwDiagnostic({ kind: 'flood', messages: maxMessages });
       process.burst = [since, count + 1];
     }
     // With manual saving, a message waits only for writes that were started before it was sent.
-    const isFree = process.module.savesByHand && persist.length === 0 && memory.writes.length === 0;
-    (isFree ? sendNow : sendAfterPersist).push(message);
-    watching.by?.sends(message);
+    const canSendNow = process.module.savesByHand && persist.length === 0 && memory.writes.length === 0;
+    (canSendNow ? sendNow : sendAfterPersist).push(message);
+    stepObserver.current?.onSend(message);
   },
   resetElectionTimer(): void {
-    startTimer(current.process.memory, current.now);
-    current.timerReset = true;
-    watching.by?.does('resetElectionTimer');
+    startElectionTimer(currentStep.process.memory, currentStep.now);
+    currentStep.timerReset = true;
+    stepObserver.current?.onAction('resetElectionTimer');
   },
   apply(command: unknown): void {
-    orders.push({ apply: commandIn(command) });
-    watching.by?.does('apply', command);
+    queuedOperations.push({ apply: extractCommand(command) });
+    stepObserver.current?.onAction('apply', command);
   },
   restore(given: unknown): void {
-    const snapshot = snapshotIn(given, current.process.memory.snapshot);
-    if (!snapshot) slip({ kind: 'badArgument', call: 'restore', value: described(given), wanted: 'snapshot' });
-    orders.push({ restore: snapshot });
-    watching.by?.does('restore', snapshot.lastIncludedIndex);
+    const snapshot = parseUserSnapshot(given, currentStep.process.memory.snapshot);
+    if (!snapshot) throwDiagnostic({ kind: 'badArgument', call: 'restore', value: describeValue(given), wanted: 'snapshot' });
+    queuedOperations.push({ restore: snapshot });
+    stepObserver.current?.onAction('restore', snapshot.lastIncludedIndex);
   },
   save(): void {
-    if (current.process.module.savesByHand) {
-      showPersistent(current);
-      save(current);
+    if (currentStep.process.module.savesByHand) {
+      syncPersistentState(currentStep);
+      savePersistentState(currentStep);
     }
-    watching.by?.does('save');
+    stepObserver.current?.onAction('save');
   },
   random(): number {
-    const value = nextUnit(current.process.memory.prng);
-    watching.by?.does('random', value);
+    const value = nextUnit(currentStep.process.memory.prng);
+    stepObserver.current?.onAction('random', value);
     return value;
   },
 };
@@ -101,32 +101,32 @@ const methods = {
  * The prototype of the `node` object that user handlers receive. It provides `id`, `peers`, `send` and the other methods. All
  * nodes share it, so that the JavaScript engine sees a single object shape.
  */
-export const abilities = {};
-const members: Record<string, () => unknown> = { id: () => current.process.memory.id, peers: () => current.process.peers.slice() };
-for (const [name, method] of Object.entries(methods))
+export const userNodePrototype = {};
+const members: Record<string, () => unknown> = { id: () => currentStep.process.memory.id, peers: () => currentStep.process.peers.slice() };
+for (const [name, method] of Object.entries(nodeMethods))
   members[name] = (
     (frozen) => () =>
       frozen
   )(Object.freeze(method));
 for (const [field, get] of Object.entries(members)) {
-  Object.defineProperty(abilities, field, { get, set: () => slip({ kind: 'fieldTaken', field, by: 'node' }) });
+  Object.defineProperty(userNodePrototype, field, { get, set: () => throwDiagnostic({ kind: 'fieldTaken', field, by: 'node' }) });
 }
-Object.freeze(abilities);
+Object.freeze(userNodePrototype);
 
 /** Caches the live process of each node, so that its state needn't be unpacked for every step. */
-const processes = new WeakMap<RaftNode, OwnProcess>();
+const processes = new WeakMap<RaftNode, UserProcess>();
 
-function stepOf(process: OwnProcess, now: LocalMs, heard: Message | null): OwnStep {
+function createStep(process: UserProcess, now: LocalMs, inbound: Message | null): UserStep {
   return {
     process,
     now,
-    heard,
+    inbound,
     sendNow: [],
     sendAfterPersist: [],
     persist: [],
     replies: [],
     notes: null,
-    changed: null,
+    logChange: null,
     timerReset: false,
   };
 }
@@ -136,8 +136,8 @@ function stepOf(process: OwnProcess, now: LocalMs, heard: Message | null): OwnSt
  * and the core has been running it, in which case it becomes a follower.
  * @throws UserCodeError
  */
-export function takeOver(memory: RaftNode, module: RaftModule, start: NodeStart | null, now: LocalMs): OwnStep {
-  beginGuarding(module.sites, BUDGET);
+export function switchToUserCode(memory: RaftNode, module: UserRaftModule, start: NodeStart | null, now: LocalMs): UserStep {
+  resetRuntimeChecks(module.sites, OPERATION_BUDGET);
   // User code can't continue what the core had started as leader or candidate.
   const handover = beginStep(memory, paperRules, now);
   if (start === null) becomeFollower(handover, memory.currentTerm);
@@ -147,10 +147,10 @@ export function takeOver(memory: RaftNode, module: RaftModule, start: NodeStart 
     transfer: null,
     leaderHeardAt: null,
   });
-  const step = stepOf(beginProcess(memory, module, abilities, start), now, null);
+  const step = createStep(startProcess(memory, module, userNodePrototype, start), now, null);
   step.replies.push(...(handover.replies ?? []));
-  show(step);
-  keepProcess(step.process);
+  syncFromUserState(step);
+  storeProcess(step.process);
   processes.set(memory, step.process);
   return step;
 }
@@ -160,72 +160,82 @@ export function takeOver(memory: RaftNode, module: RaftModule, start: NodeStart 
  * true if the node ran a different source before this input.
  * @throws UserCodeError
  */
-export function stepOwn(memory: RaftNode, input: NodeInput, module: RaftModule, isNew: boolean): Outcome {
-  const replies = memory.own === undefined ? takeOver(memory, module, null, input.now).replies : null;
-  const heard = input.kind === 'message' ? input.message : null;
-  const size = lastIndex(memory.log) - memory.log.snapshotIndex + (heard?.type === 'AppendEntries' ? heard.entries.length : 0);
-  beginGuarding(module.sites, BUDGET + 500 * size, size);
+export function stepUserNode(memory: RaftNode, input: NodeInput, module: UserRaftModule, codeChanged: boolean): Outcome {
+  const replies = memory.own === undefined ? switchToUserCode(memory, module, null, input.now).replies : null;
+  const inbound = input.kind === 'message' ? input.message : null;
+  const size = lastIndex(memory.log) - memory.log.snapshotIndex + (inbound?.type === 'AppendEntries' ? inbound.entries.length : 0);
+  resetRuntimeChecks(module.sites, OPERATION_BUDGET + 500 * size, size);
   let process = processes.get(memory);
-  if (process?.module !== module) processes.set(memory, (process = resumeProcess(memory, module, abilities, isNew)));
-  const step = (current = stepOf(process, input.now, heard));
+  if (process?.module !== module) processes.set(memory, (process = restoreProcess(memory, module, userNodePrototype, codeChanged)));
+  const step = (currentStep = createStep(process, input.now, inbound));
   if (replies !== null) step.replies.push(...replies);
-  const before = stateBefore(memory, heard);
-  if (orders.length > 0) orders = [];
-  handle(step, input);
-  settle(step);
+  const before = captureStateBefore(memory, inbound);
+  if (queuedOperations.length > 0) queuedOperations = [];
+  dispatchInput(step, input);
+  applyHandlerEffects(step);
   const { snapshotThreshold } = memory.options;
   if (snapshotThreshold !== null && process.applied - memory.log.snapshotIndex >= snapshotThreshold) offerSnapshot(step, process.applied);
-  keepProcess(process);
+  storeProcess(process);
   const { sendNow, persist, sendAfterPersist } = step;
-  return { sendNow, persist, sendAfterPersist, replies: step.replies, notes: notesOf(step, before, input), deadline: nextDeadline(memory) };
+  return {
+    sendNow,
+    persist,
+    sendAfterPersist,
+    replies: step.replies,
+    notes: inferNotes(step, before, input),
+    deadline: nextDeadline(memory),
+  };
 }
 
-function call({ process }: OwnStep, name: string, given?: unknown): void {
+function callHandler({ process }: UserStep, name: string, given?: unknown): void {
   const handler = process.module.handlers[name];
   if (handler === undefined) return;
-  watching.by?.calls(name, process.node);
+  stepObserver.current?.onHandlerCall(name, process.node);
   // An error while destructuring the parameters is reported on the handler's first line.
-  guard.line = process.module.lines.get(name) ?? 0;
-  guarded(handler, process.node, given);
-  guard.line = 0;
+  runtimeState.line = process.module.lines.get(name) ?? 0;
+  callUserCode(handler, process.node, given);
+  runtimeState.line = 0;
 }
 
 /** Queues the state machine operations that the handlers requested, and copies their state changes to the `RaftNode`. */
-function settle(step: OwnStep): void {
-  if (orders.length > 0) {
-    step.process.orders = [...step.process.orders, ...orders];
-    orders = [];
+function applyHandlerEffects(step: UserStep): void {
+  if (queuedOperations.length > 0) {
+    step.process.orders = [...step.process.orders, ...queuedOperations];
+    queuedOperations = [];
   }
-  show(step);
+  syncFromUserState(step);
 }
 
-function handle(step: OwnStep, input: NodeInput): void {
+function dispatchInput(step: UserStep, input: NodeInput): void {
   const { memory } = step.process;
   const isDue = (deadline: LocalMs | null): boolean => input.kind !== 'timer' || (deadline !== null && deadline <= input.now);
   switch (input.kind) {
     case 'message':
-      return hear(step, input.message);
+      return handleMessage(step, input.message);
     case 'timer':
     case 'heartbeat':
     case 'campaign':
     case 'election':
-      if (memory.role !== 'leader') return input.kind !== 'heartbeat' && isDue(memory.electionDeadline) ? expire(step) : undefined;
+      if (memory.role !== 'leader')
+        return input.kind !== 'heartbeat' && isDue(memory.electionDeadline) ? handleElectionTimeout(step) : undefined;
       if (input.kind === 'campaign' || input.kind === 'election' || !isDue(memory.heartbeatDeadline)) return undefined;
       memory.heartbeatDeadline = input.now + memory.options.heartbeatMs;
-      return call(step, 'onHeartbeatTimeout');
+      return callHandler(step, 'onHeartbeatTimeout');
     case 'persisted':
       while ((memory.writes[0]?.id ?? Infinity) <= input.write) memory.durableIndex = memory.writes.shift()?.lastIndex ?? 0;
       return undefined;
     case 'propose':
-      return offer(step, input.request, 'propose', input.command);
+      return handleCommand(step, input.request, 'propose', input.command);
     case 'read':
       // The simulation rejects lease and ReadIndex reads, membership changes and leadership transfers for user code. The reads of
       // automatic clients go through the log.
-      return input.mode === 'local' ? readLocally(step, input.request, input.key) : offer(step, input.request, 'read', { read: input.key });
+      return input.mode === 'local'
+        ? readLocally(step, input.request, input.key)
+        : handleCommand(step, input.request, 'read', { read: input.key });
     case 'change':
     case 'transfer':
       // This request was already in the inbox when the node switched to user code and became a follower.
-      return sendOn(step, input.request, input.kind);
+      return redirectClient(step, input.request, input.kind);
     case 'compact':
       return offerSnapshot(step, input.upTo ?? step.process.applied);
     case 'clock':
@@ -233,30 +243,30 @@ function handle(step: OwnStep, input: NodeInput): void {
   }
 }
 
-function expire(step: OwnStep): void {
+function handleElectionTimeout(step: UserStep): void {
   const { memory, node } = step.process;
   if (!memory.config.voters.includes(memory.id) || node['role'] === 'leader') return;
   memory.electionDeadline = null;
-  call(step, 'onElectionTimeout');
+  callHandler(step, 'onElectionTimeout');
 }
 
 /**
  * Passes a message to the user's handlers. Built-in nodes may use features that user code lacks (pre-votes, snapshots in chunks),
  * so those are handled on its behalf.
  */
-function hear(step: OwnStep, heard: Message): void {
+function handleMessage(step: UserStep, inbound: Message): void {
   const { process } = step;
   const { handlers, snapshots } = process.module;
-  if (heard.type === 'PreVote' && !answersPreVote(handlers, heard)) return answerPreVote(step, heard);
-  if (heard.type === 'InstallSnapshot' && !snapshots) slip({ kind: 'noSnapshots' }, null);
-  const message = heard.type === 'InstallSnapshot' ? joinChunks(step, heard) : heard;
+  if (inbound.type === 'PreVote' && !handlesPreVote(handlers, inbound)) return replyToPreVote(step, inbound);
+  if (inbound.type === 'InstallSnapshot' && !snapshots) throwDiagnostic({ kind: 'noSnapshots' }, null);
+  const message = inbound.type === 'InstallSnapshot' ? joinChunks(step, inbound) : inbound;
   if (message === null) return undefined;
-  const given = received(process, message);
-  call(step, 'onMessage', given);
-  return call(step, HANDLER_OF[message.type], given);
+  const given = messageForUserCode(process, message);
+  callHandler(step, 'onMessage', given);
+  return callHandler(step, HANDLER_NAMES[message.type], given);
 }
 
-const HANDLER_OF = {
+const HANDLER_NAMES = {
   RequestVote: 'onRequestVote',
   RequestVoteReply: 'onRequestVoteReply',
   PreVote: 'onPreVote',
@@ -272,13 +282,13 @@ const HANDLER_OF = {
  * Returns whether user code handles this pre-vote itself. Code that sends pre-votes but has no handler for either type must be
  * handling both in `onMessage`, as an `--exec` program does.
  */
-function answersPreVote(handlers: RaftModule['handlers'], heard: PreVote): boolean {
-  return handlers['onPreVote'] !== undefined || (handlers['onPreVoteReply'] === undefined && isFromOwnCode(heard));
+function handlesPreVote(handlers: UserRaftModule['handlers'], inbound: PreVote): boolean {
+  return handlers['onPreVote'] !== undefined || (handlers['onPreVoteReply'] === undefined && isFromUserCode(inbound));
 }
 
-function answerPreVote({ process: { memory }, sendNow }: OwnStep, { from, term, round, lastLogTerm, lastLogIndex }: PreVote): void {
+function replyToPreVote({ process: { memory }, sendNow }: UserStep, { from, term, round, lastLogTerm, lastLogIndex }: PreVote): void {
   const { id, currentTerm, log, role } = memory;
-  const isFit = term > currentTerm && paperRules.logIsUpToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
+  const isEligible = term > currentTerm && paperRules.logIsUpToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
   sendNow.push({
     type: 'PreVoteReply',
     from: id,
@@ -286,7 +296,7 @@ function answerPreVote({ process: { memory }, sendNow }: OwnStep, { from, term, 
     term: currentTerm,
     forTerm: term,
     round,
-    voteGranted: isFit && role !== 'leader',
+    voteGranted: isEligible && role !== 'leader',
   });
 }
 
@@ -294,7 +304,7 @@ function answerPreVote({ process: { memory }, sendNow }: OwnStep, { from, term, 
  * Reassembles a snapshot that a built-in leader sends in chunks, because user code expects it in one piece. Returns null while
  * chunks are missing.
  */
-function joinChunks(step: OwnStep, chunk: InstallSnapshot): InstallSnapshot | null {
+function joinChunks(step: UserStep, chunk: InstallSnapshot): InstallSnapshot | null {
   const { memory } = step.process;
   const { from: leader, term, lastIncludedIndex, lastIncludedTerm, offset, done, round } = chunk;
   if (offset === 0 && done) return chunk;
@@ -302,7 +312,7 @@ function joinChunks(step: OwnStep, chunk: InstallSnapshot): InstallSnapshot | nu
   const isSame = incoming?.leader === leader && incoming.term === term && incoming.lastIncludedIndex === lastIncludedIndex;
   let data = isSame ? incoming.data : '';
   const isNext = term >= currentTerm && offset === data.length;
-  if (term >= currentTerm && memory.role !== 'leader') startTimer(memory, step.now);
+  if (term >= currentTerm && memory.role !== 'leader') startElectionTimer(memory, step.now);
   if (isNext) {
     data += chunk.data;
     memory.incoming = done ? null : { leader, term, lastIncludedIndex, lastIncludedTerm, data };
@@ -318,23 +328,23 @@ function joinChunks(step: OwnStep, chunk: InstallSnapshot): InstallSnapshot | nu
  * Passes a client command to `onCommand`. The command counts as accepted if the node appends it, or is leader and may append it
  * later. Otherwise the client is redirected to the leader (paper §8).
  */
-function offer(step: OwnStep, request: RequestId, op: RequestOp, given: Command): void {
+function handleCommand(step: UserStep, request: RequestId, op: RequestOp, given: Command): void {
   const { process } = step;
   const { memory, node } = process;
-  const command = commandIn(given);
+  const command = extractCommand(given);
   const waiting = { request, command };
   if (memory.role === 'leader' || node['role'] !== 'leader') {
     process.unplaced = [...process.unplaced, waiting];
-    call(step, 'onCommand', JSON.parse(JSON.stringify(command)));
-    settle(step);
-    if (!process.unplaced.includes(waiting) || (memory.role === 'leader' && !answersAgain(step, request, command))) return;
+    callHandler(step, 'onCommand', JSON.parse(JSON.stringify(command)));
+    applyHandlerEffects(step);
+    if (!process.unplaced.includes(waiting) || (memory.role === 'leader' && !handleRetriedCommand(step, request, command))) return;
     process.unplaced = process.unplaced.filter((one) => one !== waiting);
     if (memory.role === 'leader') return;
   }
-  sendOn(step, request, op);
+  redirectClient(step, request, op);
 }
 
-function sendOn(step: OwnStep, request: RequestId, op: RequestOp): void {
+function redirectClient(step: UserStep, request: RequestId, op: RequestOp): void {
   const { process } = step;
   const { memory, node } = process;
   const { id, role } = memory;
@@ -350,7 +360,7 @@ function sendOn(step: OwnStep, request: RequestId, op: RequestOp): void {
  * Handles a retried command, which a leader needn't append again (dissertation §6.3). The client gets the earlier result, or
  * waits for the earlier entry. Returns false if the command isn't a retry.
  */
-function answersAgain({ process, replies }: OwnStep, request: RequestId, command: Command): boolean {
+function handleRetriedCommand({ process, replies }: UserStep, request: RequestId, command: Command): boolean {
   const { memory } = process;
   const { client, seq } = (command ?? {}) as SessionStamp;
   if (client === undefined) return false;
@@ -361,14 +371,14 @@ function answersAgain({ process, replies }: OwnStep, request: RequestId, command
   }
   for (let index = process.applied + 1; index <= lastIndex(memory.log); index += 1) {
     const entry = entryAt(memory.log, index);
-    if (entry === undefined || !sameCommand(entry.command, command)) continue;
+    if (entry === undefined || !isSameCommand(entry.command, command)) continue;
     memory.proposals.push({ request, index, term: entry.term });
     return true;
   }
   return false;
 }
 
-function readLocally(step: OwnStep, request: RequestId, key: string): void {
+function readLocally(step: UserStep, request: RequestId, key: string): void {
   const { dict, lastApplied, leaderId: leader } = step.process.memory;
   const unasked = { confirmed: null, needed: null, sinceMs: null, leaseMs: null };
   addNote(step, note('readServed', 'readsLocally', { request, key, mode: 'local', lastApplied, ...unasked }));
@@ -376,13 +386,13 @@ function readLocally(step: OwnStep, request: RequestId, key: string): void {
 }
 
 /** Takes a snapshot of the state machine up to index `upTo`, and passes it to the user's `onSnapshot` (paper §7). */
-function offerSnapshot(step: OwnStep, upTo: LogIndex): void {
+function offerSnapshot(step: UserStep, upTo: LogIndex): void {
   const { memory, module, applied } = step.process;
   const lastIncludedTerm = termAt(memory.log, upTo);
   const isApplied = paperRules.mayCompact(upTo, Math.min(applied, memory.lastApplied), memory.log.snapshotIndex);
   if (module.handlers['onSnapshot'] === undefined || lastIncludedTerm === null || !isApplied) return;
   const { dict, sessions } = upTo === applied ? memory : replayState(beginStep(memory, paperRules, step.now), upTo);
   const data = encodeState({ dict, sessions, config: memory.config, configIndex: 0 });
-  call(step, 'onSnapshot', { lastIncludedIndex: upTo, lastIncludedTerm, data });
-  settle(step);
+  callHandler(step, 'onSnapshot', { lastIncludedIndex: upTo, lastIncludedTerm, data });
+  applyHandlerEffects(step);
 }

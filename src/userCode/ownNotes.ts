@@ -10,7 +10,7 @@ import { note, type Note, type NoteValues } from '../raft/notes.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { OwnStep } from './ownProcess.ts';
+import type { UserStep } from './ownProcess.ts';
 
 /** The parts of a node's state before a step that are needed to infer its notes. */
 interface StateBefore {
@@ -32,10 +32,10 @@ interface StateBefore {
 }
 
 /** Records a node's state before a step, so that `inferNotes` can tell what the step changed. */
-export function stateBefore(memory: RaftNode, heard: Message | null): StateBefore {
+export function captureStateBefore(memory: RaftNode, inbound: Message | null): StateBefore {
   const { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, log } = memory;
-  const at = heard?.type === 'AppendEntries' ? heard.prevLogIndex : heard?.type === 'InstallSnapshot' ? heard.lastIncludedIndex : 0;
-  const progress = heard !== null && role === 'leader' ? memory.progress[heard.from] : undefined;
+  const at = inbound?.type === 'AppendEntries' ? inbound.prevLogIndex : inbound?.type === 'InstallSnapshot' ? inbound.lastIncludedIndex : 0;
+  const progress = inbound !== null && role === 'leader' ? memory.progress[inbound.from] : undefined;
   return {
     role,
     currentTerm,
@@ -47,35 +47,35 @@ export function stateBefore(memory: RaftNode, heard: Message | null): StateBefor
     lastIndex: lastIndex(log),
     lastTerm: lastTerm(log),
     haveTerm: termAt(log, at),
-    vote: heard?.type === 'RequestVoteReply' ? memory.votes[heard.from] : undefined,
+    vote: inbound?.type === 'RequestVoteReply' ? memory.votes[inbound.from] : undefined,
     nextIndex: progress?.nextIndex ?? 0,
     matchIndex: progress?.matchIndex ?? 0,
   };
 }
 
-interface Telling {
-  readonly step: OwnStep;
+interface NoteContext {
+  readonly step: UserStep;
   readonly memory: RaftNode;
   readonly before: StateBefore;
   readonly notes: Note[];
 }
 
 /** Returns the notes that explain a finished step of user code, such as why a vote was granted or an entry committed. */
-export function notesOf(step: OwnStep, before: StateBefore, input: NodeInput): readonly Note[] {
-  const { heard } = step;
+export function inferNotes(step: UserStep, before: StateBefore, input: NodeInput): readonly Note[] {
+  const { inbound } = step;
   const { memory } = step.process;
   const notes: Note[] = [];
-  const telling = { step, memory, before, notes };
+  const context = { step, memory, before, notes };
   const { role, currentTerm, log } = memory;
-  if (heard !== null) tellHeard(telling, heard);
+  if (inbound !== null) noteMessage(context, inbound);
   if (input.kind === 'persisted') notes.push(note('durable', 'persistsFirst', { lastIndex: memory.durableIndex }));
   if (currentTerm > before.currentTerm && memory.votedFor === memory.id) {
     notes.push(note('electionStarted', 'startElection', { term: currentTerm, timeoutMs: memory.electionTimeoutMs }));
   } else if (input.kind === 'campaign' && before.role === 'leader')
     notes.push(note('campaignIgnored', 'mayCampaign', { role, voter: true }));
-  if (role === 'leader') tellLeading(telling, input);
-  if (memory.commitIndex > before.commitIndex) tellCommit(telling);
-  const installs = heard?.type === 'InstallSnapshot' && log.snapshotIndex !== before.snapshotIndex;
+  if (role === 'leader') noteLeaderActions(context, input);
+  if (memory.commitIndex > before.commitIndex) noteCommit(context);
+  const installs = inbound?.type === 'InstallSnapshot' && log.snapshotIndex !== before.snapshotIndex;
   const from = (installs ? log.snapshotIndex : before.lastApplied) + 1;
   if (step.notes !== null) notes.push(...step.notes);
   if (memory.lastApplied >= from) notes.push(note('applied', 'appliesInOrder', { from, to: memory.lastApplied }));
@@ -86,109 +86,112 @@ export function notesOf(step: OwnStep, before: StateBefore, input: NodeInput): r
   return notes;
 }
 
-const neededOf = ({ config }: RaftNode): number => paperRules.quorumSize(config.voters.length);
-const votesOf = ({ votes }: RaftNode): number => Object.values(votes).filter(Boolean).length;
+const quorumOf = ({ config }: RaftNode): number => paperRules.quorumSize(config.voters.length);
+const countVotes = ({ votes }: RaftNode): number => Object.values(votes).filter(Boolean).length;
 
-function answerOf<Type extends Message['type']>(
-  { sendNow, sendAfterPersist }: OwnStep,
+function findSentMessage<Type extends Message['type']>(
+  { sendNow, sendAfterPersist }: UserStep,
   type: Type,
 ): Extract<Message, { type: Type }> | undefined {
   const is = (message: Message): message is Extract<Message, { type: Type }> => message.type === type;
   return sendAfterPersist.find(is) ?? sendNow.find(is);
 }
 
-function tellHeard(telling: Telling, heard: Message): void {
-  const { memory, before, notes } = telling;
+function noteMessage(context: NoteContext, inbound: Message): void {
+  const { memory, before, notes } = context;
   const { currentTerm, leaderId } = memory;
-  const tookTerm = heard.term > before.currentTerm && currentTerm === heard.term;
-  if (memory.role === 'follower' && (tookTerm || (before.role === 'candidate' && leaderId === heard.from))) {
+  const tookTerm = inbound.term > before.currentTerm && currentTerm === inbound.term;
+  if (memory.role === 'follower' && (tookTerm || (before.role === 'candidate' && leaderId === inbound.from))) {
     notes.push(
       note('steppedDown', tookTerm ? 'stepsDown' : 'recognisesLeader', {
         from: before.role,
         currentTerm: before.currentTerm,
-        messageTerm: heard.term,
+        messageTerm: inbound.term,
       }),
     );
   }
-  if (leaderId === heard.from && (tookTerm || before.leaderId !== leaderId)) {
+  if (leaderId === inbound.from && (tookTerm || before.leaderId !== leaderId)) {
     notes.push(note('leaderKnown', 'recognisesLeader', { leader: leaderId, term: currentTerm }));
   }
-  if (heard.type === 'RequestVote') tellVote(telling, heard);
-  else if (heard.type === 'RequestVoteReply') tellCount(telling, heard);
-  else if (heard.type === 'AppendEntries') tellAppend(telling, heard);
-  else if (heard.type === 'InstallSnapshot') tellInstall(telling, heard);
-  else if (heard.type === 'AppendEntriesReply' || heard.type === 'InstallSnapshotReply') {
-    tellAnswer(telling, heard.from, heard.type === 'AppendEntriesReply' ? heard : null);
+  if (inbound.type === 'RequestVote') noteVoteRequest(context, inbound);
+  else if (inbound.type === 'RequestVoteReply') noteVoteReply(context, inbound);
+  else if (inbound.type === 'AppendEntries') noteAppendEntries(context, inbound);
+  else if (inbound.type === 'InstallSnapshot') noteInstallSnapshot(context, inbound);
+  else if (inbound.type === 'AppendEntriesReply' || inbound.type === 'InstallSnapshotReply') {
+    noteReplicationReply(context, inbound.from, inbound.type === 'AppendEntriesReply' ? inbound : null);
   }
 }
 
-function tellVote(telling: Telling, heard: RequestVote): void {
-  const { step, memory, before, notes } = telling;
-  const answer = answerOf(step, 'RequestVoteReply');
+function noteVoteRequest(context: NoteContext, inbound: RequestVote): void {
+  const { step, memory, before, notes } = context;
+  const reply = findSentMessage(step, 'RequestVoteReply');
   // A node that knows a leader may ignore the request (paper §6).
-  if (answer === undefined)
-    return heard.term < before.currentTerm || before.leaderId !== null ? undefined : unlike(telling, 'ignores', 'mayVoteFor');
+  if (reply === undefined)
+    return inbound.term < before.currentTerm || before.leaderId !== null ? undefined : noteDeviation(context, 'ignores', 'mayVoteFor');
   const values = {
-    candidate: heard.from,
-    messageTerm: heard.term,
+    candidate: inbound.from,
+    messageTerm: inbound.term,
     currentTerm: memory.currentTerm,
-    votedFor: heard.term > before.currentTerm ? null : before.votedFor,
-    candidateLastTerm: heard.lastLogTerm,
-    candidateLastIndex: heard.lastLogIndex,
+    votedFor: inbound.term > before.currentTerm ? null : before.votedFor,
+    candidateLastTerm: inbound.lastLogTerm,
+    candidateLastIndex: inbound.lastLogIndex,
     lastLogTerm: before.lastTerm,
     lastLogIndex: before.lastIndex,
   };
-  let against: Note['rule'] | null = null;
-  if (heard.term < before.currentTerm) against = 'isStale';
-  else if (!paperRules.mayVoteFor(values.votedFor, heard.from)) against = 'mayVoteFor';
-  else if (!paperRules.logIsUpToDate(heard.lastLogTerm, heard.lastLogIndex, before.lastTerm, before.lastIndex)) against = 'logIsUpToDate';
-  const rule = against ?? 'logIsUpToDate';
-  if (answer.voteGranted !== (against === null)) unlike(telling, answer.voteGranted ? 'votes' : 'refusesVote', rule);
-  else notes.push(note(answer.voteGranted ? 'voteGranted' : 'voteRefused', rule, values));
+  let rejectingRule: Note['rule'] | null = null;
+  if (inbound.term < before.currentTerm) rejectingRule = 'isStale';
+  else if (!paperRules.mayVoteFor(values.votedFor, inbound.from)) rejectingRule = 'mayVoteFor';
+  else if (!paperRules.logIsUpToDate(inbound.lastLogTerm, inbound.lastLogIndex, before.lastTerm, before.lastIndex))
+    rejectingRule = 'logIsUpToDate';
+  const rule = rejectingRule ?? 'logIsUpToDate';
+  if (reply.voteGranted !== (rejectingRule === null)) noteDeviation(context, reply.voteGranted ? 'votes' : 'refusesVote', rule);
+  else notes.push(note(reply.voteGranted ? 'voteGranted' : 'voteRefused', rule, values));
 }
 
-function unlike({ step, notes }: Telling, did: NoteValues['unlikePaper']['did'], rule: Note['rule']): void {
-  notes.push(note('unlikePaper', rule, { did, peer: step.heard?.from ?? null }));
+function noteDeviation({ step, notes }: NoteContext, did: NoteValues['unlikePaper']['did'], rule: Note['rule']): void {
+  notes.push(note('unlikePaper', rule, { did, peer: step.inbound?.from ?? null }));
 }
 
-function tellCount({ memory, before, notes }: Telling, { from, forTerm, voteGranted }: RequestVoteReply): void {
+function noteVoteReply({ memory, before, notes }: NoteContext, { from, forTerm, voteGranted }: RequestVoteReply): void {
   const { role, currentTerm } = memory;
   if (currentTerm !== before.currentTerm) return;
   if (before.role === 'candidate' && memory.votes[from] !== before.vote) {
-    notes.push(note('voteCounted', 'countsVote', { voter: from, granted: voteGranted, votes: votesOf(memory), needed: neededOf(memory) }));
+    notes.push(
+      note('voteCounted', 'countsVote', { voter: from, granted: voteGranted, votes: countVotes(memory), needed: quorumOf(memory) }),
+    );
   } else if (role === before.role) {
     const why = forTerm !== currentTerm ? 'earlierTerm' : role === 'candidate' ? 'saidBefore' : 'notWaiting';
     notes.push(note('replyIgnored', 'countsVote', { peer: from, askedTerm: forTerm, currentTerm, role, why }));
   }
 }
 
-function tellAppend(telling: Telling, heard: AppendEntries): void {
-  const { step, memory, before, notes } = telling;
-  const { from: leader, term: messageTerm, prevLogIndex, prevLogTerm, entries } = heard;
+function noteAppendEntries(context: NoteContext, inbound: AppendEntries): void {
+  const { step, memory, before, notes } = context;
+  const { from: leader, term: messageTerm, prevLogIndex, prevLogTerm, entries } = inbound;
   const { haveTerm, lastIndex: lastLogIndex } = before;
-  const { changed } = step;
-  const answer = answerOf(step, 'AppendEntriesReply');
+  const { logChange } = step;
+  const reply = findSentMessage(step, 'AppendEntriesReply');
   const isCompacted = prevLogIndex < before.snapshotIndex;
-  const against = messageTerm < before.currentTerm ? 'isStale' : haveTerm === prevLogTerm ? null : 'matchesPrevious';
-  if (answer?.success === false) {
+  const rejectingRule = messageTerm < before.currentTerm ? 'isStale' : haveTerm === prevLogTerm ? null : 'matchesPrevious';
+  if (reply?.success === false) {
     const values = { leader, messageTerm, currentTerm: memory.currentTerm, prevLogIndex, prevLogTerm, haveTerm, lastLogIndex };
     // The paper leaves open how to treat entries that precede the snapshot.
-    if (against === null) unlike(telling, 'refuses', 'matchesPrevious');
-    else if (!isCompacted || against === 'isStale') notes.push(note('appendRefused', against, values));
+    if (rejectingRule === null) noteDeviation(context, 'refuses', 'matchesPrevious');
+    else if (!isCompacted || rejectingRule === 'isStale') notes.push(note('appendRefused', rejectingRule, values));
     return;
   }
-  if (answer === undefined && changed === null) {
-    if (against === null && !step.timerReset) unlike(telling, 'ignores', 'matchesPrevious');
+  if (reply === undefined && logChange === null) {
+    if (rejectingRule === null && !step.timerReset) noteDeviation(context, 'ignores', 'matchesPrevious');
     return;
   }
-  if (against === 'isStale' || (against !== null && !isCompacted)) return unlike(telling, 'accepts', against);
+  if (rejectingRule === 'isStale' || (rejectingRule !== null && !isCompacted)) return noteDeviation(context, 'accepts', rejectingRule);
   const to = prevLogIndex + entries.length;
-  const from = Math.min(changed?.from ?? Infinity, to + 1);
-  if (changed !== null && changed.term !== null) {
-    const newTerm = entries[changed.from - prevLogIndex - 1]?.term ?? changed.term;
-    if (newTerm === changed.term) unlike(telling, 'deletes', 'truncationPoint');
+  const from = Math.min(logChange?.from ?? Infinity, to + 1);
+  if (logChange !== null && logChange.term !== null) {
+    const newTerm = entries[logChange.from - prevLogIndex - 1]?.term ?? logChange.term;
+    if (newTerm === logChange.term) noteDeviation(context, 'deletes', 'truncationPoint');
     else if (lastIndex(memory.log) <= to)
-      notes.push(note('truncated', 'truncationPoint', { from, to: lastLogIndex, haveTerm: changed.term, newTerm }));
+      notes.push(note('truncated', 'truncationPoint', { from, to: lastLogIndex, haveTerm: logChange.term, newTerm }));
   }
   if (entries.length === 0) {
     if (step.timerReset) notes.push(note('heartbeatAccepted', 'resetsElectionTimer', { leader, term: messageTerm }));
@@ -197,7 +200,7 @@ function tellAppend(telling: Telling, heard: AppendEntries): void {
   }
 }
 
-function tellInstall({ memory, before, notes }: Telling, { lastIncludedIndex, lastIncludedTerm, done }: InstallSnapshot): void {
+function noteInstallSnapshot({ memory, before, notes }: NoteContext, { lastIncludedIndex, lastIncludedTerm, done }: InstallSnapshot): void {
   const { log, commitIndex } = memory;
   if (log.snapshotIndex !== before.snapshotIndex) {
     const kept = log.entries.length;
@@ -207,12 +210,12 @@ function tellInstall({ memory, before, notes }: Telling, { lastIncludedIndex, la
     notes.push(note('snapshotStale', 'installsSnapshot', { lastIncludedIndex, commitIndex }));
 }
 
-function tellAnswer({ memory, before, notes }: Telling, peer: NodeId, heard: AppendEntriesReply | null): void {
+function noteReplicationReply({ memory, before, notes }: NoteContext, peer: NodeId, inbound: AppendEntriesReply | null): void {
   const progress = memory.progress[peer];
   if (progress === undefined) return;
   const { matchIndex, nextIndex, rollbacks } = progress;
   if (matchIndex > before.matchIndex) notes.push(note('matchAdvanced', 'matchAfterAck', { peer, from: before.matchIndex, to: matchIndex }));
-  else if (heard?.success === false && nextIndex < before.nextIndex) {
+  else if (inbound?.success === false && nextIndex < before.nextIndex) {
     // There is no way to tell whether the code used a hint in the rejection, so the note names none.
     notes.push(
       note('rolledBack', 'backtrack', { peer, from: before.nextIndex, to: nextIndex, conflictTerm: null, conflictIndex: 0, rollbacks }),
@@ -220,14 +223,14 @@ function tellAnswer({ memory, before, notes }: Telling, peer: NodeId, heard: App
   }
 }
 
-function tellLeading(telling: Telling, input: NodeInput): void {
-  const { step, memory, before, notes } = telling;
+function noteLeaderActions(context: NoteContext, input: NodeInput): void {
+  const { step, memory, before, notes } = context;
   const { currentTerm: term, log } = memory;
   if (before.role !== 'leader') {
-    const [votes, needed] = [votesOf(memory), neededOf(memory)];
+    const [votes, needed] = [countVotes(memory), quorumOf(memory)];
     // Code may wait for more votes than it needs. The note reports just the majority.
     if (votes >= needed) notes.push(note('becameLeader', 'quorumSize', { term, votes: needed, needed }));
-    else unlike(telling, 'leads', 'quorumSize');
+    else noteDeviation(context, 'leads', 'quorumSize');
   }
   for (let index = before.lastIndex + 1; index <= lastIndex(log); index += 1) {
     const entry = entryAt(log, index);
@@ -242,20 +245,20 @@ function tellLeading(telling: Telling, input: NodeInput): void {
   }
 }
 
-function tellCommit(telling: Telling): void {
-  const { step, memory, before, notes } = telling;
+function noteCommit(context: NoteContext): void {
+  const { step, memory, before, notes } = context;
   const { commitIndex: to, progress, log, currentTerm } = memory;
   const from = before.commitIndex;
-  const { heard } = step;
+  const { inbound } = step;
   if (memory.role === 'leader') {
     const copies = 1 + Object.values(progress).filter(({ matchIndex }) => matchIndex >= to).length;
-    const needed = neededOf(memory);
-    if (copies < needed || termAt(log, to) !== currentTerm) unlike(telling, 'commits', copies < needed ? 'quorumSize' : 'mayCommit');
+    const needed = quorumOf(memory);
+    if (copies < needed || termAt(log, to) !== currentTerm) noteDeviation(context, 'commits', copies < needed ? 'quorumSize' : 'mayCommit');
     else notes.push(note('commitAdvanced', 'mayCommit', { from, to, copies, needed, leaderCommit: null, proven: null }));
-  } else if (heard?.type === 'AppendEntries') {
-    const { leaderCommit, prevLogIndex, entries } = heard;
+  } else if (inbound?.type === 'AppendEntries') {
+    const { leaderCommit, prevLogIndex, entries } = inbound;
     const proven = prevLogIndex + entries.length;
-    if (to > Math.min(leaderCommit, proven)) unlike(telling, 'commits', 'followerCommit');
+    if (to > Math.min(leaderCommit, proven)) noteDeviation(context, 'commits', 'followerCommit');
     else notes.push(note('commitAdvanced', 'followerCommit', { from, to, copies: null, needed: null, leaderCommit, proven }));
   }
 }

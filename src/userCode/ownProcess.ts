@@ -24,10 +24,10 @@ import type { Note } from '../raft/notes.ts';
 import type { OwnPart, PackedValue, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import { isStateTooLarge } from './allocation.ts';
-import { lineOfChange, outOfMemory, slip } from './guards.ts';
-import type { OwnFields, RaftModule } from './loadCode.ts';
-import { isRecord, writtenOf } from './ownEntries.ts';
-import { NotData, pack, unpack } from './packedValue.ts';
+import { lastLineThatModified, throwOutOfMemory, throwDiagnostic } from './guards.ts';
+import type { UserObject, UserRaftModule } from './loadCode.ts';
+import { isRecord, entryForUserCode } from './ownEntries.ts';
+import { NotSerializableError, packValue, unpackValue } from './packedValue.ts';
 
 /** The state in the latest disk write. Entries from `changedFrom` onwards have changed since then; null if none have. */
 interface SavedState {
@@ -40,10 +40,10 @@ interface SavedState {
 }
 
 /** A call of `node.apply` or `node.restore`, which user code makes to update the key-value state machine. */
-export type DictOrder = { readonly apply: Command } | { readonly restore: Snapshot };
+export type StateMachineOperation = { readonly apply: Command } | { readonly restore: Snapshot };
 
 /** The part of a process that is stored in `RaftNode.own`. Values are replaced and never mutated, so copies of a node can share them. */
-interface Bookkeeping {
+interface StoredProcess {
   /** The user's `node` object, packed, without its log entries. */
   fields: PackedValue;
   /** Counts the changes to the state machine. */
@@ -52,7 +52,7 @@ interface Bookkeeping {
   /** The index of the last entry that was applied to the state machine. */
   applied: LogIndex;
   /** State machine operations that user code has requested and that haven't been executed yet. */
-  orders: readonly DictOrder[];
+  orders: readonly StateMachineOperation[];
   /** Client commands that the leader has accepted but not yet appended to its log. */
   unplaced: readonly { readonly request: RequestId; readonly command: Command }[];
   /** The flood counter: when the current window began, and how many extra messages have been sent in it. */
@@ -60,26 +60,26 @@ interface Bookkeeping {
 }
 
 /** The live state of a node that runs user code: the object that its handlers mutate, and the plain `RaftNode` that mirrors it. */
-export interface OwnProcess extends Bookkeeping {
+export interface UserProcess extends StoredProcess {
   /** The plain-data state that the simulation, the checkers and the page read. */
   readonly memory: RaftNode;
-  readonly module: RaftModule;
+  readonly module: UserRaftModule;
   readonly peers: readonly NodeId[];
   /** The object that user handlers receive as their first argument. */
-  readonly node: OwnFields;
+  readonly node: UserObject;
   /**
    * The entries of `memory.log` as user code sees them, as of the last sync. Comparing by identity with `node.log` shows what has
    * changed.
    */
-  readonly written: unknown[];
+  readonly userEntries: unknown[];
 }
 
 /** Collects the effects of user code while it handles one input. */
-export interface OwnStep {
-  readonly process: OwnProcess;
+export interface UserStep {
+  readonly process: UserProcess;
   readonly now: LocalMs;
   /** The message being handled, or null for any other input. */
-  readonly heard: Message | null;
+  readonly inbound: Message | null;
   readonly sendNow: Message[];
   readonly sendAfterPersist: Message[];
   readonly persist: DiskWrite[];
@@ -87,7 +87,7 @@ export interface OwnStep {
   /** Notes about the state machine and client requests. inferNotes.ts adds the others after the step. */
   notes: Note[] | null;
   /** The first log index that this step added, replaced or removed, and the term that was there before. Null if the log is unchanged. */
-  changed: { readonly from: LogIndex; readonly term: Term | null } | null;
+  logChange: { readonly from: LogIndex; readonly term: Term | null } | null;
   timerReset: boolean;
 }
 
@@ -97,21 +97,21 @@ export interface OwnStep {
  * persistent keep their values.
  * @throws UserCodeError
  */
-export function beginProcess(memory: RaftNode, module: RaftModule, abilities: object, start: NodeStart | null): OwnProcess {
-  const node = unpack(module.initial, module.constants, Object.create(abilities) as object) as OwnFields;
+export function startProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, start: NodeStart | null): UserProcess {
+  const node = unpackValue(module.initialState, module.constants, Object.create(nodePrototype) as object) as UserObject;
   const { currentTerm, votedFor, log, snapshot } = memory;
   const fields = start?.disk.fields ?? null;
   const saved = { currentTerm, votedFor, lastIndex: lastIndex(log), snapshotIndex: log.snapshotIndex, changedFrom: null, fields };
-  const books = { fields: [], changes: 0, saved, applied: memory.lastApplied, orders: [], unplaced: [], burst: [0, 0] } as const;
-  const process = processOf(memory, module, node, books);
-  const has = (field: string): boolean => start?.restarted !== true || module.persistent.includes(field);
-  if (has('currentTerm')) node['currentTerm'] = currentTerm;
-  if (has('votedFor') && votedFor !== null) node['votedFor'] = votedFor;
-  if (has('log')) node['log'] = [...placeholderOf(module, node, memory), ...process.written];
-  if (has('snapshot') && snapshot !== null) node['snapshot'] = { ...snapshot };
+  const stored = { fields: [], changes: 0, saved, applied: memory.lastApplied, orders: [], unplaced: [], burst: [0, 0] } as const;
+  const process = createProcess(memory, module, node, stored);
+  const isRestored = (field: string): boolean => start?.restarted !== true || module.persistentFields.includes(field);
+  if (isRestored('currentTerm')) node['currentTerm'] = currentTerm;
+  if (isRestored('votedFor') && votedFor !== null) node['votedFor'] = votedFor;
+  if (isRestored('log')) node['log'] = [...placeholderOf(module, node, memory), ...process.userEntries];
+  if (isRestored('snapshot') && snapshot !== null) node['snapshot'] = { ...snapshot };
   if (fields !== null) {
-    const kept = unpack(fields, module.constants) as OwnFields;
-    for (const field of module.persistent) if (field in kept) node[field] = kept[field];
+    const previous = unpackValue(fields, module.constants) as UserObject;
+    for (const field of module.persistentFields) if (field in previous) node[field] = previous[field];
   }
   // The state machine already reflects the snapshot, or the entries that a prepared cluster has committed, so both indexes start there.
   for (const field of ['commitIndex', 'lastApplied'] as const) {
@@ -126,14 +126,14 @@ export function beginProcess(memory: RaftNode, module: RaftModule, abilities: ob
  * state.
  * @throws UserCodeError
  */
-export function resumeProcess(memory: RaftNode, module: RaftModule, abilities: object, isNew: boolean): OwnProcess {
-  const books = memory.own as OwnPart & Bookkeeping;
-  const node = unpack(books.fields, module.constants, Object.create(abilities) as object) as OwnFields;
+export function restoreProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, codeChanged: boolean): UserProcess {
+  const stored = memory.own as OwnPart & StoredProcess;
+  const node = unpackValue(stored.fields, module.constants, Object.create(nodePrototype) as object) as UserObject;
   const log = node['log'] as unknown[];
-  const process = processOf(memory, module, node, books);
-  const declared = isNew ? (unpack(module.initial, module.constants) as OwnFields) : {};
-  if (log.length !== module.base) log.splice(0, 1, ...placeholderOf(module, declared, memory));
-  for (const entry of process.written) log.push(entry);
+  const process = createProcess(memory, module, node, stored);
+  const declared = codeChanged ? (unpackValue(module.initialState, module.constants) as UserObject) : {};
+  if (log.length !== module.placeholderCount) log.splice(0, 1, ...placeholderOf(module, declared, memory));
+  for (const entry of process.userEntries) log.push(entry);
   // After a code change, a field that is new or has a different type gets its declared initial value.
   for (const [field, value] of Object.entries(declared)) {
     const old = node[field];
@@ -143,20 +143,20 @@ export function resumeProcess(memory: RaftNode, module: RaftModule, abilities: o
   return process;
 }
 
-function processOf(memory: RaftNode, module: RaftModule, node: OwnFields, books: Bookkeeping): OwnProcess {
-  if (memory.snapshot !== null && !module.snapshots) slip({ kind: 'noSnapshots' }, null);
+function createProcess(memory: RaftNode, module: UserRaftModule, node: UserObject, stored: StoredProcess): UserProcess {
+  if (memory.snapshot !== null && !module.snapshots) throwDiagnostic({ kind: 'noSnapshots' }, null);
   const peers = memory.config.voters.filter((id) => id !== memory.id);
-  const written = memory.log.entries.map((entry) => writtenOf(entry, module.constants));
-  const { fields, changes, saved, applied, orders, unplaced, burst } = books;
-  return { memory, module, peers, node, written, fields, changes, saved, applied, orders, unplaced, burst };
+  const userEntries = memory.log.entries.map((entry) => entryForUserCode(entry, module.constants));
+  const { fields, changes, saved, applied, orders, unplaced, burst } = stored;
+  return { memory, module, peers, node, userEntries, fields, changes, saved, applied, orders, unplaced, burst };
 }
 
 /**
  * Returns the placeholder that precedes the first log entry, as a list of zero or one items. After a snapshot it has the
  * snapshot's last index and term.
  */
-function placeholderOf({ base }: RaftModule, declared: OwnFields, { log }: RaftNode): unknown[] {
-  if (base === 0) return [];
+function placeholderOf({ placeholderCount }: UserRaftModule, declared: UserObject, { log }: RaftNode): unknown[] {
+  if (placeholderCount === 0) return [];
   const [first] = declared['log'] as unknown[];
   return [log.snapshotIndex === 0 ? first : { ...(first as object), index: log.snapshotIndex, term: log.snapshotTerm }];
 }
@@ -165,31 +165,42 @@ function placeholderOf({ base }: RaftModule, declared: OwnFields, { log }: RaftN
  * Packs the state of a process into its `RaftNode`, so that a copy of the node can be resumed anywhere.
  * @throws UserCodeError if the state can't be serialised or is too large
  */
-export function keepProcess(process: OwnProcess): void {
+export function storeProcess(process: UserProcess): void {
   const { memory, node, module } = process;
   const log = node['log'] as unknown[];
   const before = process.fields;
-  process.fields = packed(process, () => pack(node, module.constants, before, { list: log, keep: module.base }));
-  if (process.fields !== before && isStateTooLarge(process.fields)) outOfMemory(null);
+  process.fields = packOrThrowDiagnostic(process, () =>
+    packValue(node, module.constants, before, { list: log, keep: module.placeholderCount }),
+  );
+  if (process.fields !== before && isStateTooLarge(process.fields)) throwOutOfMemory(null);
   const { fields, changes, saved, applied, orders, unplaced, burst } = process;
-  const kept = memory.own as (OwnPart & Bookkeeping) | undefined;
-  const isSame = kept?.fields === fields && kept.changes === changes && kept.saved === saved && kept.applied === applied;
-  if (isSame && kept.orders === orders && kept.unplaced === unplaced && kept.burst === burst && kept.snapshots === module.snapshots) return;
-  const books: OwnPart & Bookkeeping = { fields, changes, saved, applied, orders, unplaced, burst, snapshots: module.snapshots };
-  memory.own = books;
+  const previous = memory.own as (OwnPart & StoredProcess) | undefined;
+  const isSame = previous?.fields === fields && previous.changes === changes && previous.saved === saved && previous.applied === applied;
+  if (
+    isSame &&
+    previous.orders === orders &&
+    previous.unplaced === unplaced &&
+    previous.burst === burst &&
+    previous.snapshots === module.snapshots
+  )
+    return;
+  const stored: OwnPart & StoredProcess = { fields, changes, saved, applied, orders, unplaced, burst, snapshots: module.snapshots };
+  memory.own = stored;
 }
 
 /**
  * Calls `packing`, and converts a `NotSerializableError` into a diagnostic with a line number. `place` names the value being
  * packed: 'node', 'message' or the path of a log entry.
  */
-export function packed<Result>(process: OwnProcess, packing: () => Result, place = 'node'): Result {
+export function packOrThrowDiagnostic<Result>(process: UserProcess, packing: () => Result, place = 'node'): Result {
   try {
     return packing();
   } catch (error) {
-    if (!(error instanceof NotData)) throw error;
+    if (!(error instanceof NotSerializableError)) throw error;
     const what = { kind: 'notData', path: [place, ...error.path.slice(0, 3)].join('.') } as const;
-    return place === 'message' ? slip(what) : slip(what, lineOfField(process, place === 'node' ? (error.path[0] ?? '') : 'log'));
+    return place === 'message'
+      ? throwDiagnostic(what)
+      : throwDiagnostic(what, lineThatSetField(process, place === 'node' ? (error.path[0] ?? '') : 'log'));
   }
 }
 
@@ -197,6 +208,6 @@ export function packed<Result>(process: OwnProcess, packing: () => Result, place
  * Returns the line that gave a field of the node its value: the last modification in this step, or the declaration if the node
  * has just started. Null if unknown.
  */
-export function lineOfField({ module, memory }: OwnProcess, field: string): number | null {
-  return lineOfChange(field) ?? (memory.own === undefined ? (module.lines.get(field) ?? null) : null);
+export function lineThatSetField({ module, memory }: UserProcess, field: string): number | null {
+  return lastLineThatModified(field) ?? (memory.own === undefined ? (module.lines.get(field) ?? null) : null);
 }

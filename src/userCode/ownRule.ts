@@ -4,16 +4,16 @@
  */
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { WantedValue } from '../trace/code.ts';
-import { beginGuarding, described, guard, guarded, Slipped } from './guards.ts';
-import { BUDGET, declaredLines, type CodeFunction, type LoadedCode } from './loadCode.ts';
-import { isRecord, isWhole } from './ownEntries.ts';
-import { NO_CONSTANTS, pack, unpack } from './packedValue.ts';
+import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, UserCodeError } from './guards.ts';
+import { OPERATION_BUDGET, findDeclarationLines, type UserFunction, type LoadedUserCode } from './loadCode.ts';
+import { isRecord, isWholeNumber } from './ownEntries.ts';
+import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
 
 /** A user's implementation of one Raft rule, wrapped in runtime checks and result validation. */
-export type RuleFunction = (...args: unknown[]) => unknown;
+export type UserRuleFunction = (...args: unknown[]) => unknown;
 
 /** The result type of each rule that doesn't return a boolean. */
-const WANTED: Readonly<Partial<Record<keyof Rules, WantedValue>>> = {
+const RESULT_TYPES: Readonly<Partial<Record<keyof Rules, WantedValue>>> = {
   voteAfterTermChange: 'node',
   quorumSize: 'whole',
   hardStateWrites: 'writes',
@@ -28,7 +28,7 @@ const WANTED: Readonly<Partial<Record<keyof Rules, WantedValue>>> = {
 const isVote = (value: unknown): boolean => value === null || typeof value === 'string';
 
 /** Converts a rule's result to the type that the core expects. Returns undefined if the result is invalid. */
-function answerOf(value: unknown, wanted: WantedValue): unknown {
+function coerceResult(value: unknown, wanted: WantedValue): unknown {
   switch (wanted) {
     case 'boolean':
       // Primitives are coerced as in an `if`, because an expression like `votedFor && votedFor !== candidate` may give null.
@@ -36,17 +36,17 @@ function answerOf(value: unknown, wanted: WantedValue): unknown {
     case 'node':
       return isVote(value) ? value : undefined;
     case 'index':
-      return value === null || isWhole(value) ? value : undefined;
+      return value === null || isWholeNumber(value) ? value : undefined;
     case 'number':
       return Number.isFinite(value) ? value : undefined;
     case 'writes': {
       const writes = Array.isArray(value) ? (value as unknown[]).filter(isRecord) : [];
-      const isWrite = ({ currentTerm, votedFor }: Record<string, unknown>): boolean => isWhole(currentTerm) && isVote(votedFor);
+      const isWrite = ({ currentTerm, votedFor }: Record<string, unknown>): boolean => isWholeNumber(currentTerm) && isVote(votedFor);
       const fits = writes.length > 0 && writes.length <= 10 && writes.length === (value as unknown[]).length && writes.every(isWrite);
       return fits ? writes.map(({ currentTerm, votedFor }) => ({ currentTerm, votedFor })) : undefined;
     }
     default:
-      return isWhole(value) ? value : undefined;
+      return isWholeNumber(value) ? value : undefined;
   }
 }
 
@@ -55,24 +55,24 @@ function answerOf(value: unknown, wanted: WantedValue): unknown {
  * The returned wrapper throws nothing but `UserCodeError`.
  * @throws UserCodeError if there is no such function, or the rule can't be replaced
  */
-export function ruleIn({ named, sites, tree }: LoadedCode, rule: string): RuleFunction {
-  const functions = [...new Set(Object.values(named).filter((value) => typeof value === 'function'))];
-  const found = named[rule] ?? named['default'] ?? (functions.length === 1 ? functions[0] : undefined);
+export function extractUserRule({ topLevel, sites, tree }: LoadedUserCode, rule: string): UserRuleFunction {
+  const functions = [...new Set(Object.values(topLevel).filter((value) => typeof value === 'function'))];
+  const found = topLevel[rule] ?? topLevel['default'] ?? (functions.length === 1 ? functions[0] : undefined);
   // `recover` can't be replaced, because the simulated disk calls it, and no user code runs there.
   if (typeof found !== 'function' || !Object.hasOwn(paperRules, rule) || rule === 'recover')
-    throw new Slipped({ kind: 'noRule', rule, line: null });
-  const wanted = WANTED[rule as keyof Rules] ?? 'boolean';
-  const lines = declaredLines(tree);
+    throw new UserCodeError({ kind: 'noRule', rule, line: null });
+  const wanted = RESULT_TYPES[rule as keyof Rules] ?? 'boolean';
+  const lines = findDeclarationLines(tree);
   const line = lines.get(rule) ?? lines.get(found.name) ?? 1;
   return (...args) => {
-    beginGuarding(sites, BUDGET);
-    guard.line = line;
-    const value = guarded(
-      found as CodeFunction,
-      ...args.map((arg) => (isRecord(arg) ? unpack(pack(arg, NO_CONSTANTS), NO_CONSTANTS) : arg)),
+    resetRuntimeChecks(sites, OPERATION_BUDGET);
+    runtimeState.line = line;
+    const value = callUserCode(
+      found as UserFunction,
+      ...args.map((arg) => (isRecord(arg) ? unpackValue(packValue(arg, NO_CONSTANTS), NO_CONSTANTS) : arg)),
     );
-    const answer = answerOf(value, wanted);
-    if (answer === undefined) throw new Slipped({ kind: 'badAnswer', rule, value: described(value), wanted, line });
-    return answer;
+    const result = coerceResult(value, wanted);
+    if (result === undefined) throw new UserCodeError({ kind: 'badAnswer', rule, value: describeValue(value), wanted, line });
+    return result;
   };
 }

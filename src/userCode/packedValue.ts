@@ -15,25 +15,25 @@ import type { PackedValue } from '../raft/state.ts';
  * The frozen objects that the top level of a source created, indexed by object and by name. They are packed by name instead of
  * being copied.
  */
-export interface Constants {
+export interface TopLevelConstants {
   readonly names: ReadonlyMap<unknown, string>;
   readonly values: ReadonlyMap<string, unknown>;
 }
 
 /** An empty table of top-level constants, for packing values that don't refer to any source. */
-export const NO_CONSTANTS: Constants = { names: new Map(), values: new Map() };
+export const NO_CONSTANTS: TopLevelConstants = { names: new Map(), values: new Map() };
 
 /**
  * Identifies a node's log array, of which only the first `keep` items (the placeholder) are packed. The entries are stored in the
  * `RaftNode` anyway.
  */
-interface Shortened {
+interface OmittedLog {
   readonly list: readonly unknown[];
   readonly keep: number;
 }
 
 /** Thrown when a value can't be packed, such as a closure. `path` lists the fields that lead to it, outermost first. */
-export class NotData extends Error {
+export class NotSerializableError extends Error {
   readonly path: string[] = [];
 }
 
@@ -43,27 +43,32 @@ const [PLAIN, UNDEFINED, NUMBER, BIG, OBJECT, ARRAY, SPARSE, SET, MAP, INSTANCE,
   0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
 ] as const;
 const TYPED_ARRAYS = [Int32Array, Uint32Array, Uint8Array, Float64Array];
-const DEPTH_MAX = 200;
+const MAX_DEPTH = 200;
 
 const out: PackedValue[number][] = [];
 const seen: object[] = [];
 /** An index of `seen`, built once that list is too long for a linear search. */
-let places: Map<object, number> | null = null;
+let seenIndexes: Map<object, number> | null = null;
 let size = 0;
 let constants = NO_CONSTANTS;
-let shortened: Shortened | null = null;
+let omittedLog: OmittedLog | null = null;
 
 /**
  * Serialises a value into a flat array. Returns `before` itself if the result is equal to it. Pass `log` when the value is a
  * node, to leave out its log entries.
  * @throws NotSerializableError
  */
-export function pack(value: unknown, known: Constants, before: PackedValue | null = null, log: Shortened | null = null): PackedValue {
+export function packValue(
+  value: unknown,
+  known: TopLevelConstants,
+  before: PackedValue | null = null,
+  log: OmittedLog | null = null,
+): PackedValue {
   size = 0;
   seen.length = 0;
-  places = null;
+  seenIndexes = null;
   constants = known;
-  shortened = log;
+  omittedLog = log;
   put(value, 0);
   if (before?.length !== size) return out.slice(0, size);
   for (let i = 0; i < size; i += 1) if (before[i] !== out[i]) return out.slice(0, size);
@@ -81,23 +86,23 @@ function put(value: unknown, depth: number): void {
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return add(PLAIN, value);
   if (value === undefined) return add(UNDEFINED, null);
   if (typeof value === 'bigint') return add(BIG, String(value));
-  const isOpen = typeof value === 'object' && Object.isExtensible(value);
-  const name = isOpen ? undefined : constants.names.get(value);
+  const isMutable = typeof value === 'object' && Object.isExtensible(value);
+  const name = isMutable ? undefined : constants.names.get(value);
   if (name !== undefined) return add(CONSTANT, name);
-  if (typeof value !== 'object' || depth > DEPTH_MAX) throw new NotData();
-  const place = places === null ? seen.indexOf(value) : (places.get(value) ?? -1);
+  if (typeof value !== 'object' || depth > MAX_DEPTH) throw new NotSerializableError();
+  const place = seenIndexes === null ? seen.indexOf(value) : (seenIndexes.get(value) ?? -1);
   if (place >= 0) return add(AGAIN, place);
-  places?.set(value, seen.length);
-  if (seen.push(value) === 32) places = new Map(seen.map((one, at) => [one, at]));
-  if (!isOpen) add(FROZEN, null);
+  seenIndexes?.set(value, seen.length);
+  if (seen.push(value) === 32) seenIndexes = new Map(seen.map((one, at) => [one, at]));
+  if (!isMutable) add(FROZEN, null);
   return putObject(value, depth + 1);
 }
 
 function putObject(value: object, depth: number): void {
   const prototype: unknown = Object.getPrototypeOf(value);
   // The node is packed as a plain object, although it inherits its methods from a prototype.
-  if (prototype === Object.prototype || (depth === 1 && shortened !== null)) putFields(OBJECT, value, depth);
-  else if (value === shortened?.list) putItems(ARRAY, shortened.keep, shortened.list.slice(0, shortened.keep), depth);
+  if (prototype === Object.prototype || (depth === 1 && omittedLog !== null)) putFields(OBJECT, value, depth);
+  else if (value === omittedLog?.list) putItems(ARRAY, omittedLog.keep, omittedLog.list.slice(0, omittedLog.keep), depth);
   else if (prototype === Array.prototype) {
     const list = value as unknown[];
     // An array may be used as a dictionary, as with `nextIndex: []` indexed by node names.
@@ -125,7 +130,7 @@ function putInstance(value: object, prototype: unknown, depth: number): void {
     return;
   }
   const name = constants.names.get(prototype);
-  if (name === undefined || value instanceof Array || value instanceof Map || value instanceof Set) throw new NotData();
+  if (name === undefined || value instanceof Array || value instanceof Map || value instanceof Set) throw new NotSerializableError();
   add(INSTANCE, name);
   putFields(OBJECT, value, depth);
 }
@@ -144,14 +149,14 @@ function putFields(tag: number, value: object, depth: number): void {
     try {
       put((value as Record<string, unknown>)[key], depth);
     } catch (error) {
-      if (error instanceof NotData) error.path.unshift(key);
+      if (error instanceof NotSerializableError) error.path.unshift(key);
       throw error;
     }
   }
 }
 
 /** Deserialises a packed value into fresh objects. If `into` is given, it is filled in as the outermost object. */
-export function unpack(packed: PackedValue, known: Constants, into?: object): unknown {
+export function unpackValue(packed: PackedValue, known: TopLevelConstants, into?: object): unknown {
   const made: unknown[] = [];
   let at = 0;
   const fill = (object: object, count: number): object => {
@@ -213,6 +218,6 @@ export function unpack(packed: PackedValue, known: Constants, into?: object): un
 }
 
 /** Returns whether two packed values have the same contents. */
-export function samePacked(a: PackedValue | undefined, b: PackedValue | undefined): boolean {
+export function isSamePackedValue(a: PackedValue | undefined, b: PackedValue | undefined): boolean {
   return a === b || (a !== undefined && a.length === b?.length && a.every((item, i) => item === b[i]));
 }

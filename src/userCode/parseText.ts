@@ -6,16 +6,16 @@ import { parse, type ParseError } from '@babel/parser';
 import type { Program } from '@babel/types';
 import type { CodeSlip, SyntaxProblem } from '../trace/code.ts';
 import { CODE_MAX } from '../trace/inputLimits.ts';
-import { Slipped } from './guards.ts';
+import { UserCodeError } from './guards.ts';
 
 /**
  * Parses user source. Also returns the normalised `source` to which the tree's positions refer; it has the same line numbers as
  * the input.
  * @throws UserCodeError if the source is too long or has a syntax error
  */
-export function parseText(text: string): { readonly source: string; readonly tree: Program } {
-  if (text.length > CODE_MAX) throw new Slipped({ kind: 'tooLarge', length: text.length, most: CODE_MAX, line: null });
-  const source = unfenced(text.replace(/\r\n?/g, '\n').replace(/^\uFEFF/, ''));
+export function parseSource(text: string): { readonly source: string; readonly tree: Program } {
+  if (text.length > CODE_MAX) throw new UserCodeError({ kind: 'tooLarge', length: text.length, most: CODE_MAX, line: null });
+  const source = stripCodeFence(text.replace(/\r\n?/g, '\n').replace(/^\uFEFF/, ''));
   let furthest: ParseError | null = null;
   // Try JavaScript first, because TypeScript reads `a < b > (c)` as a generic call.
   for (const plugins of [[], ['typescript' as const]]) {
@@ -23,25 +23,25 @@ export function parseText(text: string): { readonly source: string; readonly tre
       const options = { sourceType: 'module', plugins, attachComment: false, createParenthesizedExpressions: true } as const;
       return { source, tree: parse(source, options).program };
     } catch (error) {
-      if (!(error instanceof SyntaxError)) throw new Slipped({ kind: 'threw', says: 'The text is nested too deeply.', line: null });
+      if (!(error instanceof SyntaxError)) throw new UserCodeError({ kind: 'threw', says: 'The text is nested too deeply.', line: null });
       if (furthest === null || (error as ParseError).pos >= furthest.pos) furthest = error as ParseError;
     }
   }
-  throw new Slipped(syntaxSlip(source, furthest as ParseError));
+  throw new UserCodeError(syntaxDiagnostic(source, furthest as ParseError));
 }
 
 /**
  * Blanks the Markdown code fence, and the prose around it, in code that was pasted from a chat or from notes. Line numbers are
  * preserved.
  */
-function unfenced(text: string): string {
+function stripCodeFence(text: string): string {
   const lines = text.split('\n');
   const fences = lines.flatMap((line, at) => (/^(```|~~~)[\w`~]*\s*$/.test(line) ? [at] : []));
   const [open, close = lines.length] = fences;
   return open === undefined ? text : lines.map((line, at) => (at > open && at < close ? line : '')).join('\n');
 }
 
-const PROBLEMS: Readonly<Record<string, SyntaxProblem>> = {
+const PROBLEM_BY_REASON_CODE: Readonly<Record<string, SyntaxProblem>> = {
   UnterminatedString: 'openText',
   UnterminatedTemplate: 'openText',
   UnterminatedComment: 'openComment',
@@ -57,7 +57,7 @@ const PROBLEMS: Readonly<Record<string, SyntaxProblem>> = {
   UnexpectedImportExport: 'misplaced',
 };
 
-function syntaxSlip(source: string, error: ParseError): CodeSlip {
+function syntaxDiagnostic(source: string, error: ParseError): CodeSlip {
   const { pos } = error;
   const reason: string = error.reasonCode;
   const at = (place: number, problem: SyntaxProblem, token: string): CodeSlip => {
@@ -67,9 +67,9 @@ function syntaxSlip(source: string, error: ParseError): CodeSlip {
   const next = pos + (/^\s*/.exec(source.slice(pos))?.[0].length ?? 0);
   const token = /^(?:[\w$]{1,40}|[=!<>&|.?+*-]{1,3}|[^])/u.exec(source.slice(next, next + 40))?.[0] ?? '';
   if (token === 'await') return { kind: 'async', name: token, line: at(next, 'misplaced', token).line };
-  const known = 'missingPlugin' in error ? undefined : PROBLEMS[reason];
+  const known = 'missingPlugin' in error ? undefined : PROBLEM_BY_REASON_CODE[reason];
   if (known !== undefined && known !== 'misplaced') return at(pos, known, known === 'openText' ? '' : token);
-  const bracket = unmatchedBracket(source);
+  const bracket = findUnmatchedBracket(source);
   // An unmatched bracket after the parser's error is a separate mistake, unless it explains a misplaced statement.
   if (bracket !== null && (bracket.at <= next || known === 'misplaced')) return at(bracket.at, bracket.problem, source[bracket.at] ?? '');
   if (known !== undefined) return at(next, known, token);
@@ -83,22 +83,22 @@ function syntaxSlip(source: string, error: ParseError): CodeSlip {
   return at(next, 'unexpected', token);
 }
 
-interface Bracket {
+interface UnmatchedBracket {
   readonly at: number;
   readonly problem: 'unclosed' | 'closesNothing' | 'closesOther';
 }
 
 const CLOSER: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
-const TEXTS_AND_BRACKETS = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`|[()[\]{}]/g;
+const STRINGS_COMMENTS_AND_BRACKETS = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`|[()[\]{}]/g;
 
 /**
  * Finds the bracket that lacks a partner, or returns null. A parser notices a missing brace only at the end of the file, so this
  * uses the indentation to locate it, as a person would.
  */
-function unmatchedBracket(source: string): Bracket | null {
+function findUnmatchedBracket(source: string): UnmatchedBracket | null {
   const indentAt = (at: number): number => source.slice(source.lastIndexOf('\n', at - 1) + 1, at + 1).search(/\S/);
   const beginsLine = (at: number): boolean => source.slice(source.lastIndexOf('\n', at - 1) + 1, at).trim() === '';
-  const brackets = [...source.matchAll(TEXTS_AND_BRACKETS)].filter(([found]) => found.length === 1);
+  const brackets = [...source.matchAll(STRINGS_COMMENTS_AND_BRACKETS)].filter(([found]) => found.length === 1);
   const surplus = (open: string): number => brackets.reduce((sum, [one]) => sum + Number(one === open) - Number(one === CLOSER[open]), 0);
   const braces = surplus('{');
   const open: number[] = [];

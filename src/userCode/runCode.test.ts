@@ -1,33 +1,38 @@
 /** Tests that each kind of mistake in user code is reported with the right diagnostic and line, and stops at most one node. */
 import { describe, expect, it } from 'vitest';
 import type { CodeSlip } from '../trace/code.ts';
-import { checkCode, ruleOf } from './runCode.ts';
-import { CodeRun, lineWith, ours } from './code.testkit.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from './texts/variants.ts';
+import { checkUserCode, loadUserRule } from './runCode.ts';
+import { UserCodeRun, findLineContaining, editReferenceRaft } from './code.testkit.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './texts/variants.ts';
 import { WHOLE_RAFT } from './texts/wholeRaft.ts';
 
 /** `code` first in onElectionTimeout, and `top` at the end of the text. */
-const electing = (code: string, top = ''): string => ours('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`) + top;
-const elected = (code: string): string => ours('  becomeLeaderIfElected(node); //', `  ${code}\n  //`);
+const electing = (code: string, top = ''): string =>
+  editReferenceRaft('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`) + top;
+const elected = (code: string): string => editReferenceRaft('  becomeLeaderIfElected(node); //', `  ${code}\n  //`);
 type Case = readonly [name: string, text: string, slip: Partial<CodeSlip>];
 
-it.each([WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT])('finds nothing to say about our own texts', (text) => {
-  expect(checkCode(text)).toMatchObject({ runs: true, slips: [] });
+it.each([WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE])('finds nothing to say about our own texts', (text) => {
+  expect(checkUserCode(text)).toMatchObject({ runs: true, slips: [] });
   expect(Math.max(...text.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(86);
 });
 
 describe('a text that can’t be loaded', () => {
   it.each<Case>([
-    ['a brace left open', ours('if (voteGranted) {', 'if (voteGranted) { /*!*/', 'Timer();\n  }\n', 'Timer();\n'), { problem: 'unclosed' }],
+    [
+      'a brace left open',
+      editReferenceRaft('if (voteGranted) {', 'if (voteGranted) { /*!*/', 'Timer();\n  }\n', 'Timer();\n'),
+      { problem: 'unclosed' },
+    ],
     [
       'a brace too many',
-      ours('if (voteGranted) {', 'if (voteGranted)', 'Timer();\n  }\n', 'Timer();\n  } /*!*/\n'),
+      editReferenceRaft('if (voteGranted) {', 'if (voteGranted)', 'Timer();\n  }\n', 'Timer();\n  } /*!*/\n'),
       { problem: 'closesNothing' },
     ],
     ['a parenthesis left open', electing('node.apply(null; /*!*/'), { problem: 'unclosed', token: '(' }],
     ['a wrong bracket', electing('node.apply(null]; /*!*/'), { problem: 'closesOther', token: ']' }],
     ['a quote left open', electing("/*!*/ node.role = 'leader;"), { problem: 'openText' }],
-    ['a comma left out', ours("type: 'RequestVote',", "/*!*/ type: 'RequestVote'"), { problem: 'expected', token: ',' }],
+    ['a comma left out', editReferenceRaft("type: 'RequestVote',", "/*!*/ type: 'RequestVote'"), { problem: 'expected', token: ',' }],
     ['a line broken off', electing('/*!*/ const a =\n  const b = 1;'), { problem: 'endsEarly' }],
     ['a name twice', electing('let a;\n let a; /*!*/'), { problem: 'declaredTwice', token: 'a' }],
     ['a curly quote', electing('node.role = ‘leader’; /*!*/'), { problem: 'strangeCharacter', token: '‘' }],
@@ -35,7 +40,7 @@ describe('a text that can’t be loaded', () => {
     ['an error behind types', electing('const a: number = 1;\n a b; /*!*/'), { problem: 'unexpected', token: 'b' }],
     [
       'async',
-      ours('export function onCommand(node, command) {', 'export async function onCommand(node, command) { /*!*/'),
+      editReferenceRaft('export function onCommand(node, command) {', 'export async function onCommand(node, command) { /*!*/'),
       { kind: 'async' },
     ],
     ['await', electing('await node.save(); /*!*/'), { kind: 'async', name: 'await' }],
@@ -48,16 +53,16 @@ describe('a text that can’t be loaded', () => {
     ['a loop at the top', electing('', 'for (;;); /*!*/'), { kind: 'endlessLoop' }],
     [
       'a misspelt declaration',
-      ours('  votedFor: null,', '  votedfor: null, /*!*/'),
+      editReferenceRaft('  votedFor: null,', '  votedfor: null, /*!*/'),
       { kind: 'missingField', field: 'votedFor', near: 'votedfor' },
     ],
-    ['a field in both', ours('  lastApplied: 0,', '  log: [], /*!*/'), { kind: 'fieldTaken', by: 'both' }],
+    ['a field in both', editReferenceRaft('  lastApplied: 0,', '  log: [], /*!*/'), { kind: 'fieldTaken', by: 'both' }],
     ['a megabyte', `${WHOLE_RAFT}//${'x'.repeat(1e6)}`, { kind: 'tooLarge' }],
     ['nothing', '', { kind: 'noHandlers' }],
   ])('%s', (_, text, slip) => {
-    const wanted = { ...slip, line: lineWith(text) };
-    expect(checkCode(text)).toMatchObject({ runs: false, slips: [wanted] });
-    expect(new CodeRun(text).wait(1).events.map((event) => event.slip)).toMatchObject([wanted, wanted, wanted]);
+    const wanted = { ...slip, line: findLineContaining(text) };
+    expect(checkUserCode(text)).toMatchObject({ runs: false, slips: [wanted] });
+    expect(new UserCodeRun(text).wait(1).events.map((event) => event.slip)).toMatchObject([wanted, wanted, wanted]);
   });
 });
 
@@ -67,7 +72,7 @@ describe('a node stops', () => {
     ['a throw after a call has returned', electing('isMajority(node, 1) || JSON.parse("{"); /*!*/'), { kind: 'threw' }],
     [
       'an entry that isn’t there',
-      ours('node.log.at(-1).term,', 'node.log[7].term, /*!*/'),
+      editReferenceRaft('node.log.at(-1).term,', 'node.log[7].term, /*!*/'),
       { kind: 'noValue', text: 'node.log[7]', field: 'term' },
     ],
     ['a misspelt method', electing('node.sned(); /*!*/'), { kind: 'notAFunction', text: 'node.sned', near: 'send' }],
@@ -77,7 +82,7 @@ describe('a node stops', () => {
     ['a global by accident', electing('votes = 1; /*!*/'), { kind: 'unknownName' }],
     ['a constant', electing('const a = 1;\n a += 1; /*!*/'), { kind: 'constant' }],
     ['too early', electing('a; /*!*/\n const a = 1;'), { kind: 'tooEarly' }],
-    ['a loop', ours('    node.lastApplied += 1;\n', '', 'while (', '/*!*/ while ('), { kind: 'endlessLoop' }],
+    ['a loop', editReferenceRaft('    node.lastApplied += 1;\n', '', 'while (', '/*!*/ while ('), { kind: 'endlessLoop' }],
     ['the outer loop', electing('while (true) { /*!*/\n for (let i = 0; i < 999; i += 1); }'), { kind: 'endlessLoop' }],
     ['the inner loop', electing('for (const a of [1]) {\n do; while (a); } /*!*/'), { kind: 'endlessLoop' }],
     ['a loop that catches', electing('for (;;) try { for (;;); } catch {} /*!*/'), { kind: 'endlessLoop' }],
@@ -107,13 +112,13 @@ describe('a node stops', () => {
     ['a function’s field', electing('commit.calls = 1; /*!*/'), { kind: 'stateOutside', name: 'commit' }],
     [
       'an entry that is changed',
-      ours('    const index = prev', '    entry.term = 0; /*!*/\n    const index = prev'),
+      editReferenceRaft('    const index = prev', '    entry.term = 0; /*!*/\n    const index = prev'),
       { kind: 'changedEntry' },
     ],
     ['a function in the state', electing('node.later = { do: () => 1 }; /*!*/'), { kind: 'notData', path: 'node.later.do' }],
-    ['a role', ours("node.role = 'candidate';", "node.role = 'Candidate'; /*!*/"), { kind: 'badRole', near: 'candidate' }],
+    ['a role', editReferenceRaft("node.role = 'candidate';", "node.role = 'Candidate'; /*!*/"), { kind: 'badRole', near: 'candidate' }],
     ['a term', elected('node.currentTerm += node.step; /*!*/'), { kind: 'badField', field: 'currentTerm', value: 'NaN' }],
-    ['counting from −1', ours('  commitIndex: 0,', '  commitIndex: -1, /*!*/'), { kind: 'badField', field: 'commitIndex' }],
+    ['counting from −1', editReferenceRaft('  commitIndex: 0,', '  commitIndex: -1, /*!*/'), { kind: 'badField', field: 'commitIndex' }],
     [
       'an entry without a term',
       electing('node.log.push({}); /*!*/', '').replace('node.log.at(-1).term', '0'),
@@ -124,31 +129,34 @@ describe('a node stops', () => {
     ['itself', electing('node.send(node.id, {}); /*!*/'), { kind: 'unknownReceiver', self: true }],
     [
       'a type',
-      ours("peer, {\n      type: 'RequestVote'", "peer, { /*!*/\n      type: 'RequestVotes'"),
+      editReferenceRaft("peer, {\n      type: 'RequestVote'", "peer, { /*!*/\n      type: 'RequestVotes'"),
       { kind: 'unknownType', near: 'RequestVote' },
     ],
     [
       'a field of a message',
-      ours('peer, {', 'peer, { /*!*/', 'node.log.length - 1,', 'node.log.lenght - 1,'),
+      editReferenceRaft('peer, {', 'peer, { /*!*/', 'node.log.length - 1,', 'node.log.lenght - 1,'),
       { kind: 'badMessage', field: 'lastLogIndex' },
     ],
   ])('%s', (_, text, slip) => {
-    const { events } = new CodeRun(text).wait().write('1');
-    expect(events.find(({ error }) => error !== null)?.slip).toMatchObject({ ...slip, line: lineWith(text) });
+    const { events } = new UserCodeRun(text).wait().write('1');
+    expect(events.find(({ error }) => error !== null)?.slip).toMatchObject({ ...slip, line: findLineContaining(text) });
   });
 
   it('when answers breed, before the network is full', () => {
-    const text = ours('    advanceCommitIndex(node);\n  } else', '    onHeartbeatTimeout(node);\n  } else');
-    expect(new CodeRun(text).wait(1000).events.find(({ slip }) => slip)?.slip?.kind).toBe('flood');
+    const text = editReferenceRaft('    advanceCommitIndex(node);\n  } else', '    onHeartbeatTimeout(node);\n  } else');
+    expect(new UserCodeRun(text).wait(1000).events.find(({ slip }) => slip)?.slip?.kind).toBe('flood');
   });
 
   it('alone, and can be started again', () => {
-    const run = new CodeRun({ text: ours('  // 1. The', '  if (entries.length > 1) entries.sum();\n  // 1. The'), nodes: ['S3'] });
-    run.do({ type: 'crash', node: 'S3' }).wait().write('1').do({ type: 'restart', node: 'S3' }).wait().write('2');
-    expect(run.seen('S3')).toMatchObject({ status: 'down', slip: { kind: 'notAFunction' } });
-    expect(run.xs).toEqual(['2', '2', undefined]);
-    run.do({ type: 'code', text: WHOLE_RAFT }, { type: 'restart', node: 'S3' }).wait();
-    expect([run.seen('S3').slip, run.xs, run.violated]).toEqual([undefined, ['2', '2', '2'], []]);
+    const run = new UserCodeRun({
+      text: editReferenceRaft('  // 1. The', '  if (entries.length > 1) entries.sum();\n  // 1. The'),
+      nodes: ['S3'],
+    });
+    run.apply({ type: 'crash', node: 'S3' }).wait().write('1').apply({ type: 'restart', node: 'S3' }).wait().write('2');
+    expect(run.observe('S3')).toMatchObject({ status: 'down', slip: { kind: 'notAFunction' } });
+    expect(run.valuesOfX).toEqual(['2', '2', undefined]);
+    run.apply({ type: 'code', text: WHOLE_RAFT }, { type: 'restart', node: 'S3' }).wait();
+    expect([run.observe('S3').slip, run.valuesOfX, run.violatedProperties]).toEqual([undefined, ['2', '2', '2'], []]);
   });
 });
 
@@ -156,10 +164,14 @@ describe('a doubt stops nothing', () => {
   it.each<Case>([
     [
       'a handler left out',
-      ours('export function onCommand', 'function takeCommand'),
+      editReferenceRaft('export function onCommand', 'function takeCommand'),
       { kind: 'missingHandler', name: 'onCommand', near: null },
     ],
-    ['a misspelt handler', ours('export function onCommand', '/*!*/ function onComand'), { kind: 'missingHandler', near: 'onComand' }],
+    [
+      'a misspelt handler',
+      editReferenceRaft('export function onCommand', '/*!*/ function onComand'),
+      { kind: 'missingHandler', near: 'onComand' },
+    ],
     ['= in a condition', electing('if (node.leaderId = null) return; /*!*/'), { kind: 'assignsInCondition', name: 'node.leaderId' }],
     ['a field that is never read', electing('node.votedfor = 1; /*!*/'), { kind: 'misspeltField', near: 'votedFor', read: false }],
     [
@@ -169,12 +181,12 @@ describe('a doubt stops nothing', () => {
     ],
     [
       'a field of a message',
-      ours('  const myLastIndex', '  message.lastLogterm; /*!*/\n  const myLastIndex'),
+      editReferenceRaft('  const myLastIndex', '  message.lastLogterm; /*!*/\n  const myLastIndex'),
       { kind: 'misspeltField', near: 'lastLogTerm' },
     ],
     [
       'a message that came',
-      ours('  const myLastIndex', '  message.term = 9; /*!*/\n  const myLastIndex'),
+      editReferenceRaft('  const myLastIndex', '  message.term = 9; /*!*/\n  const myLastIndex'),
       { kind: 'changedMessage', sent: false },
     ],
     [
@@ -183,9 +195,9 @@ describe('a doubt stops nothing', () => {
       { kind: 'changedMessage', sent: true },
     ],
   ])('%s', (_, text, slip) => {
-    expect(checkCode(text)).toMatchObject({ runs: true, slips: [{ ...slip, line: lineWith(text) }] });
-    const run = new CodeRun(text).wait().write('1');
-    expect([run.events.filter(({ error }) => error !== null), run.violated]).toEqual([[], []]);
+    expect(checkUserCode(text)).toMatchObject({ runs: true, slips: [{ ...slip, line: findLineContaining(text) }] });
+    const run = new UserCodeRun(text).wait().write('1');
+    expect([run.events.filter(({ error }) => error !== null), run.violatedProperties]).toEqual([[], []]);
   });
 });
 
@@ -197,16 +209,16 @@ describe('one rule', () => {
     '(a, b) => a > b',
     'module.exports = (a, b) => a > b',
   ])('is found in %s', (text) => {
-    expect([ruleOf(text, 'stepsDown')(2, 1), ruleOf(text, 'stepsDown')(1, 1)]).toEqual([true, false]);
+    expect([loadUserRule(text, 'stepsDown')(2, 1), loadUserRule(text, 'stepsDown')(1, 1)]).toEqual([true, false]);
   });
 
   it('decides in the core', () => {
-    const run = new CodeRun({ text: 'const quorumSize = () => 1', rule: 'quorumSize' }).wait();
-    expect(run.violated).toContain('Election Safety');
+    const run = new UserCodeRun({ text: 'const quorumSize = () => 1', rule: 'quorumSize' }).wait();
+    expect(run.violatedProperties).toContain('Election Safety');
   });
 
   it('stops its node with an answer that the core can’t use', () => {
-    const { events } = new CodeRun({ text: '\nconst quorumSize = (n) => n / 2', rule: 'quorumSize' }).wait();
+    const { events } = new UserCodeRun({ text: '\nconst quorumSize = (n) => n / 2', rule: 'quorumSize' }).wait();
     expect(events.find(({ slip }) => slip)?.slip).toMatchObject({ kind: 'badAnswer', value: '1.5', line: 2 });
   });
 });
@@ -225,7 +237,7 @@ describe('the text means what it would mean anywhere', () => {
     'const a = 1, b = 2, c = 3; return Number(a < b > (c)) + [3, 1].sort((x, y) => x - y)\n  .map((x) => x * 2) // twice\n  .at(-1)',
   ])('%s', (body) => {
     const plain = new Function(body) as () => number;
-    expect(ruleOf(`function leaseMs() {\n${body}\n}`, 'leaseMs')()).toBe(plain());
+    expect(loadUserRule(`function leaseMs() {\n${body}\n}`, 'leaseMs')()).toBe(plain());
   });
 
   it('with its types taken out', () => {
@@ -241,11 +253,11 @@ describe('the text means what it would mean anywhere', () => {
         let n!: number; n = new Map<string, number>([['a', 1]]).get('a')!; (n as number) += 1;
         return two(n as unknown as number) + new L().f<string>() + Role.C + length + Number(is<number>(1));
       }`;
-    expect(ruleOf(text, 'leaseMs')()).toBe(4 + 1 + 6 + 2 + 1);
+    expect(loadUserRule(text, 'leaseMs')()).toBe(4 + 1 + 6 + 2 + 1);
   });
 
   it('as people save it: with a BOM, CRLF and a fence, and with the same lines', () => {
     const text = `\uFEFFHere is your Raft:\n\`\`\`js\n${electing('Date.now(); /*!*/')}\`\`\`\nHave fun!`.replaceAll('\n', '\r\n');
-    expect(checkCode(text)).toMatchObject({ runs: true, slips: [{ kind: 'clock', line: lineWith(text) }] });
+    expect(checkUserCode(text)).toMatchObject({ runs: true, slips: [{ kind: 'clock', line: findLineContaining(text) }] });
   });
 });

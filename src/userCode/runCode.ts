@@ -9,30 +9,30 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeCode, RaftNode } from '../raft/state.ts';
 import type { CodeCheck, CodeSlip } from '../trace/code.ts';
 import type { ClusterCode } from '../trace/run.ts';
-import { doubtsOf } from './doubts.ts';
-import { Slipped } from './guards.ts';
-import { loadCode, loadRaft, type RaftModule } from './loadCode.ts';
-import { stepOwn, takeOver } from './ownNode.ts';
-import { ruleIn, type RuleFunction } from './ownRule.ts';
+import { findLintWarnings } from './doubts.ts';
+import { UserCodeError } from './guards.ts';
+import { loadSourceCached, loadRaftCached, type UserRaftModule } from './loadCode.ts';
+import { stepUserNode, switchToUserCode } from './ownNode.ts';
+import { extractUserRule, type UserRuleFunction } from './ownRule.ts';
 
 /** Loads user source as a complete Raft or as a single rule. Both methods throw `UserCodeError`. */
-export interface CodeLoader {
-  raft(text: string): RaftModule;
-  rule(text: string, rule: string): RuleFunction;
+export interface UserCodeLoader {
+  raft(source: string): UserRaftModule;
+  rule(source: string, rule: string): UserRuleFunction;
 }
 
 /**
  * The node program for a cluster with user code. Each node runs the built-in core, the core with one rule replaced, or a user's
  * complete Raft. The choice is part of the node's state, so hosts needn't know when it changes.
  */
-export class CodeProgram implements NodeProgram {
+export class UserCodeProgram implements NodeProgram {
   readonly #code: NodeCode;
   readonly #nodes: ClusterCode['nodes'];
   readonly #rules: Rules;
-  readonly #loader: CodeLoader;
-  #last: { readonly code: NodeCode; readonly module: RaftModule | null; readonly rules: Rules } | null = null;
+  readonly #loader: UserCodeLoader;
+  #lastLoaded: { readonly code: NodeCode; readonly module: UserRaftModule | null; readonly rules: Rules } | null = null;
 
-  constructor({ nodes, ...code }: ClusterCode, rules: Rules, loader: CodeLoader) {
+  constructor({ nodes, ...code }: ClusterCode, rules: Rules, loader: UserCodeLoader) {
     this.#code = code;
     this.#nodes = nodes;
     this.#rules = rules;
@@ -48,13 +48,13 @@ export class CodeProgram implements NodeProgram {
     if (code === undefined) return createNode(start, this.#rules);
     let node: RaftNode | null = null;
     try {
-      const { module, rules } = this.#loaded(code);
+      const { module, rules } = this.#load(code);
       node = createNode(start, module === null ? rules : paperRules);
       node.code = code;
-      if (module !== null) takeOver(node, module, start, start.now);
+      if (module !== null) switchToUserCode(node, module, start, start.now);
       return node;
     } catch (error) {
-      if (!(error instanceof Slipped)) throw error;
+      if (!(error instanceof UserCodeError)) throw error;
       return { ...createNode(start, paperRules), code, electionDeadline: start.now };
     }
   }
@@ -62,16 +62,16 @@ export class CodeProgram implements NodeProgram {
   step(node: RaftNode, input: NodeInput): Outcome {
     if (input.code !== undefined) node.code = input.code;
     if (node.code === undefined) return step(node, input, this.#rules);
-    const { module, rules } = this.#loaded(node.code);
-    return module === null ? step(node, input, rules) : stepOwn(node, input, module, input.code !== undefined);
+    const { module, rules } = this.#load(node.code);
+    return module === null ? step(node, input, rules) : stepUserNode(node, input, module, input.code !== undefined);
   }
 
-  #loaded(code: NodeCode): { readonly module: RaftModule | null; readonly rules: Rules } {
+  #load(code: NodeCode): { readonly module: UserRaftModule | null; readonly rules: Rules } {
     const { text, rule } = code;
-    if (this.#last?.code.text === text && this.#last.code.rule === rule) return this.#last;
+    if (this.#lastLoaded?.code.text === text && this.#lastLoaded.code.rule === rule) return this.#lastLoaded;
     const rules = rule === undefined ? this.#rules : { ...this.#rules, [rule]: this.#loader.rule(text, rule) };
-    this.#last = { code, module: rule === undefined ? this.#loader.raft(text) : null, rules };
-    return this.#last;
+    this.#lastLoaded = { code, module: rule === undefined ? this.#loader.raft(text) : null, rules };
+    return this.#lastLoaded;
   }
 }
 
@@ -79,34 +79,39 @@ export class CodeProgram implements NodeProgram {
  * Loads the user's implementation of one rule. It takes the same arguments as the rule in raft/rules.ts.
  * @throws UserCodeError, as does the returned function
  */
-export function ruleOf(text: string, rule: string): RuleFunction {
-  return ruleIn(loadCode(text), rule);
+export function loadUserRule(source: string, rule: string): UserRuleFunction {
+  return extractUserRule(loadSourceCached(source), rule);
 }
 
 /** Creates the program that runs user code on a cluster's nodes. Pass this function to `allowCode`. */
-export function runCode(code: ClusterCode, rules: Rules): NodeProgram {
-  return new CodeProgram(code, rules, { raft: loadRaft, rule: ruleOf });
+export function createUserCodeProgram(code: ClusterCode, rules: Rules): NodeProgram {
+  return new UserCodeProgram(code, rules, { raft: loadRaftCached, rule: loadUserRule });
 }
 
 /**
  * Checks user source without running any node, and returns its load error or its warnings. The source is a complete Raft unless
  * `rule` is given. This executes the top level of the source.
  */
-export function checkCode(text: string, rule?: string): CodeCheck {
+export function checkUserCode(source: string, rule?: string): CodeCheck {
   try {
-    const loaded = loadCode(text);
-    if (rule !== undefined) ruleIn(loaded, rule);
-    const module = rule === undefined ? loadRaft(text) : null;
-    const slips = [...loaded.slips, ...(module === null ? [] : doubtsOf(loaded, module))];
-    return { runs: true, slips: inOrder(slips), snapshots: module?.snapshots ?? false, savesByHand: module?.savesByHand ?? false };
+    const loaded = loadSourceCached(source);
+    if (rule !== undefined) extractUserRule(loaded, rule);
+    const module = rule === undefined ? loadRaftCached(source) : null;
+    const diagnostics = [...loaded.diagnostics, ...(module === null ? [] : findLintWarnings(loaded, module))];
+    return {
+      runs: true,
+      slips: sortDiagnostics(diagnostics),
+      snapshots: module?.snapshots ?? false,
+      savesByHand: module?.savesByHand ?? false,
+    };
   } catch (error) {
-    if (!(error instanceof Slipped)) throw error;
+    if (!(error instanceof UserCodeError)) throw error;
     return { runs: false, slips: [error.slip], snapshots: false, savesByHand: false };
   }
 }
 
 /** Removes duplicate diagnostics, sorts the rest by line, and keeps the first 50. */
-function inOrder(slips: readonly CodeSlip[]): CodeSlip[] {
-  const once = new Map(slips.map((slip) => [JSON.stringify(slip), slip]));
+function sortDiagnostics(diagnostics: readonly CodeSlip[]): CodeSlip[] {
+  const once = new Map(diagnostics.map((diagnostic) => [JSON.stringify(diagnostic), diagnostic]));
   return [...once.values()].sort((a, b) => (a.line ?? Number.MAX_VALUE) - (b.line ?? Number.MAX_VALUE)).slice(0, 50);
 }

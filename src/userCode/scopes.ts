@@ -1,9 +1,9 @@
 /** Provides syntax tree helpers and scope analysis for the instrumenter, and lists the globals that user code may and may not use. */
 import type { Node } from '@babel/types';
-import type { UnplacedSlip } from './guards.ts';
+import type { DiagnosticWithoutLine } from './guards.ts';
 
 /** A variable that is declared in user source. */
-export interface Binding {
+export interface VariableBinding {
   readonly kind: 'const' | 'let' | 'var' | 'import';
   /** The number of functions that enclose the declaration. */
   readonly depth: number;
@@ -14,13 +14,13 @@ export interface Binding {
 }
 
 /** The variables that one block or function declares, by name. */
-export type Scope = Map<string, Binding>;
+export type LexicalScope = Map<string, VariableBinding>;
 
 /** Returns the 1-based line on which a syntax node starts. */
-export const lineOf = (node: Node): number => node.loc?.start.line ?? 0;
+export const startLineOf = (node: Node): number => node.loc?.start.line ?? 0;
 
 /** Returns the direct children of a syntax node, in source order. */
-export function childrenOf(node: Node): Node[] {
+export function childNodesOf(node: Node): Node[] {
   const children: Node[] = [];
   for (const key in node) {
     if (key === 'loc' || key === 'extra') continue;
@@ -32,58 +32,65 @@ export function childrenOf(node: Node): Node[] {
   return children.filter((child) => typeof child.type === 'string').sort((a, b) => (a.start ?? 0) - (b.start ?? 0));
 }
 
-export const isFunction = (node: Node): boolean => /Function(Expression|Declaration)$|(Object|Class)Method$/.test(node.type);
+export const isFunctionNode = (node: Node): boolean => /Function(Expression|Declaration)$|(Object|Class)Method$/.test(node.type);
 
 /** Returns the expression inside any parentheses and TypeScript assertions, such as `x` for `(x as number)!`. */
-export function bare(node: Node): Node {
+export function unwrapExpression(node: Node): Node {
   const isWrapper = /^(Parenthesized|TSAs|TSSatisfies|TSNonNull|TSInstantiation)Expression$|^TSTypeAssertion$/.test(node.type);
-  return isWrapper ? bare((node as { expression: Node }).expression) : node;
+  return isWrapper ? unwrapExpression((node as { expression: Node }).expression) : node;
 }
 
 /** Returns the identifiers that a binding pattern declares, such as `a` and `c` for `{ a, b: [c] }`. */
-export function namesIn(pattern: Node | null | undefined): (Node & { type: 'Identifier' })[] {
+export function patternIdentifiers(pattern: Node | null | undefined): (Node & { type: 'Identifier' })[] {
   switch (pattern?.type) {
     case 'Identifier':
       return [pattern];
     case 'ObjectPattern':
-      return pattern.properties.flatMap((one) => namesIn(one.type === 'RestElement' ? one : one.value));
+      return pattern.properties.flatMap((one) => patternIdentifiers(one.type === 'RestElement' ? one : one.value));
     case 'ArrayPattern':
-      return pattern.elements.flatMap(namesIn);
+      return pattern.elements.flatMap(patternIdentifiers);
     case 'AssignmentPattern':
-      return namesIn(pattern.left);
+      return patternIdentifiers(pattern.left);
     case 'RestElement':
-      return namesIn(pattern.argument);
+      return patternIdentifiers(pattern.argument);
     default:
       return [];
   }
 }
 
 /** Adds the variables of a binding pattern to `scope`. */
-export function declare(scope: Scope, pattern: Node | null | undefined, kind: Binding['kind'], depth: number, from = 0): void {
-  for (const { name, start } of namesIn(pattern)) scope.set(name, { kind, depth, from, id: start ?? 0 });
+export function declareVariables(
+  scope: LexicalScope,
+  pattern: Node | null | undefined,
+  kind: VariableBinding['kind'],
+  depth: number,
+  from = 0,
+): void {
+  for (const { name, start } of patternIdentifiers(pattern)) scope.set(name, { kind, depth, from, id: start ?? 0 });
 }
 
 /** Returns a scope with the block-level declarations in these statements: `let`, `const`, functions, classes, enums and imports. */
-export function blockScope(statements: readonly (Node | null | undefined)[], depth: number): Scope {
-  const scope: Scope = new Map();
+export function createBlockScope(statements: readonly (Node | null | undefined)[], depth: number): LexicalScope {
+  const scope: LexicalScope = new Map();
   for (const one of statements) {
     const node = one?.type === 'ExportNamedDeclaration' || one?.type === 'ExportDefaultDeclaration' ? one.declaration : one;
     if (node === null || node === undefined || (node as { declare?: boolean }).declare === true) continue;
     if (node.type === 'VariableDeclaration' && node.kind !== 'var') {
-      for (const { id } of node.declarations) declare(scope, id, node.kind === 'let' ? 'let' : 'const', depth, id.start ?? 0);
-    } else if (node.type === 'FunctionDeclaration') declare(scope, node.id, 'var', depth);
-    else if (node.type === 'ClassDeclaration' || node.type === 'TSEnumDeclaration') declare(scope, node.id, 'let', depth, node.start ?? 0);
-    else if (node.type === 'ImportDeclaration') for (const { local } of node.specifiers) declare(scope, local, 'import', depth);
+      for (const { id } of node.declarations) declareVariables(scope, id, node.kind === 'let' ? 'let' : 'const', depth, id.start ?? 0);
+    } else if (node.type === 'FunctionDeclaration') declareVariables(scope, node.id, 'var', depth);
+    else if (node.type === 'ClassDeclaration' || node.type === 'TSEnumDeclaration')
+      declareVariables(scope, node.id, 'let', depth, node.start ?? 0);
+    else if (node.type === 'ImportDeclaration') for (const { local } of node.specifiers) declareVariables(scope, local, 'import', depth);
   }
   return scope;
 }
 
 /** Adds every `var` declared below `node` to `scope`, except those in nested functions. */
-export function hoist(scope: Scope, node: Node, depth: number): void {
-  for (const child of childrenOf(node)) {
+export function hoistVarDeclarations(scope: LexicalScope, node: Node, depth: number): void {
+  for (const child of childNodesOf(node)) {
     if (child.type === 'VariableDeclaration' && child.kind === 'var')
-      for (const { id } of child.declarations) declare(scope, id, 'var', depth);
-    else if (/Statement$|^SwitchCase$|^CatchClause$|^ExportNamed/.test(child.type)) hoist(scope, child, depth);
+      for (const { id } of child.declarations) declareVariables(scope, id, 'var', depth);
+    else if (/Statement$|^SwitchCase$|^CatchClause$|^ExportNamed/.test(child.type)) hoistVarDeclarations(scope, child, depth);
   }
 }
 
@@ -91,11 +98,12 @@ export function hoist(scope: Scope, node: Node, depth: number): void {
  * The globals that user code may use, because they behave the same in every run. loadCode.ts substitutes its own `Math`, `JSON`
  * and `console`.
  */
-export const BUILT_INS: readonly string[] = `undefined NaN Infinity Object Array Map Set WeakMap WeakSet Number String Boolean BigInt Symbol
+export const ALLOWED_GLOBALS: readonly string[] =
+  `undefined NaN Infinity Object Array Map Set WeakMap WeakSet Number String Boolean BigInt Symbol
   RegExp Error TypeError RangeError SyntaxError Reflect Math JSON console parseInt parseFloat isNaN isFinite structuredClone arguments
   encodeURIComponent decodeURIComponent Int32Array Uint32Array Uint8Array Float64Array module exports`.split(/\s+/);
 
-const BARRED = {
+const FORBIDDEN_GLOBALS = {
   clock: 'Date performance Temporal Intl',
   timer: 'setTimeout setInterval setImmediate clearTimeout clearInterval requestAnimationFrame',
   chance: 'crypto WeakRef FinalizationRegistry',
@@ -105,8 +113,10 @@ const BARRED = {
 } as const;
 
 /** Returns the diagnostic for a global that user code must not use, such as `Date` or `fetch`. Returns null for any other name. */
-export function barred(name: string): UnplacedSlip | null {
+export function diagnoseForbiddenGlobal(name: string): DiagnosticWithoutLine | null {
   if (name === 'require') return { kind: 'imports' };
-  const kind = (Object.keys(BARRED) as (keyof typeof BARRED)[]).find((one) => BARRED[one].split(/\s+/).includes(name));
+  const kind = (Object.keys(FORBIDDEN_GLOBALS) as (keyof typeof FORBIDDEN_GLOBALS)[]).find((one) =>
+    FORBIDDEN_GLOBALS[one].split(/\s+/).includes(name),
+  );
   return kind === undefined ? null : { kind, name };
 }

@@ -17,17 +17,25 @@ import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
 import { nearest } from '../base/nearest.ts';
 import type { WantedValue } from '../trace/code.ts';
-import { described, slip } from './guards.ts';
-import { entryOf, isRecord, isWhole, sameCommand, sameOwnEntry, snapshotIn, writtenOf } from './ownEntries.ts';
-import { lineOfField, packed, type OwnProcess, type OwnStep } from './ownProcess.ts';
-import { pack } from './packedValue.ts';
+import { describeValue, throwDiagnostic } from './guards.ts';
+import {
+  entryFromUserCode,
+  isRecord,
+  isWholeNumber,
+  isSameCommand,
+  isSameUserEntry,
+  parseUserSnapshot,
+  entryForUserCode,
+} from './ownEntries.ts';
+import { lineThatSetField, packOrThrowDiagnostic, type UserProcess, type UserStep } from './ownProcess.ts';
+import { packValue } from './packedValue.ts';
 
 const ROLES = ['follower', 'candidate', 'leader', 'preCandidate'];
 /** The fields that a disk write stores in dedicated slots. All other persistent fields are packed together. */
-const ON_DISK = ['currentTerm', 'votedFor', 'log', 'snapshot'];
+const STANDARD_DISK_FIELDS = ['currentTerm', 'votedFor', 'log', 'snapshot'];
 
-function badField(process: OwnProcess, field: string, wanted: WantedValue): never {
-  return slip({ kind: 'badField', field, value: described(process.node[field]), wanted }, lineOfField(process, field));
+function badField(process: UserProcess, field: string, wanted: WantedValue): never {
+  return throwDiagnostic({ kind: 'badField', field, value: describeValue(process.node[field]), wanted }, lineThatSetField(process, field));
 }
 
 /**
@@ -35,37 +43,40 @@ function badField(process: OwnProcess, field: string, wanted: WantedValue): neve
  * manually), applies commands, and updates the timers.
  * @throws UserCodeError
  */
-export function show(step: OwnStep): void {
+export function syncFromUserState(step: UserStep): void {
   const { process, now } = step;
   const { memory, node } = process;
   const { role: roleBefore, currentTerm: termBefore } = memory;
-  showPersistent(step);
-  const { role: said, commitIndex } = node;
-  if (typeof said !== 'string' || !ROLES.includes(said)) {
-    slip({ kind: 'badRole', value: described(said), near: nearest(String(said), ROLES.slice(0, 3)) }, lineOfField(process, 'role'));
+  syncPersistentState(step);
+  const { role: userRole, commitIndex } = node;
+  if (typeof userRole !== 'string' || !ROLES.includes(userRole)) {
+    throwDiagnostic(
+      { kind: 'badRole', value: describeValue(userRole), near: nearest(String(userRole), ROLES.slice(0, 3)) },
+      lineThatSetField(process, 'role'),
+    );
   }
-  if (!isWhole(commitIndex)) badField(process, 'commitIndex', 'whole');
-  if (!process.module.savesByHand && memory.own !== undefined) save(step);
+  if (!isWholeNumber(commitIndex)) badField(process, 'commitIndex', 'whole');
+  if (!process.module.savesByHand && memory.own !== undefined) savePersistentState(step);
   // In a cluster of one there is no message to hold back until a write is durable. The node's election and commits are delayed instead.
   const isAlone = process.peers.length === 0 && memory.writes.length > 0;
   // A commit also waits if the leader sent entries before saving them, because user code treats them as durable once `save()`
   // returns (dissertation §10.2.1).
   const isAheadOfDisk =
-    said === 'leader' && commitIndex > memory.durableIndex && memory.writes.some((write) => write.lastIndex >= commitIndex);
-  const waits = isAlone || (isAheadOfDisk && process.module.savesByHand);
-  let role = said as Role;
+    userRole === 'leader' && commitIndex > memory.durableIndex && memory.writes.some((write) => write.lastIndex >= commitIndex);
+  const waitsForDisk = isAlone || (isAheadOfDisk && process.module.savesByHand);
+  let role = userRole as Role;
   if (isAlone && role === 'leader' && memory.writes.some(({ selfVoteTerm }) => selfVoteTerm !== null)) role = 'candidate';
   else if (role === 'follower' && memory.config.learners.includes(memory.id)) role = 'learner';
   memory.role = role;
-  if (!waits || commitIndex <= memory.durableIndex) memory.commitIndex = commitIndex;
+  if (!waitsForDisk || commitIndex <= memory.durableIndex) memory.commitIndex = commitIndex;
   else if (termAt(memory.log, memory.durableIndex) === memory.currentTerm) memory.commitIndex = memory.durableIndex;
 
-  const isNew = role !== roleBefore || memory.currentTerm !== termBefore;
-  showLeader(step, isNew);
-  if (role === 'candidate' || role === 'preCandidate' || isNew) showVotes(step, isNew && role !== 'leader');
-  if (role === 'leader') showProgress(step, isNew);
-  if (process.unplaced.length > 0 && step.changed !== null) placeCommands(process, step.changed.from);
-  carryOut(step, waits ? memory.commitIndex : Infinity);
+  const isNewRoleOrTerm = role !== roleBefore || memory.currentTerm !== termBefore;
+  syncLeaderId(step, isNewRoleOrTerm);
+  if (role === 'candidate' || role === 'preCandidate' || isNewRoleOrTerm) syncVotes(step, isNewRoleOrTerm && role !== 'leader');
+  if (role === 'leader') syncProgress(step, isNewRoleOrTerm);
+  if (process.unplaced.length > 0 && step.logChange !== null) trackAppendedCommands(process, step.logChange.from);
+  executeOperations(step, waitsForDisk ? memory.commitIndex : Infinity);
 
   if (role === 'leader') {
     memory.electionDeadline = null;
@@ -73,13 +84,13 @@ export function show(step: OwnStep): void {
   } else if (roleBefore === 'leader') {
     memory.progress = {};
     memory.heartbeatDeadline = null;
-    if (!step.timerReset) startTimer(memory, now);
-    loseRequests(step);
+    if (!step.timerReset) startElectionTimer(memory, now);
+    abandonRequests(step);
   }
 }
 
 /** Starts a new, random election timeout. Does nothing on a node that isn't a voter. */
-export function startTimer(memory: RaftNode, now: LocalMs): void {
+export function startElectionTimer(memory: RaftNode, now: LocalMs): void {
   if (!memory.config.voters.includes(memory.id)) return;
   const [low, high] = memory.options.electionTimeoutMs;
   memory.electionTimeoutMs = nextMs(memory.prng, low, high);
@@ -90,25 +101,25 @@ export function startTimer(memory: RaftNode, now: LocalMs): void {
  * Validates the term, vote, snapshot and log in the user's state, and copies them to the `RaftNode`.
  * @throws UserCodeError
  */
-export function showPersistent(step: OwnStep): void {
+export function syncPersistentState(step: UserStep): void {
   const { process } = step;
   const { memory, node } = process;
   const { currentTerm, votedFor, log } = node;
-  if (!isWhole(currentTerm)) badField(process, 'currentTerm', 'whole');
+  if (!isWholeNumber(currentTerm)) badField(process, 'currentTerm', 'whole');
   if (votedFor && votedFor !== -1 && votedFor !== memory.votedFor && !memory.config.voters.includes(votedFor as NodeId)) {
     badField(process, 'votedFor', 'node');
   }
-  if (!Array.isArray(log) || log.length < process.module.base) badField(process, 'log', 'list');
+  if (!Array.isArray(log) || log.length < process.module.placeholderCount) badField(process, 'log', 'list');
   memory.currentTerm = currentTerm;
   memory.votedFor = typeof votedFor === 'string' && votedFor !== '' ? votedFor : null;
-  if (process.module.snapshots) showSnapshot(step);
-  showLog(step, log);
+  if (process.module.snapshots) syncSnapshot(step);
+  syncLog(step, log);
 }
 
-function showSnapshot(step: OwnStep): void {
+function syncSnapshot(step: UserStep): void {
   const { process } = step;
-  const { memory, written } = process;
-  const snapshot = snapshotIn(process.node['snapshot'], memory.snapshot);
+  const { memory, userEntries } = process;
+  const snapshot = parseUserSnapshot(process.node['snapshot'], memory.snapshot);
   if (snapshot === undefined) badField(process, 'snapshot', 'snapshot');
   if (snapshot === memory.snapshot) return;
   const { log } = memory;
@@ -116,43 +127,51 @@ function showSnapshot(step: OwnStep): void {
   // A snapshot older than the previous one is a bug that the checkers will report. It shifts the index of every entry, so the
   // whole log counts as changed.
   const gone = index < log.snapshotIndex ? Infinity : index - log.snapshotIndex;
-  if (gone === Infinity) noteChange(step, index + 1, null);
-  written.splice(0, gone);
+  if (gone === Infinity) recordLogChange(step, index + 1, null);
+  userEntries.splice(0, gone);
   memory.snapshot = snapshot;
   memory.log = { entries: log.entries.slice(gone), snapshotIndex: index, snapshotTerm: snapshot?.lastIncludedTerm ?? 0 };
 }
 
 /** Copies changes in the user's log array to the `RaftNode`. Replacing an entry by an equal one doesn't count as a change. */
-function showLog(step: OwnStep, log: unknown[]): void {
+function syncLog(step: UserStep, log: unknown[]): void {
   const { process } = step;
-  const { written, module, memory } = process;
-  const { base, constants } = module;
+  const { userEntries, module, memory } = process;
+  const { placeholderCount, constants } = module;
   const { entries, snapshotIndex } = memory.log;
-  const count = log.length - base;
-  const most = Math.min(count, written.length);
+  const count = log.length - placeholderCount;
+  const commonLength = Math.min(count, userEntries.length);
   let at = 0;
-  while (at < most && log[at + base] === written[at]) at += 1;
-  if (at === count && at === written.length) return;
+  while (at < commonLength && log[at + placeholderCount] === userEntries[at]) at += 1;
+  if (at === count && at === userEntries.length) return;
   for (; at < count; at += 1) {
     const index = snapshotIndex + at + 1;
-    const is = log[at + base];
+    const userEntry = log[at + placeholderCount];
     const old = entries[at];
-    const entry = packed(process, () => entryOf(is, index, constants), `node.log[${at + base}]`);
-    if (entry === null) slip({ kind: 'badEntry', index: at + base, value: described(is) }, lineOfField(process, 'log'));
-    if (old === undefined || !sameOwnEntry(old, entry)) {
-      noteChange(step, index, old?.term ?? null);
+    const entry = packOrThrowDiagnostic(
+      process,
+      () => entryFromUserCode(userEntry, index, constants),
+      `node.log[${at + placeholderCount}]`,
+    );
+    if (entry === null)
+      throwDiagnostic(
+        { kind: 'badEntry', index: at + placeholderCount, value: describeValue(userEntry) },
+        lineThatSetField(process, 'log'),
+      );
+    if (old === undefined || !isSameUserEntry(old, entry)) {
+      recordLogChange(step, index, old?.term ?? null);
       entries[at] = entry;
-      written[at] = writtenOf(entry, constants);
+      userEntries[at] = entryForUserCode(entry, constants);
     }
-    if (is !== written[at]) log[at + base] = written[at];
+    if (userEntry !== userEntries[at]) log[at + placeholderCount] = userEntries[at];
   }
-  if (count < entries.length) noteChange(step, snapshotIndex + count + 1, entries[count]?.term ?? null);
-  entries.length = written.length = count;
+  if (count < entries.length) recordLogChange(step, snapshotIndex + count + 1, entries[count]?.term ?? null);
+  entries.length = userEntries.length = count;
 }
 
-function noteChange(step: OwnStep, from: LogIndex, term: number | null): void {
+function recordLogChange(step: UserStep, from: LogIndex, term: number | null): void {
   const { process } = step;
-  if (step.changed === null || from < step.changed.from) step.changed = { from, term };
+  if (step.logChange === null || from < step.logChange.from) step.logChange = { from, term };
   if (from >= (process.saved.changedFrom ?? Infinity)) return;
   process.saved = { ...process.saved, changedFrom: from };
   process.memory.durableIndex = Math.min(process.memory.durableIndex, from - 1);
@@ -160,29 +179,29 @@ function noteChange(step: OwnStep, from: LogIndex, term: number | null): void {
 }
 
 /** Issues one disk write with all changes to the fields that user code declares persistent. Does nothing if none has changed. */
-export function save({ process, persist }: OwnStep): void {
+export function savePersistentState({ process, persist }: UserStep): void {
   const { memory, module, saved } = process;
-  const { persistent } = module;
+  const { persistentFields } = module;
   const { log } = memory;
   const currentTerm =
-    memory.currentTerm === saved.currentTerm || persistent.includes('currentTerm') ? memory.currentTerm : saved.currentTerm;
-  const votedFor = memory.votedFor === saved.votedFor || persistent.includes('votedFor') ? memory.votedFor : saved.votedFor;
-  const isHard = currentTerm !== saved.currentTerm || votedFor !== saved.votedFor;
-  const keepsLog = persistent.includes('log');
-  const snapshot = log.snapshotIndex > saved.snapshotIndex && (keepsLog || persistent.includes('snapshot')) ? memory.snapshot : null;
-  const fields = otherFields(process);
-  const hasNews = keepsLog && saved.changedFrom !== null;
-  if (!isHard && !hasNews && snapshot === null && fields === saved.fields) return;
+    memory.currentTerm === saved.currentTerm || persistentFields.includes('currentTerm') ? memory.currentTerm : saved.currentTerm;
+  const votedFor = memory.votedFor === saved.votedFor || persistentFields.includes('votedFor') ? memory.votedFor : saved.votedFor;
+  const hardStateChanged = currentTerm !== saved.currentTerm || votedFor !== saved.votedFor;
+  const keepsLog = persistentFields.includes('log');
+  const snapshot = log.snapshotIndex > saved.snapshotIndex && (keepsLog || persistentFields.includes('snapshot')) ? memory.snapshot : null;
+  const fields = packExtraFields(process);
+  const hasLogChanges = keepsLog && saved.changedFrom !== null;
+  if (!hardStateChanged && !hasLogChanges && snapshot === null && fields === saved.fields) return;
 
   const snapshotIndex = snapshot?.lastIncludedIndex ?? saved.snapshotIndex;
-  const from = hasNews ? Math.max(saved.changedFrom, saved.snapshotIndex + 1) : Infinity;
-  const last = Math.max(snapshotIndex, hasNews ? lastIndex(log) : saved.lastIndex);
+  const from = hasLogChanges ? Math.max(saved.changedFrom, saved.snapshotIndex + 1) : Infinity;
+  const last = Math.max(snapshotIndex, hasLogChanges ? lastIndex(log) : saved.lastIndex);
   const id = memory.nextWriteId;
   memory.nextWriteId += 1;
-  memory.writes.push({ id, lastIndex: last, selfVoteTerm: isHard && votedFor === memory.id ? currentTerm : null });
+  memory.writes.push({ id, lastIndex: last, selfVoteTerm: hardStateChanged && votedFor === memory.id ? currentTerm : null });
   const write = {
     id,
-    hardState: isHard ? { currentTerm, votedFor } : null,
+    hardState: hardStateChanged ? { currentTerm, votedFor } : null,
     truncateFrom: from <= saved.lastIndex ? from : null,
     snapshot,
     append: log.entries.slice(Math.max(from, snapshotIndex + 1) - log.snapshotIndex - 1),
@@ -191,30 +210,30 @@ export function save({ process, persist }: OwnStep): void {
   process.saved = { currentTerm, votedFor, lastIndex: last, snapshotIndex, changedFrom: keepsLog ? null : saved.changedFrom, fields };
 }
 
-function otherFields(process: OwnProcess): OwnProcess['saved']['fields'] {
+function packExtraFields(process: UserProcess): UserProcess['saved']['fields'] {
   const { module, node, saved } = process;
   let fields: Record<string, unknown> | null = null;
-  for (const field of module.persistent) {
-    if (!ON_DISK.includes(field) || (field === 'snapshot' && !module.snapshots)) (fields ??= {})[field] = node[field];
+  for (const field of module.persistentFields) {
+    if (!STANDARD_DISK_FIELDS.includes(field) || (field === 'snapshot' && !module.snapshots)) (fields ??= {})[field] = node[field];
   }
-  return fields === null ? saved.fields : packed(process, () => pack(fields, module.constants, saved.fields));
+  return fields === null ? saved.fields : packOrThrowDiagnostic(process, () => packValue(fields, module.constants, saved.fields));
 }
 
 /** Infers `leaderId` from the messages that the node receives, because user code may give the field another name or omit it. */
-function showLeader({ process: { memory }, heard }: OwnStep, isNew: boolean): void {
-  const leads = heard?.type === 'AppendEntries' || heard?.type === 'InstallSnapshot';
+function syncLeaderId({ process: { memory }, inbound }: UserStep, isNewRoleOrTerm: boolean): void {
+  const leads = inbound?.type === 'AppendEntries' || inbound?.type === 'InstallSnapshot';
   if (memory.role === 'leader') memory.leaderId = memory.id;
-  else if (leads && heard.term === memory.currentTerm && memory.role !== 'candidate') memory.leaderId = heard.from;
-  else if (isNew) memory.leaderId = null;
+  else if (leads && inbound.term === memory.currentTerm && memory.role !== 'candidate') memory.leaderId = inbound.from;
+  else if (isNewRoleOrTerm) memory.leaderId = null;
 }
 
 /** Updates a candidate's votes from the replies that it receives, and from the user's `votes` field if there is one. */
-function showVotes({ process: { memory, node }, heard }: OwnStep, isNew: boolean): void {
-  if (isNew) memory.votes = {};
+function syncVotes({ process: { memory, node }, inbound }: UserStep, isNewRoleOrTerm: boolean): void {
+  if (isNewRoleOrTerm) memory.votes = {};
   if (memory.role === 'follower' || memory.role === 'learner') return;
   const { votes } = node;
-  const isAnswer = heard?.type === (memory.role === 'preCandidate' ? 'PreVoteReply' : 'RequestVoteReply');
-  if (isAnswer && heard.forTerm >= memory.currentTerm) memory.votes[heard.from] ||= heard.voteGranted;
+  const isVoteReply = inbound?.type === (memory.role === 'preCandidate' ? 'PreVoteReply' : 'RequestVoteReply');
+  if (isVoteReply && inbound.forTerm >= memory.currentTerm) memory.votes[inbound.from] ||= inbound.voteGranted;
   if (memory.votedFor === memory.id || memory.role === 'preCandidate') memory.votes[memory.id] = true;
   if (!(votes instanceof Set) && !Array.isArray(votes)) return;
   for (const id of votes as Iterable<NodeId>) if (memory.config.voters.includes(id)) memory.votes[id] = true;
@@ -222,20 +241,20 @@ function showVotes({ process: { memory, node }, heard }: OwnStep, isNew: boolean
 
 function numberFor(table: unknown, peer: NodeId): number | null {
   const value: unknown = table instanceof Map ? table.get(peer) : isRecord(table) ? table[peer] : null;
-  return isWhole(value) ? value : null;
+  return isWholeNumber(value) ? value : null;
 }
 
 /** Copies `nextIndex` and `matchIndex` from the user's state, or infers them from the messages if the code names them differently. */
-function showProgress({ process, heard, now, sendNow, sendAfterPersist }: OwnStep, isNew: boolean): void {
+function syncProgress({ process, inbound, now, sendNow, sendAfterPersist }: UserStep, isNewRoleOrTerm: boolean): void {
   const { memory, node, peers } = process;
-  if (isNew) memory.progress = {};
+  if (isNewRoleOrTerm) memory.progress = {};
   for (const peer of peers) {
-    const progress = (memory.progress[peer] ??= firstProgress(memory, now));
+    const progress = (memory.progress[peer] ??= initialProgress(memory, now));
     let acked = 0;
-    if (heard?.from === peer && 'forTerm' in heard && heard.forTerm === memory.currentTerm) {
+    if (inbound?.from === peer && 'forTerm' in inbound && inbound.forTerm === memory.currentTerm) {
       progress.heardAt = now;
-      if (heard.type === 'AppendEntriesReply' && heard.success) acked = heard.matchIndex;
-      if (heard.type === 'InstallSnapshotReply' && heard.installed) acked = heard.lastIncludedIndex;
+      if (inbound.type === 'AppendEntriesReply' && inbound.success) acked = inbound.matchIndex;
+      if (inbound.type === 'InstallSnapshotReply' && inbound.installed) acked = inbound.lastIncludedIndex;
     }
     progress.matchIndex = numberFor(node['matchIndex'], peer) ?? Math.max(progress.matchIndex, acked);
     let next = numberFor(node['nextIndex'], peer);
@@ -243,12 +262,12 @@ function showProgress({ process, heard, now, sendNow, sendAfterPersist }: OwnSte
       const sent = [...sendNow, ...sendAfterPersist].findLast(({ to }) => to === peer);
       next = Math.max(progress.matchIndex + 1, sent?.type === 'AppendEntries' ? sent.prevLogIndex + 1 : progress.nextIndex);
     }
-    if (next < progress.nextIndex && !isNew) progress.rollbacks += 1;
+    if (next < progress.nextIndex && !isNewRoleOrTerm) progress.rollbacks += 1;
     progress.nextIndex = next;
   }
 }
 
-function firstProgress({ log }: RaftNode, now: LocalMs): Progress {
+function initialProgress({ log }: RaftNode, now: LocalMs): Progress {
   const unused = { inflight: [], snapshotIndex: 0, snapshotOffset: 0, ackedRound: 0, recovery: null };
   return { nextIndex: lastIndex(log) + 1, matchIndex: 0, state: 'stream', rollbacks: 0, heardAt: now, sentAgainAt: now, ...unused };
 }
@@ -257,50 +276,50 @@ function firstProgress({ log }: RaftNode, now: LocalMs): Progress {
  * Matches accepted client commands to the entries appended from index `from` onwards, so that each client gets its reply when its
  * entry is applied.
  */
-function placeCommands(process: OwnProcess, from: LogIndex): void {
+function trackAppendedCommands(process: UserProcess, from: LogIndex): void {
   const { memory } = process;
   const fresh = memory.log.entries.slice(Math.max(0, from - memory.log.snapshotIndex - 1));
   process.unplaced = process.unplaced.filter(({ request, command }) => {
-    const at = fresh.findIndex((entry) => sameCommand(entry.command, command));
+    const at = fresh.findIndex((entry) => isSameCommand(entry.command, command));
     for (const { index, term } of at < 0 ? [] : fresh.splice(at, 1)) memory.proposals.push({ request, index, term });
     return at < 0;
   });
 }
 
 /** Executes the queued `apply` and `restore` calls on the state machine, up to log index `upTo`. */
-function carryOut(step: OwnStep, upTo: LogIndex): void {
+function executeOperations(step: UserStep, upTo: LogIndex): void {
   const { process } = step;
   const { memory, orders } = process;
   let done = 0;
-  for (const order of orders) {
-    if ('restore' in order) {
-      const { dict, sessions } = decodeState(order.restore);
+  for (const operation of orders) {
+    if ('restore' in operation) {
+      const { dict, sessions } = decodeState(operation.restore);
       Object.assign(memory, { dict, sessions });
-      process.applied = order.restore.lastIncludedIndex;
+      process.applied = operation.restore.lastIncludedIndex;
       process.changes += 1;
     } else {
-      if (!sameCommand(entryAt(memory.log, process.applied + 1)?.command, order.apply))
-        passOver(step, Math.min(upTo, memory.commitIndex), order.apply);
+      if (!isSameCommand(entryAt(memory.log, process.applied + 1)?.command, operation.apply))
+        applySkippedEntries(step, Math.min(upTo, memory.commitIndex), operation.apply);
       if (process.applied >= upTo) break;
-      applyNext(step, order.apply);
+      applyNext(step, operation.apply);
     }
     done += 1;
   }
   if (done > 0) process.orders = orders.slice(done);
   const { lastApplied } = process.node;
-  passOver(step, Math.min(upTo, isWhole(lastApplied) ? lastApplied : memory.commitIndex));
-  memory.lastApplied = isWhole(lastApplied) ? Math.min(lastApplied, upTo) : process.applied;
+  applySkippedEntries(step, Math.min(upTo, isWholeNumber(lastApplied) ? lastApplied : memory.commitIndex));
+  memory.lastApplied = isWholeNumber(lastApplied) ? Math.min(lastApplied, upTo) : process.applied;
 }
 
 /**
  * Applies the entries that user code may skip because they have no effect: no-ops and retried commands. Stops at an entry whose
  * command is `applied`, the one that the code applies next, since the code evidently hasn't skipped it.
  */
-function passOver(step: OwnStep, upTo: LogIndex, applied?: Command): void {
+function applySkippedEntries(step: UserStep, upTo: LogIndex, applied?: Command): void {
   const { process } = step;
   while (process.applied < upTo) {
     const command = entryAt(process.memory.log, process.applied + 1)?.command;
-    if (command === undefined || sameCommand(command, applied) || (command !== null && !isRepeated(process.memory, command))) return;
+    if (command === undefined || isSameCommand(command, applied) || (command !== null && !isRepeated(process.memory, command))) return;
     applyNext(step, command);
   }
 }
@@ -310,7 +329,7 @@ function isRepeated({ sessions }: RaftNode, command: Command): boolean {
   return (command.seq ?? 0) <= (sessions.get(command.client ?? '')?.seq ?? -1);
 }
 
-function applyNext(step: OwnStep, command: Command): void {
+function applyNext(step: UserStep, command: Command): void {
   const { process } = step;
   const { memory } = process;
   const index = (process.applied += 1);
@@ -320,23 +339,23 @@ function applyNext(step: OwnStep, command: Command): void {
   step.notes = applying.notes;
   if (!memory.proposals.some((proposal) => proposal.index === index)) return;
   for (const { request, term } of memory.proposals.filter((proposal) => proposal.index === index)) {
-    if (termAt(memory.log, index) !== term) lose(step, request, index);
+    if (termAt(memory.log, index) !== term) abandonRequest(step, request, index);
     else step.replies.push({ request, status: refused === null ? 'ok' : 'refused', result, reason: refused, leader: memory.leaderId });
   }
   memory.proposals = memory.proposals.filter((proposal) => proposal.index !== index);
 }
 
 /** Replies "unknown" to all pending requests, because a leader that steps down can't know whether they will be committed (paper §8). */
-function loseRequests(step: OwnStep): void {
+function abandonRequests(step: UserStep): void {
   const { process } = step;
   const { memory } = process;
-  for (const { request, index } of memory.proposals) lose(step, request, index);
-  for (const { request } of process.unplaced) lose(step, request, lastIndex(memory.log) + 1);
+  for (const { request, index } of memory.proposals) abandonRequest(step, request, index);
+  for (const { request } of process.unplaced) abandonRequest(step, request, lastIndex(memory.log) + 1);
   memory.proposals = [];
   if (process.unplaced.length > 0) process.unplaced = [];
 }
 
-function lose(step: OwnStep, request: RequestId, index: LogIndex): void {
+function abandonRequest(step: UserStep, request: RequestId, index: LogIndex): void {
   const { id: node, leaderId: leader } = step.process.memory;
   addNote(step, note('proposalLost', 'leaderLost', { request, index }));
   step.replies.push({ request, status: 'unknown', result: null, reason: { kind: 'leadLostBeforeApplied', node, index }, leader });

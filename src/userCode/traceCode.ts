@@ -13,46 +13,46 @@ import { Simulation } from '../simulation/simulation.ts';
 import type { CodeMark, CodeSlip, CodeTrace, CodeValue } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';
-import { cut, described, guard, guards, Slipped } from './guards.ts';
-import { loadText, onceEach, printing, raftOf, type LoadedCode, type OwnFields } from './loadCode.ts';
-import { isTermName, MarkingRewriter, type MarkPlace } from './markedText.ts';
-import { commandIn, isRecord, isWhole } from './ownEntries.ts';
-import { watching, type StepWatcher } from './ownNode.ts';
-import { ruleIn } from './ownRule.ts';
-import { CodeProgram } from './runCode.ts';
+import { truncateText, describeValue, runtimeState, runtimeChecks, UserCodeError } from './guards.ts';
+import { loadSource, memoizeBySource, consoleOutput, createRaftModule, type LoadedUserCode, type UserObject } from './loadCode.ts';
+import { looksLikeTermName, TracingInstrumenter, type TracePoint } from './markedText.ts';
+import { extractCommand, isRecord, isWholeNumber } from './ownEntries.ts';
+import { stepObserver, type UserStepObserver } from './ownNode.ts';
+import { extractUserRule } from './ownRule.ts';
+import { UserCodeProgram } from './runCode.ts';
 
-type Place<Is extends MarkPlace['is']> = Extract<MarkPlace, { is: Is }>;
-type Unplaced<Mark> = Mark extends unknown ? Omit<Mark, 'line' | 'round'> : never;
+type TracePointOf<Is extends TracePoint['is']> = Extract<TracePoint, { is: Is }>;
+type WithoutPosition<Mark> = Mark extends unknown ? Omit<Mark, 'line' | 'round'> : never;
 
-const MARKS_MAX = 2000;
-const STATEMENTS_MAX = 5000;
+const MAX_MARKS = 2000;
+const MAX_STATEMENTS = 5000;
 
 /** Formats a value for display beside the code. */
-function valueOf(value: unknown, isTerm = false): CodeValue {
-  if (isTerm && isWhole(value)) return { text: String(value), term: value };
-  return { text: cut(shortly(value), 60) };
+function toCodeValue(value: unknown, isTerm = false): CodeValue {
+  if (isTerm && isWholeNumber(value)) return { text: String(value), term: value };
+  return { text: truncateText(formatBriefly(value), 60) };
 }
 
-function shortly(value: unknown): string {
+function formatBriefly(value: unknown): string {
   if (typeof value === 'string') return value === '' ? "''" : value;
   if (Array.isArray(value) && value.length > 0 && value.every((one) => isRecord(one) && 'term' in one)) {
     return value.length === 1 ? '1 entry' : `${value.length} entries`;
   }
-  const command = commandIn(value, 2);
+  const command = extractCommand(value, 2);
   const [operation] = Object.entries(command ?? {}).filter(([key]) => key !== 'client' && key !== 'seq');
-  return operation === undefined ? described(value).replaceAll("'", '') : [operation[0], operation[1]].flat().map(String).join(' ');
+  return operation === undefined ? describeValue(value).replaceAll("'", '') : [operation[0], operation[1]].flat().map(String).join(' ');
 }
 
 /** Formats the node's fields, flattened by one level, as in `nextIndex.S2`. The log is compared separately. */
-function fieldsOf(node: OwnFields): Map<string, CodeValue> {
+function formatFields(node: UserObject): Map<string, CodeValue> {
   const fields = new Map<string, CodeValue>();
   for (const [name, value] of Object.entries(node)) {
     const isTable = value instanceof Map || (isRecord(value) && Object.getPrototypeOf(value) === Object.prototype);
     if (name === 'log' && Array.isArray(value)) continue;
-    if (!isTable) fields.set(name, valueOf(value, isTermName(name)));
+    if (!isTable) fields.set(name, toCodeValue(value, looksLikeTermName(name)));
     else {
       const inner = value instanceof Map ? [...(value as Map<unknown, unknown>)] : Object.entries(value);
-      for (const [key, item] of inner.slice(0, 64)) fields.set(`${name}.${String(key)}`, valueOf(item, isTermName(String(key))));
+      for (const [key, item] of inner.slice(0, 64)) fields.set(`${name}.${String(key)}`, toCodeValue(item, looksLikeTermName(String(key))));
     }
   }
   return fields;
@@ -67,16 +67,16 @@ interface Branch {
 }
 
 /** Collects the marks of one traced step, and works out which condition decided its result. */
-class Recording implements StepWatcher {
+class TraceRecorder implements UserStepObserver {
   readonly handlers: string[] = [];
   readonly marks: CodeMark[] = [];
   readonly rounds = new Map<number, number>();
-  cut = false;
+  isTruncated = false;
   #statements = 0;
   /** The line that is executing. */
   #line = 0;
-  readonly #runs = new Map<MarkPlace, number>();
-  #node: OwnFields = {};
+  readonly #runs = new Map<TracePoint, number>();
+  #node: UserObject = {};
   #fields = new Map<string, CodeValue>();
   #log: unknown[] = [];
   /** The name of the handler that is about to be entered. */
@@ -86,57 +86,58 @@ class Recording implements StepWatcher {
    * the `if` that preceded the latest change of role or of a leader's commit index.
    */
   #branches: Branch[] = [];
-  #lastPart: number | null = null;
-  #turning: Branch | null = null;
+  #lastOperand: number | null = null;
+  #stateChangingBranch: Branch | null = null;
   #decidedBefore: number | null = null;
   /** Maps a variable, or in the next field an operand, to the mark of the operand that gave it its value. */
-  readonly #ofVariable = new Map<number, number>();
-  readonly #ofPart = new Map<number, number>();
+  readonly #originOfVariable = new Map<number, number>();
+  readonly #originOfOperand = new Map<number, number>();
 
-  calls(handler: string, node: OwnFields): void {
-    this.#decidedBefore = this.decided();
+  onHandlerCall(handler: string, node: UserObject): void {
+    this.#decidedBefore = this.findDecidingMark();
     this.handlers.push(handler);
     this.#calling = handler;
     this.#node = node;
-    this.#fields = fieldsOf(node);
+    this.#fields = formatFields(node);
     this.#log = Array.isArray(node['log']) ? (node['log'] as unknown[]).slice() : [];
     this.#branches = [];
-    this.#lastPart = this.#turning = null;
+    this.#lastOperand = this.#stateChangingBranch = null;
   }
 
-  sends(message: Message): void {
+  onSend(message: Message): void {
     this.add({ kind: 'sent', message });
   }
 
-  does(what: Extract<CodeMark, { kind: 'did' }>['what'], value?: unknown): void {
-    this.add({ kind: 'did', what, value: value === undefined ? null : valueOf(value) });
+  onAction(what: Extract<CodeMark, { kind: 'did' }>['what'], value?: unknown): void {
+    this.add({ kind: 'did', what, value: value === undefined ? null : toCodeValue(value) });
   }
 
-  add(mark: Unplaced<CodeMark>, line = guard.line): number | null {
-    this.cut ||= this.marks.length >= MARKS_MAX;
-    return this.cut ? null : this.marks.push({ line, round: this.rounds.get(line) ?? 1, ...mark }) - 1;
+  add(mark: WithoutPosition<CodeMark>, line = runtimeState.line): number | null {
+    this.isTruncated ||= this.marks.length >= MAX_MARKS;
+    return this.isTruncated ? null : this.marks.push({ line, round: this.rounds.get(line) ?? 1, ...mark }) - 1;
   }
 
   /** Counts an execution. A line's count is that of its most frequently executed statement. */
-  #ran(place: Place<'statement' | 'function'>): void {
-    const runs = (this.#runs.get(place) ?? 0) + 1;
-    this.#runs.set(place, runs);
-    for (const line of place.lines) this.rounds.set(line, Math.max(runs, this.rounds.get(line) ?? 0));
+  #countExecution(point: TracePointOf<'statement' | 'function'>): void {
+    const runs = (this.#runs.get(point) ?? 0) + 1;
+    this.#runs.set(point, runs);
+    for (const line of point.lines) this.rounds.set(line, Math.max(runs, this.rounds.get(line) ?? 0));
   }
 
   /**
    * Compares the node's state with the previous comparison, and attributes any differences to `line`. This detects `push` and
    * `add` as well as assignments.
    */
-  look(line: number): void {
-    this.cut ||= (this.#statements += 1) > STATEMENTS_MAX;
-    if (this.cut || line === 0) return;
-    const fields = fieldsOf(this.#node);
+  recordChanges(line: number): void {
+    this.isTruncated ||= (this.#statements += 1) > MAX_STATEMENTS;
+    if (this.isTruncated || line === 0) return;
+    const fields = formatFields(this.#node);
     for (const [field, to] of fields) {
       const from = this.#fields.get(field) ?? { text: 'undefined' };
       if (from.text === to.text) continue;
       this.add({ kind: 'set', field, from, to }, line);
-      if (field === 'role' || (field === 'commitIndex' && this.#node['role'] === 'leader')) this.#turning = this.#branches.at(-1) ?? null;
+      if (field === 'role' || (field === 'commitIndex' && this.#node['role'] === 'leader'))
+        this.#stateChangingBranch = this.#branches.at(-1) ?? null;
     }
     this.#fields = fields;
     const { log } = this.#node;
@@ -145,22 +146,27 @@ class Recording implements StepWatcher {
     this.#log = (log as unknown[]).slice();
     const isReplaced = old.length === log.length;
     this.add(
-      { kind: 'set', field: isReplaced ? 'log' : 'log.length', from: endOf(old, isReplaced), to: endOf(this.#log, isReplaced) },
+      {
+        kind: 'set',
+        field: isReplaced ? 'log' : 'log.length',
+        from: formatLogEnd(old, isReplaced),
+        to: formatLogEnd(this.#log, isReplaced),
+      },
       line,
     );
   }
 
-  at(place: Place<'statement'>): void {
-    this.look(this.#line);
-    this.#line = place.line;
-    this.#ran(place);
+  onStatement(point: TracePointOf<'statement'>): void {
+    this.recordChanges(this.#line);
+    this.#line = point.line;
+    this.#countExecution(point);
   }
 
-  entered(place: Place<'function'>, values: readonly unknown[]): void {
-    this.look(this.#line);
-    this.#ran(place);
+  onFunctionEntry(point: TracePointOf<'function'>, values: readonly unknown[]): void {
+    this.recordChanges(this.#line);
+    this.#countExecution(point);
     if (this.#calling === null) return;
-    const named = place.names.flatMap((name, at): [string, unknown][] => {
+    const named = point.names.flatMap((name, at): [string, unknown][] => {
       const value = values[at];
       if (value === this.#node) return [];
       return isRecord(value) && 'from' in value && 'type' in value
@@ -168,22 +174,26 @@ class Recording implements StepWatcher {
         : [[name, value]];
     });
     this.add(
-      { kind: 'called', name: this.#calling, values: named.map(([name, value]) => ({ name, ...valueOf(value, isTermName(name)) })) },
-      place.line,
+      {
+        kind: 'called',
+        name: this.#calling,
+        values: named.map(([name, value]) => ({ name, ...toCodeValue(value, looksLikeTermName(name)) })),
+      },
+      point.line,
     );
     this.#calling = null;
   }
 
-  left(from: number): void {
-    this.look(this.#line);
+  onFunctionExit(from: number): void {
+    this.recordChanges(this.#line);
     this.#line = from;
   }
 
-  part(mark: Unplaced<CodeMark>, line: number, origin: number | undefined): void {
+  addOperand(mark: WithoutPosition<CodeMark>, line: number, origin: number | undefined): void {
     const at = this.add(mark, line);
     if (at === null) return;
-    if (origin !== undefined) this.#ofPart.set(at, origin);
-    this.#lastPart = at;
+    if (origin !== undefined) this.#originOfOperand.set(at, origin);
+    this.#lastOperand = at;
   }
 
   /**
@@ -191,20 +201,20 @@ class Recording implements StepWatcher {
    * number `since`.
    */
   originOf(variable: number | null, since: number): number | undefined {
-    if (variable !== null) return this.#ofVariable.get(variable);
-    return this.#lastPart !== null && this.#lastPart >= since ? this.#lastPart : undefined;
+    if (variable !== null) return this.#originOfVariable.get(variable);
+    return this.#lastOperand !== null && this.#lastOperand >= since ? this.#lastOperand : undefined;
   }
 
-  named(variable: number, since: number, value: unknown): void {
+  onVariable(variable: number, since: number, value: unknown): void {
     const origin = typeof value === 'boolean' ? this.originOf(null, since) : undefined;
-    if (origin === undefined) this.#ofVariable.delete(variable);
-    else this.#ofVariable.set(variable, origin);
+    if (origin === undefined) this.#originOfVariable.delete(variable);
+    else this.#originOfVariable.set(variable, origin);
   }
 
-  branched({ line, of, leaves }: Place<'condition'>, result: boolean): void {
-    const part = this.#lastPart;
+  onBranch({ line, of, leaves }: TracePointOf<'condition'>, result: boolean): void {
+    const part = this.#lastOperand;
     if (this.add({ kind: 'branched', result }, this.marks[part ?? -1]?.line ?? line) === null || part === null) return;
-    if (of === 'if') this.#branches.push({ part, depth: guard.depth, hasLeft: leaves && result });
+    if (of === 'if') this.#branches.push({ part, depth: runtimeState.depth, hasLeft: leaves && result });
   }
 
   /**
@@ -214,22 +224,23 @@ class Recording implements StepWatcher {
    * that, the last one in the handler itself. It then follows variables and calls back to the comparison that produced the value.
    * For `if (voteGranted)` with `voteGranted = isFree && isUpToDate`, that may be the comparison of log terms in `isUpToDate`.
    */
-  decided(): number | null {
+  findDecidingMark(): number | null {
     const last = this.#branches.at(-1);
-    const branch = this.#turning ?? (last?.hasLeft === true ? last : this.#branches.findLast(({ depth }) => depth === 1)) ?? last;
-    let part = branch?.part ?? this.#lastPart;
+    const branch =
+      this.#stateChangingBranch ?? (last?.hasLeft === true ? last : this.#branches.findLast(({ depth }) => depth === 1)) ?? last;
+    let part = branch?.part ?? this.#lastOperand;
     if (part === null) return this.#decidedBefore;
-    for (let origin = this.#ofPart.get(part); origin !== undefined; origin = this.#ofPart.get(part)) part = origin;
+    for (let origin = this.#originOfOperand.get(part); origin !== undefined; origin = this.#originOfOperand.get(part)) part = origin;
     return part;
   }
 }
 
-function endOf(log: readonly unknown[], byTerm: boolean): CodeValue {
+function formatLogEnd(log: readonly unknown[], byTerm: boolean): CodeValue {
   const last = log.at(-1);
-  return byTerm && isRecord(last) ? valueOf(last['term'], true) : valueOf(log.length);
+  return byTerm && isRecord(last) ? toCodeValue(last['term'], true) : toCodeValue(log.length);
 }
 
-let recording: Recording | null = null;
+let activeRecorder: TraceRecorder | null = null;
 
 const compare: Readonly<Record<string, (a: never, b: never) => boolean>> = {
   '<': (a, b) => a < b,
@@ -248,63 +259,63 @@ const compare: Readonly<Record<string, (a: never, b: never) => boolean>> = {
  * The functions that trace points call. Generated source refers to each one as `$$` plus its key, so the keys must match the
  * strings in tracePoints.ts.
  */
-const hooks = {
-  at: (place: Place<'statement'>) => recording?.at(place),
-  entered: (place: Place<'function'>, values: readonly unknown[]) => recording?.entered(place, values),
+const traceHooks = {
+  at: (point: TracePointOf<'statement'>) => activeRecorder?.onStatement(point),
+  entered: (point: TracePointOf<'function'>, values: readonly unknown[]) => activeRecorder?.onFunctionEntry(point, values),
   leave(from: number): void {
-    recording?.left(from);
-    guards.leave(from);
+    activeRecorder?.onFunctionExit(from);
+    runtimeChecks.leave(from);
   },
-  count: () => recording?.marks.length ?? 0,
-  compared({ line, text, operator, ofTerms }: Place<'comparison'>, left: never, right: never): boolean {
+  count: () => activeRecorder?.marks.length ?? 0,
+  compared({ line, text, operator, ofTerms }: TracePointOf<'comparison'>, left: never, right: never): boolean {
     const result = compare[operator]?.(left, right) ?? false;
-    if (recording?.cut === false) {
-      recording.part(
-        { kind: 'compared', text, left: valueOf(left, ofTerms), operator, right: valueOf(right, ofTerms), result },
+    if (activeRecorder?.isTruncated === false) {
+      activeRecorder.addOperand(
+        { kind: 'compared', text, left: toCodeValue(left, ofTerms), operator, right: toCodeValue(right, ofTerms), result },
         line,
         undefined,
       );
     }
     return result;
   },
-  tested({ line, text, negated, ofTerms, variable }: Place<'part'>, since: number, value: unknown): unknown {
-    if (recording?.cut === false) {
+  tested({ line, text, negated, ofTerms, variable }: TracePointOf<'part'>, since: number, value: unknown): unknown {
+    if (activeRecorder?.isTruncated === false) {
       const result = Boolean(value) !== negated;
       // `!isFree` inverts the variable's value, so the negation itself counts as the deciding operand.
-      const origin = negated && variable !== null ? undefined : recording.originOf(variable, since);
-      recording.part({ kind: 'tested', text, value: valueOf(value, ofTerms), result }, line, origin);
+      const origin = negated && variable !== null ? undefined : activeRecorder.originOf(variable, since);
+      activeRecorder.addOperand({ kind: 'tested', text, value: toCodeValue(value, ofTerms), result }, line, origin);
     }
     return negated ? !value : value;
   },
-  named({ variable }: Place<'variable'>, since: number, value: unknown): unknown {
-    recording?.named(variable, since, value);
+  named({ variable }: TracePointOf<'variable'>, since: number, value: unknown): unknown {
+    activeRecorder?.onVariable(variable, since, value);
     return value;
   },
-  branched(place: Place<'condition'>, value: unknown): unknown {
-    recording?.branched(place, Boolean(value));
+  branched(point: TracePointOf<'condition'>, value: unknown): unknown {
+    activeRecorder?.onBranch(point, Boolean(value));
     return value;
   },
 };
 
-const loadMarked = onceEach((text): LoadedCode => {
-  const places: MarkPlace[] = [];
-  const during = recording;
-  recording = null;
+const loadTracedSource = memoizeBySource((text): LoadedUserCode => {
+  const places: TracePoint[] = [];
+  const outerRecorder = activeRecorder;
+  activeRecorder = null;
   try {
-    return loadText(text, (source) => new MarkingRewriter(source, places), { ...hooks, places });
+    return loadSource(text, (source) => new TracingInstrumenter(source, places), { ...traceHooks, places });
   } finally {
-    recording = during;
+    activeRecorder = outerRecorder;
   }
 });
 
-const loader = {
-  raft: onceEach((text) => raftOf(loadMarked(text))),
+const tracingLoader = {
+  raft: memoizeBySource((text) => createRaftModule(loadTracedSource(text))),
   rule(text: string, rule: string) {
-    const answer = ruleIn(loadMarked(text), rule);
+    const answer = extractUserRule(loadTracedSource(text), rule);
     return (...args: unknown[]): unknown => {
-      recording?.calls(rule, {});
+      activeRecorder?.onHandlerCall(rule, {});
       const value = answer(...args);
-      recording?.add({ kind: 'returned', value: valueOf(value) }, [...recording.rounds.keys()].at(-1));
+      activeRecorder?.add({ kind: 'returned', value: toCodeValue(value) }, [...activeRecorder.rounds.keys()].at(-1));
       return value;
     };
   },
@@ -314,50 +325,53 @@ const loader = {
  * Runs `input` on a copy of `node`, and returns what each line of its user code did. Returns null if the node runs no user code.
  * `rules` are the cluster's rules, which matter when the user code replaces only one of them.
  */
-export function traceStep(node: Readonly<RaftNode>, input: NodeInput, rules: Rules = paperRules): CodeTrace | null {
+export function traceUserStep(node: Readonly<RaftNode>, input: NodeInput, rules: Rules = paperRules): CodeTrace | null {
   const code = input.code ?? node.code;
   if (code === undefined) return null;
-  const heard = new Recording();
-  let slip: CodeSlip | null = null;
-  recording = watching.by = heard;
-  printing.to = (values) =>
-    heard.add({ kind: 'printed', text: cut(values.map((one) => (typeof one === 'string' ? one : described(one))).join(' '), 200) });
+  const recorder = new TraceRecorder();
+  let diagnostic: CodeSlip | null = null;
+  activeRecorder = stepObserver.current = recorder;
+  consoleOutput.listener = (values) =>
+    recorder.add({
+      kind: 'printed',
+      text: truncateText(values.map((one) => (typeof one === 'string' ? one : describeValue(one))).join(' '), 200),
+    });
   try {
-    new CodeProgram(code, rules, loader).step(cloneNode(node), input);
+    new UserCodeProgram(code, rules, tracingLoader).step(cloneNode(node), input);
   } catch (error) {
     // Other errors are ignored: the core may throw because of what a user's rule returned, and the trace up to there is still valid.
-    if (error instanceof Slipped) slip = error.slip;
+    if (error instanceof UserCodeError) diagnostic = error.slip;
   } finally {
-    recording = watching.by = printing.to = null;
+    activeRecorder = stepObserver.current = consoleOutput.listener = null;
   }
-  const lines = [...heard.rounds].map(([line, rounds]) => ({ line, rounds }));
+  const lines = [...recorder.rounds].map(([line, rounds]) => ({ line, rounds }));
   return {
     node: node.id,
     text: code.text,
-    handlers: heard.handlers,
+    handlers: recorder.handlers,
     lines,
-    marks: heard.marks,
-    decided: heard.decided(),
-    cut: heard.cut,
-    slip,
+    marks: recorder.marks,
+    decided: recorder.findDecidingMark(),
+    cut: recorder.isTruncated,
+    slip: diagnostic,
   };
 }
 
 /** Traces the user code in the next event of `simulation`, without advancing it. Returns null if that event runs no user code. */
-export function traceNext(simulation: Simulation): CodeTrace | null {
+export function traceNextEvent(simulation: Simulation): CodeTrace | null {
   const copy = Simulation.restore(simulation.checkpoint());
   const work = copy.next(Infinity);
   if (work?.op !== 'step') return null;
   const node = copy.observed.find(({ id }) => id === work.id)?.node as RaftNode;
-  return traceStep(node, work.input, rulesWith(simulation.setup.cluster.bugs));
+  return traceUserStep(node, work.input, rulesWith(simulation.setup.cluster.bugs));
 }
 
 /**
  * Replays `run` up to `event`, and traces the user code in that event. Returns null if it runs none. The thread must have called
  * `allowCode`.
  */
-export function traceEvent(run: Run, event: EventId): CodeTrace | null {
+export function traceUserCodeAt(run: Run, event: EventId): CodeTrace | null {
   const { simulation, host } = beginInline(run, run.commands);
   runEvents(simulation, host, event - 1);
-  return simulation.eventCount === event - 1 ? traceNext(simulation) : null;
+  return simulation.eventCount === event - 1 ? traceNextEvent(simulation) : null;
 }

@@ -5,8 +5,8 @@ import { allowCode } from '../../hosts/nodeProgram.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';
 import { isSentence } from '../../grader/testList.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
-import { runCode } from '../../userCode/runCode.ts';
-import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { type BenchRow, count, median } from './benchTable.ts';
 
@@ -27,7 +27,7 @@ function sentencesMs(text: string, changes: number): number[] {
 function longTestsMs(): { readonly lab: number; readonly random: number } {
   const spent = { lab: 0, random: 0 };
   let since = usedMs();
-  for (const verdict of judgeCode({ code: { text: SNAPSHOT_RAFT } })) {
+  for (const verdict of judgeCode({ code: { text: SNAPSHOT_RAFT_SOURCE } })) {
     if (verdict === null) continue;
     if (!isSentence(verdict.test)) spent[verdict.test === 'randomFaults' ? 'random' : 'lab'] += usedMs() - since;
     since = usedMs();
@@ -52,7 +52,7 @@ function sameTwice(): number {
 }
 
 export function judgeRows(): BenchRow[] {
-  allowCode(runCode);
+  allowCode(createUserCodeProgram);
   const [first = 0] = sentencesMs(WHOLE_RAFT, 20);
   const right = median(sentencesMs(`${WHOLE_RAFT}\n`, 11));
   const wrong = median(sentencesMs(WHOLE_RAFT.replace('&& isFree', ''), 11));

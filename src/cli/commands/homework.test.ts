@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { solutionOfStage, startOfStage } from '../../grader/course/stepTexts.ts';
 import type { JudgedStage } from '../../grader/testList.ts';
-import { ours, rewritten, UNCOUNTED_MEMORY } from '../../userCode/code.testkit.ts';
+import { editReferenceRaft, applyEdits, UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import type { GradingOptions } from '../../session/homework/codeGrading.ts';
 import { writeCodeAnswer } from '../../session/homework/codeHomework.ts';
@@ -52,7 +52,7 @@ async function verdicts(stage: JudgedStage, codes: Record<string, string>): Prom
   return Object.fromEntries(report.answers.map(({ name, verdict }) => [name, verdict]));
 }
 
-const electing = (code: string): string => ours('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`);
+const electing = (code: string): string => editReferenceRaft('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`);
 
 /** Threads that die at once, so that no process is needed. */
 const dying: GradingOptions['start'] = (_role, listener) => ({ send: () => listener.died({ is: 'stuck' }), end: () => undefined });
@@ -88,7 +88,7 @@ fullOnly(it)('lets no answer change the grade of the next, by a polyfill or by f
   const codes = {
     polyfill: `const lists = Object.getPrototypeOf([]);\nlists.at = function (i) { return this[i]; };\n${WHOLE_RAFT}`,
     loop: electing("const all = []; while (node.role !== 'leader') all.push(new Array(1e6).fill(0.5));"),
-    heap: electing(UNCOUNTED_MEMORY),
+    heap: electing(UNTRACKED_ALLOCATION_SOURCE),
     right: WHOLE_RAFT,
   };
   expect(await verdicts('stand', codes)).toEqual({ polyfill: 'notYet', loop: 'outOfMemory', heap: 'outOfMemory', right: 'passed' });
@@ -102,7 +102,7 @@ it('passes no wrong Raft that patches built-ins to hide its failures', async () 
     Reflect.set(lists, 'filter', function (keeps) {
       return filter.call(this, (item, at, all) => !isBad(item) && keeps(item, at, all));
     });`;
-  expect(await verdicts('vote', { cheat: ours('&& isFree', '') + hides })).toEqual({ cheat: 'notYet' });
+  expect(await verdicts('vote', { cheat: editReferenceRaft('&& isFree', '') + hides })).toEqual({ cheat: 'notYet' });
 });
 
 fullOnly(it)('leaves a node nothing of another node or of its life before a crash, and lets it use what it inherits', async () => {
@@ -126,7 +126,7 @@ fullOnly(it)('leaves a node nothing of another node or of its life before a cras
   const right = solutionOfStage('disk');
   const codes = {
     looks: right.replace(/function onMessage\(.*\{\n/, '$&  look(node);\n') + looks,
-    undoes: `${rewritten(WHOLE_RAFT, 'export const persistentState', 'export const savesByHand = true;\nexport const persistentState')}exports.savesByHand = false;`,
+    undoes: `${applyEdits(WHOLE_RAFT, 'export const persistentState', 'export const savesByHand = true;\nexport const persistentState')}exports.savesByHand = false;`,
   };
   expect(codes.looks).toContain('  look(node);');
   expect(await verdicts('disk', codes)).toEqual({ looks: 'passed', undoes: 'evades' });

@@ -22,7 +22,7 @@ import { playwrightTestOfFind } from '../../session/driving/testText.ts';
 import { linkOfFind } from '../../session/links/findExports.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import { checkCode, runCode } from '../../userCode/runCode.ts';
+import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
 import { huntTableHead, huntTableRow, timeHunts } from '../bench/huntBench.ts';
 import { bugName } from '../fuzz/bugName.ts';
 import { SEED_OPTIONS, seedRange, type SeedRange, seedsIn } from '../fuzz/seeds.ts';
@@ -199,8 +199,8 @@ function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTar
 
 /** Lets this process run user code. @throws UsageError if `code` has an error that keeps it from running */
 function loadCode(file: string, code: ClusterCode): ClusterCode {
-  allowCode(runCode);
-  const { runs, slips } = checkCode(code.text, code.rule);
+  allowCode(createUserCodeProgram);
+  const { runs, slips } = checkUserCode(code.text, code.rule);
   const [error] = slips;
   if (runs || error === undefined) return code;
   throw new UsageError(`${displayName(file)}${error.line === null ? '' : `:${error.line}`}: ${slipSentence(error)}`);

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, unwatchFile, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { UNCOUNTED_MEMORY } from '../../userCode/code.testkit.ts';
+import { UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { readLink } from '../../session/links/link.ts';
@@ -112,7 +112,7 @@ test('code that never comes back is ended', { timeout: 120_000 }, async () => {
 fullOnly(
   test.each([
     ['in a loop', 'const all = []; while (node.role !== "leader") all.push(new Array(1e6).fill(0.5));', 'number'],
-    ['where the instrumentation can’t see it', UNCOUNTED_MEMORY, 'object'],
+    ['where the instrumentation can’t see it', UNTRACKED_ALLOCATION_SOURCE, 'object'],
   ]),
 )('code that fills the memory %s is ended with a sentence', { timeout: 120_000 }, async (_, code, lineType) => {
   const ended = await run([file('full.js', WHOLE_RAFT.replace('node.currentTerm += 1;', code)), '--json'], { start: await bundledStart() });

@@ -9,7 +9,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { plainCode } from '../../session/importedLogs/decodeBytes.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
-import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { displayName, emptyFileError, readTextFile, withFile } from '../io/files.ts';
 import { commandPrefix, userPath } from '../io/invocation.ts';
@@ -83,7 +83,7 @@ export const testCommand = defineCommand(
     if (name === undefined) throw new ArgumentError(`Name the file with your Raft. To get one: ${CALL} --new my-raft.js`);
     if (other !== undefined) throw new ArgumentError(`One at a time: ${quote(name)} or ${quote(other)}?`);
     if (options.new) {
-      withFile(name, 'write', (path) => writeFileSync(path, options.snapshots ? SNAPSHOT_RAFT : WHOLE_RAFT, { flag: 'wx' }));
+      withFile(name, 'write', (path) => writeFileSync(path, options.snapshots ? SNAPSHOT_RAFT_SOURCE : WHOLE_RAFT, { flag: 'wx' }));
       context.printError(`${displayName(name)} now holds a complete Raft. Change it, and then run: ${CALL} ${displayName(name)}`);
       if (!options.watch) return EXIT.ok;
     }

@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { printable } from '../../base/quote.ts';
-import type { AskProgram } from '../../userCode/execNode.ts';
-import { Slipped } from '../../userCode/guards.ts';
+import type { ExecTransport } from '../../userCode/execNode.ts';
+import { UserCodeError } from '../../userCode/guards.ts';
 
 /** `says`: the end of standard error. */
 type PipeAnswer = string | { readonly status: string | null; readonly says: string; readonly pid?: number; readonly surplus?: string };
@@ -95,7 +95,7 @@ function shortened(says: string): string {
 }
 
 /** `command` is run by the shell in `cwd`, when a node is first asked. */
-export function startPrograms(command: string, cwd: string, laterMs = ANSWER_MS): { ask: AskProgram; end(): void } {
+export function startPrograms(command: string, cwd: string, laterMs = ANSWER_MS): { ask: ExecTransport; end(): void } {
   const { port1: port, port2 } = new MessageChannel();
   const flag = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(PIPES, { eval: true, execArgv: [], workerData: { port: port2, flag, command, cwd }, transferList: [port2] });
@@ -119,8 +119,8 @@ export function startPrograms(command: string, cwd: string, laterMs = ANSWER_MS)
       const { status, pid, surplus } = answer;
       const says = shortened(answer.says);
       if (pid !== undefined) endWithChildren([pid]);
-      if (surplus !== undefined) throw new Slipped({ kind: 'garbage', text: printable(surplus, 200), line: null });
-      throw new Slipped(
+      if (surplus !== undefined) throw new UserCodeError({ kind: 'garbage', text: printable(surplus, 200), line: null });
+      throw new UserCodeError(
         status === null ? { kind: 'silent', input, seconds, says, line: null } : { kind: 'exited', status, says, line: null },
       );
     },

@@ -3,8 +3,8 @@ import { printable } from '../../base/quote.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';
 import type { JudgeRequest } from '../../grader/testVerdict.ts';
-import { Slipped } from '../../userCode/guards.ts';
-import { checkCode, runCode } from '../../userCode/runCode.ts';
+import { UserCodeError } from '../../userCode/guards.ts';
+import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
 import type { CodeSlip } from '../../trace/code.ts';
 import { slipSentence } from '../../i18n/en/slips.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
@@ -60,7 +60,7 @@ export async function testFile(
     return yieldToEventLoop();
   };
   await heartbeat();
-  const check = checkCode(file.text);
+  const check = checkUserCode(file.text);
   const slips = check.slips.map(problemOf);
   if (!check.runs && slips[0] !== undefined) return send({ is: 'gaveUp', problem: slips[0] });
   if (!isJson) for (const slip of slips) print(`${problemText(file, slip)}\n`);
@@ -95,14 +95,14 @@ export async function testFile(
 function watchMemory(): { readonly slip: CodeSlip | null } {
   const seen = { slip: null as CodeSlip | null };
   allowCode((code, rules) => {
-    const program = runCode(code, rules);
+    const program = createUserCodeProgram(code, rules);
     return {
       create: (start) => program.create(start),
       step(node, input) {
         try {
           return program.step(node, input);
         } catch (error) {
-          if (error instanceof Slipped && error.slip.kind === 'outOfMemory') seen.slip ??= error.slip;
+          if (error instanceof UserCodeError && error.slip.kind === 'outOfMemory') seen.slip ??= error.slip;
           throw error;
         }
       },

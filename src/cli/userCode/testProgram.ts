@@ -4,7 +4,7 @@ import { judgeCode } from '../../grader/judgeCode.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { slipSentence } from '../../i18n/en/slips.ts';
 import { ExecRunner } from '../../userCode/execNode.ts';
-import { Slipped } from '../../userCode/guards.ts';
+import { UserCodeError } from '../../userCode/guards.ts';
 import { userPath } from '../io/invocation.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import { EXIT } from '../parser/command.ts';
@@ -23,13 +23,13 @@ export async function testProgram(command: string, settings: TestSettings, conte
   const programs = startPrograms(command, userPath('.'), patienceMs);
   try {
     const runner = new ExecRunner(programs.ask);
-    allowCode(runner.run);
+    allowCode(runner.createProgram);
     const report = new TestReport({ name: command, text: '' }, reportOptions, print);
     const code = { text: command, ...(nodes && { nodes }) };
     const pieces = judgeCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });
     let next = pieces.next();
     for (let finished = 0; ; next = pieces.next()) {
-      if (runner.gaveUp !== null) throw new Slipped(runner.gaveUp);
+      if (runner.fatalError !== null) throw new UserCodeError(runner.fatalError);
       if (next.done === true) break;
       context.progress(testProgressLine(finished));
       if (next.value === null) continue;
@@ -41,7 +41,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
     const failed = judgement.verdicts.flatMap(({ test, status, finding }) =>
       status === 'failed' && finding?.node ? [{ test, ...finding, node: finding.node }] : [],
     );
-    const linesOf = ({ run, event, node }: (typeof failed)[number]) => runner.linesOf(run, event, node);
+    const linesOf = ({ run, event, node }: (typeof failed)[number]) => runner.transcriptOf(run, event, node);
     if (json) printDocument({ slips: [], ...judgementDocument(judgement, reportOptions) });
     else {
       report.end(judgement);
@@ -60,7 +60,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
     }
     return isPassed(judgement) ? EXIT.ok : EXIT.failed;
   } catch (error) {
-    if (!(error instanceof Slipped)) throw error;
+    if (!(error instanceof UserCodeError)) throw error;
     const says = slipSentence(error.slip);
     if (json) printDocument({ passed: false, summary: says, slips: [{ line: null, says }], tests: [] });
     else print(`${says}\n`);

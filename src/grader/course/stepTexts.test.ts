@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { checkCode, runCode } from '../../userCode/runCode.ts';
+import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import { judgeCode } from '../judgeCode.ts';
 import { type JudgedStage, judgedStages } from '../testList.ts';
@@ -19,7 +19,7 @@ import {
   type WrittenSteps,
 } from './stepTexts.ts';
 
-allowCode(runCode);
+allowCode(createUserCodeProgram);
 
 const stepOf = (id: string): CourseStep => courseStepOf(id) as CourseStep;
 
@@ -37,7 +37,7 @@ describe.each(sampleOf(courseSteps, 2))('$id', (step) => {
 
   it('begins with a text that runs without a slip, and fails a test', () => {
     const verdicts = unpassed(step.stage, start);
-    expect(checkCode(start)).toMatchObject({ runs: true, slips: [] });
+    expect(checkUserCode(start)).toMatchObject({ runs: true, slips: [] });
     expect(slipsIn(verdicts)).toEqual([]);
     expect(verdicts.map(({ status }) => status)).toContain('failed');
     expect(linesOf(start, step.writes)).toHaveLength(step.writes.length);
@@ -50,7 +50,7 @@ describe.each(sampleOf(courseSteps, 2))('$id', (step) => {
 
 it.each(sampleOf(judgedStages, 1))('as homework, %s runs and fails', (stage) => {
   const start = startOfStage(stage);
-  expect(checkCode(start).runs).toBe(true);
+  expect(checkUserCode(start).runs).toBe(true);
   expect(unpassed(stage, start)).not.toEqual([]);
 });
 
@@ -97,7 +97,7 @@ describe('what the learner wrote', () => {
     const [before, now] = [startOfStep(terms, {}), startOfStep(terms, written)];
     const half = before.replace("// The message's own handler", 'if (term > // half');
     const merged = broughtUpToDate(before.replace("// The message's own", '// half'), before, now);
-    expect([merged.includes('// half'), merged.includes('endOf(node)'), checkCode(merged).runs]).toEqual([true, true, true]);
+    expect([merged.includes('// half'), merged.includes('endOf(node)'), checkUserCode(merged).runs]).toEqual([true, true, true]);
     expect(broughtUpToDate(half, before, now)).toContain('if (term > // half');
     const changed = before.replace('const isFree', '/* here */ const isFree');
     expect(broughtUpToDate(changed, before, now)).toContain('/* here */');

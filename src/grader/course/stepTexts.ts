@@ -5,7 +5,7 @@
  */
 import { parser } from '@lezer/javascript';
 import { present } from '../../base/assert.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import type { JudgedStage } from '../testList.ts';
 import { type CourseStep, courseSteps, stepsOfStage } from './courseSteps.ts';
@@ -128,7 +128,7 @@ const flaws: Readonly<Record<string, readonly (readonly [was: RegExp, is: string
 
 /** Returns the source of the reference Raft that passes this part of the course. */
 export function solutionOfStage(stage: JudgedStage): string {
-  return stage === 'snapshots' ? SNAPSHOT_RAFT : stage === 'disk' ? SAVING_RAFT : WHOLE_RAFT;
+  return stage === 'snapshots' ? SNAPSHOT_RAFT_SOURCE : stage === 'disk' ? MANUAL_SAVE_RAFT_SOURCE : WHOLE_RAFT;
 }
 
 /** Returns the part's reference source without its calls of `node.save()`. */
@@ -173,7 +173,7 @@ function broughtInto(step: CourseStep, written: WrittenSteps): Declarations {
  * drops those that touch the log or differ in the snapshot reference, and any that use a dropped helper.
  */
 function fitForSnapshots(theirs: Declarations): Declarations {
-  const [plain, short] = [declarationsOf(WHOLE_RAFT), declarationsOf(SNAPSHOT_RAFT)];
+  const [plain, short] = [declarationsOf(WHOLE_RAFT), declarationsOf(SNAPSHOT_RAFT_SOURCE)];
   let fit = only(theirs, (name, text) => plain[name] === short[name] && !/\blog\b/.test(text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')));
   for (let count = Infinity; Object.keys(fit).length < count;) {
     const now = fit;

@@ -8,10 +8,10 @@ import { failureOf } from '../../hosts/host.ts';
 import { allowCode, type NodeProgram } from '../../hosts/nodeProgram.ts';
 import { type PatchedMemory, shadowOf, takePatch } from '../../hosts/worker/memoryPatch.ts';
 import { freezeBuiltIns, freezeDeeply, removeFunctionConstructors } from '../../userCode/frozenBuiltIns.ts';
-import { Slipped } from '../../userCode/guards.ts';
-import { compileText, onceEach, raftOf, standIns } from '../../userCode/loadCode.ts';
-import { abilities } from '../../userCode/ownNode.ts';
-import { checkCode, CodeProgram, ruleOf } from '../../userCode/runCode.ts';
+import { UserCodeError } from '../../userCode/guards.ts';
+import { compileSource, memoizeBySource, createRaftModule, substituteGlobals } from '../../userCode/loadCode.ts';
+import { userNodePrototype } from '../../userCode/ownNode.ts';
+import { checkUserCode, UserCodeProgram, loadUserRule } from '../../userCode/runCode.ts';
 import { createNode } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -30,10 +30,10 @@ const BATCH_LINES = 2000;
 export function lockDownThread(): void {
   removeFunctionConstructors();
   freezeBuiltIns();
-  freezeDeeply([standIns, abilities, Slipped]);
+  freezeDeeply([substituteGlobals, userNodePrototype, UserCodeError]);
 }
 
-const compiled = onceEach((text) => compileText(text));
+const compiled = memoizeBySource((text) => compileSource(text));
 
 /**
  * One node between a start and the next crash. It has its own instance of the code, and `shadow` tracks the state that the grader
@@ -46,7 +46,8 @@ interface NodeLife {
 
 function recordedProgram(code: ClusterCode, rules: Rules, writer: ReplyWriter): NodeProgram {
   const lives = new WeakMap<RaftNode, NodeLife>();
-  const freshProgram = (): NodeProgram => new CodeProgram(code, rules, { raft: (text) => raftOf(compiled(text)()), rule: ruleOf });
+  const freshProgram = (): NodeProgram =>
+    new UserCodeProgram(code, rules, { raft: (text) => createRaftModule(compiled(text)()), rule: loadUserRule });
   return {
     create(start) {
       const prng = clonePrng(start.prng);
@@ -79,7 +80,7 @@ function recordedProgram(code: ClusterCode, rules: Rules, writer: ReplyWriter): 
 }
 
 function traitsOf(text: string): AnswerTraits {
-  const { snapshots, savesByHand } = checkCode(text);
+  const { snapshots, savesByHand } = checkUserCode(text);
   return { snapshots, savesByHand, keepsMore: asJavaScript.keepsMore?.(text) ?? false };
 }
 

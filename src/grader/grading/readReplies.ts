@@ -6,8 +6,8 @@
  * comparison with a value of another type is always false and would hide a violation.
  */
 import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
-import { commandIn, isRecord, isWhole } from '../../userCode/ownEntries.ts';
-import { fieldNamesOf } from '../../userCode/ownMessages.ts';
+import { extractCommand, isRecord, isWholeNumber } from '../../userCode/ownEntries.ts';
+import { standardFieldNamesOf } from '../../userCode/ownMessages.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';
@@ -62,38 +62,38 @@ function shape(fields: Readonly<Record<string, Check>>): Check {
 
 const isTime = orNull(Number.isFinite);
 const isPacked = listOf((item) => !isRecord(item));
-const isSnapshot = shape({ lastIncludedIndex: isWhole, lastIncludedTerm: isWhole, data: isText });
-const isEntry = shape({ index: isWhole, term: isWhole, written: optional(isPacked) });
+const isSnapshot = shape({ lastIncludedIndex: isWholeNumber, lastIncludedTerm: isWholeNumber, data: isText });
+const isEntry = shape({ index: isWholeNumber, term: isWholeNumber, written: optional(isPacked) });
 const isTraits = shape({ snapshots: isFlag, savesByHand: isFlag, keepsMore: isFlag });
 
 /** The scalar fields of a `RaftNode` that user code may set. */
 const SCALARS: Readonly<Record<string, Check>> = {
-  currentTerm: isWhole,
+  currentTerm: isWholeNumber,
   votedFor: orNull(isText),
   role: oneOf('follower', 'candidate', 'preCandidate', 'leader', 'learner'),
   leaderId: orNull(isText),
-  commitIndex: isWhole,
-  lastApplied: isWhole,
+  commitIndex: isWholeNumber,
+  lastApplied: isWholeNumber,
   electionDeadline: isTime,
   electionTimeoutMs: Number.isFinite,
   heartbeatDeadline: isTime,
   leaderHeardAt: isTime,
-  durableIndex: isWhole,
-  nextWriteId: isWhole,
+  durableIndex: isWholeNumber,
+  nextWriteId: isWholeNumber,
 };
 
 const PATCH_PARTS: Readonly<Record<string, Check>> = {
   votes: tableOf(isFlag),
-  progress: tableOf(shape({ nextIndex: isWhole, matchIndex: isWhole, inflight: listOf(isWhole) })),
-  heard: tableOf(pairOf(Number.isFinite, isWhole)),
+  progress: tableOf(shape({ nextIndex: isWholeNumber, matchIndex: isWholeNumber, inflight: listOf(isWholeNumber) })),
+  heard: tableOf(pairOf(Number.isFinite, isWholeNumber)),
   progressReset: oneOf(true),
-  proposals: listOf(shape({ index: isWhole, term: isWhole })),
-  writes: listOf(shape({ id: isWhole, lastIndex: isWhole, selfVoteTerm: orNull(isWhole) })),
-  incoming: shape({ kept: isWhole, now: orNull(isSnapshot) }),
-  log: shape({ kept: isWhole, snapshotIndex: isWhole, snapshotTerm: isWhole, snapshot: optional(orNull(isSnapshot)) }),
+  proposals: listOf(shape({ index: isWholeNumber, term: isWholeNumber })),
+  writes: listOf(shape({ id: isWholeNumber, lastIndex: isWholeNumber, selfVoteTerm: orNull(isWholeNumber) })),
+  incoming: shape({ kept: isWholeNumber, now: orNull(isSnapshot) }),
+  log: shape({ kept: isWholeNumber, snapshotIndex: isWholeNumber, snapshotTerm: isWholeNumber, snapshot: optional(orNull(isSnapshot)) }),
   machine: pairOf(
     listOf(pairOf(isText, (value) => isText(value) || listOf(isText)(value))),
-    listOf(pairOf(isText, shape({ seq: isWhole }))),
+    listOf(pairOf(isText, shape({ seq: isWholeNumber }))),
   ),
 };
 
@@ -101,7 +101,7 @@ const PATCH_PARTS: Readonly<Record<string, Check>> = {
 const MESSAGE_FIELDS: Readonly<Record<string, Check>> = {
   entries: Array.isArray,
   data: isText,
-  conflictTerm: orNull(isWhole),
+  conflictTerm: orNull(isWholeNumber),
   ...Object.fromEntries(['voteGranted', 'success', 'installed', 'done', 'transfer'].map((name) => [name, isFlag])),
 };
 
@@ -110,9 +110,9 @@ const isOutcome = shape({
   sendAfterPersist: listOf(isRecord),
   persist: listOf(
     shape({
-      id: isWhole,
-      hardState: orNull(shape({ currentTerm: isWhole, votedFor: orNull(isText) })),
-      truncateFrom: orNull(isWhole),
+      id: isWholeNumber,
+      hardState: orNull(shape({ currentTerm: isWholeNumber, votedFor: orNull(isText) })),
+      truncateFrom: orNull(isWholeNumber),
       snapshot: orNull(isSnapshot),
       fields: optional(isPacked),
     }),
@@ -211,8 +211,8 @@ export class ReplyReader {
     const { type, from, to, prevLogIndex } = message;
     demand(from === id, 'a message in another node’s name');
     demand(to !== id && [...config.voters, ...config.learners].includes(to as string), 'a message to no other node');
-    const names = fieldNamesOf(type);
-    demand(names?.every((name) => (MESSAGE_FIELDS[name] ?? isWhole)(message[name])) === true, 'a malformed message');
+    const names = standardFieldNamesOf(type);
+    demand(names?.every((name) => (MESSAGE_FIELDS[name] ?? isWholeNumber)(message[name])) === true, 'a malformed message');
     if (type === 'AppendEntries') message['entries'] = this.#list(message['entries'], (prevLogIndex as number) + 1);
   }
 
@@ -230,7 +230,7 @@ export class ReplyReader {
 
   #entry(given: unknown): Entry {
     demand(isEntry(given), 'a malformed entry');
-    const entry = { ...(given as Entry), command: commandIn((given as Entry).command) };
+    const entry = { ...(given as Entry), command: extractCommand((given as Entry).command) };
     this.#entries.push(entry);
     return entry;
   }

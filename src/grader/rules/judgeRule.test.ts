@@ -2,14 +2,14 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { runCode } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { judgeRule, type RuleVerdict } from './judgeRule.ts';
 import { inHand, tableOf, type WrittenRule } from './ruleCases.ts';
 import { exerciseOf, type RuleExercise, ruleExercises, ruleText } from './ruleExercises.ts';
 import { firstHarm } from './ruleHarm.ts';
 
-allowCode(runCode);
+allowCode(createUserCodeProgram);
 
 const exercises = ruleExercises as readonly RuleExercise[];
 const SHORT = { events: sweep(1000, 3000), polish: 0 };

@@ -6,8 +6,8 @@ import { present } from '../../base/assert.ts';
 import type { Pieces } from '../../base/pieces.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
 import { type FailureKind, isConclusive } from '../../fuzzer/huntFind.ts';
-import { Slipped } from '../../userCode/guards.ts';
-import { checkCode, ruleOf } from '../../userCode/runCode.ts';
+import { UserCodeError } from '../../userCode/guards.ts';
+import { checkUserCode, loadUserRule } from '../../userCode/runCode.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { CodeSlip } from '../../trace/code.ts';
 import type { EventId } from '../../trace/names.ts';
@@ -78,9 +78,9 @@ const RUNS_BETWEEN_NEWS = 50;
 export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<RuleVerdict | null, RuleVerdict> {
   const exercise = present(exerciseOf(request.rule), `the rule ${request.rule}`);
   const code: ClusterCode = { text: request.text, rule: exercise.rule };
-  if (!checkCode(code.text, code.rule).runs) return { is: 'broken' };
+  if (!checkUserCode(code.text, code.rule).runs) return { is: 'broken' };
   try {
-    const written = ruleOf(code.text, exercise.rule);
+    const written = loadUserRule(code.text, exercise.rule);
     if (!/return|=>/.test(bareCode(code.text))) return { is: 'unwritten', scene: sceneBefore(exercise, code) };
     const table = tableOf(exercise, written);
     const { name, run, events, asked, harm } = firstHarm(exercise, written, request.shown ?? undefined);
@@ -113,7 +113,7 @@ export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<R
     };
     return { is: 'wrong', table, scene: found, hunted };
   } catch (error) {
-    if (error instanceof Slipped) return { is: 'slip', slip: error.slip };
+    if (error instanceof UserCodeError) return { is: 'slip', slip: error.slip };
     throw error;
   }
 }

@@ -1,5 +1,5 @@
 /** Compares a learner's implementation of a rule with the reference implementation, case by case. */
-import { Slipped } from '../../userCode/guards.ts';
+import { UserCodeError } from '../../userCode/guards.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Json } from '../../trace/scenario.ts';
 import type { RuleExercise } from './ruleExercises.ts';
@@ -47,7 +47,7 @@ export function answerOf(written: WrittenRule, args: readonly unknown[]): unknow
   try {
     return written(...args);
   } catch (error) {
-    if (error instanceof Slipped && error.slip.kind === 'badAnswer') return new UnusableAnswer(error.slip.value);
+    if (error instanceof UserCodeError && error.slip.kind === 'badAnswer') return new UnusableAnswer(error.slip.value);
     throw error;
   }
 }

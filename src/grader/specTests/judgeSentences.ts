@@ -10,7 +10,7 @@
  * code needs, it doesn't count against the code.
  */
 import type { Pieces } from '../../base/pieces.ts';
-import type { OwnEntry } from '../../userCode/ownEntries.ts';
+import type { UserLogEntry } from '../../userCode/ownEntries.ts';
 import { type JudgedProgram, TestEnded } from '../judgedRun.ts';
 import { skippedForFormat } from '../messageFormat.ts';
 import { type JudgedStage, judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../testList.ts';
@@ -182,7 +182,7 @@ function preparedEntryFault(judged: JudgedProgram): TestFinding | null {
   const writesThem = (c: SmallCluster): void => {
     establish(c, 'S1');
     copy(c, 'S1', commandsOf(terms), c.othersThan('S1'));
-    hasOwnFields = c.node(YOURS).log.entries.some(({ command, written }: OwnEntry) => command !== null && written !== undefined);
+    hasOwnFields = c.node(YOURS).log.entries.some(({ command, written }: UserLogEntry) => command !== null && written !== undefined);
     c.restart(...c.ids);
     appliesAll(c);
   };

@@ -5,7 +5,7 @@
 import type { Pieces } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
-import { traceStep } from '../../userCode/traceCode.ts';
+import { traceUserStep } from '../../userCode/traceCode.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -49,7 +49,7 @@ function* handlerRun(history: History, of: HandlerQuestion): Pieces<WorkProgress
   yield* replay.playTo(event);
   if (found.step === undefined) return null;
   const handler: string = handlerOf(found.step.memory, found.step.input);
-  const trace = traceStep(found.step.memory, found.step.input);
+  const trace = traceUserStep(found.step.memory, found.step.input);
   if (trace === null || (trace.handlers.length === 0 && trace.slip === null)) return null;
   yield* replay.playTo(Math.min(history.endEvents, event + REACH), () => found.later !== undefined);
   const earlier = newest.get(handler) ?? (yield* lastRunOf(handler, history, replay.from, event - REACH));

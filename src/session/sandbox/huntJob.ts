@@ -4,9 +4,9 @@ import type { BlameContext } from '../../fuzzer/blame.ts';
 import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzProgress, FuzzTargetSpec } from '../../fuzzer/huntFind.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { traceEvent } from '../../userCode/traceCode.ts';
+import { traceUserCodeAt } from '../../userCode/traceCode.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 
 /**
@@ -14,7 +14,10 @@ import type { ClusterCode } from '../../trace/run.ts';
  * earlier version of the user's source in which the fuzzer found nothing.
  */
 export function codeLens(clean: string | null = null): BlameContext {
-  return { trace: traceEvent, correctSources: [...(clean === null ? [] : [clean]), WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] };
+  return {
+    trace: traceUserCodeAt,
+    correctSources: [...(clean === null ? [] : [clean]), WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE],
+  };
 }
 
 /** The input of the fuzz job. `clean` is an earlier version of the user's source in which the fuzzer found nothing. */

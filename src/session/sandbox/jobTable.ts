@@ -8,7 +8,7 @@ import { judgeCode } from '../../grader/judgeCode.ts';
 import { judgeRule, type RuleRequest } from '../../grader/rules/judgeRule.ts';
 import type { JudgeRequest } from '../../grader/testVerdict.ts';
 import { findAgainJob, huntJob } from './huntJob.ts';
-import { checkCode } from '../../userCode/runCode.ts';
+import { checkUserCode } from '../../userCode/runCode.ts';
 
 /**
  * A cancellable background job that runs in the sandbox. Its input, progress and result are plain data, and `now` returns real
@@ -23,7 +23,7 @@ export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (i
 export const jobTable = {
   *checkCode({ text, rule }: { readonly text: string; readonly rule: string | undefined }) {
     yield null;
-    return checkCode(text, rule);
+    return checkUserCode(text, rule);
   },
   judge: (request: JudgeRequest) => judgeCode(request),
   hunt: huntJob,

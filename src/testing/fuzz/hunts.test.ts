@@ -12,7 +12,7 @@ import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzTargetSpec } from '../../fuzzer/huntFind.ts';
 import { replayCounterexample } from '../../fuzzer/replayFind.ts';
-import { runCode } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -24,7 +24,7 @@ import { wording } from '../../i18n/en/steps.ts';
 import { edited, rightRafts } from '../userRafts/rightRafts.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
-allowCode(runCode);
+allowCode(createUserCodeProgram);
 
 const { runFuzzer: hunt } = hunts;
 

@@ -7,9 +7,9 @@ import { serveGrader } from '../../grader/grading/graderSide.ts';
 import type { GraderReport } from '../../grader/grading/gradingProtocol.ts';
 import { asJavaScript, judgeCode } from '../../grader/judgeCode.ts';
 import { type JudgeRequest, tallyOf } from '../../grader/testVerdict.ts';
-import { runCode } from '../../userCode/runCode.ts';
-import { CodeRun, ours } from '../../userCode/code.testkit.ts';
-import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { UserCodeRun, editReferenceRaft } from '../../userCode/code.testkit.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { codeBatchOf } from '../../session/homework/codeBatch.ts';
 import { gradeAnswer, type GradingOptions, PATIENCE_MS } from '../../session/homework/codeGrading.ts';
@@ -18,7 +18,7 @@ import { write } from '../../i18n/en/writeWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { laterStyles, rightRafts, styles } from './rightRafts.ts';
 
-const TWO_VOTES = ours('&& isFree', '');
+const TWO_VOTES = editReferenceRaft('&& isFree', '');
 
 /** `forge` changes each batch on its way. The grader is given no code at all. */
 function graded(request: JudgeRequest, forge = (batch: string) => batch): GraderReport {
@@ -35,7 +35,7 @@ const statuses = (report: GraderReport | ReturnType<typeof direct>): string[] =>
   'verdicts' in report ? report.verdicts.map(({ test, status }) => `${test} ${status}`) : [];
 
 function direct(request: JudgeRequest) {
-  allowCode(runCode);
+  allowCode(createUserCodeProgram);
   return finish(judgeCode(request, { ...asJavaScript, lens: null }));
 }
 
@@ -44,10 +44,13 @@ describe('the grader, without the code', () => {
     sampleOf(
       [
         ['classes', styles.classes],
-        ['snapshots', SNAPSHOT_RAFT],
+        ['snapshots', SNAPSHOT_RAFT_SOURCE],
         ['two votes', TWO_VOTES],
-        ['a log that isn’t persistent', ours('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],')],
-        ['a throw', ours('node.votes.add(from)', 'node.votes.push(from)')],
+        [
+          'a log that isn’t persistent',
+          editReferenceRaft('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],'),
+        ],
+        ['a throw', editReferenceRaft('node.votes.add(from)', 'node.votes.push(from)')],
       ],
       ([name]) => name === 'two votes',
     ),
@@ -118,10 +121,14 @@ describe('one answer', () => {
     // The first random number of S2 tells the seeds apart.
     const first = (seed: number): string =>
       JSON.stringify(
-        direct({ code: { text: ours('  node.currentTerm += 1;', 'throw new Error(`<${node.random()}>`);') }, stages: ['stand'], seed }),
+        direct({
+          code: { text: editReferenceRaft('  node.currentTerm += 1;', 'throw new Error(`<${node.random()}>`);') },
+          stages: ['stand'],
+          seed,
+        }),
       ).match(/<(0\.\d+)>/)?.[1] ?? expect.unreachable();
     const failsWith = (seed: number): string =>
-      ours('  node.currentTerm += 1;', `if (node.random() === ${first(seed)}) return; node.currentTerm += 1;`);
+      editReferenceRaft('  node.currentTerm += 1;', `if (node.random() === ${first(seed)}) return; node.currentTerm += 1;`);
     const grade = (text: string, seed: number): Promise<unknown> => gradeAnswer(task, text, { start: threads(), seed });
     expect(await grade(failsWith(77), 77)).toMatchObject({ kind: 'notYet', needsSeed: true });
     expect(await grade(failsWith(77), 78)).toMatchObject({ kind: 'passed' });
@@ -130,12 +137,12 @@ describe('one answer', () => {
 });
 
 it('seed 271246: a repeated command right after an entry that the code doesn’t apply is applied at its own index', () => {
-  const run = new CodeRun(rightRafts['an empty entry that isn’t applied'] ?? '').wait();
+  const run = new UserCodeRun(rightRafts['an empty entry that isn’t applied'] ?? '').wait();
   const repeated = { append: ['list', 'a'], client: 'c', seq: 1 } as const;
-  run.do({ type: 'propose', to: run.leader, command: repeated }).wait(200).reboot(run.leader).wait(1000);
-  run.do({ type: 'propose', to: run.leader, command: repeated }).write('1');
+  run.apply({ type: 'propose', to: run.leader, command: repeated }).wait(200).reboot(run.leader).wait(1000);
+  run.apply({ type: 'propose', to: run.leader, command: repeated }).write('1');
   expect(run.events.flatMap(({ replies }) => replies).map(({ result }) => result)).toEqual([1, 1, null]);
-  expect(run.violated).toEqual([]);
+  expect(run.violatedProperties).toEqual([]);
 });
 
 fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t cover', () => {

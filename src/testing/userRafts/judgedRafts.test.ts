@@ -9,8 +9,8 @@ import { unsteadiness } from '../../grader/lab/playLab.ts';
 import { scenesOf } from '../../grader/specTests/judgeSentences.ts';
 import { type JudgedStage, judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../../grader/testList.ts';
 import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../grader/testVerdict.ts';
-import { runCode } from '../../userCode/runCode.ts';
-import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { ownTests } from '../../i18n/en/ownTests.ts';
 import { sentenceWords } from '../../i18n/en/ownTestTitles.ts';
@@ -21,7 +21,7 @@ import { legalVariants } from './legalVariants.ts';
 import { edited, rightRafts, styles } from './rightRafts.ts';
 import { commonMistakes, subtleMistakes, type WrongRaft } from './wrongRafts.ts';
 
-allowCode(runCode);
+allowCode(createUserCodeProgram);
 
 const judged = (text: string, more: Partial<JudgeRequest> = {}): CodeJudgement =>
   finish(judgeCode({ code: { text }, quick: true, ...more }));
@@ -46,13 +46,13 @@ describe('a right Raft is never condemned', () => {
   });
 
   fullOnly(test)('ours passes every test that there is, with no remark', { timeout: 120_000 }, () => {
-    const { verdicts, randomRuns } = judged(SNAPSHOT_RAFT, { quick: false });
+    const { verdicts, randomRuns } = judged(SNAPSHOT_RAFT_SOURCE, { quick: false });
     expect(verdicts.filter(({ status, finding }) => status !== 'passed' || finding !== null)).toEqual([]);
     expect(randomRuns).toBeGreaterThan(50);
   });
 
   test('ours passes as S2 among our nodes', () => {
-    const { verdicts } = judged('', { code: { text: SNAPSHOT_RAFT, nodes: ['S2'] } });
+    const { verdicts } = judged('', { code: { text: SNAPSHOT_RAFT_SOURCE, nodes: ['S2'] } });
     expect(verdicts.filter(({ status }) => status !== 'passed')).toEqual([]);
   });
 

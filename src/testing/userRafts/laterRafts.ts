@@ -1,5 +1,5 @@
 /** Rafts that were written after the judge's tests, to see how it does on what it wasn't made for. Model-written and model-labelled. */
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
   after,
@@ -164,17 +164,17 @@ export const laterWrong: Readonly<Record<string, string>> = {
     after('Math.max(node.commitIndex, index);\n', '  node.lastApplied = Math.max(node.lastApplied, node.commitIndex - 8);\n'),
   ),
   'saves its vote after it has answered': edited(
-    SAVING_RAFT,
+    MANUAL_SAVE_RAFT_SOURCE,
     ['    node.votedFor = from;\n    node.save();\n', '    node.votedFor = from;\n'],
     after('voteGranted });\n', '  node.save();\n'),
   ),
   'saves entries after it has confirmed them': edited(
-    SAVING_RAFT,
+    MANUAL_SAVE_RAFT_SOURCE,
     ['entry);\n  });\n  node.save();', 'entry);\n  });'],
     after('  reply({ success: true, matchIndex });\n', '  node.save();\n'),
   ),
-  'keeps lastApplied when it installs a snapshot': edited(SNAPSHOT_RAFT, ['  node.lastApplied = lastIncludedIndex;\n', '']),
-  'gives its snapshot’s last entry its own term': edited(SNAPSHOT_RAFT, [
+  'keeps lastApplied when it installs a snapshot': edited(SNAPSHOT_RAFT_SOURCE, ['  node.lastApplied = lastIncludedIndex;\n', '']),
+  'gives its snapshot’s last entry its own term': edited(SNAPSHOT_RAFT_SOURCE, [
     '[{ term: lastIncludedTerm }, ...later]',
     '[{ term: node.currentTerm }, ...later]',
   ]),

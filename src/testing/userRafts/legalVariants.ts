@@ -2,7 +2,7 @@
  * Rafts that leave Figure 2 in ways that are safe and live. Each was written to be hard on some test or check, with the
  * argument for its safety beside it where that isn't obvious. Model-written and model-labelled.
  */
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
   after,
@@ -193,20 +193,20 @@ const commitment: Readonly<Record<string, string>> = {
 
 const storage: Readonly<Record<string, string>> = {
   'saves before and after everything': edited(
-    SAVING_RAFT,
+    MANUAL_SAVE_RAFT_SOURCE,
     after(ON_MESSAGE, '  node.save();\n'),
     after(ON_TIMEOUT, '  node.save();\n'),
     after(ON_HEARTBEAT, '  node.save();\n'),
     after('node.lastApplied].command);\n', '    node.save();\n'),
   ),
   // T10.2.1
-  'as the leader, sends first and saves then': edited(SAVING_RAFT, [
+  'as the leader, sends first and saves then': edited(MANUAL_SAVE_RAFT_SOURCE, [
     'command });\n  node.save();\n  onHeartbeatTimeout(node);\n',
     'command });\n  onHeartbeatTimeout(node);\n  node.save();\n',
   ]),
   // Whatever it sends later waits for that write.
   'asks for votes first and saves then': edited(
-    SAVING_RAFT,
+    MANUAL_SAVE_RAFT_SOURCE,
     ['  node.votedFor = node.id;\n  node.save();\n', '  node.votedFor = node.id;\n'],
     before('  becomeLeaderIfElected(node); // In', '  node.save();\n'),
   ),
@@ -226,7 +226,7 @@ const storage: Readonly<Record<string, string>> = {
     EMPTY_ENTRY,
   ),
   'keeps eight entries behind its snapshot for slow peers': edited(
-    SNAPSHOT_RAFT,
+    SNAPSHOT_RAFT_SOURCE,
     volatile('trail: []'),
     before(
       '  node.log = [{ term: lastIncludedTerm }',
@@ -242,7 +242,7 @@ const storage: Readonly<Record<string, string>> = {
     ['node.log.slice(placeOf(node, prevLogIndex) + 1)', 'known.slice(at + 1)'],
   ),
   'takes a snapshot only if it saves five entries': edited(
-    SNAPSHOT_RAFT,
+    SNAPSHOT_RAFT_SOURCE,
     after(
       'export function onSnapshot(node, snapshot) {\n',
       '  if (placeOf(node, snapshot.lastIncludedIndex) >= 5) compact(node, snapshot);\n}\n\nfunction compact(node, snapshot) {\n',
@@ -250,7 +250,7 @@ const storage: Readonly<Record<string, string>> = {
     ['  onSnapshot(node, { last', '  compact(node, { last'],
   ),
   // A snapshot holds only what is committed, whoever sends it.
-  'takes the data of an old leader’s snapshot, and nothing else': edited(SNAPSHOT_RAFT, [
+  'takes the data of an old leader’s snapshot, and nothing else': edited(SNAPSHOT_RAFT_SOURCE, [
     "  if (term < node.currentTerm) return reply(false);\n  node.role = 'follower';\n  node.leaderId = from;\n  node.resetElectionTimer();\n",
     `  if (term < node.currentTerm && node.role === 'leader') return reply(false);
   if (term === node.currentTerm) {

@@ -7,10 +7,10 @@ import * as hunts from '../../fuzzer/hunt.ts';
 import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';
 import * as lab from '../../grader/lab/playLab.ts';
-import { runCode } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 
-allowCode(runCode);
+allowCode(createUserCodeProgram);
 afterEach(() => vi.restoreAllMocks());
 
 function* giving<T>(result: T): Generator<never, T> {

@@ -1,7 +1,7 @@
 /** Rafts that are right, and written otherwise than ours. The judge must pass every one: a false alarm costs more trust than a miss. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 
 export type TextEdit = readonly [was: string, is: string];
@@ -62,8 +62,8 @@ const byOne = backTo('Math.max(1, node.nextIndex[from] - 1)');
 
 export const rightRafts: Readonly<Record<string, string>> = {
   ours: WHOLE_RAFT,
-  'ours, saving by hand': SAVING_RAFT,
-  'ours, with snapshots': SNAPSHOT_RAFT,
+  'ours, saving by hand': MANUAL_SAVE_RAFT_SOURCE,
+  'ours, with snapshots': SNAPSHOT_RAFT_SOURCE,
   'as an assistant writes it, with snapshots': styles.assistant,
   'TypeScript, Maps, other messages': styles.typed,
   'classes, lists, etcd’s names': styles.classes,
@@ -189,7 +189,7 @@ function stand(node) {
     ),
   ),
   'saves only before it sends': edited(
-    SAVING_RAFT.replaceAll(/^ +node\.save\(\);\n/gm, '').replaceAll(/node\.send\((?=peer|from)/g, 'post(node, '),
+    MANUAL_SAVE_RAFT_SOURCE.replaceAll(/^ +node\.save\(\);\n/gm, '').replaceAll(/node\.send\((?=peer|from)/g, 'post(node, '),
     before('// ── Elections', 'function post(node, to, message) {\n  node.save();\n  node.send(to, message);\n}\n\n'),
   ),
 };

@@ -9,7 +9,7 @@ import { labTests } from '../../grader/lab/labTests.ts';
 import { playLab } from '../../grader/lab/playLab.ts';
 import type { JudgedStage, OwnTestId } from '../../grader/testList.ts';
 import { type CodeJudgement, tallyOf, type TestVerdict } from '../../grader/testVerdict.ts';
-import { runCode } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { resultOf } from '../../session/homework/codeHomework.ts';
 import { ownTests } from '../../i18n/en/ownTests.ts';
@@ -18,7 +18,7 @@ import { legalVariants } from './legalVariants.ts';
 import { before, edited, laterStyles, styles, type TextEdit } from './rightRafts.ts';
 import { commonMistakes, subtleMistakes } from './wrongRafts.ts';
 
-allowCode(runCode);
+allowCode(createUserCodeProgram);
 
 const judged = (text: string, ...stages: JudgedStage[]): CodeJudgement => finish(judgeCode({ code: { text }, quick: true, stages }));
 const legal = (name: string): string => legalVariants[name] ?? expect.unreachable(name);

@@ -1,6 +1,6 @@
 /** Rafts with one mistake each, and what the judge has to say of them. All are model-written and model-labelled. */
 import type { OwnTestId } from '../../grader/testList.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
   after,
@@ -104,8 +104,8 @@ export const commonMistakes: readonly WrongRaft[] = [
   wrong('doesn’t count its own copy', 'majorityCommits', ['holders.length + 1', 'holders.length']),
 ];
 
-const saving = from(SAVING_RAFT);
-const snapshots = from(SNAPSHOT_RAFT);
+const saving = from(MANUAL_SAVE_RAFT_SOURCE);
+const snapshots = from(SNAPSHOT_RAFT_SOURCE);
 const assistant = from(styles.assistant);
 const typed = from(styles.typed);
 const classes = from(styles.classes);

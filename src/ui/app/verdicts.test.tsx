@@ -8,7 +8,7 @@ import { allowCode } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
 import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { runCode } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import type { EngineCall } from '../../session/contract/engineProtocol.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
 import { trio } from '../../session/engine/page.testkit.ts';
@@ -55,7 +55,7 @@ vi.mock('react', async (original) => {
 });
 vi.mock('../features/editor/DeskEditor.tsx', () => ({ DeskEditor: () => null }));
 
-allowCode(runCode);
+allowCode(createUserCodeProgram);
 
 /** The sandbox's engine runs on this thread. */
 const thread: StartThread = (_role, { hear }) => {

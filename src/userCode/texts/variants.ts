@@ -5,41 +5,41 @@
 import { assert } from '../../base/assert.ts';
 import { WHOLE_RAFT } from './wholeRaft.ts';
 
-function changed(changes: readonly (readonly [was: string, is: string])[]): string {
+function deriveVariant(changes: readonly (readonly [was: string, is: string])[]): string {
   return changes.reduce((text, [was, is]) => {
     assert(text.split(was).length === 2, `the whole Raft has this once: ${was}`);
     return text.replace(was, () => is);
   }, WHOLE_RAFT);
 }
 
-const after = (was: string, more: string): [string, string] => [was, was + more];
-const before = (was: string, more: string): [string, string] => [was, more + was];
+const insertAfter = (was: string, more: string): [string, string] => [was, was + more];
+const insertBefore = (was: string, more: string): [string, string] => [was, more + was];
 
 /** The source of a reference Raft that calls `node.save()` itself, instead of having its persistent state saved automatically. */
-export const SAVING_RAFT = changed([
+export const MANUAL_SAVE_RAFT_SOURCE = deriveVariant([
   [
     'leaves once my persistent state is on disk\n',
     'leaves once all that I have saved is on disk\n//   node.save()                writes my persistent state to disk\n',
   ],
   ['On disk: I still have this after a crash.', 'On disk: after a crash I have what I saved last.'],
-  before('/** In memory:', '/** Nothing goes to disk until I call node.save(). */\nexport const savesByHand = true;\n\n'),
-  after("  node.role = 'follower';\n  node.leaderId = null;\n", '  node.save();\n'),
-  after('  node.votedFor = node.id;\n', '  node.save();\n'),
-  after('    node.votedFor = from;\n', '    node.save();\n'),
-  after('  node.log.push({ term: node.currentTerm, command });\n', '  node.save();\n'),
-  after('Infinity, entry);\n  });\n', '  node.save();\n'),
+  insertBefore('/** In memory:', '/** Nothing goes to disk until I call node.save(). */\nexport const savesByHand = true;\n\n'),
+  insertAfter("  node.role = 'follower';\n  node.leaderId = null;\n", '  node.save();\n'),
+  insertAfter('  node.votedFor = node.id;\n', '  node.save();\n'),
+  insertAfter('    node.votedFor = from;\n', '    node.save();\n'),
+  insertAfter('  node.log.push({ term: node.currentTerm, command });\n', '  node.save();\n'),
+  insertAfter('Infinity, entry);\n  });\n', '  node.save();\n'),
 ]);
 
 /** The source of a reference Raft that compacts its log with snapshots, and sends them to peers that are far behind (paper §7). */
-export const SNAPSHOT_RAFT = changed([
-  after('and answers the client\n', "//   node.restore(snapshot)     replaces my data with the snapshot's\n"),
+export const SNAPSHOT_RAFT_SOURCE = deriveVariant([
+  insertAfter('and answers the client\n', "//   node.restore(snapshot)     replaces my data with the snapshot's\n"),
   [
     '// A placeholder, so that the first entry is log[1].\n',
     `// log[0] stands for the snapshot's last entry.
   snapshot: { lastIncludedIndex: 0, lastIncludedTerm: 0, data: '' },
 `,
   ],
-  before(
+  insertBefore(
     '// ── Elections',
     `/** A snapshot shortens the log, so an index is no longer a place in the list. */
 const placeOf = (node, index) => index - node.snapshot.lastIncludedIndex;
@@ -51,7 +51,7 @@ const lastIndex = (node) => node.snapshot.lastIncludedIndex + node.log.length - 
   ['lastLogIndex: node.log.length - 1', 'lastLogIndex: lastIndex(node)'],
   ['myLastIndex = node.log.length - 1', 'myLastIndex = lastIndex(node)'],
   ['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = lastIndex(node) + 1'],
-  after('node.nextIndex[peer] - 1;\n', '  if (placeOf(node, prevLogIndex) < 0) return sendSnapshot(node, peer);\n'),
+  insertAfter('node.nextIndex[peer] - 1;\n', '  if (placeOf(node, prevLogIndex) < 0) return sendSnapshot(node, peer);\n'),
   ['node.log[prevLogIndex].term', 'entryAt(node, prevLogIndex).term'],
   ['node.log.slice(prevLogIndex + 1)', 'node.log.slice(placeOf(node, prevLogIndex) + 1)'],
   [

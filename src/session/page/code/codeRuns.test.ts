@@ -5,7 +5,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../../base/assert.ts';
 import { allowCode } from '../../../hosts/nodeProgram.ts';
-import { runCode } from '../../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
@@ -16,7 +16,7 @@ import { createPageWith } from '../playgroundPage.ts';
 import { Bench, settled, TestLine } from '../bench.testkit.ts';
 import { Consent, isTrusted, trustCode } from './consent.ts';
 
-beforeAll(() => allowCode(runCode));
+beforeAll(() => allowCode(createUserCodeProgram));
 
 let texts = 0;
 /** The same Raft in a text that no test has trusted yet. */

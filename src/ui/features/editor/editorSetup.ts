@@ -30,7 +30,7 @@ import { search, searchKeymap } from '@codemirror/search';
 import { Annotation, EditorState, type Extension, type StateEffect, type Text } from '@codemirror/state';
 import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { highlightCode, tags } from '@lezer/highlight';
-import { HANDLERS, type InterfaceMember, NODE_FIELDS, NODE_MEMBERS } from '../../../userCode/texts/nodeInterface.ts';
+import { NODE_HANDLERS, type NodeApiMember, NODE_STATE_FIELDS, NODE_API_MEMBERS } from '../../../userCode/texts/nodeInterface.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { plainCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { lineMarks } from './editorMarks.ts';
@@ -60,8 +60,8 @@ export function piecesOf(line: string): { readonly text: string; readonly look: 
   return pieces;
 }
 
-function offered({ name, takes, says }: InterfaceMember): Completion {
-  return { label: name, displayLabel: takes === null ? name : `${name}(${takes})`, info: says };
+function offered({ name, parameters, description }: NodeApiMember): Completion {
+  return { label: name, displayLabel: parameters === null ? name : `${name}(${parameters})`, info: description };
 }
 
 /** Completes the node's members after `node.`, and the handlers that the code still lacks after `function`. */
@@ -70,9 +70,9 @@ const ownNames: CompletionSource = (context) => {
   if (typed === null || /Comment|String/.test(syntaxTree(context.state).resolveInner(context.pos, -1).name)) return null;
   const from = typed.from + typed.text.search(/\w*$/);
   const text = context.state.sliceDoc(0, typed.from) + context.state.sliceDoc(context.pos);
-  const known = [...NODE_MEMBERS, ...NODE_FIELDS].map(offered);
+  const known = [...NODE_API_MEMBERS, ...NODE_STATE_FIELDS].map(offered);
   const options = typed.text.startsWith('function')
-    ? HANDLERS.filter(({ name }) => !text.includes(`function ${name}(`)).map(offered)
+    ? NODE_HANDLERS.filter(({ name }) => !text.includes(`function ${name}(`)).map(offered)
     : fieldsOfNode(text).map((label) => known.find((each) => each.label === label) ?? { label });
   return { from, options, validFor: /^\w*$/ };
 };
@@ -83,7 +83,7 @@ export function fieldsOfNode(text: string): string[] {
     ...body.matchAll(/^ {1,4}(\w+):/gm),
   ]);
   const own = [...declared, ...text.matchAll(/\bnode\.(\w+)\s*=[^=]/g)].map(([, name = '']) => name);
-  return [...new Set([...own, ...NODE_MEMBERS.map(({ name }) => name)])];
+  return [...new Set([...own, ...NODE_API_MEMBERS.map(({ name }) => name)])];
 }
 
 /** Makes the first `head` and last `tail` lines read-only, and keeps the selection between them. */
