@@ -9,7 +9,7 @@ import { allowCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeProcess } from './hosts/worker/nodeProcess.ts';
 import type { PortHandover, ToNode } from './hosts/worker/protocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
-import { serveGrading } from './grader/grading/gradingThread.ts';
+import { createGradingHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
 import { createUserCodeProgram } from './userCode/runCode.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
@@ -99,7 +99,7 @@ function doJobs(port: MessagePort): void {
 }
 
 function beGrading(role: 'answer' | 'grader', port: MessagePort): void {
-  const serve = serveGrading(role);
+  const serve = createGradingHandler(role);
   port.onmessage = ({ data }: MessageEvent<unknown>) => port.postMessage(serve(data));
 }
 

@@ -17,31 +17,39 @@ import { traceUserCodeAt } from '../userCode/traceCode.ts';
 import type { CodeMark, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run, RUN_VERSION } from '../trace/run.ts';
-import { bareCode } from './course/stepTexts.ts';
-import { lineOfFaultyFunction } from './faultyFunction.ts';
-import { harmOfViolation, isWorse, type JudgedProgram } from './judgedRun.ts';
+import { stripCommentsAndSpace } from './course/stepTexts.ts';
+import { findFaultyFunctionLine } from './faultyFunction.ts';
+import { severityOfViolation, isMoreSevere, type ProgramUnderTest } from './judgedRun.ts';
 import { labTests } from './lab/labTests.ts';
-import { playLab, unsteadiness } from './lab/playLab.ts';
-import { formatDifference, skippedForFormat } from './messageFormat.ts';
-import { judgeSentences, type OtherFormat, passesScene } from './specTests/judgeSentences.ts';
-import { YOURS } from './specTests/smallCluster.ts';
-import { isSentence, judgedStages, type LabTestId, labTestsOfPart, longTests, type OwnTestId, sentencesOfStage } from './testList.ts';
-import type { CodeHarm, CodeJudgement, JudgeRequest, TestFinding, TestMismatch, TestVerdict } from './testVerdict.ts';
+import { runLabTest, checkDeterminism } from './lab/playLab.ts';
+import { detectFormatDifference, toFormatSkipFinding } from './messageFormat.ts';
+import { gradeSpecTests, type FormatFallback, passesSpecCase } from './specTests/judgeSentences.ts';
+import { TESTED_NODE } from './specTests/smallCluster.ts';
+import {
+  isSpecTest,
+  courseParts,
+  type LabTestId,
+  labTestsByPart,
+  longRunningTests,
+  type GraderTestId,
+  specTestsByPart,
+} from './testList.ts';
+import type { FindingSeverity, CodeGradeResult, GradeRequest, TestFinding, TestMismatch, TestVerdict } from './testVerdict.ts';
 
 /**
  * Tells the grader what it needs to know about user code beyond its behaviour. JavaScript source, external programs and homework
  * submissions each have their own implementation.
  */
-export interface CodeReading {
-  takesSnapshots(text: string): boolean;
+export interface UserCodeInspector {
+  takesSnapshots(source: string): boolean;
   /** Returns whether the code persists fields of its own, which the prepared disks of spec tests lack. */
-  keepsMore?(text: string): boolean;
+  keepsMore?(source: string): boolean;
   /** The means to trace the code and blame a line. Null if that is impossible, as for an external program. */
   readonly lens: BlameContext | null;
 }
 
 /** Fields that a prepared disk either has, or that correctly start out empty. */
-const PREPARED = [
+const PREPARED_FIELDS = [
   'currentTerm',
   'votedFor',
   'log',
@@ -55,22 +63,23 @@ const PREPARED = [
 ];
 
 /** Inspects user code by loading it as JavaScript or TypeScript on this thread. */
-export const asJavaScript: CodeReading = {
-  takesSnapshots: (text) => checkUserCode(text).snapshots,
-  keepsMore: (text) => checkUserCode(text).runs && loadRaftCached(text).persistentFields.some((field) => !PREPARED.includes(field)),
+export const javaScriptInspector: UserCodeInspector = {
+  takesSnapshots: (source) => checkUserCode(source).snapshots,
+  keepsMore: (source) =>
+    checkUserCode(source).runs && loadRaftCached(source).persistentFields.some((field) => !PREPARED_FIELDS.includes(field)),
   lens: { trace: traceUserCodeAt, correctSources: [WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE] },
 };
 
 /** The fuzzer's budget, in events: about a second on one core, plus half a second to find a shorter counterexample. */
-const RANDOM_BUDGET = { events: 70_000, polish: 50_000 };
+const FUZZ_BUDGET = { events: 70_000, polish: 50_000 };
 
 /** Later events aren't traced, because tracing replays the run up to the event without yielding. */
-const MOST_TRACED = 10_000;
+const MAX_TRACED_EVENT = 10_000;
 
 /** These lab tests take as long as all the others together, so they run last. */
-const SLOW: readonly LabTestId[] = ['Figure8', 'UnreliableAgree', 'Figure8Unreliable', 'ReliableChurn', 'UnreliableChurn'];
+const SLOW_LAB_TESTS: readonly LabTestId[] = ['Figure8', 'UnreliableAgree', 'Figure8Unreliable', 'ReliableChurn', 'UnreliableChurn'];
 
-const fieldOf: Partial<Record<TestMismatch['kind'], string>> = {
+const fieldByMismatch: Partial<Record<TestMismatch['kind'], string>> = {
   role: 'role',
   term: 'currentTerm',
   votedFor: 'votedFor',
@@ -83,38 +92,38 @@ const fieldOf: Partial<Record<TestMismatch['kind'], string>> = {
  * Picks the line to blame from the trace of the failing event: the line that made the wrong change, or else the condition that
  * decided the step.
  */
-function lineInTrace(mismatch: TestMismatch, trace: CodeTrace | null, text: string): number | null {
+function blameLineInTrace(mismatch: TestMismatch, trace: CodeTrace | null, source: string): number | null {
   const marks = trace?.marks ?? [];
-  const didIt = (mark: CodeMark): boolean =>
+  const madeTheChange = (mark: CodeMark): boolean =>
     mark.kind === 'did'
       ? (mismatch.kind === 'timer' && mark.what === 'resetElectionTimer') || (mismatch.kind === 'applied' && mark.what === 'apply')
-      : mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fieldOf[mismatch.kind] && mark.from.text !== mark.to.text;
+      : mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fieldByMismatch[mismatch.kind] && mark.from.text !== mark.to.text;
   // A wrong term is blamed on `onMessage`. Everything else is blamed on the handler for the message's type, even if it is still empty.
   const own = marks.findLastIndex(({ kind }) => kind === 'called');
   const [from, to] = mismatch.kind === 'term' && own > 0 ? [0, own] : [own, Infinity];
   const decided = trace?.decided ?? -1;
-  const line = (marks.findLast(didIt) ?? marks[decided >= from && decided < to ? decided : from])?.line;
+  const line = (marks.findLast(madeTheChange) ?? marks[decided >= from && decided < to ? decided : from])?.line;
   if (line !== undefined) return line;
   // No handler ran, so the node lost state in a restart. Blame the declaration of the persistent state.
-  return text.split('\n').findIndex((each) => /\bpersistentState\b.*=/.test(each)) + 1 || null;
+  return source.split('\n').findIndex((each) => /\bpersistentState\b.*=/.test(each)) + 1 || null;
 }
 
-function harmOfFind(found: FailureKind): CodeHarm {
-  if (found.kind === 'violated') return harmOfViolation(found.violation);
+function severityOfFailure(found: FailureKind): FindingSeverity {
+  if (found.kind === 'violated') return severityOfViolation(found.violation);
   if (found.kind === 'misled' && found.told === 'ok' && found.times === 0) return 'losesData';
   return found.kind === 'misled' || found.kind === 'wrongResult' ? 'unsafe' : 'noProgress';
 }
 
-function huntedFinding(found: FailureKind, run: Run, event: EventId): TestFinding {
+function fuzzFinding(found: FailureKind, run: Run, event: EventId): TestFinding {
   const node = found.kind === 'stopped' ? found.node : found.kind === 'violated' ? (found.violation.nodes[0] ?? null) : null;
-  return { mismatch: { kind: 'hunted', found }, scene: 0, harm: harmOfFind(found), run, event, node, line: null };
+  return { mismatch: { kind: 'hunted', found }, scene: 0, harm: severityOfFailure(found), run, event, node, line: null };
 }
 
 /**
  * Builds a skipped verdict for runs that show neither a pass nor a failure. There is no run to display, so the finding has an
  * empty one.
  */
-function inconclusiveVerdict(test: OwnTestId, evidence: FuzzRunCounts, code: ClusterCode): TestVerdict {
+function inconclusiveVerdict(test: GraderTestId, evidence: FuzzRunCounts, code: ClusterCode): TestVerdict {
   const cluster = { ...freshCluster(3), code };
   const run: Run = { version: RUN_VERSION, seed: 1, cluster, network: defaultNetwork, disk: defaultDisk, commands: [] };
   const finding = {
@@ -129,98 +138,100 @@ function inconclusiveVerdict(test: OwnTestId, evidence: FuzzRunCounts, code: Clu
   return { test, status: 'skipped', finding };
 }
 
-function verdictOf(test: OwnTestId, finding: TestFinding | null): TestVerdict {
+function verdictOf(test: GraderTestId, finding: TestFinding | null): TestVerdict {
   return { test, status: finding === null ? 'passed' : 'failed', finding };
 }
 
-function* labVerdict(test: LabTestId, judged: JudgedProgram): Pieces<null, TestVerdict> {
-  const { cluster, finding } = yield* playLab(labTests[test], judged);
+function* gradeLabTest(test: LabTestId, subject: ProgramUnderTest): Pieces<null, TestVerdict> {
+  const { cluster, finding } = yield* runLabTest(labTests[test], subject);
   return { ...verdictOf(test, finding), finding: finding ?? cluster.remark };
 }
 
-function breachOf({ finding }: TestVerdict): string | null {
+function violationKindOf({ finding }: TestVerdict): string | null {
   return finding?.mismatch.kind === 'property' ? finding.mismatch.violation.detail.kind : null;
 }
 
 /** Returns the failed verdict with the highest severity, or null. Among real failures of equal severity it prefers the shortest run. */
-function worstOf(verdicts: readonly TestVerdict[]): TestVerdict | null {
+function worstVerdict(verdicts: readonly TestVerdict[]): TestVerdict | null {
   return verdicts.reduce<TestVerdict | null>((worst, each) => {
     const [its, known] = [each.finding, worst?.finding ?? null];
     if (each.status !== 'failed' || its === null) return worst;
     const isShorter = its.harm === known?.harm && its.harm !== 'differs' && its.event < known.event;
-    return known === null || isWorse(its.harm, known.harm) || isShorter ? each : worst;
+    return known === null || isMoreSevere(its.harm, known.harm) || isShorter ? each : worst;
   }, null);
 }
 
-class Judge {
+class CodeGrader {
   readonly verdicts: TestVerdict[] = [];
   randomRuns = 0;
   cleanRuns = 0;
   #checkedRuns = 0;
-  readonly #judged: JudgedProgram;
+  readonly #subject: ProgramUnderTest;
   readonly #code: ClusterCode;
-  readonly #reading: CodeReading;
+  readonly #inspector: UserCodeInspector;
   readonly #takesSnapshots: boolean;
   readonly #seed: number | undefined;
-  readonly #programs = new Map<string, JudgedProgram>();
-  #format: OtherFormat | null | undefined;
+  readonly #programs = new Map<string, ProgramUnderTest>();
+  #format: FormatFallback | null | undefined;
 
-  constructor({ code: { text, nodes }, seed }: JudgeRequest, reading: CodeReading) {
+  constructor({ code: { text, nodes }, seed }: GradeRequest, inspector: UserCodeInspector) {
     this.#seed = seed;
-    this.#code = nodes === undefined ? { text } : { text, nodes: [YOURS] };
-    this.#judged = this.#compiled(this.#code);
-    this.#reading = reading;
-    this.#takesSnapshots = reading.takesSnapshots(text);
+    this.#code = nodes === undefined ? { text } : { text, nodes: [TESTED_NODE] };
+    this.#subject = this.#compile(this.#code);
+    this.#inspector = inspector;
+    this.#takesSnapshots = inspector.takesSnapshots(text);
   }
 
   /** Adds the line to blame to a verdict, records the verdict, and returns it. */
-  #told(verdict: TestVerdict): TestVerdict {
+  #record(verdict: TestVerdict): TestVerdict {
     // A harmless violation shows up in many runs, so only the first test reports it as a remark.
-    const breach = verdict.status === 'passed' ? breachOf(verdict) : null;
-    const finding = breach !== null && this.verdicts.some((each) => breachOf(each) === breach) ? null : verdict.finding;
-    const told =
+    const violationKind = verdict.status === 'passed' ? violationKindOf(verdict) : null;
+    const finding =
+      violationKind !== null && this.verdicts.some((each) => violationKindOf(each) === violationKind) ? null : verdict.finding;
+    const recorded =
       finding === null
         ? { ...verdict, finding }
-        : { ...verdict, finding: { ...finding, line: finding.line ?? this.#lineOf(verdict, finding) } };
-    this.verdicts.push(told);
-    return told;
+        : { ...verdict, finding: { ...finding, line: finding.line ?? this.#blameLine(verdict, finding) } };
+    this.verdicts.push(recorded);
+    return recorded;
   }
 
-  #lineOf({ test, status }: TestVerdict, { mismatch, run, event, node, scene }: TestFinding): number | null {
-    const { lens } = this.#reading;
+  #blameLine({ test, status }: TestVerdict, { mismatch, run, event, node, scene }: TestFinding): number | null {
+    const { lens } = this.#inspector;
     if (mismatch.kind === 'stopped') return mismatch.slip?.line ?? null;
     if (lens === null || status === 'waiting' || status === 'skipped' || mismatch.kind === 'overLimit') return null;
     const { text } = this.#code;
-    if (isSentence(test)) {
+    if (isSpecTest(test)) {
       const code = run.cluster.code ?? this.#code;
-      const traced = lineInTrace(mismatch, lens.trace(run, event), text);
-      const passes = (other: string): boolean => passesScene(test, scene, this.#compiled({ ...code, text: other }));
+      const traced = blameLineInTrace(mismatch, lens.trace(run, event), text);
+      const passes = (other: string): boolean => passesSpecCase(test, scene, this.#compile({ ...code, text: other }));
       return (
-        findFaultyChange(text, lens.correctSources, passes, traced)?.line ?? lineOfFaultyFunction(text, lens.correctSources, passes, traced)
+        findFaultyChange(text, lens.correctSources, passes, traced)?.line ??
+        findFaultyFunctionLine(text, lens.correctSources, passes, traced)
       );
     }
     // A long run usually fails well after the mistake, so its last event would blame an innocent line. Prefer a failed spec test.
-    const isExplained = this.verdicts.some((each) => each.status === 'failed' && isSentence(each.test));
+    const isExplained = this.verdicts.some((each) => each.status === 'failed' && isSpecTest(each.test));
     if (isExplained) return null;
-    const ours = lens.correctSources.map(bareCode);
-    const changed = findFaultyChange(text, lens.correctSources, (other) => ours.includes(bareCode(other)));
-    return changed?.line ?? (node === null || event > MOST_TRACED ? null : lineInTrace(mismatch, lens.trace(run, event), text));
+    const referenceSources = lens.correctSources.map(stripCommentsAndSpace);
+    const changed = findFaultyChange(text, lens.correctSources, (other) => referenceSources.includes(stripCommentsAndSpace(other)));
+    return changed?.line ?? (node === null || event > MAX_TRACED_EVENT ? null : blameLineInTrace(mismatch, lens.trace(run, event), text));
   }
 
-  #compiled(code: ClusterCode): JudgedProgram {
+  #compile(code: ClusterCode): ProgramUnderTest {
     const key = `${code.nodes === undefined}${code.text}`;
-    const judged = this.#programs.get(key) ?? { code, program: programOf({ bugs: [], code }), seed: this.#seed };
-    this.#programs.set(key, judged);
-    return judged;
+    const subject = this.#programs.get(key) ?? { code, program: programOf({ bugs: [], code }), seed: this.#seed };
+    this.#programs.set(key, subject);
+    return subject;
   }
 
   /** Returns how the code's messages differ from the built-in core's. Null if they don't, or if all nodes run the code. */
-  #otherFormat(): OtherFormat | null {
+  #formatMismatch(): FormatFallback | null {
     if (this.#code.nodes === undefined) return null;
     if (this.#format === undefined) {
-      const everywhere = this.#compiled({ text: this.#code.text });
-      const difference = formatDifference(everywhere, this.#takesSnapshots);
-      this.#format = difference && { difference, everywhere };
+      const everywhere = this.#compile({ text: this.#code.text });
+      const difference = detectFormatDifference(everywhere, this.#takesSnapshots);
+      this.#format = difference && { difference, onAllNodes: everywhere };
     }
     return this.#format;
   }
@@ -229,63 +240,63 @@ class Judge {
    * Runs a long test. If it fails in a mixed cluster whose message formats differ, it is repeated with user code on all nodes,
    * and that run decides.
    */
-  *#inOwnFormat(run: (judged: JudgedProgram) => Pieces<null, TestVerdict>): Pieces<null, TestVerdict> {
-    const mixed = yield* run(this.#judged);
-    const other = mixed.status === 'failed' ? this.#otherFormat() : null;
+  *#runWithFormatFallback(run: (subject: ProgramUnderTest) => Pieces<null, TestVerdict>): Pieces<null, TestVerdict> {
+    const mixed = yield* run(this.#subject);
+    const other = mixed.status === 'failed' ? this.#formatMismatch() : null;
     if (other === null || mixed.finding === null) return mixed;
-    const own = yield* run(other.everywhere);
-    return own.status !== 'passed' ? own : { ...mixed, status: 'skipped', finding: skippedForFormat(mixed.finding, other.difference) };
+    const own = yield* run(other.onAllNodes);
+    return own.status !== 'passed' ? own : { ...mixed, status: 'skipped', finding: toFormatSkipFinding(mixed.finding, other.difference) };
   }
 
-  *sentences({ stages = judgedStages }: JudgeRequest): Pieces<TestVerdict | null, void> {
-    const tests = judgedStages.filter((stage) => stages.includes(stage)).flatMap((stage) => sentencesOfStage[stage]);
-    const keepsMore = this.#reading.keepsMore?.(this.#code.text) ?? false;
-    const amongOurs = (): JudgedProgram => this.#compiled({ ...this.#code, nodes: [YOURS] });
-    const cast = { judged: this.#judged, amongOurs, keepsMore, takesSnapshots: this.#takesSnapshots };
-    const verdicts = yield* judgeSentences(tests, { ...cast, otherFormat: () => this.#otherFormat() });
-    for (const test of tests) yield this.#told(verdicts.find((each) => each.test === test) ?? { test, status: 'skipped', finding: null });
+  *runSpecTests({ stages = courseParts }: GradeRequest): Pieces<TestVerdict | null, void> {
+    const tests = courseParts.filter((part) => stages.includes(part)).flatMap((part) => specTestsByPart[part]);
+    const keepsMore = this.#inspector.keepsMore?.(this.#code.text) ?? false;
+    const amongOurs = (): ProgramUnderTest => this.#compile({ ...this.#code, nodes: [TESTED_NODE] });
+    const cast = { subject: this.#subject, amongOurs, keepsMore, takesSnapshots: this.#takesSnapshots };
+    const verdicts = yield* gradeSpecTests(tests, { ...cast, otherFormat: () => this.#formatMismatch() });
+    for (const test of tests) yield this.#record(verdicts.find((each) => each.test === test) ?? { test, status: 'skipped', finding: null });
   }
 
-  *kept({ kept = [] }: JudgeRequest): Pieces<TestVerdict, void> {
+  *runRegressionTests({ kept = [] }: GradeRequest): Pieces<TestVerdict, void> {
     for (const { name, find } of kept) {
       const { harm, isUndecided, run, event } = replayCounterexample(find, this.#code);
       const verdict =
         harm === null && isUndecided
           ? inconclusiveVerdict('kept', { runs: 1, incomplete: 1, unreproduced: 0 }, this.#code)
-          : verdictOf('kept', harm && huntedFinding(harm, run, event));
-      yield this.#told({ ...verdict, name });
+          : verdictOf('kept', harm && fuzzFinding(harm, run, event));
+      yield this.#record({ ...verdict, name });
     }
   }
 
-  *lab(): Pieces<TestVerdict | null, void> {
-    const tests = Object.values(labTestsOfPart).flat();
+  *runLabTests(): Pieces<TestVerdict | null, void> {
+    const tests = Object.values(labTestsByPart).flat();
     // Once the nodes have exchanged messages without end, don't run further tests: each would use up its whole event budget.
     let endless = this.verdicts.find(({ finding }) => finding?.mismatch.kind === 'endless')?.finding ?? null;
-    for (const test of [...tests.filter((each) => !SLOW.includes(each)), ...SLOW]) {
-      if (labTests[test].start.snapshots === true && !this.#takesSnapshots) yield this.#told({ test, status: 'skipped', finding: null });
-      else if (endless !== null) yield this.#told({ test, status: 'waiting', finding: { ...endless, isEarly: true } });
+    for (const test of [...tests.filter((each) => !SLOW_LAB_TESTS.includes(each)), ...SLOW_LAB_TESTS]) {
+      if (labTests[test].setup.snapshots === true && !this.#takesSnapshots) yield this.#record({ test, status: 'skipped', finding: null });
+      else if (endless !== null) yield this.#record({ test, status: 'waiting', finding: { ...endless, isEarly: true } });
       else {
-        const verdict = yield* this.#inOwnFormat((judged) => labVerdict(test, judged));
+        const verdict = yield* this.#runWithFormatFallback((subject) => gradeLabTest(test, subject));
         if (verdict.finding?.mismatch.kind === 'endless') endless = verdict.finding;
-        yield this.#told(verdict);
+        yield this.#record(verdict);
       }
     }
   }
 
-  *sameAgain(): Pieces<TestVerdict | null, void> {
-    yield this.#told(verdictOf('sameAgain', yield* unsteadiness(this.#judged)));
+  *runDeterminismTest(): Pieces<TestVerdict | null, void> {
+    yield this.#record(verdictOf('sameAgain', yield* checkDeterminism(this.#subject)));
   }
 
-  *randomFaults(): Pieces<TestVerdict | null, void> {
-    const verdict = yield* this.#inOwnFormat((judged) => this.#fuzz(judged));
+  *runFuzzTest(): Pieces<TestVerdict | null, void> {
+    const verdict = yield* this.#runWithFormatFallback((subject) => this.#fuzz(subject));
     if (verdict.status === 'passed') this.cleanRuns = this.#checkedRuns;
-    yield this.#told(verdict);
+    yield this.#record(verdict);
   }
 
-  *#fuzz({ code = this.#code }: JudgedProgram): Pieces<null, TestVerdict> {
-    const pieces = runFuzzer({ code }, this.#seed ?? 1, RANDOM_BUDGET, this.#reading.lens ?? undefined);
-    let next = pieces.next();
-    for (; next.done !== true; next = pieces.next()) yield null;
+  *#fuzz({ code = this.#code }: ProgramUnderTest): Pieces<null, TestVerdict> {
+    const fuzzing = runFuzzer({ code }, this.#seed ?? 1, FUZZ_BUDGET, this.#inspector.lens ?? undefined);
+    let next = fuzzing.next();
+    for (; next.done !== true; next = fuzzing.next()) yield null;
     const { runs, incomplete, unreproduced, counterexample } = next.value;
     this.randomRuns = runs;
     this.#checkedRuns = runs - incomplete;
@@ -294,7 +305,7 @@ class Judge {
     return verdictOf(
       'randomFaults',
       counterexample && {
-        ...huntedFinding(counterexample.harm, counterexample.run, counterexample.event),
+        ...fuzzFinding(counterexample.harm, counterexample.run, counterexample.event),
         line: counterexample.blame?.line ?? null,
       },
     );
@@ -305,16 +316,16 @@ class Judge {
  * Runs all requested tests on user code. Yields each verdict as soon as it is known, short tests first, and yields null in
  * between so that the caller can pause or cancel. The thread must have called `allowCode`.
  */
-export function* judgeCode(request: JudgeRequest, reading = asJavaScript): Pieces<TestVerdict | null, CodeJudgement> {
-  const judge = new Judge(request, reading);
-  yield* judge.sentences(request);
-  yield* judge.kept(request);
+export function* gradeUserCode(request: GradeRequest, inspector = javaScriptInspector): Pieces<TestVerdict | null, CodeGradeResult> {
+  const grader = new CodeGrader(request, inspector);
+  yield* grader.runSpecTests(request);
+  yield* grader.runRegressionTests(request);
   if (request.quick !== true && (request.stages?.includes('holdOut') ?? true)) {
-    yield* judge.sameAgain();
-    yield* judge.lab();
-    yield* judge.randomFaults();
+    yield* grader.runDeterminismTest();
+    yield* grader.runLabTests();
+    yield* grader.runFuzzTest();
   }
-  const place = ({ test }: TestVerdict): number => (test === 'kept' ? longTests.length : longTests.indexOf(test));
-  const verdicts = judge.verdicts.toSorted((a, b) => place(a) - place(b));
-  return { verdicts, worst: worstOf(verdicts), randomRuns: judge.randomRuns, cleanRuns: judge.cleanRuns };
+  const place = ({ test }: TestVerdict): number => (test === 'kept' ? longRunningTests.length : longRunningTests.indexOf(test));
+  const verdicts = grader.verdicts.toSorted((a, b) => place(a) - place(b));
+  return { verdicts, worst: worstVerdict(verdicts), randomRuns: grader.randomRuns, cleanRuns: grader.cleanRuns };
 }

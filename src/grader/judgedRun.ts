@@ -16,13 +16,13 @@ import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
 import type { Breach, Violation } from '../trace/verdict.ts';
-import { type CodeHarm, harms, type TestFinding, type TestMismatch } from './testVerdict.ts';
+import { type FindingSeverity, findingSeverities, type TestFinding, type TestMismatch } from './testVerdict.ts';
 
 /**
  * The Raft implementation that a test runs: user code, or the built-in core if `code` is absent. It is compiled once and shared
  * by all runs.
  */
-export interface JudgedProgram {
+export interface ProgramUnderTest {
   readonly code?: ClusterCode;
   readonly program: NodeProgram;
   /** If set, overrides the seed of every run. */
@@ -33,13 +33,13 @@ export interface JudgedProgram {
  * The only key that grader tests write to. They always append, so its value shows which commands a node has applied, how often,
  * and in which order.
  */
-export const LIST = 'list';
+export const TEST_LIST_KEY = 'list';
 
 /**
  * Thrown to end a test early with a finding. It doesn't extend `Error`, because capturing a stack trace would take longer than
  * most tests.
  */
-export class TestEnded {
+export class TestEndedSignal {
   readonly finding: TestFinding;
 
   constructor(finding: TestFinding) {
@@ -48,15 +48,15 @@ export class TestEnded {
 }
 
 /** Returns whether the first severity is worse than the second. */
-export function isWorse(harm: CodeHarm, than: CodeHarm): boolean {
-  return harms.indexOf(harm) > harms.indexOf(than);
+export function isMoreSevere(severity: FindingSeverity, than: FindingSeverity): boolean {
+  return findingSeverities.indexOf(severity) > findingSeverities.indexOf(than);
 }
 
 /**
  * Returns whether a violation shows that a committed command is permanently missing from a node's data. Most violations only lead
  * up to that: while one leader or one log lacks a committed entry, other nodes still have it.
  */
-function showsLoss(detail: Breach): boolean {
+function showsDataLoss(detail: Breach): boolean {
   if (detail.kind === 'commitsOther' || detail.kind === 'appliesOther') {
     const { entry, otherEntry } = detail;
     return otherEntry.command !== null && JSON.stringify(entry.command) !== JSON.stringify(otherEntry.command);
@@ -67,17 +67,17 @@ function showsLoss(detail: Breach): boolean {
 }
 
 /** Classifies an invariant violation as `losesData` if a committed command is permanently lost, and as `unsafe` otherwise. */
-export function harmOfViolation({ detail }: Violation): CodeHarm {
-  return showsLoss(detail) ? 'losesData' : 'unsafe';
+export function severityOfViolation({ detail }: Violation): FindingSeverity {
+  return showsDataLoss(detail) ? 'losesData' : 'unsafe';
 }
 
 /** Returns the value that a log entry appends to the tests' list. Returns null for any other entry, such as a new leader's no-op. */
-export function commandIn({ command }: Pick<Entry, 'command'>): string | null {
+export function appendedValueOf({ command }: Pick<Entry, 'command'>): string | null {
   const append: unknown = (command as { readonly append?: unknown } | null | undefined)?.append;
   return Array.isArray(append) ? String(append[1]) : null;
 }
 
-interface Blamed {
+interface BlamedEvent {
   readonly event: EventId;
   readonly node: NodeId | null;
 }
@@ -86,29 +86,29 @@ interface Blamed {
  * The simulated cluster of one grader test, with invariant checking and an event limit. Spec tests and lab tests extend it with
  * their own operations.
  */
-export class JudgedRun {
+export class GraderTestRun {
   readonly simulation: Simulation;
   /** The most severe violation so far, and the earliest among equals. Harmless violations don't count. */
-  broken: { readonly violation: Violation; readonly harm: CodeHarm; readonly node: NodeId | null } | null = null;
+  worstViolation: { readonly violation: Violation; readonly harm: FindingSeverity; readonly node: NodeId | null } | null = null;
   /** All violations so far, including harmless ones. */
   readonly violations: Violation[] = [];
   /** The first deviation that deserves a remark but doesn't fail the test. */
   remark: TestFinding | null = null;
   /** True while the test is still setting up the situation that it is about. */
-  protected early = false;
+  protected isInSetup = false;
   readonly #host: InlineHost;
-  readonly #mostEvents: number;
+  readonly #maxEvents: number;
   #stopped: TraceEvent | null = null;
 
-  constructor(given: RunSetup, { code, program, seed = given.seed }: JudgedProgram, mostEvents: number) {
+  constructor(given: RunSetup, { code, program, seed = given.seed }: ProgramUnderTest, maxEvents: number) {
     const setup = { ...given, seed };
     this.simulation = Simulation.create(code === undefined ? setup : { ...setup, cluster: { ...setup.cluster, code } });
     this.#host = new InlineHost(program);
-    this.#mostEvents = mostEvents;
+    this.#maxEvents = maxEvents;
   }
 
   /** Boots the nodes and attaches the checker. `onEvent` is called after every event. */
-  protected begin(hear: (event: TraceEvent) => void): void {
+  protected startNodes(onEvent: (event: TraceEvent) => void): void {
     const { simulation } = this;
     try {
       for (const start of simulation.boot()) simulation.booted(start.id, this.#host.start(start));
@@ -127,39 +127,40 @@ export class JudgedRun {
         this.violations.push(violation);
         // The built-in core must satisfy every invariant. User code may break those that a correct Raft needn't keep.
         if (cluster.code === undefined || !(isAllowedByPaper(violation) || isHarmlessViolation(violation)))
-          this.#noteBroken(violation, event.node);
+          this.#recordViolation(violation, event.node);
         else if (isHarmlessViolation(violation)) {
-          this.remark ??= this.finding({ kind: 'property', violation }, 'differs', { event: event.id, node: event.node });
+          this.remark ??= this.createFinding({ kind: 'property', violation }, 'differs', { event: event.id, node: event.node });
         }
       }
-      hear(event);
+      onEvent(event);
     });
   }
 
-  #noteBroken(violation: Violation, node: NodeId | null): void {
-    const harm = harmOfViolation(violation);
-    if (this.broken === null || isWorse(harm, this.broken.harm)) this.broken = { violation, harm, node };
+  #recordViolation(violation: Violation, node: NodeId | null): void {
+    const severity = severityOfViolation(violation);
+    if (this.worstViolation === null || isMoreSevere(severity, this.worstViolation.harm))
+      this.worstViolation = { violation, harm: severity, node };
   }
 
   get now(): VirtualMs {
     return this.simulation.now;
   }
 
-  seen(id: NodeId): ObservedNode {
+  observe(id: NodeId): ObservedNode {
     return present(this.simulation.observed[Number(id.slice(1)) - 1], id);
   }
 
   /** Returns the values that a node has applied since its last start, including those restored from a snapshot. */
-  applied(id: NodeId): readonly string[] {
-    const list = this.seen(id).node?.dict.get(LIST);
+  appliedValues(id: NodeId): readonly string[] {
+    const list = this.observe(id).node?.dict.get(TEST_LIST_KEY);
     return typeof list === 'object' ? list : [];
   }
 
   /** Executes a command. Returns false, and does nothing, if the command isn't possible in the current state. */
-  do(command: RunCommand): boolean {
+  tryCommand(command: RunCommand): boolean {
     if (this.simulation.whyNot(command) !== null) return false;
     this.simulation.command(command);
-    this.next(this.now);
+    this.step(this.now);
     return true;
   }
 
@@ -167,9 +168,9 @@ export class JudgedRun {
    * Runs the next event if it is due by `until`, and returns whether there was one. Ends the test if a node stops or the event
    * limit is reached.
    */
-  protected next(until: VirtualMs): boolean {
+  protected step(until: VirtualMs): boolean {
     const { simulation } = this;
-    let isOver = simulation.eventCount >= this.#mostEvents;
+    let isOver = simulation.eventCount >= this.#maxEvents;
     let happened = false;
     try {
       happened = !isOver && runOne(simulation, this.#host, until);
@@ -185,29 +186,35 @@ export class JudgedRun {
     return happened;
   }
 
-  finding(mismatch: TestMismatch, harm: CodeHarm, at: Blamed = { event: this.simulation.eventCount, node: null }): TestFinding {
-    return { mismatch, scene: 0, harm, run: this.simulation.run(), ...at, line: null };
+  createFinding(
+    mismatch: TestMismatch,
+    severity: FindingSeverity,
+    at: BlamedEvent = { event: this.simulation.eventCount, node: null },
+  ): TestFinding {
+    return { mismatch, scene: 0, harm: severity, run: this.simulation.run(), ...at, line: null };
   }
 
   /** Returns the worst violation as a finding, or null if every invariant has held. */
-  brokenFinding(): TestFinding | null {
-    if (this.broken === null) return null;
-    const { violation, harm, node } = this.broken;
-    return this.finding({ kind: 'property', violation }, harm, { event: violation.event, node });
+  violationFinding(): TestFinding | null {
+    if (this.worstViolation === null) return null;
+    const { violation, harm, node } = this.worstViolation;
+    return this.createFinding({ kind: 'property', violation }, harm, { event: violation.event, node });
   }
 
   /** Raises a finding's severity to that of the worst violation in the same run, and attaches that violation. */
-  withWorstHarm(finding: TestFinding): TestFinding {
-    const { broken } = this;
-    return broken !== null && isWorse(broken.harm, finding.harm) ? { ...finding, harm: broken.harm, broke: broken.violation } : finding;
+  withWorstSeverity(finding: TestFinding): TestFinding {
+    const { worstViolation } = this;
+    return worstViolation !== null && isMoreSevere(worstViolation.harm, finding.harm)
+      ? { ...finding, harm: worstViolation.harm, broke: worstViolation.violation }
+      : finding;
   }
 
-  fail(mismatch: TestMismatch, harm: CodeHarm, at?: Blamed): never {
-    return this.end(this.finding(mismatch, harm, at));
+  fail(mismatch: TestMismatch, severity: FindingSeverity, at?: BlamedEvent): never {
+    return this.end(this.createFinding(mismatch, severity, at));
   }
 
   protected end(finding: TestFinding): never {
     // oxlint-disable-next-line typescript/only-throw-error -- see TestEnded
-    throw new TestEnded({ ...finding, ...(this.early && { isEarly: true }) });
+    throw new TestEndedSignal({ ...finding, ...(this.isInSetup && { isEarly: true }) });
   }
 }

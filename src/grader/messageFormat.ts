@@ -3,42 +3,42 @@
  * nothing about the code: it may be waiting for a field that built-in nodes never send.
  */
 import { extraFieldNamesOf } from '../userCode/ownMessages.ts';
-import { type JudgedProgram, TestEnded } from './judgedRun.ts';
-import { voteScenes } from './specTests/electionScenes.ts';
-import { snapshotScenes } from './specTests/lastingScenes.ts';
-import { repairScenes } from './specTests/logScenes.ts';
-import { SmallCluster } from './specTests/smallCluster.ts';
-import type { FormatDifference, TestFinding } from './testVerdict.ts';
+import { type ProgramUnderTest, TestEndedSignal } from './judgedRun.ts';
+import { voterCases } from './specTests/electionScenes.ts';
+import { snapshotCases } from './specTests/lastingScenes.ts';
+import { logRepairCases } from './specTests/logScenes.ts';
+import { SpecTestCluster } from './specTests/smallCluster.ts';
+import type { MessageFormatDifference, TestFinding } from './testVerdict.ts';
 
 /** Fields from Figure 2 that built-in nodes don't send, but that are added to their messages before user code receives them. */
-const SUPPLIED = ['candidateId', 'leaderId'];
+const SUPPLIED_FIELDS = ['candidateId', 'leaderId'];
 
 /**
  * Returns how the code's messages differ from the built-in core's, or null if they don't. It observes test cases that produce
  * every kind of request, both accepted and rejected. `onAllNodes` must run the user code on every node.
  */
-export function formatDifference(everywhere: JudgedProgram, takesSnapshots: boolean): FormatDifference | null {
+export function detectFormatDifference(onAllNodes: ProgramUnderTest, takesSnapshots: boolean): MessageFormatDifference | null {
   const fields = new Set<string>();
   let preVotes = false;
-  for (const scene of [...voteScenes.secondGetsNone, ...repairScenes.figure7, ...(takesSnapshots ? snapshotScenes.sendsSnapshot : [])]) {
-    const cluster = new SmallCluster(scene, everywhere);
+  for (const scene of [...voterCases.secondGetsNone, ...logRepairCases.figure7, ...(takesSnapshots ? snapshotCases.sendsSnapshot : [])]) {
+    const cluster = new SpecTestCluster(scene, onAllNodes);
     cluster.simulation.onEvent(({ sent }) => {
       for (const { message } of sent) {
         preVotes ||= message.type === 'PreVote';
-        for (const name of extraFieldNamesOf(message)) if (!SUPPLIED.includes(name)) fields.add(name);
+        for (const name of extraFieldNamesOf(message)) if (!SUPPLIED_FIELDS.includes(name)) fields.add(name);
       }
     });
     try {
       cluster.boot();
       scene.play(cluster);
     } catch (ended) {
-      if (!(ended instanceof TestEnded)) throw ended;
+      if (!(ended instanceof TestEndedSignal)) throw ended;
     }
   }
   return preVotes || fields.size > 0 ? { fields: [...fields], preVotes } : null;
 }
 
 /** Converts a failure in a mixed cluster into a finding which says that the test was skipped because the message formats differ. */
-export function skippedForFormat({ scene, run, event, node }: TestFinding, difference: FormatDifference): TestFinding {
+export function toFormatSkipFinding({ scene, run, event, node }: TestFinding, difference: MessageFormatDifference): TestFinding {
   return { mismatch: { kind: 'otherFormat', ...difference }, scene, harm: 'differs', run, event, node, line: null };
 }

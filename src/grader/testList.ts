@@ -7,14 +7,14 @@
  * The parts of the course, in order. The ids are public (`--stage`): 'stand' and 'vote' cover elections, 'copy' and 'repair'
  * replication, 'forgotten' entries from earlier terms, and 'holdOut' stress tests.
  */
-export const judgedStages = ['stand', 'vote', 'copy', 'repair', 'forgotten', 'disk', 'snapshots', 'holdOut'] as const;
-export type JudgedStage = (typeof judgedStages)[number];
+export const courseParts = ['stand', 'vote', 'copy', 'repair', 'forgotten', 'disk', 'snapshots', 'holdOut'] as const;
+export type CoursePart = (typeof courseParts)[number];
 
 /**
  * The spec tests of each part of the course. A spec test checks one sentence of Raft's specification, and needs only the
  * functions written in its own part and earlier ones.
  */
-export const sentencesOfStage = {
+export const specTestsByPart = {
   stand: [
     'standsOnTimeout',
     'votesForItself',
@@ -107,15 +107,15 @@ export const sentencesOfStage = {
     'restartsFromSnapshot',
   ],
   holdOut: ['leaderStays', 'everySize', 'largeNumbers', 'manyAtOnce', 'twiceAndBackwards', 'cutIntoGroups', 'catchesUpUnasked'],
-} as const satisfies Record<JudgedStage, readonly string[]>;
+} as const satisfies Record<CoursePart, readonly string[]>;
 
 /** The id of a spec test that belongs to the given part of the course. */
-export type SentenceOf<S extends JudgedStage> = (typeof sentencesOfStage)[S][number];
+export type SpecTestIdOfPart<S extends CoursePart> = (typeof specTestsByPart)[S][number];
 /** The id of a spec test, which checks one sentence of Raft's specification. */
-export type SentenceId = SentenceOf<JudgedStage>;
+export type SpecTestId = SpecTestIdOfPart<CoursePart>;
 
 /** The names of the tests in the Raft lab of MIT 6.5840, grouped by the lab's parts. */
-export const labTestsOfPart = {
+export const labTestsByPart = {
   '3A': ['InitialElection', 'ReElection', 'ManyElections'],
   '3B': [
     'BasicAgree',
@@ -141,23 +141,23 @@ export const labTestsOfPart = {
   ],
 } as const;
 
-export type LabPart = keyof typeof labTestsOfPart;
-export type LabTestId = (typeof labTestsOfPart)[LabPart][number];
+export type LabPart = keyof typeof labTestsByPart;
+export type LabTestId = (typeof labTestsByPart)[LabPart][number];
 
 /** The tests that consist of many runs: `sameAgain` checks determinism, and `randomFaults` runs the fuzzer. */
-export const wholeTests = ['sameAgain', 'randomFaults'] as const;
+export const multiRunTests = ['sameAgain', 'randomFaults'] as const;
 
 /** The id of any grader test. `kept` stands for every regression test that the user has saved; the verdict carries the test's name. */
-export type OwnTestId = SentenceId | LabTestId | (typeof wholeTests)[number] | 'kept';
+export type GraderTestId = SpecTestId | LabTestId | (typeof multiRunTests)[number] | 'kept';
 
 /** The tests that take seconds instead of milliseconds. They belong to the last part of the course, after its spec tests. */
-export const longTests: readonly OwnTestId[] = [...Object.values(labTestsOfPart).flat(), ...wholeTests];
+export const longRunningTests: readonly GraderTestId[] = [...Object.values(labTestsByPart).flat(), ...multiRunTests];
 
 /** Returns the part of the course that a test belongs to. Every test other than a spec test belongs to the last part. */
-export function stageOfTest(test: OwnTestId): JudgedStage {
-  return judgedStages.find((stage) => (sentencesOfStage[stage] as readonly string[]).includes(test)) ?? 'holdOut';
+export function coursePartOfTest(test: GraderTestId): CoursePart {
+  return courseParts.find((part) => (specTestsByPart[part] as readonly string[]).includes(test)) ?? 'holdOut';
 }
 
-export function isSentence(test: OwnTestId): test is SentenceId {
-  return test !== 'kept' && !longTests.includes(test);
+export function isSpecTest(test: GraderTestId): test is SpecTestId {
+  return test !== 'kept' && !longRunningTests.includes(test);
 }

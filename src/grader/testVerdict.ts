@@ -5,34 +5,34 @@ import type { CodeSlip } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
-import type { JudgedStage, OwnTestId } from './testList.ts';
+import type { CoursePart, GraderTestId } from './testList.ts';
 
 /** Says which user code to grade, and which tests to run on it. */
-export interface JudgeRequest {
+export interface GradeRequest {
   /**
    * The code to grade. If `nodes` is set, to any value, S2 runs the code and the other nodes run the built-in core. Otherwise all
    * nodes run it.
    */
   readonly code: ClusterCode;
   /** The parts of the course to test. Defaults to all of them. */
-  readonly stages?: readonly JudgedStage[];
+  readonly stages?: readonly CoursePart[];
   /** Runs only the spec tests and regression tests, which is fast enough for every keystroke. */
   readonly quick?: boolean;
   /** The user's regression tests. */
-  readonly kept?: readonly KeptTest[];
+  readonly kept?: readonly RegressionTest[];
   /** The seed for every run except the regression tests. Defaults to the fixed seed that the editor uses. */
   readonly seed?: number;
 }
 
 /** A failing run that the user saved as a test. It is replayed with the code being graded, and passes if the failure is gone. */
-export interface KeptTest {
+export interface RegressionTest {
   readonly name: string;
   readonly find: SavedCounterexample;
 }
 
 /** The result of one grader test. */
 export interface TestVerdict {
-  readonly test: OwnTestId;
+  readonly test: GraderTestId;
   /** The name of a regression test. Absent for other tests. */
   readonly name?: string;
   /**
@@ -47,8 +47,8 @@ export interface TestVerdict {
 }
 
 /** The severities of a test finding, from mildest to worst. `TestFinding.harm` explains them. */
-export const harms = ['differs', 'noProgress', 'unsafe', 'losesData'] as const;
-export type CodeHarm = (typeof harms)[number];
+export const findingSeverities = ['differs', 'noProgress', 'unsafe', 'losesData'] as const;
+export type FindingSeverity = (typeof findingSeverities)[number];
 
 /** What went wrong in a test, with the run that shows it and the event, node and line to blame. */
 export interface TestFinding {
@@ -62,7 +62,7 @@ export interface TestFinding {
    * - `unsafe`: a safety property was violated.
    * - `losesData`: a committed command is permanently missing from a node's data.
    */
-  readonly harm: CodeHarm;
+  readonly harm: FindingSeverity;
   /** The violation in the same run from which the severity derives, if any. */
   readonly broke?: Violation;
   /** True if it happened while the test was still setting up. */
@@ -77,7 +77,7 @@ export interface TestFinding {
 }
 
 /** The result of grading user code: all verdicts, in the order of the test list. */
-export interface CodeJudgement {
+export interface CodeGradeResult {
   readonly verdicts: readonly TestVerdict[];
   /** The failed test with the highest severity and the shortest run. Null if no test failed. */
   readonly worst: TestVerdict | null;
@@ -93,7 +93,7 @@ export interface CodeJudgement {
  */
 export type TestTally = Readonly<Record<TestVerdict['status'] | 'remarks' | 'leftOut', number>>;
 
-export function tallyOf(verdicts: readonly TestVerdict[]): TestTally {
+export function tallyVerdicts(verdicts: readonly TestVerdict[]): TestTally {
   const tally = { passed: 0, failed: 0, waiting: 0, skipped: 0, remarks: 0, leftOut: 0 };
   for (const { status, finding } of verdicts) {
     tally[status === 'skipped' && finding === null ? 'leftOut' : status] += 1;
@@ -103,7 +103,7 @@ export function tallyOf(verdicts: readonly TestVerdict[]): TestTally {
 }
 
 /** A legal design choice that can keep a correct Raft from reaching the situation that a test needs, so that the test is skipped. */
-export type UnfitReason =
+export type TestSkipReason =
   | 'refusedPreVote'
   | 'skipsTerms'
   | 'stepsDown'
@@ -113,7 +113,7 @@ export type UnfitReason =
   | 'needsOwnEntries';
 
 /** How the messages of user code differ from those of the built-in core. */
-export interface FormatDifference {
+export interface MessageFormatDifference {
   /** The fields that the built-in core neither sends nor reads. */
   readonly fields: readonly string[];
   /** True if the code sends pre-votes. Figure 2 has none, and implementations disagree on which term the replies carry. */
@@ -121,7 +121,7 @@ export interface FormatDifference {
 }
 
 /** The index and term of the last entry in a log. */
-export interface LogEnd {
+export interface LastLogPosition {
   readonly index: LogIndex;
   readonly term: Term;
 }
@@ -129,7 +129,7 @@ export interface LogEnd {
 /** Describes what a test expected and what happened instead. Commands are identified by the value that they append. */
 export type TestMismatch = { [K in keyof MismatchValues]: { readonly kind: K } & Readonly<MismatchValues[K]> }[keyof MismatchValues];
 
-interface MismatchValues extends SmallMismatches, LabMismatches {
+interface MismatchValues extends SpecMismatches, LabMismatches {
   property: { violation: Violation };
   /** The node's code threw an error or couldn't be loaded. */
   stopped: { node: NodeId; error: string; slip: CodeSlip | null };
@@ -138,19 +138,24 @@ interface MismatchValues extends SmallMismatches, LabMismatches {
   /** The fuzzer or a regression test found a failure. */
   hunted: { found: FailureKind };
   /** The test fails in a cluster with built-in nodes, but passes when all nodes run the user code. */
-  otherFormat: FormatDifference;
+  otherFormat: MessageFormatDifference;
   /** The fuzzer found no counterexample, but has too little evidence for a pass. */
   inconclusive: { evidence: FuzzRunCounts };
   /** The code is non-deterministic: a replay of the same run differed from this event onwards. */
   unsteady: { made: 'again' | 'fromCheckpoint' };
 }
 
-interface SmallMismatches {
+interface SpecMismatches {
   role: { node: NodeId; wanted: Role; got: Role };
   term: { node: NodeId; wanted: Term; got: Term };
   votedFor: { node: NodeId; wanted: NodeId | null; got: NodeId | null };
   /** `logs` is set if the vote should have been decided by comparing the two logs. */
-  vote: { node: NodeId; candidate: NodeId; wanted: boolean; logs: { readonly candidate: LogEnd; readonly voter: LogEnd } | null };
+  vote: {
+    node: NodeId;
+    candidate: NodeId;
+    wanted: boolean;
+    logs: { readonly candidate: LastLogPosition; readonly voter: LastLogPosition } | null;
+  };
   /** `votes` is the number of valid votes, including the node's own. */
   elected: { node: NodeId; wanted: boolean; votes: number; size: number };
   notElected: { node: NodeId };
@@ -165,7 +170,7 @@ interface SmallMismatches {
   snapshot: { node: NodeId; wanted: LogIndex; got: LogIndex };
   unanswered: { node: NodeId; command: string };
   /** Nothing is wrong, but the test doesn't apply to this code. */
-  unfit: { node: NodeId; reason: UnfitReason };
+  unfit: { node: NodeId; reason: TestSkipReason };
 }
 
 interface LabMismatches {

@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { finish } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { judgeCode } from '../../grader/judgeCode.ts';
-import { isSentence } from '../../grader/testList.ts';
+import { gradeUserCode } from '../../grader/judgeCode.ts';
+import { isSpecTest } from '../../grader/testList.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
@@ -19,7 +19,7 @@ function usedMs(): number {
 function sentencesMs(text: string, changes: number): number[] {
   return Array.from({ length: changes }, (_, change) => {
     const began = usedMs();
-    finish(judgeCode({ code: { text: `${text}// ${change}\n` }, quick: true }));
+    finish(gradeUserCode({ code: { text: `${text}// ${change}\n` }, quick: true }));
     return usedMs() - began;
   });
 }
@@ -27,9 +27,9 @@ function sentencesMs(text: string, changes: number): number[] {
 function longTestsMs(): { readonly lab: number; readonly random: number } {
   const spent = { lab: 0, random: 0 };
   let since = usedMs();
-  for (const verdict of judgeCode({ code: { text: SNAPSHOT_RAFT_SOURCE } })) {
+  for (const verdict of gradeUserCode({ code: { text: SNAPSHOT_RAFT_SOURCE } })) {
     if (verdict === null) continue;
-    if (!isSentence(verdict.test)) spent[verdict.test === 'randomFaults' ? 'random' : 'lab'] += usedMs() - since;
+    if (!isSpecTest(verdict.test)) spent[verdict.test === 'randomFaults' ? 'random' : 'lab'] += usedMs() - since;
     since = usedMs();
   }
   return spent;
@@ -40,7 +40,7 @@ const VERDICTS = 1000;
 /** Of texts that each lack one statement. Only verdicts with a finding count: they have a run, an event and a line that could differ. */
 function sameTwice(): number {
   const lines = WHOLE_RAFT.split('\n');
-  const verdictsOn = (text: string): readonly TestVerdict[] => finish(judgeCode({ code: { text }, quick: true })).verdicts;
+  const verdictsOn = (text: string): readonly TestVerdict[] => finish(gradeUserCode({ code: { text }, quick: true })).verdicts;
   const same: boolean[] = [];
   for (const [at, line] of lines.entries()) {
     if (same.length >= VERDICTS || !/^ +\w.*;$/.test(line)) continue;

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { solutionOfStage, startOfStage } from '../../grader/course/stepTexts.ts';
-import type { JudgedStage } from '../../grader/testList.ts';
+import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepTexts.ts';
+import type { CoursePart } from '../../grader/testList.ts';
 import { editReferenceRaft, applyEdits, UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import type { GradingOptions } from '../../session/homework/codeGrading.ts';
@@ -22,7 +22,7 @@ vi.setConfig({ testTimeout: 300_000 });
 const folder = mkdtempSync(join(tmpdir(), 'homework-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function answers(stage: JudgedStage, codes: Record<string, string>): string {
+function answers(stage: CoursePart, codes: Record<string, string>): string {
   const links = Object.entries(codes).map(([name, code]) => writeCodeAnswer({ task: { title: 'Task', text: '', stage }, name, code }));
   writeFileSync(join(folder, 'answers.txt'), links.join('\n'));
   return join(folder, 'answers.txt');
@@ -46,7 +46,7 @@ interface Report {
   readonly answers: readonly { readonly name: string; readonly verdict: string; readonly passed: boolean; readonly judged: boolean }[];
 }
 
-async function verdicts(stage: JudgedStage, codes: Record<string, string>): Promise<Record<string, string>> {
+async function verdicts(stage: CoursePart, codes: Record<string, string>): Promise<Record<string, string>> {
   const report = JSON.parse((await homework([answers(stage, codes), '--run-code', '--json'])).printed) as Report;
   for (const { verdict, passed } of report.answers) expect(passed).toBe(verdict === 'passed');
   return Object.fromEntries(report.answers.map(({ name, verdict }) => [name, verdict]));
@@ -76,7 +76,7 @@ it('runs no student’s code unless it is told to', async () => {
 });
 
 fullOnly(it)('judges each Raft again, also one that can’t be loaded', async () => {
-  const file = answers('vote', { Ann: solutionOfStage('vote'), Ben: startOfStage('vote'), Cy: 'function (' });
+  const file = answers('vote', { Ann: referenceSourceOfPart('vote'), Ben: starterSourceOfPart('vote'), Cy: 'function (' });
   const { code, printed } = await homework([file, '--run-code']);
   expect(code).toBe(1);
   expect(printed).toMatch(
@@ -123,7 +123,7 @@ fullOnly(it)('leaves a node nothing of another node or of its life before a cras
       for (const place of places) Reflect.set(place, 'mark', true);
       /mark/.test('mark');
     }`;
-  const right = solutionOfStage('disk');
+  const right = referenceSourceOfPart('disk');
   const codes = {
     looks: right.replace(/function onMessage\(.*\{\n/, '$&  look(node);\n') + looks,
     undoes: `${applyEdits(WHOLE_RAFT, 'export const persistentState', 'export const savesByHand = true;\nexport const persistentState')}exports.savesByHand = false;`,

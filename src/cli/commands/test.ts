@@ -2,9 +2,9 @@
 import { existsSync, watchFile, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { quote } from '../../base/quote.ts';
-import { YOURS } from '../../grader/specTests/smallCluster.ts';
-import { judgedStages } from '../../grader/testList.ts';
-import type { KeptTest } from '../../grader/testVerdict.ts';
+import { TESTED_NODE } from '../../grader/specTests/smallCluster.ts';
+import { courseParts } from '../../grader/testList.ts';
+import type { RegressionTest } from '../../grader/testVerdict.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { plainCode } from '../../session/importedLogs/decodeBytes.ts';
@@ -28,7 +28,7 @@ import type { TestRunContext, TestSettings } from '../userCode/testRun.ts';
 /** In a clone, `npm test` tests the playground itself, so this command's script has another name. */
 const CALL = commandPrefix('test-raft').replace(/test-raft$/, 'test');
 
-const parseStage = oneOf(judgedStages, (name) => name.toLowerCase().replaceAll(/^the|rule$|[^a-z]/g, ''));
+const parseStage = oneOf(courseParts, (name) => name.toLowerCase().replaceAll(/^the|rule$|[^a-z]/g, ''));
 
 const OPTIONS = {
   new: { help: 'Write a complete, working Raft to FILE, for you to change' },
@@ -38,10 +38,10 @@ const OPTIONS = {
     value: 'NAME',
     multiple: true,
     parse: commaSeparated(parseStage),
-    help: `Run only this part of the course: ${judgedStages.join(', ')}`,
+    help: `Run only this part of the course: ${courseParts.join(', ')}`,
   },
   quick: { help: 'Run only the spec tests, without the MIT lab and random faults' },
-  'among-ours': { help: `Run your code on ${YOURS} only, and the built-in Raft on the other nodes` },
+  'among-ours': { help: `Run your code on ${TESTED_NODE} only, and the built-in Raft on the other nodes` },
   regression: { value: 'FILE', alias: 'kept', multiple: true, help: 'Also run this scenario with your code' },
   seed: { value: 'N', parse: gradingSeed, help: 'Use this seed, such as the one that a grade was made with' },
   verbose: { help: 'Also list the tests that pass' },
@@ -108,7 +108,7 @@ function testSettings({ stage, quick, regression, seed, verbose, link, json, run
     kept: regression.map(readRegressionTest),
     ...(stage.length > 0 && { stages: stage.flat() }),
   };
-  return { selection, nodes: amongOurs ? [YOURS] : undefined, verbose, links: link, json, runsFolder: runs };
+  return { selection, nodes: amongOurs ? [TESTED_NODE] : undefined, verbose, links: link, json, runsFolder: runs };
 }
 
 /** Far more than a node accepts, which `checkCode` then reports. A larger file isn't read. */
@@ -130,7 +130,7 @@ function readCode(name: string): SourceFile {
   }
 }
 
-function readRegressionTest(name: string): KeptTest {
+function readRegressionTest(name: string): RegressionTest {
   const text = readSource(name);
   try {
     decodeScenario(text);

@@ -1,8 +1,8 @@
 /** The verdicts on somebody's Raft as lines for a terminal or as JSON, and a failed test's run as a link or a scenario. */
 import { printable } from '../../base/quote.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
-import { isSentence, stageOfTest } from '../../grader/testList.ts';
-import { type CodeJudgement, tallyOf, type TestFinding, type TestVerdict } from '../../grader/testVerdict.ts';
+import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
+import { type CodeGradeResult, tallyVerdicts, type TestFinding, type TestVerdict } from '../../grader/testVerdict.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
 import { type ExportedRun, exportedRun } from '../../scenarios/export/exportedRun.ts';
 import { writeLink } from '../../session/links/link.ts';
@@ -50,8 +50,8 @@ function linkOf(verdict: TestVerdict, finding: TestFinding): string | null {
 }
 
 /** Skipped tests count neither way, so with nothing else there is no pass. */
-export function isPassed({ verdicts }: CodeJudgement): boolean {
-  const { passed, failed, waiting } = tallyOf(verdicts);
+export function isPassed({ verdicts }: CodeGradeResult): boolean {
+  const { passed, failed, waiting } = tallyVerdicts(verdicts);
   return passed > 0 && failed + waiting === 0;
 }
 
@@ -90,7 +90,7 @@ function verdictLines(verdict: TestVerdict, file: SourceFile, { links, hasColor 
 }
 
 function groupOf({ test }: TestVerdict): string {
-  if (isSentence(test)) return ownTests.stages[stageOfTest(test)];
+  if (isSpecTest(test)) return ownTests.stages[coursePartOfTest(test)];
   if (test === 'kept') return 'Kept runs';
   return test === 'sameAgain' ? 'Made again' : test === 'randomFaults' ? 'Random faults' : 'The MIT lab';
 }
@@ -130,14 +130,14 @@ export class TestReport {
     const lines = asked
       .filter((each) => verbose || each === waiting || (each.finding !== null && each.status !== 'waiting'))
       .flatMap((each) => {
-        const isRepeat = !isSentence(each.test) && failed.indexOf(each) >= MAX_FULL_FAILURES && !verbose && !links;
+        const isRepeat = !isSpecTest(each.test) && failed.indexOf(each) >= MAX_FULL_FAILURES && !verbose && !links;
         return verdictLines(each, this.#file, this.#options, isRepeat || (each.status === 'waiting' && each !== waiting));
       });
     this.#hasFailed ||= failed.length > 0 || waiting !== undefined;
     this.#print(`${[`${groupOf(group[0])}: ${counts}`, ...lines].join('\n')}\n`);
   }
 
-  end(judgement: CodeJudgement): void {
+  end(judgement: CodeGradeResult): void {
     this.#flush();
     const { worst, verdicts, cleanRuns } = judgement;
     const first = verdicts.find(({ status }) => status === 'failed');
@@ -155,10 +155,10 @@ export class TestReport {
 }
 
 /** The document of `--json`. */
-export function judgementDocument(judgement: CodeJudgement, { links }: ReportOptions): object {
+export function judgementDocument(judgement: CodeGradeResult, { links }: ReportOptions): object {
   const tests = judgement.verdicts.map((verdict) => {
     const { test, status, finding } = verdict;
-    const head = { test, stage: stageOfTest(test), title: ownTests.titleOf(verdict), status };
+    const head = { test, stage: coursePartOfTest(test), title: ownTests.titleOf(verdict), status };
     const explanation = ownTests.finding(verdict);
     if (finding === null || explanation === null) return head;
     const { harm, line, event, node } = finding;
@@ -179,7 +179,7 @@ export function judgementDocument(judgement: CodeJudgement, { links }: ReportOpt
   return {
     passed: isPassed(judgement),
     summary: ownTests.summary(judgement),
-    counts: tallyOf(judgement.verdicts),
+    counts: tallyVerdicts(judgement.verdicts),
     worst: worst && { test: worst.test, harm: worst.finding?.harm },
     randomRuns,
     tests,

@@ -1,6 +1,6 @@
 /** A child process for work on somebody's code: one side of a grading, or the tests of `raft-playground test`. codeProcesses.ts starts it. */
 import { Worker } from 'node:worker_threads';
-import { serveGrading } from '../../grader/grading/gradingThread.ts';
+import { createGradingHandler } from '../../grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from '../../userCode/frozenBuiltIns.ts';
 import { type FileTestRequest, testFile } from './testFile.ts';
 
@@ -23,7 +23,7 @@ new Worker(WATCHDOG, { eval: true, execArgv: [], workerData: { mostBytes: Number
 const say = (message: object): void => void process.send?.(message);
 
 if (role === 'answer' || role === 'grader') {
-  const serve = serveGrading(role);
+  const serve = createGradingHandler(role);
   process.on('message', ({ order }: { order: unknown }) => say(serve(order)));
 } else {
   freezeBuiltIns();

@@ -1,8 +1,8 @@
 /** The tests of one file, in the child process of `raft-playground test` (codeProcess.ts). What they print goes to the parent. */
 import { printable } from '../../base/quote.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { judgeCode } from '../../grader/judgeCode.ts';
-import type { JudgeRequest } from '../../grader/testVerdict.ts';
+import { gradeUserCode } from '../../grader/judgeCode.ts';
+import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
 import type { CodeSlip } from '../../trace/code.ts';
@@ -20,7 +20,7 @@ import {
 
 export interface FileTestRequest {
   readonly file: SourceFile;
-  readonly request: JudgeRequest;
+  readonly request: GradeRequest;
   readonly reportOptions: ReportOptions;
   readonly isJson: boolean;
   readonly wantsRuns: boolean;
@@ -66,7 +66,7 @@ export async function testFile(
   if (!isJson) for (const slip of slips) print(`${problemText(file, slip)}\n`);
   const memory = watchMemory();
   const report = new TestReport(file, reportOptions, print);
-  const pieces = judgeCode(request);
+  const pieces = gradeUserCode(request);
   for (let pausedAt = -Infinity; ;) {
     if (performance.now() - pausedAt > SLICE_MS) {
       await heartbeat();

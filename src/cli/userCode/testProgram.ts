@@ -1,6 +1,6 @@
 /** `test --exec`: tests a program in any language. It has no source lines to point at, so what it read and wrote is shown instead. */
 import { printable } from '../../base/quote.ts';
-import { judgeCode } from '../../grader/judgeCode.ts';
+import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { slipSentence } from '../../i18n/en/slips.ts';
 import { ExecRunner } from '../../userCode/execNode.ts';
@@ -26,7 +26,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
     allowCode(runner.createProgram);
     const report = new TestReport({ name: command, text: '' }, reportOptions, print);
     const code = { text: command, ...(nodes && { nodes }) };
-    const pieces = judgeCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });
+    const pieces = gradeUserCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });
     let next = pieces.next();
     for (let finished = 0; ; next = pieces.next()) {
       if (runner.fatalError !== null) throw new UserCodeError(runner.fatalError);

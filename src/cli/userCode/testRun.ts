@@ -2,13 +2,13 @@
 import type { startCodeProcess } from './codeProcesses.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JudgeRequest } from '../../grader/testVerdict.ts';
+import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { displayName, withFile } from '../io/files.ts';
 import type { Terminal } from '../io/terminal.ts';
 
 export interface TestSettings {
   /** Which tests run, and with which seed. */
-  readonly selection: Omit<JudgeRequest, 'code'>;
+  readonly selection: Omit<GradeRequest, 'code'>;
   /** The nodes that run the user's code. Undefined: all of them. */
   readonly nodes: readonly string[] | undefined;
   readonly verbose: boolean;

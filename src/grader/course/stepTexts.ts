@@ -7,49 +7,50 @@ import { parser } from '@lezer/javascript';
 import { present } from '../../base/assert.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import type { JudgedStage } from '../testList.ts';
-import { type CourseStep, courseSteps, stepsOfStage } from './courseSteps.ts';
+import type { CoursePart } from '../testList.ts';
+import { type CourseStep, courseSteps, stepsOfPart } from './courseSteps.ts';
 
 /** The source of top-level declarations by name, in source order. Each includes the comment above it. */
-export type Declarations = Readonly<Record<string, string>>;
+export type DeclarationsByName = Readonly<Record<string, string>>;
 /** The declarations that the learner wrote in each step they have passed, by step id. */
-export type WrittenSteps = Readonly<Record<string, Declarations | undefined>>;
+export type LearnerCodeByStep = Readonly<Record<string, DeclarationsByName | undefined>>;
 
-interface Declared {
+interface DeclarationRange {
   readonly from: number;
   readonly to: number;
   /** The offset at which a function's body opens, or null if the declaration isn't a function. */
   readonly body: number | null;
 }
 
-const typed = parser.configure({ dialect: 'ts' });
+const typeScriptParser = parser.configure({ dialect: 'ts' });
 
-function declaredIn(text: string): ReadonlyMap<string, Declared> {
-  const found = new Map<string, Declared>();
+function findDeclarationRanges(source: string): ReadonlyMap<string, DeclarationRange> {
+  const found = new Map<string, DeclarationRange>();
   let comment: { from: number; to: number } | null = null;
-  const touches = (from: number): boolean => comment !== null && /^[ \t]*\n?[ \t]*$/.test(text.slice(comment.to, from));
-  for (let node = typed.parse(text).topNode.firstChild; node !== null; node = node.nextSibling) {
+  const touches = (from: number): boolean => comment !== null && /^[ \t]*\n?[ \t]*$/.test(source.slice(comment.to, from));
+  for (let node = typeScriptParser.parse(source).topNode.firstChild; node !== null; node = node.nextSibling) {
     const from: number = comment !== null && touches(node.from) ? comment.from : node.from;
-    const isOwnLine = node.from === 0 || text[node.from - 1] === '\n';
+    const isOwnLine = node.from === 0 || source[node.from - 1] === '\n';
     comment = node.name.endsWith('Comment') && isOwnLine ? { from, to: node.to } : null;
     const declaration = node.name === 'ExportDeclaration' ? (node.lastChild ?? node) : node;
     const name = declaration.getChild('VariableDefinition') ?? declaration.getChild('TypeDefinition');
-    if (name !== null) found.set(text.slice(name.from, name.to), { from, to: node.to, body: declaration.getChild('Block')?.from ?? null });
+    if (name !== null)
+      found.set(source.slice(name.from, name.to), { from, to: node.to, body: declaration.getChild('Block')?.from ?? null });
   }
   return found;
 }
 
 /** Splits a source into its top-level declarations. It tolerates syntax errors. */
-export function declarationsOf(text: string): Declarations {
-  return Object.fromEntries([...declaredIn(text)].map(([name, { from, to }]) => [name, text.slice(from, to)]));
+export function splitDeclarations(source: string): DeclarationsByName {
+  return Object.fromEntries([...findDeclarationRanges(source)].map(([name, { from, to }]) => [name, source.slice(from, to)]));
 }
 
 /**
  * Returns the source with each given declaration replacing the one of the same name. A new declaration is inserted before the
  * next one in `declarations` that already exists, or else at the end.
  */
-export function withDeclarations(text: string, declarations: Declarations): string {
-  const places = declaredIn(text);
+export function replaceDeclarations(source: string, declarations: DeclarationsByName): string {
+  const places = findDeclarationRanges(source);
   const edits: { from: number; to: number; put: string }[] = [];
   let fresh = '';
   for (const [name, declaration] of Object.entries(declarations)) {
@@ -60,19 +61,19 @@ export function withDeclarations(text: string, declarations: Declarations): stri
       fresh = '';
     }
   }
-  const edited = edits.sort((a, b) => b.from - a.from).reduce((all, { from, to, put }) => all.slice(0, from) + put + all.slice(to), text);
+  const edited = edits.sort((a, b) => b.from - a.from).reduce((all, { from, to, put }) => all.slice(0, from) + put + all.slice(to), source);
   return fresh === '' ? edited : `${edited.trimEnd()}\n\n${fresh.trimEnd()}\n`;
 }
 
-function only(declarations: Declarations, keeps: (name: string, text: string) => boolean): Declarations {
-  return Object.fromEntries(Object.entries(declarations).filter(([name, text]) => keeps(name, text)));
+function filterDeclarations(declarations: DeclarationsByName, keeps: (name: string, source: string) => boolean): DeclarationsByName {
+  return Object.fromEntries(Object.entries(declarations).filter(([name, source]) => keeps(name, source)));
 }
 
 /**
  * The hints that fill each stub. They give the shape of the messages, which the paper leaves open but the built-in nodes must
  * understand.
  */
-const emptyBodies: Readonly<Record<string, string>> = {
+const stubBodies: Readonly<Record<string, string>> = {
   onElectionTimeout: `// Ask with node.send(peer, { type: 'RequestVote', term, lastLogIndex, lastLogTerm }).`,
   onRequestVoteReply: `// Keep the voters in node.votes, then call becomeLeaderIfElected(node).`,
   isMajority: `// node.peers has all nodes but me.`,
@@ -96,7 +97,7 @@ const emptyBodies: Readonly<Record<string, string>> = {
 };
 
 /** The bugs planted in the reference functions, by step id, as search-and-replace pairs. */
-const flaws: Readonly<Record<string, readonly (readonly [was: RegExp, is: string])[]>> = {
+const plantedBugs: Readonly<Record<string, readonly (readonly [was: RegExp, is: string])[]>> = {
   repair: [
     [/ The five steps are from Figure 2\./, ''],
     [/\/\/ 1\. /, '// '],
@@ -127,76 +128,80 @@ const flaws: Readonly<Record<string, readonly (readonly [was: RegExp, is: string
 };
 
 /** Returns the source of the reference Raft that passes this part of the course. */
-export function solutionOfStage(stage: JudgedStage): string {
-  return stage === 'snapshots' ? SNAPSHOT_RAFT_SOURCE : stage === 'disk' ? MANUAL_SAVE_RAFT_SOURCE : WHOLE_RAFT;
+export function referenceSourceOfPart(part: CoursePart): string {
+  return part === 'snapshots' ? SNAPSHOT_RAFT_SOURCE : part === 'disk' ? MANUAL_SAVE_RAFT_SOURCE : WHOLE_RAFT;
 }
 
 /** Returns the part's reference source without its calls of `node.save()`. */
-function baseText(stage: JudgedStage): string {
-  return solutionOfStage(stage).replaceAll(/^ +node\.save\(\);\n/gm, '');
+function baseSource(part: CoursePart): string {
+  return referenceSourceOfPart(part).replaceAll(/^ +node\.save\(\);\n/gm, '');
 }
 
-function emptied(text: string, name: string): string {
-  const { from, body } = present(declaredIn(text).get(name), `the function ${name}`);
-  const lines = present(emptyBodies[name], `an empty body of ${name}`).replaceAll(/^/gm, '  ');
-  return `${text.slice(from, present(body, `the body of ${name}`))}{\n${lines}\n  \n}`;
+function toStub(source: string, name: string): string {
+  const { from, body } = present(findDeclarationRanges(source).get(name), `the function ${name}`);
+  const lines = present(stubBodies[name], `an empty body of ${name}`).replaceAll(/^/gm, '  ');
+  return `${source.slice(from, present(body, `the body of ${name}`))}{\n${lines}\n  \n}`;
 }
 
 /** Returns the step's functions as stubs or with their planted bugs. */
-function gapsOf({ id, stage, writes, begins }: CourseStep): Declarations {
-  const base = baseText(stage);
-  const ours = declarationsOf(base);
-  const flawed = (name: string): string => (flaws[id] ?? []).reduce((text, [was, is]) => text.replace(was, is), ours[name] ?? '');
-  return Object.fromEntries(writes.map((name) => [name, begins === 'empty' ? emptied(base, name) : flawed(name)]));
+function unsolvedFunctionsOf({ id, part, functions, startsAs }: CourseStep): DeclarationsByName {
+  const base = baseSource(part);
+  const reference = splitDeclarations(base);
+  const flawed = (name: string): string =>
+    (plantedBugs[id] ?? []).reduce((source, [was, is]) => source.replace(was, is), reference[name] ?? '');
+  return Object.fromEntries(functions.map((name) => [name, startsAs === 'empty' ? toStub(base, name) : flawed(name)]));
 }
 
 /** Returns the learner's declarations that carry over into this step. If several steps have a version of a function, the latest wins. */
-function broughtInto(step: CourseStep, written: WrittenSteps): Declarations {
+function carriedOverInto(step: CourseStep, written: LearnerCodeByStep): DeclarationsByName {
   const before: readonly CourseStep[] = courseSteps.slice(
     0,
     courseSteps.findIndex(({ id }) => id === step.id),
   );
-  const isShort = step.stage === 'snapshots';
-  const brought = (steps: readonly CourseStep[]): Declarations =>
-    steps.reduce<Declarations>((all, { id, writes, finishedIn }) => {
+  const hasSnapshots = step.part === 'snapshots';
+  const carriedOver = (steps: readonly CourseStep[]): DeclarationsByName =>
+    steps.reduce<DeclarationsByName>((all, { id, functions, finishedIn }) => {
       const isUnfinished = before.some((each) => each.id === finishedIn);
-      return { ...all, ...only(written[id] ?? {}, (name) => !isUnfinished || !writes.includes(name)) };
+      return { ...all, ...filterDeclarations(written[id] ?? {}, (name) => !isUnfinished || !functions.includes(name)) };
     }, {});
   // The snapshot source saves automatically, so it doesn't inherit from the disk part. It is also a side branch that the last
   // part doesn't build on.
-  const plain = brought(before.filter(({ stage }) => stage !== 'snapshots' && !(isShort && stage === 'disk')));
-  return isShort ? { ...fitForSnapshots(plain), ...brought(before.filter(({ stage }) => stage === 'snapshots')) } : plain;
+  const plain = carriedOver(before.filter(({ part }) => part !== 'snapshots' && !(hasSnapshots && part === 'disk')));
+  return hasSnapshots ? { ...keepSnapshotCompatible(plain), ...carriedOver(before.filter(({ part }) => part === 'snapshots')) } : plain;
 }
 
 /**
  * Keeps only the learner's declarations that still work with snapshots, where a log index is no longer an array position. It
  * drops those that touch the log or differ in the snapshot reference, and any that use a dropped helper.
  */
-function fitForSnapshots(theirs: Declarations): Declarations {
-  const [plain, short] = [declarationsOf(WHOLE_RAFT), declarationsOf(SNAPSHOT_RAFT_SOURCE)];
-  let fit = only(theirs, (name, text) => plain[name] === short[name] && !/\blog\b/.test(text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')));
+function keepSnapshotCompatible(learnerCode: DeclarationsByName): DeclarationsByName {
+  const [plain, short] = [splitDeclarations(WHOLE_RAFT), splitDeclarations(SNAPSHOT_RAFT_SOURCE)];
+  let fit = filterDeclarations(
+    learnerCode,
+    (name, source) => plain[name] === short[name] && !/\blog\b/.test(source.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')),
+  );
   for (let count = Infinity; Object.keys(fit).length < count;) {
     const now = fit;
-    const gone = Object.keys(theirs).filter((name) => !(name in plain) && !(name in now));
+    const gone = Object.keys(learnerCode).filter((name) => !(name in plain) && !(name in now));
     count = Object.keys(now).length;
-    fit = only(now, (_, text) => !text.match(/[\w$]+/g)?.some((word) => gone.includes(word)));
+    fit = filterDeclarations(now, (_, source) => !source.match(/[\w$]+/g)?.some((word) => gone.includes(word)));
   }
   return fit;
 }
 
 /** Returns the source that a step starts with, given what the learner wrote in earlier steps. */
-export function startOfStep(step: CourseStep, written: WrittenSteps): string {
-  const theirs = broughtInto(step, written);
-  const gaps = only(gapsOf(step), (name) => step.begins !== 'flawedUnlessWritten' || !(name in theirs));
-  return withDeclarations(baseText(step.stage), { ...theirs, ...gaps });
+export function starterSourceOfStep(step: CourseStep, written: LearnerCodeByStep): string {
+  const learnerCode = carriedOverInto(step, written);
+  const gaps = filterDeclarations(unsolvedFunctionsOf(step), (name) => step.startsAs !== 'flawedUnlessWritten' || !(name in learnerCode));
+  return replaceDeclarations(baseSource(step.part), { ...learnerCode, ...gaps });
 }
 
 /** Returns a step's starter source with the step's functions replaced by their reference versions. */
-export function solutionOfStep({ stage, writes }: CourseStep, start: string): string {
-  const ours = declarationsOf(solutionOfStage(stage));
-  return withDeclarations(
+export function solutionSourceOfStep({ part, functions }: CourseStep, start: string): string {
+  const reference = splitDeclarations(referenceSourceOfPart(part));
+  return replaceDeclarations(
     start,
-    only(ours, (name) => writes.includes(name)),
+    filterDeclarations(reference, (name) => functions.includes(name)),
   );
 }
 
@@ -204,46 +209,50 @@ export function solutionOfStep({ stage, writes }: CourseStep, start: string): st
  * Extracts the declarations that carry over to later steps from a source that has passed: the step's functions, and anything else
  * that the learner added or changed.
  */
-export function writtenIn({ writes, begins }: CourseStep, start: string, text: string): Declarations {
-  const given = declarationsOf(start);
+export function extractLearnerDeclarations({ functions, startsAs }: CourseStep, start: string, source: string): DeclarationsByName {
+  const given = splitDeclarations(start);
   const isAlways = (name: string): boolean =>
-    name === 'savesByHand' || (writes.includes(name) && (begins === 'empty' || writes.length === 1));
-  return only(declarationsOf(text), (name, declaration) => declaration !== given[name] || isAlways(name));
+    name === 'savesByHand' || (functions.includes(name) && (startsAs === 'empty' || functions.length === 1));
+  return filterDeclarations(splitDeclarations(source), (name, declaration) => declaration !== given[name] || isAlways(name));
 }
 
 /**
  * Updates the learner's source for a step after its starter source has changed, because they edited an earlier step. Declarations
  * that they haven't touched in this step are updated, and the rest are kept.
  */
-export function broughtUpToDate(text: string, startBefore: string, start: string): string {
-  if (text === startBefore) return start;
-  const [theirs, before] = [declarationsOf(text), declarationsOf(startBefore)];
-  const changed = only(declarationsOf(start), (name, declaration) => declaration !== before[name] && theirs[name] === before[name]);
-  return withDeclarations(text, changed);
+export function rebaseStepSource(source: string, startBefore: string, start: string): string {
+  if (source === startBefore) return start;
+  const [learnerCode, before] = [splitDeclarations(source), splitDeclarations(startBefore)];
+  const changed = filterDeclarations(
+    splitDeclarations(start),
+    (name, declaration) => declaration !== before[name] && learnerCode[name] === before[name],
+  );
+  return replaceDeclarations(source, changed);
 }
 
 /**
  * Returns the starter source for homework on a whole part of the course, with all of the part's stubs and planted bugs at once.
  * The last part means a complete Raft, so every function that the course has a stub for is a stub.
  */
-export function startOfStage(stage: JudgedStage): string {
-  if (stage !== 'holdOut') return withDeclarations(baseText(stage), Object.assign({}, ...stepsOfStage(stage).map(gapsOf)) as Declarations);
-  const names = Object.keys(emptyBodies).filter((name) => declaredIn(WHOLE_RAFT).has(name));
-  return withDeclarations(WHOLE_RAFT, Object.fromEntries(names.map((name) => [name, emptied(WHOLE_RAFT, name)])));
+export function starterSourceOfPart(part: CoursePart): string {
+  if (part !== 'holdOut')
+    return replaceDeclarations(baseSource(part), Object.assign({}, ...stepsOfPart(part).map(unsolvedFunctionsOf)) as DeclarationsByName);
+  const names = Object.keys(stubBodies).filter((name) => findDeclarationRanges(WHOLE_RAFT).has(name));
+  return replaceDeclarations(WHOLE_RAFT, Object.fromEntries(names.map((name) => [name, toStub(WHOLE_RAFT, name)])));
 }
 
 /**
  * Returns whether the source sets `savesByHand = true`. Without that line state is saved automatically, and the disk part of the
  * course has nothing to test.
  */
-export function savesByHand(text: string): boolean {
-  return /=\s*true\s*;?$/.test(declarationsOf(text)['savesByHand'] ?? '');
+export function declaresManualSave(source: string): boolean {
+  return /=\s*true\s*;?$/.test(splitDeclarations(source)['savesByHand'] ?? '');
 }
 
 /** Returns the first and last line (1-based) of each named declaration, including its comment. Unknown names are left out. */
-export function linesOf(text: string, names: readonly string[]): readonly (readonly [from: number, to: number])[] {
-  const places = declaredIn(text);
-  const line = (at: number): number => text.slice(0, at).split('\n').length;
+export function declarationLineRanges(source: string, names: readonly string[]): readonly (readonly [from: number, to: number])[] {
+  const places = findDeclarationRanges(source);
+  const line = (at: number): number => source.slice(0, at).split('\n').length;
   return names.flatMap((name) => {
     const place = places.get(name);
     return place === undefined ? [] : [[line(place.from), line(place.to)] as const];
@@ -251,14 +260,14 @@ export function linesOf(text: string, names: readonly string[]): readonly (reado
 }
 
 /** Removes all comments and white space, so that two sources can be compared by their code alone. */
-export function bareCode(text: string): string {
+export function stripCommentsAndSpace(source: string): string {
   let [bare, at] = ['', 0];
-  typed.parse(text).iterate({
+  typeScriptParser.parse(source).iterate({
     enter: ({ name, from, to }) => {
       if (!name.endsWith('Comment')) return;
-      bare += text.slice(at, from);
+      bare += source.slice(at, from);
       at = to;
     },
   });
-  return (bare + text.slice(at)).replaceAll(/\s+/g, '');
+  return (bare + source.slice(at)).replaceAll(/\s+/g, '');
 }

@@ -16,8 +16,8 @@ import { createNode } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import { asJavaScript, judgeCode } from '../judgeCode.ts';
-import { type AnswerOrder, type AnswerTraits, labelOf, readingOf } from './gradingProtocol.ts';
+import { javaScriptInspector, gradeUserCode } from '../judgeCode.ts';
+import { type SubmissionThreadMessage, type SubmissionTraits, inputLabelOf, inspectorFromTraits } from './gradingProtocol.ts';
 import { ReplyWriter } from './writeReplies.ts';
 
 /** A batch ends at the first yield after this many lines have been written. */
@@ -33,21 +33,21 @@ export function lockDownThread(): void {
   freezeDeeply([substituteGlobals, userNodePrototype, UserCodeError]);
 }
 
-const compiled = memoizeBySource((text) => compileSource(text));
+const compileCached = memoizeBySource((text) => compileSource(text));
 
 /**
  * One node between a start and the next crash. It has its own instance of the code, and `shadow` tracks the state that the grader
  * has been sent.
  */
-interface NodeLife {
+interface NodeInstance {
   readonly program: NodeProgram;
   readonly shadow: PatchedMemory;
 }
 
-function recordedProgram(code: ClusterCode, rules: Rules, writer: ReplyWriter): NodeProgram {
-  const lives = new WeakMap<RaftNode, NodeLife>();
+function createRecordingProgram(code: ClusterCode, rules: Rules, writer: ReplyWriter): NodeProgram {
+  const instances = new WeakMap<RaftNode, NodeInstance>();
   const freshProgram = (): NodeProgram =>
-    new UserCodeProgram(code, rules, { raft: (text) => createRaftModule(compiled(text)()), rule: loadUserRule });
+    new UserCodeProgram(code, rules, { raft: (text) => createRaftModule(compileCached(text)()), rule: loadUserRule });
   return {
     create(start) {
       const prng = clonePrng(start.prng);
@@ -56,49 +56,49 @@ function recordedProgram(code: ClusterCode, rules: Rules, writer: ReplyWriter): 
       if (node.code === undefined) return node;
       // The grader also starts from the node's disk, so the first patch is relative to that.
       const shadow = shadowOf(createNode({ ...start, prng }, paperRules));
-      lives.set(node, { program, shadow });
-      writer.started(labelOf(node.id, start), node.own !== undefined, takePatch(node, shadow));
+      instances.set(node, { program, shadow });
+      writer.writeStart(inputLabelOf(node.id, start), node.own !== undefined, takePatch(node, shadow));
       return node;
     },
     step(node, input) {
       // A node restored from a checkpoint hasn't been through `create`.
-      const life = lives.get(node) ?? { program: freshProgram(), shadow: shadowOf(node) };
-      lives.set(node, life);
-      if (node.code === undefined) return life.program.step(node, input);
+      const instance = instances.get(node) ?? { program: freshProgram(), shadow: shadowOf(node) };
+      instances.set(node, instance);
+      if (node.code === undefined) return instance.program.step(node, input);
       // Reset `RegExp.lastMatch`, the only shared state that freezing doesn't protect.
       /^/.test('');
       try {
-        const outcome = life.program.step(node, input);
-        writer.stepped(labelOf(node.id, input), outcome, takePatch(node, life.shadow));
+        const outcome = instance.program.step(node, input);
+        writer.writeStep(inputLabelOf(node.id, input), outcome, takePatch(node, instance.shadow));
         return outcome;
       } catch (error) {
-        writer.stopped(labelOf(node.id, input), failureOf(node.id, error));
+        writer.writeError(inputLabelOf(node.id, input), failureOf(node.id, error));
         throw error;
       }
     },
   };
 }
 
-function traitsOf(text: string): AnswerTraits {
+function traitsOf(text: string): SubmissionTraits {
   const { snapshots, savesByHand } = checkUserCode(text);
-  return { snapshots, savesByHand, keepsMore: asJavaScript.keepsMore?.(text) ?? false };
+  return { snapshots, savesByHand, keepsMore: javaScriptInspector.keepsMore?.(text) ?? false };
 }
 
 /** Creates the message handler of the submission thread. Each call runs the tests further, and returns the next batch of reply lines. */
-export function serveAnswer(): (order: AnswerOrder) => string {
+export function createSubmissionHandler(): (request: SubmissionThreadMessage) => string {
   const writer = new ReplyWriter();
   let tests: Pieces<unknown, unknown> | null = null;
-  return (order) => {
-    if (order !== null) {
-      const traits = traitsOf(order.code.text);
-      writer.line(traits);
-      tests = judgeCode(order, readingOf(traits));
+  return (request) => {
+    if (request !== null) {
+      const traits = traitsOf(request.code.text);
+      writer.writeLine(traits);
+      tests = gradeUserCode(request, inspectorFromTraits(traits));
     }
-    allowCode((code, rules) => recordedProgram(code, rules, writer));
+    allowCode((code, rules) => createRecordingProgram(code, rules, writer));
     while (tests !== null && writer.lineCount < BATCH_LINES) {
       // Stop after running out of memory: the grade is settled, and filling the memory in every further test would take minutes.
       if (tests.next().done === true || writer.isOutOfMemory) tests = null;
-      writer.endPiece();
+      writer.writeYieldMarker();
     }
     return writer.takeBatch();
   };

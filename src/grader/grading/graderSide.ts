@@ -10,25 +10,31 @@ import { createNode, type NodeStart } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import { judgeCode } from '../judgeCode.ts';
-import type { CodeJudgement, JudgeRequest } from '../testVerdict.ts';
-import { type AnswerTraits, type GraderOrder, type GraderReport, labelOf, readingOf } from './gradingProtocol.ts';
-import { BadReply, ReplyReader } from './readReplies.ts';
+import { gradeUserCode } from '../judgeCode.ts';
+import type { CodeGradeResult, GradeRequest } from '../testVerdict.ts';
+import {
+  type SubmissionTraits,
+  type GraderThreadMessage,
+  type GraderReport,
+  inputLabelOf,
+  inspectorFromTraits,
+} from './gradingProtocol.ts';
+import { BadReplyError, ReplyReader } from './readReplies.ts';
 
 const NO_OUTCOME: Outcome = { sendNow: [], persist: [], sendAfterPersist: [], replies: [], notes: [], deadline: null };
 
 /** One pass through the tests. It advances as far as the batches received so far allow. */
 class GradingPass {
-  readonly #traits: AnswerTraits;
-  readonly #tests: Pieces<unknown, CodeJudgement>;
+  readonly #traits: SubmissionTraits;
+  readonly #tests: Pieces<unknown, CodeGradeResult>;
   #reader: ReplyReader;
   /** Why the pass must end. It is stored instead of thrown, because a host treats any exception in a step as the node's own error. */
   #ended: Error | 'outOfMemory' | null = null;
 
-  constructor(request: JudgeRequest, reader: ReplyReader) {
+  constructor(request: GradeRequest, reader: ReplyReader) {
     this.#reader = reader;
-    this.#traits = reader.traits();
-    this.#tests = judgeCode(request, readingOf(this.#traits));
+    this.#traits = reader.readTraits();
+    this.#tests = gradeUserCode(request, inspectorFromTraits(this.#traits));
   }
 
   /**
@@ -37,12 +43,12 @@ class GradingPass {
    */
   read(reader: ReplyReader): GraderReport | null {
     this.#reader = reader;
-    allowCode((code, rules) => this.#program(code, rules));
+    allowCode((code, rules) => this.#createProgram(code, rules));
     while (reader.hasMore) {
       const next = this.#tests.next();
       if (this.#ended === 'outOfMemory') return { is: 'outOfMemory' };
       if (this.#ended !== null) throw this.#ended;
-      reader.endPiece();
+      reader.readYieldMarker();
       if (next.done !== true) continue;
       const verdicts = next.value.verdicts.map((verdict) => (verdict.status === 'skipped' ? verdict : { ...verdict, finding: null }));
       return { is: 'graded', verdicts, traits: this.#traits };
@@ -54,30 +60,30 @@ class GradingPass {
    * Creates the grader's node program. Built-in nodes run here. User nodes start from their disk, and then change as their
    * recorded replies say.
    */
-  #program({ nodes, ...code }: ClusterCode, rules: Rules): NodeProgram {
+  #createProgram({ nodes, ...code }: ClusterCode, rules: Rules): NodeProgram {
     const core = new CoreProgram(rules);
     return {
       create: (start) => {
         if (start.code === undefined && nodes?.includes(start.id) === false) return core.create(start);
         const node = Object.assign(createNode(start, paperRules), { code });
-        this.#follow(node, start);
+        this.#applyReply(node, start);
         return node;
       },
-      step: (node, input) => (node.code === undefined ? core.step(node, input) : this.#follow(node, input)),
+      step: (node, input) => (node.code === undefined ? core.step(node, input) : this.#applyReply(node, input)),
     };
   }
 
-  #follow(node: RaftNode, input: NodeInput | NodeStart): Outcome {
+  #applyReply(node: RaftNode, input: NodeInput | NodeStart): Outcome {
     if (this.#ended !== null) return NO_OUTCOME;
     let stop: Error;
     try {
-      const reply = this.#reader.reply(node, labelOf(node.id, input));
+      const reply = this.#reader.readReply(node, inputLabelOf(node.id, input));
       if ('patch' in reply) {
-        if (reply.runs && node.own === undefined) this.#takeOver(node);
+        if (reply.runs && node.own === undefined) this.#markAsUserNode(node);
         applyPatch(node, NO_OUTCOME, reply.patch);
         return reply.outcome ?? NO_OUTCOME;
       }
-      if (!('kind' in input)) throw new BadReply('The code’s thread sent an error in reply to a start.');
+      if (!('kind' in input)) throw new BadReplyError('The code’s thread sent an error in reply to a start.');
       if (reply.slip?.kind === 'outOfMemory') this.#ended = 'outOfMemory';
       stop = Object.assign(new Error(reply.error), { slip: reply.slip });
     } catch (error) {
@@ -88,7 +94,7 @@ class GradingPass {
   }
 
   /** Mirrors what `switchToUserCode` did to the node on the submission thread. */
-  #takeOver(node: RaftNode): void {
+  #markAsUserNode(node: RaftNode): void {
     const own = { fields: [], changes: 0, snapshots: this.#traits.snapshots };
     Object.assign(node, { own, options: { ...node.options, preVote: false, checkQuorum: false } });
   }
@@ -98,13 +104,13 @@ class GradingPass {
  * Creates the message handler of the grader thread. The handler throws if the recorded replies don't match the run that the
  * grader simulates.
  */
-export function serveGrader(): (order: GraderOrder) => GraderReport | null {
-  let request: JudgeRequest | null = null;
+export function createGraderHandler(): (message: GraderThreadMessage) => GraderReport | null {
+  let request: GradeRequest | null = null;
   let pass: GradingPass | null = null;
-  return (order) => {
-    if (typeof order !== 'string') [request, pass] = [order, null];
-    if (typeof order !== 'string' || request === null) return null;
-    const reader = new ReplyReader(order);
+  return (message) => {
+    if (typeof message !== 'string') [request, pass] = [message, null];
+    if (typeof message !== 'string' || request === null) return null;
+    const reader = new ReplyReader(message);
     pass ??= new GradingPass(request, reader);
     return pass.read(reader);
   };

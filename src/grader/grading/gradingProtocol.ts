@@ -12,11 +12,11 @@
 import type { NodeInput } from '../../raft/contract.ts';
 import type { NodeStart } from '../../raft/node.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { CodeReading } from '../judgeCode.ts';
-import type { JudgeRequest, TestVerdict } from '../testVerdict.ts';
+import type { UserCodeInspector } from '../judgeCode.ts';
+import type { GradeRequest, TestVerdict } from '../testVerdict.ts';
 
 /** The features of a student's code that the grader needs to know, but can't inspect because it never loads the code. */
-export interface AnswerTraits {
+export interface SubmissionTraits {
   readonly snapshots: boolean;
   readonly savesByHand: boolean;
   /** True if the code persists fields of its own, beyond those of Figure 2. */
@@ -27,24 +27,24 @@ export interface AnswerTraits {
  * A message to the submission thread. A request starts a pass through the tests, and null continues it. The reply is the next
  * batch of lines.
  */
-export type AnswerOrder = JudgeRequest | null;
+export type SubmissionThreadMessage = GradeRequest | null;
 
 /**
  * A message to the grader thread. A request starts a pass through the tests, and a string is the next batch of lines. The reply
  * is a `GraderReport`, or null until the tests are finished.
  */
-export type GraderOrder = JudgeRequest | string;
+export type GraderThreadMessage = GradeRequest | string;
 
 /** The grader thread's final result: the verdicts, or the news that the submission ran out of memory. */
 export type GraderReport =
   /** Findings are dropped, except on skipped tests, where having one distinguishes them from tests left out for lack of snapshots. */
-  { readonly is: 'graded'; readonly verdicts: readonly TestVerdict[]; readonly traits: AnswerTraits } | { readonly is: 'outOfMemory' };
+  { readonly is: 'graded'; readonly verdicts: readonly TestVerdict[]; readonly traits: SubmissionTraits } | { readonly is: 'outOfMemory' };
 
 /**
  * Returns a label for a node's input, such as `S1 timer 150`. Each reply line carries one, so the grader can verify that both
  * threads simulate the same run.
  */
-export function labelOf(node: NodeId, input: NodeInput | NodeStart): string {
+export function inputLabelOf(node: NodeId, input: NodeInput | NodeStart): string {
   return `${node} ${'kind' in input ? input.kind : 'start'} ${input.now}`;
 }
 
@@ -52,6 +52,6 @@ export function labelOf(node: NodeId, input: NodeInput | NodeStart): string {
  * Builds a code inspector from the traits that the submission thread reported. It can't blame lines, because that would mean
  * running the code.
  */
-export function readingOf({ snapshots, keepsMore }: AnswerTraits): CodeReading {
+export function inspectorFromTraits({ snapshots, keepsMore }: SubmissionTraits): UserCodeInspector {
   return { takesSnapshots: () => snapshots, keepsMore: () => keepsMore, lens: null };
 }

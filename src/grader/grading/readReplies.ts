@@ -12,15 +12,15 @@ import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';
 import type { CodeSlip } from '../../trace/code.ts';
-import type { AnswerTraits } from './gradingProtocol.ts';
+import type { SubmissionTraits } from './gradingProtocol.ts';
 
 /** Thrown when the submission thread sends a line that no real node could have produced. */
-export class BadReply extends Error {
+export class BadReplyError extends Error {
   override readonly name = 'BadReply';
 }
 
 /** A user node's validated reply to one input: either an error, or its state changes and outcome. */
-export type NodeReply =
+export type UserNodeReply =
   | { readonly error: string; readonly slip: CodeSlip | undefined }
   /** `runs` is true if the user code has loaded. `outcome` is null for the reply to a start. */
   | { readonly runs: boolean; readonly patch: MemoryPatch; readonly outcome: Outcome | null };
@@ -28,8 +28,8 @@ export type NodeReply =
 type Fields = Record<string, unknown>;
 type Check = (value: unknown) => boolean;
 
-const isText: Check = (value) => typeof value === 'string';
-const isFlag: Check = (value) => typeof value === 'boolean';
+const isString: Check = (value) => typeof value === 'string';
+const isBoolean: Check = (value) => typeof value === 'boolean';
 const orNull =
   (check: Check): Check =>
   (value) =>
@@ -50,7 +50,7 @@ const pairOf =
   (first: Check, second: Check): Check =>
   (value) =>
     Array.isArray(value) && first(value[0]) && second(value[1]);
-const tableOf =
+const recordOf =
   (check: Check): Check =>
   (value) =>
     isRecord(value) && Object.values(value).every(check);
@@ -62,16 +62,16 @@ function shape(fields: Readonly<Record<string, Check>>): Check {
 
 const isTime = orNull(Number.isFinite);
 const isPacked = listOf((item) => !isRecord(item));
-const isSnapshot = shape({ lastIncludedIndex: isWholeNumber, lastIncludedTerm: isWholeNumber, data: isText });
+const isSnapshot = shape({ lastIncludedIndex: isWholeNumber, lastIncludedTerm: isWholeNumber, data: isString });
 const isEntry = shape({ index: isWholeNumber, term: isWholeNumber, written: optional(isPacked) });
-const isTraits = shape({ snapshots: isFlag, savesByHand: isFlag, keepsMore: isFlag });
+const isTraits = shape({ snapshots: isBoolean, savesByHand: isBoolean, keepsMore: isBoolean });
 
 /** The scalar fields of a `RaftNode` that user code may set. */
 const SCALARS: Readonly<Record<string, Check>> = {
   currentTerm: isWholeNumber,
-  votedFor: orNull(isText),
+  votedFor: orNull(isString),
   role: oneOf('follower', 'candidate', 'preCandidate', 'leader', 'learner'),
-  leaderId: orNull(isText),
+  leaderId: orNull(isString),
   commitIndex: isWholeNumber,
   lastApplied: isWholeNumber,
   electionDeadline: isTime,
@@ -83,26 +83,26 @@ const SCALARS: Readonly<Record<string, Check>> = {
 };
 
 const PATCH_PARTS: Readonly<Record<string, Check>> = {
-  votes: tableOf(isFlag),
-  progress: tableOf(shape({ nextIndex: isWholeNumber, matchIndex: isWholeNumber, inflight: listOf(isWholeNumber) })),
-  heard: tableOf(pairOf(Number.isFinite, isWholeNumber)),
+  votes: recordOf(isBoolean),
+  progress: recordOf(shape({ nextIndex: isWholeNumber, matchIndex: isWholeNumber, inflight: listOf(isWholeNumber) })),
+  heard: recordOf(pairOf(Number.isFinite, isWholeNumber)),
   progressReset: oneOf(true),
   proposals: listOf(shape({ index: isWholeNumber, term: isWholeNumber })),
   writes: listOf(shape({ id: isWholeNumber, lastIndex: isWholeNumber, selfVoteTerm: orNull(isWholeNumber) })),
   incoming: shape({ kept: isWholeNumber, now: orNull(isSnapshot) }),
   log: shape({ kept: isWholeNumber, snapshotIndex: isWholeNumber, snapshotTerm: isWholeNumber, snapshot: optional(orNull(isSnapshot)) }),
   machine: pairOf(
-    listOf(pairOf(isText, (value) => isText(value) || listOf(isText)(value))),
-    listOf(pairOf(isText, shape({ seq: isWholeNumber }))),
+    listOf(pairOf(isString, (value) => isString(value) || listOf(isString)(value))),
+    listOf(pairOf(isString, shape({ seq: isWholeNumber }))),
   ),
 };
 
 /** The message fields with a type other than a whole number. */
 const MESSAGE_FIELDS: Readonly<Record<string, Check>> = {
   entries: Array.isArray,
-  data: isText,
+  data: isString,
   conflictTerm: orNull(isWholeNumber),
-  ...Object.fromEntries(['voteGranted', 'success', 'installed', 'done', 'transfer'].map((name) => [name, isFlag])),
+  ...Object.fromEntries(['voteGranted', 'success', 'installed', 'done', 'transfer'].map((name) => [name, isBoolean])),
 };
 
 const isOutcome = shape({
@@ -111,27 +111,27 @@ const isOutcome = shape({
   persist: listOf(
     shape({
       id: isWholeNumber,
-      hardState: orNull(shape({ currentTerm: isWholeNumber, votedFor: orNull(isText) })),
+      hardState: orNull(shape({ currentTerm: isWholeNumber, votedFor: orNull(isString) })),
       truncateFrom: orNull(isWholeNumber),
       snapshot: orNull(isSnapshot),
       fields: optional(isPacked),
     }),
   ),
   replies: listOf(shape({ status: oneOf('ok', 'refused', 'unknown') })),
-  notes: listOf(shape({ what: isText, values: isRecord })),
+  notes: listOf(shape({ what: isString, values: isRecord })),
   deadline: isTime,
 });
 
-function demand(holds: boolean, what: string): void {
-  if (!holds) throw new BadReply(`The code’s thread sent ${what}.`);
+function requireValid(holds: boolean, what: string): void {
+  if (!holds) throw new BadReplyError(`The code’s thread sent ${what}.`);
 }
 
 /** Validates and returns the fields of `given` that `checks` lists. All other fields are dropped. */
-function picked(given: Fields, checks: Readonly<Record<string, Check>>): Fields {
+function pickValidFields(given: Fields, checks: Readonly<Record<string, Check>>): Fields {
   const fields: Fields = {};
   for (const name in given) {
     if (!Object.hasOwn(checks, name)) continue;
-    demand(checks[name]?.(given[name]) === true, `a malformed ${name}`);
+    requireValid(checks[name]?.(given[name]) === true, `a malformed ${name}`);
     fields[name] = given[name];
   }
   return fields;
@@ -154,31 +154,31 @@ export class ReplyReader {
     return this.#at < this.#lines.length;
   }
 
-  traits(): AnswerTraits {
-    const traits = this.#next();
-    demand(isTraits(traits), 'no description of the code');
-    return traits as unknown as AnswerTraits;
+  readTraits(): SubmissionTraits {
+    const traits = this.#readLine();
+    requireValid(isTraits(traits), 'no description of the code');
+    return traits as unknown as SubmissionTraits;
   }
 
-  endPiece(): void {
-    demand(this.#lines[this.#at] === '', 'a reply that no node owed');
+  readYieldMarker(): void {
+    requireValid(this.#lines[this.#at] === '', 'a reply that no node owed');
     this.#at += 1;
   }
 
   /** Reads the next line, which must be the reply of `node` to the input identified by `label`. */
-  reply(node: RaftNode, label: string): NodeReply {
-    const { to, error, slip, runs, patch, outcome } = this.#next();
-    demand(to === label, 'a reply to another input');
-    if (typeof error === 'string') return { error, slip: isRecord(slip) && isText(slip['kind']) ? (slip as CodeSlip) : undefined };
-    demand(isRecord(patch), 'a reply without the node’s state');
+  readReply(node: RaftNode, label: string): UserNodeReply {
+    const { to, error, slip, runs, patch, outcome } = this.#readLine();
+    requireValid(to === label, 'a reply to another input');
+    if (typeof error === 'string') return { error, slip: isRecord(slip) && isString(slip['kind']) ? (slip as CodeSlip) : undefined };
+    requireValid(isRecord(patch), 'a reply without the node’s state');
     return {
       runs: runs === true,
-      patch: this.#patch(node, patch as Fields),
-      outcome: outcome === undefined ? null : this.#outcome(node, outcome),
+      patch: this.#parsePatch(node, patch as Fields),
+      outcome: outcome === undefined ? null : this.#parseOutcome(node, outcome),
     };
   }
 
-  #next(): Fields {
+  #readLine(): Fields {
     let value: unknown = null;
     try {
       value = JSON.parse(this.#lines[this.#at] ?? '');
@@ -186,50 +186,53 @@ export class ReplyReader {
       // Invalid JSON leaves `value` null, which is rejected below.
     }
     this.#at += 1;
-    demand(isRecord(value), 'no line of JSON where one was due');
+    requireValid(isRecord(value), 'no line of JSON where one was due');
     return value as Fields;
   }
 
-  #patch(node: RaftNode, given: Fields): MemoryPatch {
-    const patch = picked(given, PATCH_PARTS) as MemoryPatch;
-    if (isRecord(given['scalars'])) patch.scalars = picked(given['scalars'], SCALARS);
+  #parsePatch(node: RaftNode, given: Fields): MemoryPatch {
+    const patch = pickValidFields(given, PATCH_PARTS) as MemoryPatch;
+    if (isRecord(given['scalars'])) patch.scalars = pickValidFields(given['scalars'], SCALARS);
     if (patch.log === undefined) return patch;
     const { kept, snapshotIndex, snapshotTerm, snapshot = node.snapshot, entries } = patch.log;
-    demand(kept === 0 || node.log.entries[kept - 1]?.index === snapshotIndex + kept, 'a log with a gap');
-    return { ...patch, log: { kept, snapshotIndex, snapshotTerm, snapshot, entries: this.#list(entries, snapshotIndex + kept + 1) } };
+    requireValid(kept === 0 || node.log.entries[kept - 1]?.index === snapshotIndex + kept, 'a log with a gap');
+    return {
+      ...patch,
+      log: { kept, snapshotIndex, snapshotTerm, snapshot, entries: this.#parseEntries(entries, snapshotIndex + kept + 1) },
+    };
   }
 
-  #outcome(node: RaftNode, given: unknown): Outcome {
-    demand(isOutcome(given), 'a malformed outcome');
+  #parseOutcome(node: RaftNode, given: unknown): Outcome {
+    requireValid(isOutcome(given), 'a malformed outcome');
     const outcome = given as Record<'persist' | 'sendNow' | 'sendAfterPersist', Fields[]>;
-    for (const write of outcome.persist) write['append'] = this.#list(write['append'], null);
-    for (const message of [...outcome.sendNow, ...outcome.sendAfterPersist]) this.#message(node, message);
+    for (const write of outcome.persist) write['append'] = this.#parseEntries(write['append'], null);
+    for (const message of [...outcome.sendNow, ...outcome.sendAfterPersist]) this.#validateMessage(node, message);
     return given as Outcome;
   }
 
-  #message({ id, config }: RaftNode, message: Fields): void {
+  #validateMessage({ id, config }: RaftNode, message: Fields): void {
     const { type, from, to, prevLogIndex } = message;
-    demand(from === id, 'a message in another node’s name');
-    demand(to !== id && [...config.voters, ...config.learners].includes(to as string), 'a message to no other node');
+    requireValid(from === id, 'a message in another node’s name');
+    requireValid(to !== id && [...config.voters, ...config.learners].includes(to as string), 'a message to no other node');
     const names = standardFieldNamesOf(type);
-    demand(names?.every((name) => (MESSAGE_FIELDS[name] ?? isWholeNumber)(message[name])) === true, 'a malformed message');
-    if (type === 'AppendEntries') message['entries'] = this.#list(message['entries'], (prevLogIndex as number) + 1);
+    requireValid(names?.every((name) => (MESSAGE_FIELDS[name] ?? isWholeNumber)(message[name])) === true, 'a malformed message');
+    if (type === 'AppendEntries') message['entries'] = this.#parseEntries(message['entries'], (prevLogIndex as number) + 1);
   }
 
   /** Reads a list of entries. Their indexes must be consecutive, and start at `first` if that is given. */
-  #list(given: unknown, first: number | null): Entry[] {
-    demand(Array.isArray(given), 'no list of entries');
-    const entries = (given as unknown[]).map((item) => (typeof item === 'number' ? this.#entries[item] : this.#entry(item)));
+  #parseEntries(given: unknown, first: number | null): Entry[] {
+    requireValid(Array.isArray(given), 'no list of entries');
+    const entries = (given as unknown[]).map((item) => (typeof item === 'number' ? this.#entries[item] : this.#parseEntry(item)));
     const start = first ?? entries[0]?.index ?? 0;
-    demand(
+    requireValid(
       entries.every((entry, at) => entry?.index === start + at),
       'entries with a gap',
     );
     return entries as Entry[];
   }
 
-  #entry(given: unknown): Entry {
-    demand(isEntry(given), 'a malformed entry');
+  #parseEntry(given: unknown): Entry {
+    requireValid(isEntry(given), 'a malformed entry');
     const entry = { ...(given as Entry), command: extractCommand((given as Entry).command) };
     this.#entries.push(entry);
     return entry;

@@ -6,7 +6,7 @@ import type { Message } from '../../raft/messages.ts';
 import type { Entry } from '../../raft/types.ts';
 
 /** The size limit for one batch. A larger one could exhaust the memory of the page, which relays it. */
-const BATCH_CHARACTERS = 100_000_000;
+const MAX_BATCH_CHARACTERS = 100_000_000;
 
 /** Collects the replies of user nodes as lines of JSON, and hands them out in batches. */
 export class ReplyWriter {
@@ -15,73 +15,73 @@ export class ReplyWriter {
   #lines: string[] = [];
   #characters = 0;
   /** Numbers the entries written in this batch, from 0. Each entry is written in full once, and referred to by its number after that. */
-  readonly #numbers = new Map<Entry, number>();
+  readonly #entryNumbers = new Map<Entry, number>();
 
   get lineCount(): number {
     return this.#lines.length;
   }
 
-  line(value: object): void {
+  writeLine(value: object): void {
     const line = JSON.stringify(value);
     this.#characters += line.length;
-    if (this.#characters <= BATCH_CHARACTERS) this.#lines.push(line);
+    if (this.#characters <= MAX_BATCH_CHARACTERS) this.#lines.push(line);
   }
 
-  endPiece(): void {
-    if (this.#characters > BATCH_CHARACTERS) throw new Error('The nodes send and save more data than the grader can take.');
+  writeYieldMarker(): void {
+    if (this.#characters > MAX_BATCH_CHARACTERS) throw new Error('The nodes send and save more data than the grader can take.');
     this.#lines.push('');
   }
 
   /** Writes a node's reply to being started. `runs` is true if the user code loaded and now controls the node. */
-  started(to: string, runs: boolean, patch: MemoryPatch): void {
-    this.line({ to, runs, patch: this.#patch(patch) });
+  writeStart(to: string, runs: boolean, patch: MemoryPatch): void {
+    this.writeLine({ to, runs, patch: this.#encodePatch(patch) });
   }
 
   /**
    * Writes a node's reply to an input. The order of the fields matters: entries must be numbered in the order in which the reader
    * parses them.
    */
-  stepped(to: string, outcome: Outcome, patch: MemoryPatch): void {
-    this.line({
+  writeStep(to: string, outcome: Outcome, patch: MemoryPatch): void {
+    this.writeLine({
       to,
       runs: true,
-      patch: this.#patch(patch),
+      patch: this.#encodePatch(patch),
       outcome: {
         ...outcome,
-        persist: outcome.persist.map((write) => ({ ...write, append: this.#entries(write.append) })),
-        sendNow: outcome.sendNow.map((message) => this.#message(message)),
-        sendAfterPersist: outcome.sendAfterPersist.map((message) => this.#message(message)),
+        persist: outcome.persist.map((write) => ({ ...write, append: this.#encodeEntries(write.append) })),
+        sendNow: outcome.sendNow.map((message) => this.#encodeMessage(message)),
+        sendAfterPersist: outcome.sendAfterPersist.map((message) => this.#encodeMessage(message)),
       },
     });
   }
 
-  stopped(to: string, { message, slip }: NodeFailure): void {
+  writeError(to: string, { message, slip }: NodeFailure): void {
     this.isOutOfMemory ||= slip?.kind === 'outOfMemory';
-    this.line({ to, error: message, slip });
+    this.writeLine({ to, error: message, slip });
   }
 
   takeBatch(): string {
     const batch = this.#lines.map((line) => `${line}\n`).join('');
     this.#lines = [];
     this.#characters = 0;
-    this.#numbers.clear();
+    this.#entryNumbers.clear();
     return batch;
   }
 
   /** Strips what the grader doesn't need from a patch: the user's private state, the source, the options and the random generator. */
-  #patch({ scalars, log, prng: _prng, ...patch }: MemoryPatch): object {
-    const { own: _own, code: _code, options: _options, ...shown } = scalars ?? {};
-    return { ...patch, scalars: shown, log: log && { ...log, entries: this.#entries(log.entries) } };
+  #encodePatch({ scalars, log, prng: _prng, ...patch }: MemoryPatch): object {
+    const { own: _own, code: _code, options: _options, ...raftFields } = scalars ?? {};
+    return { ...patch, scalars: raftFields, log: log && { ...log, entries: this.#encodeEntries(log.entries) } };
   }
 
-  #message(message: Message): object {
-    return message.type === 'AppendEntries' ? { ...message, entries: this.#entries(message.entries) } : message;
+  #encodeMessage(message: Message): object {
+    return message.type === 'AppendEntries' ? { ...message, entries: this.#encodeEntries(message.entries) } : message;
   }
 
-  #entries(entries: readonly Entry[]): (Entry | number)[] {
+  #encodeEntries(entries: readonly Entry[]): (Entry | number)[] {
     return entries.map((entry) => {
-      const number = this.#numbers.get(entry);
-      if (number === undefined) this.#numbers.set(entry, this.#numbers.size);
+      const number = this.#entryNumbers.get(entry);
+      if (number === undefined) this.#entryNumbers.set(entry, this.#entryNumbers.size);
       return number ?? entry;
     });
   }

@@ -12,24 +12,24 @@ import type { Message } from '../../raft/messages.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { freshCluster, type RunSetup } from '../../trace/run.ts';
-import { commandIn, type JudgedProgram, JudgedRun, LIST } from '../judgedRun.ts';
+import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../judgedRun.ts';
 import type { TestMismatch } from '../testVerdict.ts';
 
 /** The MIT lab's `RaftElectionTimeout`: the time within which a new leader should have been elected. */
-export const ELECTION_MS = 1000;
+export const LAB_ELECTION_TIMEOUT_MS = 1000;
 
 /** The MIT lab's `SnapShotInterval`: each server takes a snapshot whenever it has applied this many more entries. */
-export const SNAPSHOT_INTERVAL = 10;
+export const LAB_SNAPSHOT_INTERVAL = 10;
 
 /**
  * The extra time that a slow Raft gets, on a reliable network, after the lab's limit. It allows for backing up one entry per
  * heartbeat, and then catching up at the same rate.
  */
-const PATIENCE = { ms: 10_000, msPerEntry: 300 };
-const MOST_EVENTS = 400_000;
+const GRACE_PERIOD = { ms: 10_000, msPerEntry: 300 };
+const MAX_EVENTS = 400_000;
 
 /** The cluster size and network conditions that an MIT lab test starts with. */
-export interface LabStart {
+export interface LabSetup {
   readonly size: number;
   readonly unreliable?: boolean;
   readonly snapshots?: boolean;
@@ -40,12 +40,12 @@ export interface LabStart {
 /** The equivalent of a goroutine in an MIT lab test: a generator that yields the virtual milliseconds to sleep. */
 export type LabTask<T = void> = Generator<number, T, undefined>;
 
-interface Started {
+interface ProposedCommand {
   readonly index: number;
   readonly term: number;
 }
 
-function setupOf({ size, inOrder = false }: LabStart, seed: number): RunSetup {
+function toRunSetup({ size, inOrder = false }: LabSetup, seed: number): RunSetup {
   return {
     seed,
     // The lab allows at most ten heartbeats a second.
@@ -56,27 +56,27 @@ function setupOf({ size, inOrder = false }: LabStart, seed: number): RunSetup {
 }
 
 /** A simulated cluster with the operations and assertions that the MIT lab's tests use. */
-export class LabCluster extends JudgedRun {
+export class LabCluster extends GraderTestRun {
   readonly servers: readonly number[];
   /** The number of requests sent so far, not counting replies. */
-  requests = 0;
+  requestCount = 0;
   /** The total size of the messages sent. Counting starts when a test sets this to 0. */
   bytes: number | null = null;
   /** The number of times that a server has restored its state from a snapshot. */
-  restored = 0;
+  snapshotRestoreCount = 0;
   /** If true, two out of three replies are delayed by up to 2.2 s. */
   longReordering = false;
-  readonly #start: LabStart;
+  readonly #setup: LabSetup;
   readonly #prng: Prng;
   readonly #connected: boolean[];
   /**
    * The number of commands that each server has applied since its last start. The next field holds the command that was first
    * applied at each index.
    */
-  readonly #counts: number[];
+  readonly #appliedCounts: number[];
   readonly #agreed: string[] = [];
   #disagreed: TestMismatch | null = null;
-  readonly #waiting = new Map<NodeId, { readonly state: string; readonly count: number }>();
+  readonly #batches = new Map<NodeId, { readonly state: string; readonly count: number }>();
   readonly #toCompact: NodeId[] = [];
   readonly #toDelay: number[] = [];
   /** Spawned tasks that `runConcurrently` hasn't picked up yet. */
@@ -88,44 +88,44 @@ export class LabCluster extends JudgedRun {
    */
   #overdue = 0;
 
-  constructor(start: LabStart, judged: JudgedProgram, seed: number) {
-    super(setupOf(start, seed), judged, MOST_EVENTS);
-    this.#start = start;
+  constructor(start: LabSetup, subject: ProgramUnderTest, seed: number) {
+    super(toRunSetup(start, seed), subject, MAX_EVENTS);
+    this.#setup = start;
     this.#prng = createPrng(seed, 0x6d6974);
     this.servers = Array.from({ length: start.size }, (_, i) => i);
     this.#connected = this.servers.map(() => true);
-    this.#counts = this.servers.map(() => 0);
+    this.#appliedCounts = this.servers.map(() => 0);
   }
 
   boot(): void {
-    this.begin((event) => this.#hear(event));
-    if (this.#start.unreliable === true) this.setUnreliable(true);
+    this.startNodes((event) => this.#onEvent(event));
+    if (this.#setup.unreliable === true) this.setUnreliable(true);
   }
 
   id(server: number): NodeId {
     return `S${(server % this.servers.length) + 1}`;
   }
 
-  #hear({ sent, node, notes, command, kind, message: heard }: TraceEvent): void {
+  #onEvent({ sent, node, notes, command, kind, message: heard }: TraceEvent): void {
     for (const { id, message, deliverAt } of command?.type === 'delay' ? [] : sent) {
       const isReply = message.type.endsWith('Reply');
-      if (!isReply) this.requests += 1;
+      if (!isReply) this.requestCount += 1;
       if (this.bytes !== null) this.bytes += sizeOf(message);
       if (isReply && this.longReordering && this.#overdue === 0 && deliverAt !== null && this.random(900) < 600) this.#toDelay.push(id);
     }
     if (node === null || (notes.length === 0 && command === null && kind !== 'deliver')) return;
     const server = Number(node.slice(1)) - 1;
-    const applied = this.applied(node);
-    const before = command?.type === 'restart' ? 0 : (this.#counts[server] ?? 0);
-    this.#counts[server] = applied.length;
+    const applied = this.appliedValues(node);
+    const before = command?.type === 'restart' ? 0 : (this.#appliedCounts[server] ?? 0);
+    this.#appliedCounts[server] = applied.length;
     if (applied.length <= before) return;
     for (let at = before; at < applied.length; at += 1) {
       const got = applied[at] ?? '';
       const wanted = (this.#agreed[at] ??= got);
       if (got !== wanted) this.#disagreed ??= { kind: 'appliedOther', node, place: at + 1, wanted, got };
     }
-    if (command?.type === 'restart' || heard?.message.type === 'InstallSnapshot') this.restored += 1;
-    else if (this.#start.snapshots === true && intervalOf(applied.length) > intervalOf(before)) this.#toCompact.push(node);
+    if (command?.type === 'restart' || heard?.message.type === 'InstallSnapshot') this.snapshotRestoreCount += 1;
+    else if (this.#setup.snapshots === true && snapshotIntervalOf(applied.length) > snapshotIntervalOf(before)) this.#toCompact.push(node);
   }
 
   /** Returns a random integer in [0, bound). */
@@ -142,23 +142,23 @@ export class LabCluster extends JudgedRun {
    * Runs the simulation until `time`. Returns false if it reached the given number of events first. Data loss ends the test at
    * once, but other violations don't, because something worse may follow.
    */
-  runTo(time: number, most: number): boolean {
+  runUntil(time: number, most: number): boolean {
     for (let events = 0; events < most; events += 1) {
-      if (!this.next(time)) return true;
+      if (!this.step(time)) return true;
       if (this.#disagreed !== null) this.fail(this.#disagreed, 'unsafe');
-      if (this.broken?.harm === 'losesData') this.fail({ kind: 'property', violation: this.broken.violation }, 'losesData');
+      if (this.worstViolation?.harm === 'losesData') this.fail({ kind: 'property', violation: this.worstViolation.violation }, 'losesData');
       for (let message = this.#toDelay.pop(); message !== undefined; message = this.#toDelay.pop()) {
-        this.do({ type: 'delay', message, byMs: 200 + this.random(1 + this.random(2000)) });
+        this.tryCommand({ type: 'delay', message, byMs: 200 + this.random(1 + this.random(2000)) });
       }
       for (let node = this.#toCompact.shift(); node !== undefined; node = this.#toCompact.shift()) {
-        this.do({ type: 'compact', node, upTo: null });
+        this.tryCommand({ type: 'compact', node, upTo: null });
       }
     }
     return false;
   }
 
   /** Runs tasks concurrently until all have finished. Tasks that wake at the same time run in the order listed. */
-  *together(tasks: readonly LabTask<unknown>[]): LabTask {
+  *runConcurrently(tasks: readonly LabTask<unknown>[]): LabTask {
     let waiting = tasks.map((task) => ({ task, at: this.now }));
     while (waiting.length > 0) {
       const next = waiting.reduce((first, each) => (each.at < first.at ? each : first));
@@ -176,17 +176,17 @@ export class LabCluster extends JudgedRun {
   }
 
   connect(...servers: readonly number[]): void {
-    this.#join(servers, true);
+    this.#setConnected(servers, true);
   }
 
   disconnect(...servers: readonly number[]): void {
-    this.#join(servers, false);
+    this.#setConnected(servers, false);
   }
 
-  #join(servers: readonly number[], is: boolean): void {
+  #setConnected(servers: readonly number[], is: boolean): void {
     for (const server of servers) this.#connected[server % this.servers.length] = is;
     const group = this.servers.filter((server) => this.isConnected(server)).map((server) => this.id(server));
-    this.do({ type: 'partition', groups: group.length > 0 ? [group] : [] });
+    this.tryCommand({ type: 'partition', groups: group.length > 0 ? [group] : [] });
   }
 
   isConnected(server: number): boolean {
@@ -194,19 +194,19 @@ export class LabCluster extends JudgedRun {
   }
 
   isUp(server: number): boolean {
-    return this.seen(this.id(server)).status === 'up';
+    return this.observe(this.id(server)).status === 'up';
   }
 
   /** Crashes the servers, and disconnects them too. */
   crash(...servers: readonly number[]): void {
     this.disconnect(...servers);
-    for (const server of servers) this.do({ type: 'crash', node: this.id(server) });
+    for (const server of servers) this.tryCommand({ type: 'crash', node: this.id(server) });
   }
 
   /** Crashes the servers if they are up, restarts them from their disks, and connects them. */
   restart(...servers: readonly number[]): void {
     this.crash(...servers);
-    for (const server of servers) this.do({ type: 'restart', node: this.id(server) });
+    for (const server of servers) this.tryCommand({ type: 'restart', node: this.id(server) });
     this.connect(...servers);
   }
 
@@ -218,32 +218,32 @@ export class LabCluster extends JudgedRun {
   #setNetwork(): void {
     const settings =
       this.#isUnreliable && this.#overdue === 0 ? ({ latencyMs: [0, 27], loss: 0.1 } as const) : ({ latencyMs: [0, 1], loss: 0 } as const);
-    this.do({ type: 'network', link: null, settings });
+    this.tryCommand({ type: 'network', link: null, settings });
   }
 
   term(server: number): number {
-    return this.seen(this.id(server)).node?.currentTerm ?? 0;
+    return this.observe(this.id(server)).node?.currentTerm ?? 0;
   }
 
-  leads(server: number): boolean {
-    return this.seen(this.id(server)).node?.role === 'leader';
+  isLeader(server: number): boolean {
+    return this.observe(this.id(server)).node?.role === 'leader';
   }
 
   /**
    * Submits a command to a server, like the lab's `Start`. Returns its expected index and the term, or null if the server isn't a
    * leader.
    */
-  propose(server: number, command: string | number): Started | null {
-    if (!this.leads(server)) return null;
+  propose(server: number, command: string | number): ProposedCommand | null {
+    if (!this.isLeader(server)) return null;
     const to = this.id(server);
-    this.do({ type: 'propose', to, command: { append: [LIST, String(command)] } });
-    const { node } = this.seen(to);
+    this.tryCommand({ type: 'propose', to, command: { append: [TEST_LIST_KEY, String(command)] } });
+    const { node } = this.observe(to);
     if (node === null) return null;
     const open = node.log.entries.slice(node.lastApplied - node.log.snapshotIndex) as readonly Entry[];
-    const commands = open.map(commandIn).filter((each) => each !== null);
+    const commands = open.map(appendedValueOf).filter((each) => each !== null);
     // A leader may batch commands, and append them only with its next heartbeat.
-    const gathered = commands.at(-1) === String(command) ? 0 : this.#gathered(to, open.length + node.lastApplied);
-    const index = this.applied(to).length + commands.length + gathered;
+    const batched = commands.at(-1) === String(command) ? 0 : this.#countBatched(to, open.length + node.lastApplied);
+    const index = this.appliedValues(to).length + commands.length + batched;
     return { index, term: node.currentTerm };
   }
 
@@ -251,32 +251,32 @@ export class LabCluster extends JudgedRun {
    * Counts one more command that the leader has accepted without appending it, and returns how many there are since its log
    * reached `lastIndex`.
    */
-  #gathered(leader: NodeId, lastIndex: number): number {
-    const state = `${lastIndex} in ${this.seen(leader).node?.currentTerm}`;
-    const known = this.#waiting.get(leader);
+  #countBatched(leader: NodeId, lastIndex: number): number {
+    const state = `${lastIndex} in ${this.observe(leader).node?.currentTerm}`;
+    const known = this.#batches.get(leader);
     const count = known?.state === state ? known.count + 1 : 1;
-    this.#waiting.set(leader, { state, count });
+    this.#batches.set(leader, { state, count });
     return count;
   }
 
   /** Returns how many servers have applied a command at `index`, and which command it is. */
   nCommitted(index: number): { count: number; command: string | null } {
-    const count = this.#counts.filter((each) => each >= index).length;
+    const count = this.#appliedCounts.filter((each) => each >= index).length;
     return { count, command: count === 0 ? null : (this.#agreed[index - 1] ?? null) };
   }
 
-  expectUnapplied(place: number): void {
-    if (this.nCommitted(place).count > 0) this.fail({ kind: 'appliedTooSoon', place }, 'unsafe');
+  expectUnapplied(index: number): void {
+    if (this.nCommitted(index).count > 0) this.fail({ kind: 'appliedTooSoon', place: index }, 'unsafe');
   }
 
-  expectPlace(command: string | number, got: number | undefined, ...wanted: [number, ...number[]]): void {
+  expectIndex(command: string | number, got: number | undefined, ...wanted: [number, ...number[]]): void {
     if (got === undefined || !wanted.includes(got)) {
       this.fail({ kind: 'wrongPlace', command: String(command), wanted: wanted[0], got: got ?? null }, 'differs');
     }
   }
 
-  atMost(what: Extract<TestMismatch, { kind: 'overLimit' }>['what'], got: number, most: number): void {
-    if (got > most) this.remark ??= this.finding({ kind: 'overLimit', what, most, got: Math.round(got) }, 'differs');
+  remarkIfOverLimit(what: Extract<TestMismatch, { kind: 'overLimit' }>['what'], got: number, most: number): void {
+    if (got > most) this.remark ??= this.createFinding({ kind: 'overLimit', what, most, got: Math.round(got) }, 'differs');
   }
 
   /**
@@ -287,10 +287,10 @@ export class LabCluster extends JudgedRun {
     const began = this.now;
     for (let round = 0; round < 30; round += 1) {
       yield 450 + this.random(100);
-      const leaders = this.servers.filter((server) => this.isConnected(server) && this.leads(server));
+      const leaders = this.servers.filter((server) => this.isConnected(server) && this.isLeader(server));
       const [newest] = leaders.sort((a, b) => this.term(b) - this.term(a));
       if (newest === undefined) continue;
-      if (round >= 10) this.atMost('electionMs', this.now - began, 5000);
+      if (round >= 10) this.remarkIfOverLimit('electionMs', this.now - began, 5000);
       return newest;
     }
     return this.fail({ kind: 'noLeader', ms: this.now - began }, 'noProgress');
@@ -303,7 +303,7 @@ export class LabCluster extends JudgedRun {
   }
 
   checkNoLeader(): void {
-    const leader = this.servers.find((server) => this.isConnected(server) && this.leads(server));
+    const leader = this.servers.find((server) => this.isConnected(server) && this.isLeader(server));
     if (leader !== undefined) this.fail({ kind: 'leaderOfMinority', node: this.id(leader) }, 'differs');
   }
 
@@ -315,12 +315,12 @@ export class LabCluster extends JudgedRun {
     const began = this.now;
     const allowed = retry ? 10_000 : 2000;
     let isOverdue = false;
-    let patience = PATIENCE.ms;
+    let graceMs = GRACE_PERIOD.ms;
     const known = this.#agreed.length;
-    for (let server = 0, isTaken = false; this.now - began < allowed + patience; server += 1) {
+    for (let server = 0, isTaken = false; this.now - began < allowed + graceMs; server += 1) {
       if (!isOverdue && this.now - began >= allowed) {
         isOverdue = true;
-        patience += PATIENCE.msPerEntry * Math.max(...this.simulation.observed.map(({ disk }) => disk.log.entries.length));
+        graceMs += GRACE_PERIOD.msPerEntry * Math.max(...this.simulation.observed.map(({ disk }) => disk.log.entries.length));
         this.#overdue += 1;
         this.#setNetwork();
       }
@@ -334,7 +334,7 @@ export class LabCluster extends JudgedRun {
         const index = this.#agreed.indexOf(String(command), known) + 1;
         if (index === 0 || this.nCommitted(index).count < servers) continue;
         if (isOverdue) {
-          this.atMost('ms', this.now - began, allowed);
+          this.remarkIfOverLimit('ms', this.now - began, allowed);
           this.#overdue -= 1;
           this.#setNetwork();
         }
@@ -361,8 +361,8 @@ export class LabCluster extends JudgedRun {
   }
 }
 
-function intervalOf(applied: number): number {
-  return Math.floor((applied + 1) / SNAPSHOT_INTERVAL);
+function snapshotIntervalOf(applied: number): number {
+  return Math.floor((applied + 1) / LAB_SNAPSHOT_INTERVAL);
 }
 
 /** Estimates a message's size. All small messages count as 100 bytes, so that the length of field names doesn't matter. */

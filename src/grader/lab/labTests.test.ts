@@ -3,15 +3,15 @@ import { expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
-import { type LabTestId, labTestsOfPart } from '../testList.ts';
+import { type LabTestId, labTestsByPart } from '../testList.ts';
 import type { LabCluster } from './labCluster.ts';
 import { type LabTest, labTests } from './labTests.ts';
-import { playLab } from './playLab.ts';
+import { runLabTest } from './playLab.ts';
 
 const core = { program: programOf({ bugs: [] }) };
 
 function passed(lab: LabTest, seed: number): LabCluster {
-  const { cluster, finding } = finish(playLab(lab, core, seed));
+  const { cluster, finding } = finish(runLabTest(lab, core, seed));
   expect((finding ?? cluster.remark)?.mismatch).toBeUndefined();
   return cluster;
 }
@@ -32,19 +32,19 @@ const chancy: Partial<Record<LabTestId, { readonly seeds: number; readonly resto
 
 test.each(
   sampleOf(
-    Object.entries(labTestsOfPart).flatMap(([part, names]) => names.map((name) => [part, name] as const)),
+    Object.entries(labTestsByPart).flatMap(([part, names]) => names.map((name) => [part, name] as const)),
     8,
   ),
 )('%s %s', (_, name) => {
   const { seeds = 1, restored = 0, terms = 1 } = chancy[name] ?? {};
   for (let seed = 1; seed <= sweep(1, seeds); seed += 1) {
     const cluster = passed(labTests[name], seed);
-    expect(cluster.restored).toBeGreaterThanOrEqual(restored);
+    expect(cluster.snapshotRestoreCount).toBeGreaterThanOrEqual(restored);
     expect(Math.max(...cluster.servers.map((server) => cluster.term(server)))).toBeGreaterThanOrEqual(terms);
   }
 });
 
 test('a follower that keeps up is never sent a snapshot, as long as no message overtakes another', () => {
-  const { start, play } = labTests.SnapshotBasic;
-  expect(passed({ start: { ...start, inOrder: true }, play }, 1).restored).toBe(0);
+  const { setup, play } = labTests.SnapshotBasic;
+  expect(passed({ setup: { ...setup, inOrder: true }, play }, 1).snapshotRestoreCount).toBe(0);
 });

@@ -3,26 +3,26 @@
  * also test the built-in core.
  */
 import type { LabTestId } from '../testList.ts';
-import { ELECTION_MS, type LabCluster, type LabStart, type LabTask, SNAPSHOT_INTERVAL } from './labCluster.ts';
+import { LAB_ELECTION_TIMEOUT_MS, type LabCluster, type LabSetup, type LabTask, LAB_SNAPSHOT_INTERVAL } from './labCluster.ts';
 
 /** One test of the MIT lab: the cluster that it starts with, and its script. */
 export interface LabTest {
-  readonly start: LabStart;
+  readonly setup: LabSetup;
   readonly play: (lab: LabCluster) => LabTask;
 }
 
-function lab(start: number | LabStart, play: LabTest['play']): LabTest {
-  return { start: typeof start === 'number' ? { size: start } : start, play };
+function defineLabTest(setup: number | LabSetup, play: LabTest['play']): LabTest {
+  return { setup: typeof setup === 'number' ? { size: setup } : setup, play };
 }
 
-function numbering(): () => number {
+function createCounter(): () => number {
   let last = 0;
   return () => (last += 1);
 }
 
 /** Returns how long the two Figure 8 tests sleep between faults, in ms. */
-function rest(c: LabCluster): number {
-  return c.random(1000) < 100 ? c.random(ELECTION_MS / 2) : c.random(13);
+function figure8PauseMs(c: LabCluster): number {
+  return c.random(1000) < 100 ? c.random(LAB_ELECTION_TIMEOUT_MS / 2) : c.random(13);
 }
 
 /**
@@ -31,19 +31,19 @@ function rest(c: LabCluster): number {
  */
 function* churn(c: LabCluster): LabTask {
   let over = false;
-  const next = numbering();
+  const next = createCounter();
   function* client(me: number): LabTask {
     while (!over) {
       const mine = next();
       const index = c.servers.reduce((last, server) => c.propose(server, mine)?.index ?? last, -1);
       if (index === -1) yield 79 + me * 17;
-      for (const patience of index === -1 ? [] : [30, 50, 100, 200]) {
-        yield patience;
+      for (const waitMs of index === -1 ? [] : [30, 50, 100, 200]) {
+        yield waitMs;
         if (c.nCommitted(index).count > 0) break;
       }
     }
   }
-  function* trouble(): LabTask {
+  function* injectFaults(): LabTask {
     for (let round = 0; round < 20; round += 1) {
       if (c.random(1000) < 200) c.disconnect(c.random(5));
       if (c.random(1000) < 500) {
@@ -52,16 +52,16 @@ function* churn(c: LabCluster): LabTask {
         else c.restart(server);
       }
       if (c.random(1000) < 200) c.crash(c.random(5));
-      yield (ELECTION_MS * 7) / 10;
+      yield (LAB_ELECTION_TIMEOUT_MS * 7) / 10;
     }
-    yield ELECTION_MS;
+    yield LAB_ELECTION_TIMEOUT_MS;
     over = true;
   }
-  yield* c.together([trouble(), client(0), client(1), client(2)]);
+  yield* c.runConcurrently([injectFaults(), client(0), client(1), client(2)]);
   c.setUnreliable(false);
   c.restart(...c.servers.filter((server) => !c.isUp(server)));
   c.connect(...c.servers);
-  yield ELECTION_MS;
+  yield LAB_ELECTION_TIMEOUT_MS;
   // Each server is compared with the first that applied an index, so once all five have the last command, they agree on all earlier ones.
   yield* c.one('the last', 5, true);
 }
@@ -70,9 +70,9 @@ function* churn(c: LabCluster): LabTask {
 const MAX_LOG_BYTES = 2000;
 
 /** Builds the test that the lab calls `snapcommon`: a server is away while the others take snapshots, and must catch up when it returns. */
-function snapshots(away: 'disconnect' | 'crash' | null, unreliable: boolean): LabTest {
-  return lab({ size: 3, unreliable, snapshots: true }, function* (c) {
-    const next = numbering();
+function defineSnapshotTest(away: 'disconnect' | 'crash' | null, unreliable: boolean): LabTest {
+  return defineLabTest({ size: 3, unreliable, snapshots: true }, function* (c) {
+    const next = createCounter();
     yield* c.one(next(), 3, true);
     let leader = yield* c.checkOneLeader();
     for (let round = 0; round < 30; round += 1) {
@@ -81,10 +81,10 @@ function snapshots(away: 'disconnect' | 'crash' | null, unreliable: boolean): La
         c[away](victim);
         yield* c.one(next(), 2, true);
       }
-      const count = SNAPSHOT_INTERVAL / 2 + c.random(SNAPSHOT_INTERVAL);
+      const count = LAB_SNAPSHOT_INTERVAL / 2 + c.random(LAB_SNAPSHOT_INTERVAL);
       for (let i = 0; i < count; i += 1) c.propose(sender, next());
       yield* c.one(next(), away === null ? 3 : 2, true);
-      c.atMost('logBytes', c.logBytes, MAX_LOG_BYTES);
+      c.remarkIfOverLimit('logBytes', c.logBytes, MAX_LOG_BYTES);
       if (away === null) continue;
       if (away === 'crash') c.restart(victim);
       else c.connect(victim);
@@ -103,11 +103,11 @@ function* survivesAllCrashing(c: LabCluster, next: () => number): LabTask {
   c.restart(...c.servers);
   const command = next();
   const index = yield* c.one(command, 3, true);
-  if (index <= before) c.expectPlace(command, index, before + 1);
+  if (index <= before) c.expectIndex(command, index, before + 1);
 }
 
 /** Makes up to five attempts, 3 s apart, at something that needs a stable term. `attempt` returns false if the term changed. */
-function* inOneTerm(c: LabCluster, attempt: (leader: number) => LabTask<boolean>): LabTask {
+function* retryUntilTermIsStable(c: LabCluster, attempt: (leader: number) => LabTask<boolean>): LabTask {
   for (let left = 4; ; left -= 1) {
     const leader = yield* c.checkOneLeader();
     const wanted = c.term(leader);
@@ -140,30 +140,30 @@ function* agreeOnAll(c: LabCluster, leader: number, commands: readonly number[])
 
 /** The scripts of all MIT lab tests, by name. */
 export const labTests: Record<LabTestId, LabTest> = {
-  InitialElection: lab(3, function* (c) {
+  InitialElection: defineLabTest(3, function* (c) {
     const leader = yield* c.checkOneLeader();
     yield 50;
     const wanted = c.checkTerms();
-    yield 2 * ELECTION_MS;
+    yield 2 * LAB_ELECTION_TIMEOUT_MS;
     const got = c.checkTerms();
-    if (got !== wanted) c.remark ??= c.finding({ kind: 'term', node: c.id(leader), wanted, got }, 'differs');
+    if (got !== wanted) c.remark ??= c.createFinding({ kind: 'term', node: c.id(leader), wanted, got }, 'differs');
     yield* c.checkOneLeader();
   }),
-  ReElection: lab(3, function* (c) {
+  ReElection: defineLabTest(3, function* (c) {
     const first = yield* c.checkOneLeader();
     c.disconnect(first);
     yield* c.checkOneLeader();
     c.connect(first);
     const second = yield* c.checkOneLeader();
     c.disconnect(second, second + 1);
-    yield 2 * ELECTION_MS;
+    yield 2 * LAB_ELECTION_TIMEOUT_MS;
     c.checkNoLeader();
     c.connect(second + 1);
     yield* c.checkOneLeader();
     c.connect(second);
     yield* c.checkOneLeader();
   }),
-  ManyElections: lab(7, function* (c) {
+  ManyElections: defineLabTest(7, function* (c) {
     yield* c.checkOneLeader();
     for (let round = 1; round < 10; round += 1) {
       const three = [0, 1, 2].map(() => c.random(7));
@@ -174,70 +174,70 @@ export const labTests: Record<LabTestId, LabTest> = {
     yield* c.checkOneLeader();
   }),
 
-  BasicAgree: lab(3, function* (c) {
+  BasicAgree: defineLabTest(3, function* (c) {
     for (let index = 1; index <= 3; index += 1) {
       c.expectUnapplied(index);
-      c.expectPlace(index * 100, yield* c.one(index * 100, 3, false), index);
+      c.expectIndex(index * 100, yield* c.one(index * 100, 3, false), index);
     }
   }),
-  RPCBytes: lab(3, function* (c) {
+  RPCBytes: defineLabTest(3, function* (c) {
     yield* c.one(99, 3, false);
     c.bytes = 0;
-    for (let index = 2; index < 12; index += 1) c.expectPlace(index, yield* c.one(String(index).padEnd(5000, 'x'), 3, false), index);
+    for (let index = 2; index < 12; index += 1) c.expectIndex(index, yield* c.one(String(index).padEnd(5000, 'x'), 3, false), index);
     // Each command should be sent to each peer only once.
-    c.atMost('bytes', c.bytes, 3 * 10 * 5000 + 50_000);
+    c.remarkIfOverLimit('bytes', c.bytes, 3 * 10 * 5000 + 50_000);
   }),
-  FollowerFailure: lab(3, function* (c) {
+  FollowerFailure: defineLabTest(3, function* (c) {
     yield* c.one(101, 3, false);
     c.disconnect((yield* c.checkOneLeader()) + 1);
     yield* c.one(102, 2, false);
-    yield ELECTION_MS;
+    yield LAB_ELECTION_TIMEOUT_MS;
     yield* c.one(103, 2, false);
     const second = yield* c.checkOneLeader();
     c.disconnect(second + 1, second + 2);
-    c.expectPlace(104, c.propose(second, 104)?.index, 4);
-    yield 2 * ELECTION_MS;
+    c.expectIndex(104, c.propose(second, 104)?.index, 4);
+    yield 2 * LAB_ELECTION_TIMEOUT_MS;
     c.expectUnapplied(4);
   }),
-  LeaderFailure: lab(3, function* (c) {
+  LeaderFailure: defineLabTest(3, function* (c) {
     yield* c.one(101, 3, false);
     c.disconnect(yield* c.checkOneLeader());
     yield* c.one(102, 2, false);
-    yield ELECTION_MS;
+    yield LAB_ELECTION_TIMEOUT_MS;
     yield* c.one(103, 2, false);
     c.disconnect(yield* c.checkOneLeader());
     for (const server of c.servers) c.propose(server, 104);
-    yield 2 * ELECTION_MS;
+    yield 2 * LAB_ELECTION_TIMEOUT_MS;
     c.expectUnapplied(4);
   }),
-  FailAgree: lab(3, function* (c) {
+  FailAgree: defineLabTest(3, function* (c) {
     yield* c.one(101, 3, false);
     const away = (yield* c.checkOneLeader()) + 1;
     c.disconnect(away);
     for (const command of [102, 103]) yield* c.one(command, 2, false);
-    yield ELECTION_MS;
+    yield LAB_ELECTION_TIMEOUT_MS;
     for (const command of [104, 105]) yield* c.one(command, 2, false);
     c.connect(away);
     yield* c.one(106, 3, true);
-    yield ELECTION_MS;
+    yield LAB_ELECTION_TIMEOUT_MS;
     yield* c.one(107, 3, true);
   }),
-  FailNoAgree: lab(5, function* (c) {
+  FailNoAgree: defineLabTest(5, function* (c) {
     yield* c.one(10, 5, false);
     const first = yield* c.checkOneLeader();
     c.disconnect(first + 1, first + 2, first + 3);
-    c.expectPlace(20, c.propose(first, 20)?.index, 2);
-    yield 2 * ELECTION_MS;
+    c.expectIndex(20, c.propose(first, 20)?.index, 2);
+    yield 2 * LAB_ELECTION_TIMEOUT_MS;
     c.expectUnapplied(2);
     c.connect(...c.servers);
     // The majority may have elected a new leader, which would have discarded the entry at index 2.
-    c.expectPlace(30, c.propose(yield* c.checkOneLeader(), 30)?.index, 2, 3);
+    c.expectIndex(30, c.propose(yield* c.checkOneLeader(), 30)?.index, 2, 3);
     yield* c.one(1000, 5, true);
   }),
-  ConcurrentStarts: lab(3, function* (c) {
-    yield* inOneTerm(c, (leader) => agreeOnAll(c, leader, [1, 100, 101, 102, 103, 104]));
+  ConcurrentStarts: defineLabTest(3, function* (c) {
+    yield* retryUntilTermIsStable(c, (leader) => agreeOnAll(c, leader, [1, 100, 101, 102, 103, 104]));
   }),
-  Rejoin: lab(3, function* (c) {
+  Rejoin: defineLabTest(3, function* (c) {
     yield* c.one(101, 3, true);
     const first = yield* c.checkOneLeader();
     c.disconnect(first);
@@ -251,13 +251,13 @@ export const labTests: Record<LabTestId, LabTest> = {
     c.connect(second);
     yield* c.one(105, 3, true);
   }),
-  Backup: lab(5, function* (c) {
-    const next = numbering();
+  Backup: defineLabTest(5, function* (c) {
+    const next = createCounter();
     yield* c.one(next(), 5, true);
     const first = yield* c.checkOneLeader();
     c.disconnect(first + 2, first + 3, first + 4);
     for (let i = 0; i < 50; i += 1) c.propose(first, next());
-    yield ELECTION_MS / 2;
+    yield LAB_ELECTION_TIMEOUT_MS / 2;
     c.disconnect(first, first + 1);
     c.connect(first + 2, first + 3, first + 4);
     for (let i = 0; i < 50; i += 1) yield* c.one(next(), 3, true);
@@ -265,29 +265,29 @@ export const labTests: Record<LabTestId, LabTest> = {
     const other = second === (first + 2) % 5 ? second + 1 : first + 2;
     c.disconnect(other);
     for (let i = 0; i < 50; i += 1) c.propose(second, next());
-    yield ELECTION_MS / 2;
+    yield LAB_ELECTION_TIMEOUT_MS / 2;
     c.disconnect(...c.servers);
     c.connect(first, first + 1, other);
     for (let i = 0; i < 50; i += 1) yield* c.one(next(), 3, true);
     c.connect(...c.servers);
     yield* c.one(next(), 5, true);
   }),
-  Count: lab(3, function* (c) {
+  Count: defineLabTest(3, function* (c) {
     yield* c.checkOneLeader();
-    c.atMost('requests', c.requests, 30);
-    yield* inOneTerm(c, function* (leader) {
-      const before = c.requests;
+    c.remarkIfOverLimit('requests', c.requestCount, 30);
+    yield* retryUntilTermIsStable(c, function* (leader) {
+      const before = c.requestCount;
       const commands = Array.from({ length: 12 }, (_, i) => i);
       const isDone = yield* agreeOnAll(c, leader, commands);
-      if (isDone) c.atMost('requests', c.requests - before, (10 + 1 + 3) * 3);
+      if (isDone) c.remarkIfOverLimit('requests', c.requestCount - before, (10 + 1 + 3) * 3);
       return isDone;
     });
-    const idle = c.requests;
-    yield ELECTION_MS;
-    c.atMost('requests', c.requests - idle, 3 * 20);
+    const idle = c.requestCount;
+    yield LAB_ELECTION_TIMEOUT_MS;
+    c.remarkIfOverLimit('requests', c.requestCount - idle, 3 * 20);
   }),
 
-  Persist1: lab(3, function* (c) {
+  Persist1: defineLabTest(3, function* (c) {
     yield* c.one(11, 3, true);
     c.restart(...c.servers);
     yield* c.one(12, 3, true);
@@ -304,8 +304,8 @@ export const labTests: Record<LabTestId, LabTest> = {
     c.restart(third);
     yield* c.one(16, 3, true);
   }),
-  Persist2: lab(5, function* (c) {
-    const next = numbering();
+  Persist2: defineLabTest(5, function* (c) {
+    const next = createCounter();
     for (let round = 0; round < 5; round += 1) {
       yield* c.one(next(), 5, true);
       const leader = yield* c.checkOneLeader();
@@ -313,14 +313,14 @@ export const labTests: Record<LabTestId, LabTest> = {
       yield* c.one(next(), 3, true);
       c.crash(leader, leader + 3, leader + 4);
       c.restart(leader + 1, leader + 2);
-      yield ELECTION_MS;
+      yield LAB_ELECTION_TIMEOUT_MS;
       c.restart(leader + 3);
       yield* c.one(next(), 3, true);
       c.restart(leader + 4, leader);
     }
     yield* c.one(1000, 5, true);
   }),
-  Persist3: lab(3, function* (c) {
+  Persist3: defineLabTest(3, function* (c) {
     yield* c.one(101, 3, true);
     const leader = yield* c.checkOneLeader();
     c.disconnect(leader + 2);
@@ -332,11 +332,11 @@ export const labTests: Record<LabTestId, LabTest> = {
     c.restart(leader + 1);
     yield* c.one(104, 3, true);
   }),
-  Figure8: lab(5, function* (c) {
+  Figure8: defineLabTest(5, function* (c) {
     yield* c.one(0, 1, true);
     for (let round = 1; round <= 1000; round += 1) {
       const leader = c.servers.filter((server) => c.propose(server, round) !== null).at(-1);
-      yield rest(c);
+      yield figure8PauseMs(c);
       if (leader !== undefined) c.crash(leader);
       const server = c.random(5);
       if (c.servers.filter((each) => c.isUp(each)).length < 3 && !c.isUp(server)) c.restart(server);
@@ -344,7 +344,7 @@ export const labTests: Record<LabTestId, LabTest> = {
     c.restart(...c.servers.filter((server) => !c.isUp(server)));
     yield* c.one(9999, 5, true);
   }),
-  UnreliableAgree: lab({ size: 5, unreliable: true }, function* (c) {
+  UnreliableAgree: defineLabTest({ size: 5, unreliable: true }, function* (c) {
     function* rounds(): LabTask {
       for (let round = 1; round < 50; round += 1) {
         for (let i = 0; i < 4; i += 1) c.spawn(c.one(100 * round + i, 1, true));
@@ -352,42 +352,42 @@ export const labTests: Record<LabTestId, LabTest> = {
       }
       c.setUnreliable(false);
     }
-    yield* c.together([rounds()]);
+    yield* c.runConcurrently([rounds()]);
     yield* c.one(100, 5, true);
   }),
-  Figure8Unreliable: lab({ size: 5, unreliable: true }, function* (c) {
+  Figure8Unreliable: defineLabTest({ size: 5, unreliable: true }, function* (c) {
     yield* c.one(0, 1, true);
     for (let round = 0; round < 1000; round += 1) {
       if (round === 200) c.longReordering = true;
       const leader = c.servers.filter((server) => c.propose(server, round) !== null && c.isConnected(server)).at(-1);
-      yield rest(c);
-      if (leader !== undefined && c.random(1000) < ELECTION_MS / 2) c.disconnect(leader);
+      yield figure8PauseMs(c);
+      if (leader !== undefined && c.random(1000) < LAB_ELECTION_TIMEOUT_MS / 2) c.disconnect(leader);
       const server = c.random(5);
       if (c.servers.filter((each) => c.isConnected(each)).length < 3 && !c.isConnected(server)) c.connect(server);
     }
     c.connect(...c.servers);
     yield* c.one(9999, 5, true);
   }),
-  ReliableChurn: lab(5, churn),
-  UnreliableChurn: lab({ size: 5, unreliable: true }, churn),
+  ReliableChurn: defineLabTest(5, churn),
+  UnreliableChurn: defineLabTest({ size: 5, unreliable: true }, churn),
 
-  SnapshotBasic: snapshots(null, false),
-  SnapshotInstall: snapshots('disconnect', false),
-  SnapshotInstallUnreliable: snapshots('disconnect', true),
-  SnapshotInstallCrash: snapshots('crash', false),
-  SnapshotInstallUnCrash: snapshots('crash', true),
-  SnapshotAllCrash: lab({ size: 3, unreliable: true, snapshots: true }, function* (c) {
-    const next = numbering();
+  SnapshotBasic: defineSnapshotTest(null, false),
+  SnapshotInstall: defineSnapshotTest('disconnect', false),
+  SnapshotInstallUnreliable: defineSnapshotTest('disconnect', true),
+  SnapshotInstallCrash: defineSnapshotTest('crash', false),
+  SnapshotInstallUnCrash: defineSnapshotTest('crash', true),
+  SnapshotAllCrash: defineLabTest({ size: 3, unreliable: true, snapshots: true }, function* (c) {
+    const next = createCounter();
     yield* c.one(next(), 3, true);
     for (let round = 0; round < 5; round += 1) {
-      const count = SNAPSHOT_INTERVAL / 2 + c.random(SNAPSHOT_INTERVAL);
+      const count = LAB_SNAPSHOT_INTERVAL / 2 + c.random(LAB_SNAPSHOT_INTERVAL);
       for (let i = 0; i < count; i += 1) yield* c.one(next(), 3, true);
       yield* survivesAllCrashing(c, next);
     }
   }),
-  SnapshotInit: lab({ size: 3, unreliable: true, snapshots: true }, function* (c) {
-    const next = numbering();
-    for (let i = 0; i <= SNAPSHOT_INTERVAL; i += 1) yield* c.one(next(), 3, true);
+  SnapshotInit: defineLabTest({ size: 3, unreliable: true, snapshots: true }, function* (c) {
+    const next = createCounter();
+    for (let i = 0; i <= LAB_SNAPSHOT_INTERVAL; i += 1) yield* c.one(next(), 3, true);
     // The second crash checks that writes after the first one didn't erase the snapshot.
     yield* survivesAllCrashing(c, next);
     yield* survivesAllCrashing(c, next);

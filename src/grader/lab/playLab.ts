@@ -4,49 +4,49 @@ import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { type JudgedProgram, TestEnded } from '../judgedRun.ts';
+import { type ProgramUnderTest, TestEndedSignal } from '../judgedRun.ts';
 import type { TestFinding } from '../testVerdict.ts';
 import { LabCluster } from './labCluster.ts';
 import { type LabTest, labTests } from './labTests.ts';
 
-export interface PlayedLab {
+export interface LabTestResult {
   readonly cluster: LabCluster;
   /** Why the test failed, or null if it passed. */
   readonly finding: TestFinding | null;
 }
 
-const EVENTS_OF_PIECE = 500;
+const EVENTS_PER_YIELD = 500;
 
 /** Runs one test of the MIT lab to its end. Yields regularly, so that the caller can pause or cancel. */
-export function* playLab(
-  { start, play }: LabTest,
-  judged: JudgedProgram,
-  seed = judged.seed ?? 1,
-  hear?: (event: TraceEvent) => void,
-): Pieces<null, PlayedLab> {
-  const cluster = new LabCluster(start, judged, seed);
-  if (hear !== undefined) cluster.simulation.onEvent(hear);
+export function* runLabTest(
+  { setup, play }: LabTest,
+  subject: ProgramUnderTest,
+  seed = subject.seed ?? 1,
+  onEvent?: (event: TraceEvent) => void,
+): Pieces<null, LabTestResult> {
+  const cluster = new LabCluster(setup, subject, seed);
+  if (onEvent !== undefined) cluster.simulation.onEvent(onEvent);
   try {
     cluster.boot();
     for (const ms of play(cluster)) {
       const until = cluster.now + ms;
-      while (!cluster.runTo(until, EVENTS_OF_PIECE)) yield null;
+      while (!cluster.runUntil(until, EVENTS_PER_YIELD)) yield null;
       yield null;
     }
   } catch (ended) {
-    if (!(ended instanceof TestEnded)) throw ended;
-    const broken = cluster.brokenFinding();
-    const { harm } = cluster.withWorstHarm(ended.finding);
+    if (!(ended instanceof TestEndedSignal)) throw ended;
+    const broken = cluster.violationFinding();
+    const { harm } = cluster.withWorstSeverity(ended.finding);
     return { cluster, finding: broken?.harm === harm ? broken : ended.finding };
   }
-  return { cluster, finding: cluster.brokenFinding() };
+  return { cluster, finding: cluster.violationFinding() };
 }
 
 const CHECKPOINTS = 5;
 /** The number of events to compare. It covers several elections and crashes, however many messages the code sends. */
-const MOST_COMPARED = 3000;
+const MAX_COMPARED_EVENTS = 3000;
 
-function outline({ time, node, sent, persist, replies, error }: TraceEvent): string {
+function eventFingerprint({ time, node, sent, persist, replies, error }: TraceEvent): string {
   return JSON.stringify([time, node, sent, persist, replies, error]);
 }
 
@@ -56,39 +56,39 @@ function outline({ time, node, sent, persist, replies, error }: TraceEvent): str
  * A run with crashes is replayed from the start, and then resumed from several checkpoints. Resuming reveals what a full replay
  * can't: state kept outside the node, which a checkpoint doesn't contain.
  */
-export function* unsteadiness(judged: JudgedProgram): Pieces<null, TestFinding | null> {
+export function* checkDeterminism(subject: ProgramUnderTest): Pieces<null, TestFinding | null> {
   const first: string[] = [];
-  const { cluster } = yield* playLab(labTests.Persist1, judged, judged.seed, (event) => {
-    if (first.length < MOST_COMPARED) first.push(outline(event));
+  const { cluster } = yield* runLabTest(labTests.Persist1, subject, subject.seed, (event) => {
+    if (first.length < MAX_COMPARED_EVENTS) first.push(eventFingerprint(event));
   });
   const run = cluster.simulation.run();
   const checkpoints: SimulationState[] = [];
   const every = Math.ceil(first.length / CHECKPOINTS);
   /** Runs the simulation, and returns the first event that differs from the original run. */
-  const compare = (simulation: Simulation, host: InlineHost, keeps: boolean): TraceEvent | undefined => {
+  const compare = (simulation: Simulation, host: InlineHost, takesCheckpoints: boolean): TraceEvent | undefined => {
     const differing: TraceEvent[] = [];
     simulation.onEvent((event) => {
-      if (outline(event) !== first[event.id - 1]) differing.push(event);
+      if (eventFingerprint(event) !== first[event.id - 1]) differing.push(event);
     });
     while (differing.length === 0 && simulation.eventCount < first.length && runOne(simulation, host, Infinity)) {
-      if (keeps && simulation.eventCount % every === Math.floor(every / 2)) checkpoints.push(simulation.checkpoint());
+      if (takesCheckpoints && simulation.eventCount % every === Math.floor(every / 2)) checkpoints.push(simulation.checkpoint());
     }
     return differing[0];
   };
   const finding = (made: 'again' | 'fromCheckpoint', { id, node }: TraceEvent): TestFinding =>
-    cluster.finding({ kind: 'unsteady', made }, 'differs', { event: id, node });
+    cluster.createFinding({ kind: 'unsteady', made }, 'differs', { event: id, node });
 
   if (first.length === 0) return null;
   const again = Simulation.create(run, run.commands);
-  const host = new InlineHost(judged.program);
+  const host = new InlineHost(subject.program);
   for (const start of again.boot()) again.booted(start.id, host.start(start));
   const differs = compare(again, host, true);
   if (differs !== undefined) return finding('again', differs);
   for (const checkpoint of checkpoints) {
     yield null;
-    const later = new InlineHost(judged.program);
-    const astray = compare(restoreInline(checkpoint, later), later, false);
-    if (astray !== undefined) return finding('fromCheckpoint', astray);
+    const later = new InlineHost(subject.program);
+    const diverged = compare(restoreInline(checkpoint, later), later, false);
+    if (diverged !== undefined) return finding('fromCheckpoint', diverged);
   }
   return null;
 }

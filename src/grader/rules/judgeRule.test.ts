@@ -4,10 +4,10 @@ import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
-import { judgeRule, type RuleVerdict } from './judgeRule.ts';
-import { inHand, tableOf, type WrittenRule } from './ruleCases.ts';
-import { exerciseOf, type RuleExercise, ruleExercises, ruleText } from './ruleExercises.ts';
-import { firstHarm } from './ruleHarm.ts';
+import { gradeRule, type RuleVerdict } from './judgeRule.ts';
+import { ruleArgumentsByName, checkAllRuleCases, type RuleImplementation } from './ruleCases.ts';
+import { findRuleExercise, type RuleExercise, ruleExercises, buildRuleSource } from './ruleExercises.ts';
+import { findFirstRuleFailure } from './ruleHarm.ts';
 
 allowCode(createUserCodeProgram);
 
@@ -15,7 +15,7 @@ const exercises = ruleExercises as readonly RuleExercise[];
 const SHORT = { events: sweep(1000, 3000), polish: 0 };
 
 function verdictOn(rule: string, body: string, budget = SHORT): RuleVerdict {
-  return finish(judgeRule({ rule, text: ruleText(exerciseOf(rule) as RuleExercise, body), shown: null }, budget));
+  return finish(gradeRule({ rule, text: buildRuleSource(findRuleExercise(rule) as RuleExercise, body), shown: null }, budget));
 }
 
 function wrong(rule: string, body: string, budget = SHORT): Extract<RuleVerdict, { is: 'wrong' }> {
@@ -29,7 +29,7 @@ it('has twenty rules', () => {
 });
 
 describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
-  const { rule, solution, tempting, mistakes } = exercise;
+  const { rule, solution, temptingMistake, mistakes } = exercise;
 
   it('begins just before a node needs the rule, and no node runs the empty function', () => {
     const verdict = verdictOn(rule, '// return comes later');
@@ -42,12 +42,12 @@ describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
   });
 
   it('knows the tempting answer by name, and shows its harm in a known run', () => {
-    const { table, scene, hunted } = wrong(rule, tempting);
+    const { table, scene, hunted } = wrong(rule, temptingMistake);
     expect([table.mistake === null, scene.harm === null, scene.asked?.isRight, hunted]).toEqual([false, false, false, null]);
   });
 
   it('tells its mistakes apart, each by a case', () => {
-    const tables = mistakes.map(({ decides }) => tableOf(exercise, decides as WrittenRule));
+    const tables = mistakes.map(({ implementation }) => checkAllRuleCases(exercise, implementation as RuleImplementation));
     expect(tables.map(({ mistake }) => mistake)).toEqual(mistakes.map((_, i) => i));
     expect(tables.map((table) => table.wrong?.isRight)).toEqual(mistakes.map(() => false));
   });
@@ -55,7 +55,9 @@ describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
   it('shows the harm of its mistakes at once', () => {
     // The core keeps its voters in a set, and a candidate that hears no to a copy of its request has the yes already.
     const real = mistakes.filter(({ name }) => name !== 'twice' && name !== 'once');
-    expect(real.filter(({ decides }) => firstHarm(exercise, decides as WrittenRule).harm === null)).toEqual([]);
+    expect(real.filter(({ implementation }) => findFirstRuleFailure(exercise, implementation as RuleImplementation).harm === null)).toEqual(
+      [],
+    );
   });
 });
 
@@ -101,10 +103,10 @@ it.each(
 });
 
 it('doesn’t call a rule right that agrees with the whole table and does harm in a known run', () => {
-  const exercise = exerciseOf('quorumSize') as RuleExercise;
+  const exercise = findRuleExercise('quorumSize') as RuleExercise;
   const cases = vi.spyOn(exercise, 'cases', 'get').mockReturnValue([[3], [5]]);
   onTestFinished(() => cases.mockRestore());
-  expect(wrong('quorumSize', exercise.tempting).table).toMatchObject({ right: 2, of: 3, wrong: { args: [4] } });
+  expect(wrong('quorumSize', exercise.temptingMistake).table).toMatchObject({ right: 2, of: 3, wrong: { args: [4] } });
 });
 
 it('doesn’t call a wrong rule harmless if its random runs couldn’t be checked', () => {
@@ -116,13 +118,13 @@ it('doesn’t call a wrong rule harmless if its random runs couldn’t be checke
 
 it('names the case, by the names that the learner sees', () => {
   const { table, scene } = wrong('followerCommit', 'return lastIndex < leaderCommit ? lastIndex : leaderCommit;');
-  const exercise = exerciseOf('followerCommit') as RuleExercise;
+  const exercise = findRuleExercise('followerCommit') as RuleExercise;
   expect(exercise.mistakes[table.mistake ?? -1]?.seenIn).toHaveLength(4);
   expect(scene).toMatchObject({
     asked: { node: 'S2', gives: '4', wanted: '2' },
     harm: { violation: { property: 'State Machine Safety' } },
   });
-  expect(inHand(exercise, scene.asked?.args ?? [])).toEqual({ leaderCommit: 4, lastNew: 2, lastIndex: 4 });
+  expect(ruleArgumentsByName(exercise, scene.asked?.args ?? [])).toEqual({ leaderCommit: 4, lastNew: 2, lastIndex: 4 });
 });
 
 it('takes half a node for a wrong answer, and a throw or a loop for a slip', () => {

@@ -12,13 +12,13 @@ import { paperRules } from '../../raft/rules.ts';
 import type { CodeSlip } from '../../trace/code.ts';
 import type { EventId } from '../../trace/names.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run } from '../../trace/run.ts';
-import { bareCode } from '../course/stepTexts.ts';
-import { type RuleTable, tableOf, type WrittenRule } from './ruleCases.ts';
-import { exerciseOf, type RuleExercise } from './ruleExercises.ts';
-import { type AskedCase, askedIn, firstHarm, type RuleHarm } from './ruleHarm.ts';
+import { stripCommentsAndSpace } from '../course/stepTexts.ts';
+import { type RuleCaseSummary, checkAllRuleCases, type RuleImplementation } from './ruleCases.ts';
+import { findRuleExercise, type RuleExercise } from './ruleExercises.ts';
+import { type ObservedRuleCall, findInstructiveRuleCall, findFirstRuleFailure, type RuleFailure } from './ruleHarm.ts';
 
 /** Asks to grade a learner's source, `text`, as the implementation of `rule`. */
-export interface RuleRequest {
+export interface RuleGradeRequest {
   readonly rule: string;
   readonly text: string;
   /** The name of the known run that is on screen. It is tried first, so that the screen doesn't change needlessly. */
@@ -26,7 +26,7 @@ export interface RuleRequest {
 }
 
 /** A run that illustrates the verdict on a rule, to be shown on the stage. */
-export interface RuleScene {
+export interface RuleExampleRun {
   /** The name of the known run, or null if the fuzzer found this one. */
   readonly name: string | null;
   readonly run: Run;
@@ -34,9 +34,9 @@ export interface RuleScene {
   readonly event: EventId;
   readonly events: EventId;
   /** The most instructive call of the rule in this run. */
-  readonly asked: AskedCase | null;
+  readonly asked: ObservedRuleCall | null;
   /** What goes wrong in this run, or null if nothing does. `hunted` marks a failure that the fuzzer found. */
-  readonly harm: RuleHarm | { readonly kind: 'hunted'; readonly found: FailureKind } | null;
+  readonly harm: RuleFailure | { readonly kind: 'hunted'; readonly found: FailureKind } | null;
 }
 
 /** The result of grading a learner's implementation of one rule. */
@@ -46,13 +46,13 @@ export type RuleVerdict =
   /** The function throws an error for one of the cases. */
   | { readonly is: 'slip'; readonly slip: CodeSlip }
   /** The function has no `return` yet. The run uses the reference rule, and stops just before a node needs it. */
-  | { readonly is: 'unwritten'; readonly scene: RuleScene }
-  | { readonly is: 'right'; readonly table: RuleTable; readonly scene: RuleScene }
+  | { readonly is: 'unwritten'; readonly scene: RuleExampleRun }
+  | { readonly is: 'right'; readonly table: RuleCaseSummary; readonly scene: RuleExampleRun }
   /** `hunted` is the fuzzer's progress. It is null if a known run already shows a failure. */
-  | { readonly is: 'wrong'; readonly table: RuleTable; readonly scene: RuleScene; readonly hunted: RuleHunt | null };
+  | { readonly is: 'wrong'; readonly table: RuleCaseSummary; readonly scene: RuleExampleRun; readonly hunted: RuleFuzzProgress | null };
 
 /** The progress of fuzzing for a run in which a wrong rule causes a failure. */
-export interface RuleHunt {
+export interface RuleFuzzProgress {
   readonly runs: number;
   readonly isOver: boolean;
   /**
@@ -63,52 +63,52 @@ export interface RuleHunt {
 }
 
 /** The fuzzer's budget, in events: a few seconds on one core. */
-const HUNT_BUDGET = { events: 200_000, polish: 20_000 };
+const FUZZ_BUDGET = { events: 200_000, polish: 20_000 };
 /**
  * The setup for fuzzing `countsVote`. The learner's version isn't given the argument that it would need for pre-votes, so they
  * are switched off.
  */
 const WITHOUT_PRE_VOTE = { cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk };
-const RUNS_BETWEEN_NEWS = 50;
+const RUNS_PER_UPDATE = 50;
 
 /**
  * Grades a learner's implementation of one rule. If the rule is wrong but no known run shows a failure, it yields provisional
  * verdicts while the fuzzer looks for one. The thread must have called `allowCode`.
  */
-export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<RuleVerdict | null, RuleVerdict> {
-  const exercise = present(exerciseOf(request.rule), `the rule ${request.rule}`);
+export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Pieces<RuleVerdict | null, RuleVerdict> {
+  const exercise = present(findRuleExercise(request.rule), `the rule ${request.rule}`);
   const code: ClusterCode = { text: request.text, rule: exercise.rule };
   if (!checkUserCode(code.text, code.rule).runs) return { is: 'broken' };
   try {
-    const written = loadUserRule(code.text, exercise.rule);
-    if (!/return|=>/.test(bareCode(code.text))) return { is: 'unwritten', scene: sceneBefore(exercise, code) };
-    const table = tableOf(exercise, written);
-    const { name, run, events, asked, harm } = firstHarm(exercise, written, request.shown ?? undefined);
+    const userRule = loadUserRule(code.text, exercise.rule);
+    if (!/return|=>/.test(stripCommentsAndSpace(code.text))) return { is: 'unwritten', scene: exampleBeforeRuleCall(exercise, code) };
+    const table = checkAllRuleCases(exercise, userRule);
+    const { name, run, events, asked, harm } = findFirstRuleFailure(exercise, userRule, request.shown ?? undefined);
     const event = harm?.kind === 'broken' ? harm.violation.event : harm === null ? (asked?.event ?? events) : events;
-    const scene: RuleScene = { name, run: withCode(run, code), event, events, asked, harm };
+    const scene: RuleExampleRun = { name, run: withCode(run, code), event, events, asked, harm };
     // A run may call the rule with arguments that the table doesn't cover.
     if (table.wrong === null && harm !== null && asked?.isRight === false)
       return { is: 'wrong', table: { ...table, of: table.of + 1, wrong: asked }, scene, hunted: null };
     if (table.wrong === null) return { is: 'right', table, scene };
     if (harm !== null) return { is: 'wrong', table, scene, hunted: null };
 
-    const pieces = runFuzzer({ code, ...(exercise.rule === 'countsVote' && { setup: WITHOUT_PRE_VOTE }) }, 1, budget);
-    let next = pieces.next();
-    for (let told = -Infinity; next.done !== true; next = pieces.next()) {
+    const fuzzing = runFuzzer({ code, ...(exercise.rule === 'countsVote' && { setup: WITHOUT_PRE_VOTE }) }, 1, budget);
+    let next = fuzzing.next();
+    for (let reportedRuns = -Infinity; next.done !== true; next = fuzzing.next()) {
       const { runs } = next.value;
-      const isNews = runs >= told + RUNS_BETWEEN_NEWS;
-      if (isNews) told = runs;
-      yield isNews ? { is: 'wrong', table, scene, hunted: { runs, isOver: false } } : null;
+      const isUpdateDue = runs >= reportedRuns + RUNS_PER_UPDATE;
+      if (isUpdateDue) reportedRuns = runs;
+      yield isUpdateDue ? { is: 'wrong', table, scene, hunted: { runs, isOver: false } } : null;
     }
     const { runs, incomplete, counterexample } = next.value;
     const hunted = { runs: runs - incomplete, isOver: true, isInconclusive: !isConclusive(next.value) };
     if (counterexample === null) return { is: 'wrong', table, scene, hunted };
-    const found: RuleScene = {
+    const found: RuleExampleRun = {
       name: null,
       run: counterexample.run,
       event: counterexample.event,
       events: counterexample.event,
-      asked: askedIn(exercise, written, counterexample.run, counterexample.event),
+      asked: findInstructiveRuleCall(exercise, userRule, counterexample.run, counterexample.event),
       harm: { kind: 'hunted', found: counterexample.harm },
     };
     return { is: 'wrong', table, scene: found, hunted };
@@ -122,8 +122,8 @@ export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<R
  * Returns the exercise's first run with the reference rule, stopped just before the rule is needed. The run carries the learner's
  * source, but no node executes it.
  */
-function sceneBefore(exercise: RuleExercise, code: ClusterCode): RuleScene {
-  const { name, run, events, asked } = firstHarm(exercise, paperRules[exercise.rule] as WrittenRule);
+function exampleBeforeRuleCall(exercise: RuleExercise, code: ClusterCode): RuleExampleRun {
+  const { name, run, events, asked } = findFirstRuleFailure(exercise, paperRules[exercise.rule] as RuleImplementation);
   const event = (asked?.event ?? events) - 1;
   return { name, run: withCode(run, { ...code, nodes: [] }), event, events: event, asked, harm: null };
 }

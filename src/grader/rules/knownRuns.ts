@@ -34,7 +34,7 @@ import countsStaleVotes from '../../scenarios/zoo/20-counts-stale-votes.json' wi
 import halfIsEnough from '../../scenarios/zoo/21-half-is-enough.json' with { type: 'json' };
 import type { LogDocument, ScenarioDocument } from '../../trace/scenario.ts';
 
-const shipped: Readonly<Record<string, unknown>> = {
+const libraryRuns: Readonly<Record<string, unknown>> = {
   'add-node': addNode,
   'append-refused-conflict': appendRefusedConflict,
   'believes-every-ack': believesEveryAck,
@@ -71,7 +71,7 @@ const logWith = (later: number): LogDocument[] =>
   [1, later].flatMap((term) => ['x', 'y'].map((key) => ({ term, set: [key, `${term}`] as const })));
 
 /** Scenarios for common mistakes that neither the known bugs nor the library demonstrate. */
-const ownRuns: Readonly<Record<string, ScenarioDocument>> = {
+const extraRuns: Readonly<Record<string, ScenarioDocument>> = {
   'old-tail': {
     version: 1,
     cluster: {
@@ -143,6 +143,6 @@ const ownRuns: Readonly<Record<string, ScenarioDocument>> = {
 };
 
 /** Returns the scenario document of a known run, as the JSON that a file would contain. */
-export function knownRunText(name: string): string {
-  return JSON.stringify(present(shipped[name] ?? ownRuns[name], `the run ${name}`));
+export function knownRunJson(name: string): string {
+  return JSON.stringify(present(libraryRuns[name] ?? extraRuns[name], `the run ${name}`));
 }

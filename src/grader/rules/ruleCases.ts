@@ -5,7 +5,7 @@ import type { Json } from '../../trace/scenario.ts';
 import type { RuleExercise } from './ruleExercises.ts';
 
 /** An implementation of a Raft rule with untyped arguments, as the core calls it. A learner's version may throw `UserCodeError`. */
-export type WrittenRule = (...args: readonly unknown[]) => unknown;
+export type RuleImplementation = (...args: readonly unknown[]) => unknown;
 
 /** One call of a rule: its arguments, the learner's result and the expected result. */
 export interface RuleCase {
@@ -18,7 +18,7 @@ export interface RuleCase {
 }
 
 /** Summarises how a learner's rule did on the exercise's cases: it got `right` cases correct, out of `of`. */
-export interface RuleTable {
+export interface RuleCaseSummary {
   readonly right: number;
   readonly of: number;
   /** The first incorrect case, or null if all are correct. */
@@ -28,10 +28,10 @@ export interface RuleTable {
 }
 
 /** The maximum length of a formatted result, in characters. */
-const SHOWN_MOST = 120;
+const MAX_VALUE_LENGTH = 120;
 
 /** Stands in for a rule's result that the core can't use, such as a quorum of 2.5 nodes. It counts as an ordinary wrong result. */
-export class UnusableAnswer {
+export class InvalidRuleResult {
   readonly text: string;
 
   constructor(text: string) {
@@ -43,11 +43,11 @@ export class UnusableAnswer {
  * Calls a rule and returns its result, or an `InvalidRuleResult` if the core couldn't use it.
  * @throws UserCodeError for any other error in the learner's code
  */
-export function answerOf(written: WrittenRule, args: readonly unknown[]): unknown {
+export function callRule(userRule: RuleImplementation, args: readonly unknown[]): unknown {
   try {
-    return written(...args);
+    return userRule(...args);
   } catch (error) {
-    if (error instanceof UserCodeError && error.slip.kind === 'badAnswer') return new UnusableAnswer(error.slip.value);
+    if (error instanceof UserCodeError && error.slip.kind === 'badAnswer') return new InvalidRuleResult(error.slip.value);
     throw error;
   }
 }
@@ -56,56 +56,56 @@ export function answerOf(written: WrittenRule, args: readonly unknown[]): unknow
  * Runs a rule on all cases of an exercise, and compares it with the reference and with the known mistakes.
  * @throws UserCodeError
  */
-export function tableOf(exercise: RuleExercise, written: WrittenRule): RuleTable {
+export function checkAllRuleCases(exercise: RuleExercise, userRule: RuleImplementation): RuleCaseSummary {
   const cases: readonly (readonly unknown[])[] = exercise.cases;
-  const answers = cases.map((args) => answerOf(written, args));
-  const meanings = cases.map((args, i) => meaningOf(exercise, answers[i], args));
-  const isAs = (rule: unknown) => (args: readonly unknown[], i: number) =>
-    meanings[i] === meaningOf(exercise, (rule as WrittenRule)(...args), args);
-  const rights = cases.map(isAs(paperRules[exercise.rule]));
+  const results = cases.map((args) => callRule(userRule, args));
+  const normalized = cases.map((args, i) => normalizedResult(exercise, results[i], args));
+  const agreesWith = (rule: unknown) => (args: readonly unknown[], i: number) =>
+    normalized[i] === normalizedResult(exercise, (rule as RuleImplementation)(...args), args);
+  const rights = cases.map(agreesWith(paperRules[exercise.rule]));
   const first = rights.indexOf(false);
-  const mistake = exercise.mistakes.findIndex(({ decides }) => cases.every(isAs(decides)));
+  const mistake = exercise.mistakes.findIndex(({ implementation }) => cases.every(agreesWith(implementation)));
   return {
     right: rights.filter(Boolean).length,
     of: cases.length,
-    wrong: first === -1 ? null : caseOf(exercise, cases[first] ?? [], answers[first]),
+    wrong: first === -1 ? null : compareRuleCase(exercise, cases[first] ?? [], results[first]),
     mistake: mistake === -1 ? null : mistake,
   };
 }
 
 /** Compares a rule's result for the given arguments with that of the reference implementation. */
-export function caseOf(exercise: RuleExercise, args: readonly unknown[], answer: unknown): RuleCase {
-  const wanted = (paperRules[exercise.rule] as WrittenRule)(...args);
+export function compareRuleCase(exercise: RuleExercise, args: readonly unknown[], result: unknown): RuleCase {
+  const wanted = (paperRules[exercise.rule] as RuleImplementation)(...args);
   return {
     args: args as Json[],
-    gives: shown(answer),
-    wanted: shown(wanted),
-    isRight: meaningOf(exercise, answer, args) === meaningOf(exercise, wanted, args),
+    gives: formatRuleValue(result),
+    wanted: formatRuleValue(wanted),
+    isRight: normalizedResult(exercise, result, args) === normalizedResult(exercise, wanted, args),
   };
 }
 
 /** Maps the arguments of a rule call to the parameter names that the learner sees. */
-export function inHand({ parameters }: RuleExercise, args: readonly Json[]): Readonly<Record<string, Json>> {
+export function ruleArgumentsByName({ parameters }: RuleExercise, args: readonly Json[]): Readonly<Record<string, Json>> {
   const facts = parameters.startsWith('{') ? (args[0] as Readonly<Record<string, Json>>) : null;
   const names = parameters.match(/\w+/g) ?? [];
   return Object.fromEntries(names.map((name, i) => [name, (facts === null ? args[i] : facts[name]) ?? null]));
 }
 
-function meaningOf({ meaning }: RuleExercise, answer: unknown, args: readonly unknown[]): string {
-  return literal(meaning === undefined ? answer : (meaning as WrittenRule)(answer, ...args));
+function normalizedResult({ normalize }: RuleExercise, result: unknown, args: readonly unknown[]): string {
+  return toLiteral(normalize === undefined ? result : (normalize as RuleImplementation)(result, ...args));
 }
 
 /** Formats a rule's argument or result as a JavaScript literal, truncated if it is long. */
-export function shown(value: unknown): string {
-  const text = literal(value);
-  return text.length > SHOWN_MOST ? `${text.slice(0, SHOWN_MOST)}…` : text;
+export function formatRuleValue(value: unknown): string {
+  const text = toLiteral(value);
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text;
 }
 
-function literal(value: unknown): string {
-  if (value instanceof UnusableAnswer) return value.text;
+function toLiteral(value: unknown): string {
+  if (value instanceof InvalidRuleResult) return value.text;
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value !== 'object' || value === null) return String(value);
-  if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
-  const fields = Object.entries(value).map(([name, each]) => `${name}: ${literal(each)}`);
+  if (Array.isArray(value)) return `[${value.map(toLiteral).join(', ')}]`;
+  const fields = Object.entries(value).map(([name, each]) => `${name}: ${toLiteral(each)}`);
   return `{ ${fields.join(', ')} }`;
 }

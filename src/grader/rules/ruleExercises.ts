@@ -6,7 +6,7 @@
 import type { HardState, Rules, TruncationFacts } from '../../raft/rules.ts';
 
 /** Cites a real Raft implementation that once had a given mistake. */
-export interface SeenIn {
+export interface RealBugReference {
   readonly system: string;
   /** The issue or pull request that reports it. */
   readonly where?: string;
@@ -17,8 +17,8 @@ export interface SeenIn {
 /** A known wrong implementation of a rule, and the real systems that had it. */
 export interface RuleMistake<R extends keyof Rules = keyof Rules> {
   readonly name: string;
-  readonly decides: Rules[R];
-  readonly seenIn: readonly SeenIn[];
+  readonly implementation: Rules[R];
+  readonly seenIn: readonly RealBugReference[];
 }
 
 /** An exercise in which a learner writes one rule of Raft, with its solution, test cases and known mistakes. */
@@ -29,17 +29,17 @@ export interface RuleExercise<R extends keyof Rules = keyof Rules> {
   /** The body of a correct solution. */
   readonly solution: string;
   /** The body of a plausible but wrong solution, for discussion in class. */
-  readonly tempting: string;
+  readonly temptingMistake: string;
   readonly cases: readonly Readonly<Parameters<Rules[R]>>[];
   /** Normalises a result before comparison, for rules where different results have the same effect. */
-  readonly meaning?: (answer: unknown, ...args: Parameters<Rules[R]>) => unknown;
+  readonly normalize?: (answer: unknown, ...args: Parameters<Rules[R]>) => unknown;
   /** The known mistakes, most common first. */
   readonly mistakes: readonly RuleMistake<R>[];
   /** The names of scenarios in knownRuns.ts in which the rule matters. The first is shown when the exercise opens. */
   readonly runs: readonly [string, ...string[]];
 }
 
-function exercise<const R extends keyof Rules>(of: RuleExercise<R>): RuleExercise<R> {
+function defineExercise<const R extends keyof Rules>(of: RuleExercise<R>): RuleExercise<R> {
   return of;
 }
 
@@ -47,8 +47,8 @@ function exercise<const R extends keyof Rules>(of: RuleExercise<R>): RuleExercis
  * The numbers used in test cases. 9 and 10 catch comparison as strings. The large values catch packing a term and an index into
  * one number, or into 32 bits.
  */
-const NUMBERS = [1, 2, 3, 4, 0, 9, 10, 1001, 2 ** 32 + 1];
-const FROM_ONE = NUMBERS.filter((number) => number > 0);
+const SAMPLE_NUMBERS = [1, 2, 3, 4, 0, 9, 10, 1001, 2 ** 32 + 1];
+const POSITIVE_NUMBERS = SAMPLE_NUMBERS.filter((number) => number > 0);
 const VOTES = [null, 'S1', 'S2'];
 
 function pairs<A, B>(first: readonly A[], second: readonly B[], canOccur: (a: A, b: B) => boolean = () => true): [A, B][] {
@@ -57,15 +57,15 @@ function pairs<A, B>(first: readonly A[], second: readonly B[], canOccur: (a: A,
 
 const atMost = (a: number, b: number): boolean => a <= b;
 /** Pairs of a log's last term and last index. They are 0 only for an empty log. */
-const logEnds = pairs(NUMBERS, NUMBERS, (term, index) => (term === 0) === (index === 0));
+const logEnds = pairs(SAMPLE_NUMBERS, SAMPLE_NUMBERS, (term, index) => (term === 0) === (index === 0));
 const hardStates = pairs([1, 2, 0, 1001], VOTES, (term, vote) => term > 0 || vote === null).map(([currentTerm, votedFor]): HardState => ({
   currentTerm,
   votedFor,
 }));
 const isSameState = (a: HardState, b: HardState): boolean => a.currentTerm === b.currentTerm && a.votedFor === b.votedFor;
 
-const truncations = pairs(NUMBERS, NUMBERS).flatMap(([prevLogIndex, lastLogIndex]) =>
-  pairs([0, 2, 10], [null, ...FROM_ONE])
+const truncations = pairs(SAMPLE_NUMBERS, SAMPLE_NUMBERS).flatMap(([prevLogIndex, lastLogIndex]) =>
+  pairs([0, 2, 10], [null, ...POSITIVE_NUMBERS])
     .filter(([snapshotIndex]) => Math.max(prevLogIndex, snapshotIndex) <= lastLogIndex)
     .filter(([snapshotIndex, at]) => at === null || (at > Math.max(prevLogIndex, snapshotIndex) && at <= lastLogIndex))
     .map(([snapshotIndex, firstConflict]): [TruncationFacts] => [{ firstConflict, prevLogIndex, lastLogIndex, snapshotIndex }]),
@@ -75,7 +75,7 @@ const truncations = pairs(NUMBERS, NUMBERS).flatMap(([prevLogIndex, lastLogIndex
  * Normalises the result of `hardStateWrites`. A sequence of writes that passes only through legal states and ends in `state` is
  * equivalent to writing `state` once.
  */
-function tellingWrites(answer: unknown, state: HardState, before: HardState): unknown {
+function normalizeWrites(answer: unknown, state: HardState, before: HardState): unknown {
   if (!Array.isArray(answer)) return answer;
   const writes = answer as readonly HardState[];
   // The new term without a vote is legal in between: a node is in that state if it learns of the term before it is asked to vote.
@@ -86,241 +86,254 @@ function tellingWrites(answer: unknown, state: HardState, before: HardState): un
   return isForward && places.at(-1) === 2 ? [state] : writes;
 }
 
-const raftos: SeenIn = { system: 'raftos' };
+const raftos: RealBugReference = { system: 'raftos' };
 
 export const ruleExercises = [
-  exercise({
+  defineExercise({
     rule: 'quorumSize',
     parameters: 'voters',
     solution: 'return Math.floor(voters / 2) + 1;',
-    tempting: 'return Math.ceil(voters / 2);',
+    temptingMistake: 'return Math.ceil(voters / 2);',
     cases: [4, 3, 5, 2, 1, 6, 7, 8, 9, 10, 11, 100, 1001].map((voters) => [voters]),
     mistakes: [
-      { name: 'half', decides: (voters) => Math.max(1, Math.floor(voters / 2)), seenIn: [raftos] },
-      { name: 'half', decides: (voters) => Math.floor(voters / 2), seenIn: [raftos] },
-      { name: 'half', decides: (voters) => Math.ceil(voters / 2), seenIn: [raftos] },
-      { name: 'all', decides: (voters) => voters, seenIn: [] },
+      { name: 'half', implementation: (voters) => Math.max(1, Math.floor(voters / 2)), seenIn: [raftos] },
+      { name: 'half', implementation: (voters) => Math.floor(voters / 2), seenIn: [raftos] },
+      { name: 'half', implementation: (voters) => Math.ceil(voters / 2), seenIn: [raftos] },
+      { name: 'all', implementation: (voters) => voters, seenIn: [] },
     ],
     runs: ['half-is-enough', 'partition-minority'],
   }),
-  exercise({
+  defineExercise({
     rule: 'stepsDown',
     parameters: 'messageTerm, currentTerm',
     solution: 'return messageTerm > currentTerm;',
-    tempting: 'return messageTerm >= currentTerm;',
-    cases: pairs(NUMBERS, NUMBERS),
+    temptingMistake: 'return messageTerm >= currentTerm;',
+    cases: pairs(SAMPLE_NUMBERS, SAMPLE_NUMBERS),
     mistakes: [
-      { name: 'never', decides: () => false, seenIn: [] },
-      { name: 'equal', decides: (messageTerm, currentTerm) => messageTerm >= currentTerm, seenIn: [] },
+      { name: 'never', implementation: () => false, seenIn: [] },
+      { name: 'equal', implementation: (messageTerm, currentTerm) => messageTerm >= currentTerm, seenIn: [] },
     ],
     runs: ['old-leader-returns'],
   }),
-  exercise({
+  defineExercise({
     rule: 'isStale',
     parameters: 'messageTerm, currentTerm',
     solution: 'return messageTerm < currentTerm;',
-    tempting: 'return false;',
+    temptingMistake: 'return false;',
     // The core adopts a higher term before it calls this rule.
-    cases: pairs(FROM_ONE, FROM_ONE, atMost),
+    cases: pairs(POSITIVE_NUMBERS, POSITIVE_NUMBERS, atMost),
     mistakes: [
-      { name: 'never', decides: () => false, seenIn: [] },
-      { name: 'always', decides: () => true, seenIn: [] },
+      { name: 'never', implementation: () => false, seenIn: [] },
+      { name: 'always', implementation: () => true, seenIn: [] },
     ],
     runs: ['old-leader-returns'],
   }),
-  exercise({
+  defineExercise({
     rule: 'mayVoteFor',
     parameters: 'votedFor, candidate',
     solution: 'return votedFor === null || votedFor === candidate;',
-    tempting: 'return true;',
+    temptingMistake: 'return true;',
     cases: pairs([...VOTES, 'S3', 'S10'], ['S2', 'S1', 'S3', 'S10']),
     mistakes: [
-      { name: 'always', decides: () => true, seenIn: [] },
-      { name: 'once', decides: (votedFor) => votedFor === null, seenIn: [] },
+      { name: 'always', implementation: () => true, seenIn: [] },
+      { name: 'once', implementation: (votedFor) => votedFor === null, seenIn: [] },
     ],
     runs: ['vote-once', 'split-vote'],
   }),
-  exercise({
+  defineExercise({
     rule: 'voteAfterTermChange',
     parameters: 'oldTerm, newTerm, votedFor',
     solution: 'return newTerm > oldTerm ? null : votedFor;',
-    tempting: 'return null;',
-    cases: pairs(pairs(NUMBERS, FROM_ONE, atMost), VOTES, ([old], vote) => old > 0 || vote === null).map(([terms, vote]) => [
+    temptingMistake: 'return null;',
+    cases: pairs(pairs(SAMPLE_NUMBERS, POSITIVE_NUMBERS, atMost), VOTES, ([old], vote) => old > 0 || vote === null).map(([terms, vote]) => [
       ...terms,
       vote,
     ]),
     mistakes: [
       {
         name: 'clears',
-        decides: () => null,
+        implementation: () => null,
         seenIn: [{ system: 'Microsoft CCF', where: '#5891' }, { system: 'Camunda', where: '#5368' }, raftos],
       },
-      { name: 'keeps', decides: (_oldTerm, _newTerm, votedFor) => votedFor, seenIn: [] },
+      { name: 'keeps', implementation: (_oldTerm, _newTerm, votedFor) => votedFor, seenIn: [] },
     ],
     runs: ['clears-its-vote', 'lost-vote'],
   }),
-  exercise({
+  defineExercise({
     rule: 'logIsUpToDate',
     parameters: 'lastTerm, lastIndex, myTerm, myIndex',
     solution: 'if (lastTerm !== myTerm) return lastTerm > myTerm;\nreturn lastIndex >= myIndex;',
-    tempting: 'return lastIndex >= myIndex;',
-    cases: pairs(logEnds, logEnds).map(([theirs, mine]) => [...theirs, ...mine]),
+    temptingMistake: 'return lastIndex >= myIndex;',
+    cases: pairs(logEnds, logEnds).map(([candidate, voter]) => [...candidate, ...voter]),
     mistakes: [
-      { name: 'blind', decides: () => true, seenIn: [] },
-      { name: 'length', decides: (_lastTerm, lastIndex, _myTerm, myIndex) => lastIndex >= myIndex, seenIn: [] },
-      { name: 'term', decides: (lastTerm, _lastIndex, myTerm) => lastTerm >= myTerm, seenIn: [] },
-      { name: 'both', decides: (lastTerm, lastIndex, myTerm, myIndex) => lastTerm >= myTerm && lastIndex >= myIndex, seenIn: [] },
+      { name: 'blind', implementation: () => true, seenIn: [] },
+      { name: 'length', implementation: (_lastTerm, lastIndex, _myTerm, myIndex) => lastIndex >= myIndex, seenIn: [] },
+      { name: 'term', implementation: (lastTerm, _lastIndex, myTerm) => lastTerm >= myTerm, seenIn: [] },
+      { name: 'both', implementation: (lastTerm, lastIndex, myTerm, myIndex) => lastTerm >= myTerm && lastIndex >= myIndex, seenIn: [] },
       {
         name: 'strict',
-        decides: (lastTerm, lastIndex, myTerm, myIndex) => lastTerm > myTerm || (lastTerm === myTerm && lastIndex > myIndex),
+        implementation: (lastTerm, lastIndex, myTerm, myIndex) => lastTerm > myTerm || (lastTerm === myTerm && lastIndex > myIndex),
         seenIn: [],
       },
     ],
     runs: ['long-old-log', 'short-new-log', 'restarts-timer-on-every-request', 'first-election'],
   }),
-  exercise({
+  defineExercise({
     rule: 'countsVote',
     // `isLatestRound` is left out, because it only matters for pre-votes and is true for every real vote.
     parameters: '{ askedTerm, currentTerm, isCandidate, saysNothingNew }',
     solution: 'return isCandidate && askedTerm === currentTerm && !saysNothingNew;',
-    tempting: 'return isCandidate && !saysNothingNew;',
-    cases: pairs(pairs(FROM_ONE, FROM_ONE, atMost), pairs([true, false], [false, true])).map(
+    temptingMistake: 'return isCandidate && !saysNothingNew;',
+    cases: pairs(pairs(POSITIVE_NUMBERS, POSITIVE_NUMBERS, atMost), pairs([true, false], [false, true])).map(
       ([[askedTerm, currentTerm], [isCandidate, saysNothingNew]]) => [
         { askedTerm, currentTerm, isLatestRound: true, isCandidate, saysNothingNew },
       ],
     ),
     mistakes: [
-      { name: 'any', decides: ({ isCandidate }) => isCandidate, seenIn: [raftos] },
-      { name: 'earlier', decides: ({ isCandidate, saysNothingNew }) => isCandidate && !saysNothingNew, seenIn: [raftos] },
-      { name: 'twice', decides: ({ isCandidate, askedTerm, currentTerm }) => isCandidate && askedTerm === currentTerm, seenIn: [raftos] },
+      { name: 'any', implementation: ({ isCandidate }) => isCandidate, seenIn: [raftos] },
+      { name: 'earlier', implementation: ({ isCandidate, saysNothingNew }) => isCandidate && !saysNothingNew, seenIn: [raftos] },
+      {
+        name: 'twice',
+        implementation: ({ isCandidate, askedTerm, currentTerm }) => isCandidate && askedTerm === currentTerm,
+        seenIn: [raftos],
+      },
     ],
     runs: ['counts-stale-votes'],
   }),
-  exercise({
+  defineExercise({
     rule: 'resetsElectionTimer',
     parameters: 'occasion',
     solution: "return occasion === 'leaderHeard' || occasion === 'voteGranted';",
-    tempting: 'return true;',
+    temptingMistake: 'return true;',
     cases: [['voteRefused'], ['voteGranted'], ['leaderHeard']],
     mistakes: [
-      { name: 'always', decides: () => true, seenIn: [{ system: 'nats-server', where: 'PR 5315' }] },
-      { name: 'notOnVote', decides: (occasion) => occasion === 'leaderHeard', seenIn: [{ system: 'jgroups-raft', where: '#45' }, raftos] },
+      { name: 'always', implementation: () => true, seenIn: [{ system: 'nats-server', where: 'PR 5315' }] },
+      {
+        name: 'notOnVote',
+        implementation: (occasion) => occasion === 'leaderHeard',
+        seenIn: [{ system: 'jgroups-raft', where: '#45' }, raftos],
+      },
     ],
     runs: ['restarts-timer-on-every-request', 'keeps-timer-on-grant'],
   }),
-  exercise({
+  defineExercise({
     rule: 'hardStateWrites',
     parameters: 'state, before',
     solution: 'return [state];',
-    tempting: 'return [{ ...before, currentTerm: state.currentTerm }, state];',
+    temptingMistake: 'return [{ ...before, currentTerm: state.currentTerm }, state];',
     // The core calls this rule only after a change: the term has increased, or the node has cast its vote.
     cases: pairs(hardStates, hardStates, (state, before) =>
       state.currentTerm === before.currentTerm
         ? before.votedFor === null && state.votedFor !== null
         : state.currentTerm > before.currentTerm,
     ),
-    meaning: tellingWrites,
+    normalize: normalizeWrites,
     mistakes: [
-      { name: 'noVote', decides: (state) => [{ ...state, votedFor: null }], seenIn: [{ system: 'seaweedfs/raft', where: '#9' }, raftos] },
+      {
+        name: 'noVote',
+        implementation: (state) => [{ ...state, votedFor: null }],
+        seenIn: [{ system: 'seaweedfs/raft', where: '#9' }, raftos],
+      },
       {
         name: 'termFirst',
-        decides: (state, before) => [{ ...before, currentTerm: state.currentTerm }, state],
+        implementation: (state, before) => [{ ...before, currentTerm: state.currentTerm }, state],
         seenIn: [{ system: 'hashicorp/raft', where: '#661' }],
       },
-      { name: 'voteFirst', decides: (state, before) => [{ ...before, votedFor: state.votedFor }, state], seenIn: [] },
+      { name: 'voteFirst', implementation: (state, before) => [{ ...before, votedFor: state.votedFor }, state], seenIn: [] },
     ],
     runs: ['forgets-its-vote', 'writes-term-and-vote-apart'],
   }),
-  exercise({
+  defineExercise({
     rule: 'matchesPrevious',
     parameters: 'haveTerm, prevLogTerm',
     solution: 'return haveTerm === prevLogTerm;',
-    tempting: 'return haveTerm !== null;',
+    temptingMistake: 'return haveTerm !== null;',
     // Term 0 means the position before the first entry, which every log has.
-    cases: pairs([...NUMBERS, null], NUMBERS, (have, previous) => (have === 0) === (previous === 0)),
+    cases: pairs([...SAMPLE_NUMBERS, null], SAMPLE_NUMBERS, (have, previous) => (have === 0) === (previous === 0)),
     mistakes: [
-      { name: 'anyEntry', decides: (haveTerm) => haveTerm !== null, seenIn: [] },
-      { name: 'always', decides: () => true, seenIn: [] },
+      { name: 'anyEntry', implementation: (haveTerm) => haveTerm !== null, seenIn: [] },
+      { name: 'always', implementation: () => true, seenIn: [] },
     ],
     runs: ['append-refused-conflict', 'figure-7'],
   }),
-  exercise({
+  defineExercise({
     rule: 'truncationPoint',
     parameters: '{ firstConflict, prevLogIndex, lastLogIndex, snapshotIndex }',
     solution: 'return firstConflict;',
-    tempting: 'return prevLogIndex + 1;',
+    temptingMistake: 'return prevLogIndex + 1;',
     cases: truncations,
     // Truncating beyond the end of the log deletes nothing.
-    meaning: (answer, { lastLogIndex }) => (typeof answer === 'number' && answer > lastLogIndex ? null : answer),
+    normalize: (answer, { lastLogIndex }) => (typeof answer === 'number' && answer > lastLogIndex ? null : answer),
     mistakes: [
-      { name: 'always', decides: ({ prevLogIndex }) => prevLogIndex + 1, seenIn: [{ system: 'Microsoft CCF', where: '#5991' }] },
+      { name: 'always', implementation: ({ prevLogIndex }) => prevLogIndex + 1, seenIn: [{ system: 'Microsoft CCF', where: '#5991' }] },
       {
         name: 'always',
-        decides: ({ prevLogIndex, snapshotIndex }) => Math.max(prevLogIndex, snapshotIndex) + 1,
+        implementation: ({ prevLogIndex, snapshotIndex }) => Math.max(prevLogIndex, snapshotIndex) + 1,
         seenIn: [{ system: 'Microsoft CCF', where: '#5991' }],
       },
-      { name: 'never', decides: () => null, seenIn: [] },
+      { name: 'never', implementation: () => null, seenIn: [] },
       {
         name: 'compacted',
-        decides: ({ firstConflict, prevLogIndex, snapshotIndex }) => (prevLogIndex < snapshotIndex ? snapshotIndex + 1 : firstConflict),
+        implementation: ({ firstConflict, prevLogIndex, snapshotIndex }) =>
+          prevLogIndex < snapshotIndex ? snapshotIndex + 1 : firstConflict,
         seenIn: [{ system: 'openraft', where: '#511' }],
       },
     ],
     runs: ['truncates-always', 'keeps-conflicts', 'takes-compacted-for-conflict'],
   }),
-  exercise({
+  defineExercise({
     rule: 'ackedIndex',
     parameters: 'lastNew, lastIndex',
     solution: 'return lastNew;',
-    tempting: 'return lastIndex;',
-    cases: pairs(NUMBERS, NUMBERS, atMost),
+    temptingMistake: 'return lastIndex;',
+    cases: pairs(SAMPLE_NUMBERS, SAMPLE_NUMBERS, atMost),
     mistakes: [
-      { name: 'wholeLog', decides: (_lastNew, lastIndex) => lastIndex, seenIn: [raftos] },
-      { name: 'tooFew', decides: (lastNew) => lastNew - 1, seenIn: [] },
+      { name: 'wholeLog', implementation: (_lastNew, lastIndex) => lastIndex, seenIn: [raftos] },
+      { name: 'tooFew', implementation: (lastNew) => lastNew - 1, seenIn: [] },
     ],
     runs: ['old-tail', 'figure-7'],
   }),
-  exercise({
+  defineExercise({
     rule: 'countsAck',
     parameters: 'replyTerm, currentTerm',
     solution: 'return replyTerm === currentTerm;',
-    tempting: 'return true;',
-    cases: pairs(FROM_ONE, FROM_ONE, atMost),
+    temptingMistake: 'return true;',
+    cases: pairs(POSITIVE_NUMBERS, POSITIVE_NUMBERS, atMost),
     mistakes: [
-      { name: 'always', decides: () => true, seenIn: [{ system: 'openraft' }, { system: 'ScyllaDB', where: 'PR 29264' }] },
-      { name: 'never', decides: () => false, seenIn: [] },
+      { name: 'always', implementation: () => true, seenIn: [{ system: 'openraft' }, { system: 'ScyllaDB', where: 'PR 29264' }] },
+      { name: 'never', implementation: () => false, seenIn: [] },
     ],
     runs: ['read-index-old-answer', 'old-leader-returns'],
   }),
-  exercise({
+  defineExercise({
     rule: 'matchAfterAck',
     parameters: 'matchIndex, acked',
     solution: 'return Math.max(matchIndex, acked);',
-    tempting: 'return acked;',
-    cases: pairs(NUMBERS, NUMBERS),
+    temptingMistake: 'return acked;',
+    cases: pairs(SAMPLE_NUMBERS, SAMPLE_NUMBERS),
     mistakes: [
       {
         name: 'believes',
-        decides: (_matchIndex, acked) => acked,
+        implementation: (_matchIndex, acked) => acked,
         seenIn: [
           { system: 'etcd', where: 'PR 1761' },
           { system: 'raftos', where: '#25' },
         ],
       },
-      { name: 'adds', decides: (matchIndex, acked) => matchIndex + acked, seenIn: [] },
+      { name: 'adds', implementation: (matchIndex, acked) => matchIndex + acked, seenIn: [] },
     ],
     runs: ['believes-every-ack'],
   }),
-  exercise({
+  defineExercise({
     rule: 'followerCommit',
     parameters: 'leaderCommit, lastNew, lastIndex',
     solution: 'return Math.min(leaderCommit, lastNew);',
-    tempting: 'return Math.min(leaderCommit, lastIndex);',
-    cases: pairs(FROM_ONE, pairs(NUMBERS, NUMBERS, atMost)).map(([leaderCommit, log]) => [leaderCommit, ...log]),
+    temptingMistake: 'return Math.min(leaderCommit, lastIndex);',
+    cases: pairs(POSITIVE_NUMBERS, pairs(SAMPLE_NUMBERS, SAMPLE_NUMBERS, atMost)).map(([leaderCommit, log]) => [leaderCommit, ...log]),
     mistakes: [
       {
         name: 'ownLast',
-        decides: (leaderCommit, _lastNew, lastIndex) => Math.min(leaderCommit, lastIndex),
+        implementation: (leaderCommit, _lastNew, lastIndex) => Math.min(leaderCommit, lastIndex),
         seenIn: [
           { system: 'Copycat', where: '#265', when: [2017, 1] },
           { system: 'NuRaft', where: '#57', when: [2019, 10] },
@@ -328,99 +341,99 @@ export const ruleExercises = [
           { system: 'Microsoft CCF', where: '#8172', when: [2026, 8] },
         ],
       },
-      { name: 'asTold', decides: (leaderCommit) => leaderCommit, seenIn: [] },
-      { name: 'allNew', decides: (_leaderCommit, lastNew) => lastNew, seenIn: [] },
+      { name: 'asTold', implementation: (leaderCommit) => leaderCommit, seenIn: [] },
+      { name: 'allNew', implementation: (_leaderCommit, lastNew) => lastNew, seenIn: [] },
     ],
     runs: ['old-tail', 'one-copy-ahead'],
   }),
-  exercise({
+  defineExercise({
     rule: 'mayCommit',
     parameters: 'entryTerm, currentTerm',
     solution: 'return entryTerm === currentTerm;',
-    tempting: 'return true;',
-    cases: pairs(FROM_ONE, FROM_ONE, atMost),
+    temptingMistake: 'return true;',
+    cases: pairs(POSITIVE_NUMBERS, POSITIVE_NUMBERS, atMost),
     mistakes: [
       {
         name: 'always',
-        decides: () => true,
+        implementation: () => true,
         seenIn: [
           { system: 'LogCabin', where: '#44' },
           { system: 'canonical/raft', where: '#220' },
           { system: 'PySyncObj', where: '#169' },
         ],
       },
-      { name: 'never', decides: () => false, seenIn: [] },
+      { name: 'never', implementation: () => false, seenIn: [] },
     ],
     runs: ['commits-old-term'],
   }),
-  exercise({
+  defineExercise({
     rule: 'isRepeated',
     parameters: 'seq, lastSeq',
     solution: 'return seq <= lastSeq;',
-    tempting: 'return false;',
-    cases: pairs(FROM_ONE, FROM_ONE),
+    temptingMistake: 'return false;',
+    cases: pairs(POSITIVE_NUMBERS, POSITIVE_NUMBERS),
     mistakes: [
-      { name: 'never', decides: () => false, seenIn: [] },
-      { name: 'lastOnly', decides: (seq, lastSeq) => seq === lastSeq, seenIn: [] },
-      { name: 'next', decides: (seq, lastSeq) => seq <= lastSeq + 1, seenIn: [] },
+      { name: 'never', implementation: () => false, seenIn: [] },
+      { name: 'lastOnly', implementation: (seq, lastSeq) => seq === lastSeq, seenIn: [] },
+      { name: 'next', implementation: (seq, lastSeq) => seq <= lastSeq + 1, seenIn: [] },
     ],
     runs: ['no-deduplication', 'slow-retry', 'clients-retry'],
   }),
-  exercise({
+  defineExercise({
     rule: 'keepsTail',
     parameters: 'haveTerm, lastIncludedTerm',
     solution: 'return haveTerm === lastIncludedTerm;',
-    tempting: 'return true;',
+    temptingMistake: 'return true;',
     // There is no case for a log that ends before the snapshot: it has no tail, so any result is correct.
-    cases: pairs(FROM_ONE, FROM_ONE),
+    cases: pairs(POSITIVE_NUMBERS, POSITIVE_NUMBERS),
     mistakes: [
-      { name: 'always', decides: () => true, seenIn: [{ system: 'hashicorp/raft', where: 'PR 704' }] },
-      { name: 'never', decides: () => false, seenIn: [{ system: 'Camunda', where: '#6092' }] },
+      { name: 'always', implementation: () => true, seenIn: [{ system: 'hashicorp/raft', where: 'PR 704' }] },
+      { name: 'never', implementation: () => false, seenIn: [{ system: 'Camunda', where: '#6092' }] },
     ],
     runs: ['keeps-tail-after-snapshot', 'snapshot-keeps-tail'],
   }),
-  exercise({
+  defineExercise({
     rule: 'mayServeReads',
     parameters: 'commitTerm, currentTerm',
     solution: 'return commitTerm === currentTerm;',
-    tempting: 'return true;',
-    cases: pairs(NUMBERS, FROM_ONE, atMost),
+    temptingMistake: 'return true;',
+    cases: pairs(SAMPLE_NUMBERS, POSITIVE_NUMBERS, atMost),
     mistakes: [
       {
         name: 'always',
-        decides: () => true,
+        implementation: () => true,
         seenIn: [
           { system: 'etcd', where: '#7331' },
           { system: 'TiKV', where: 'PR 9239' },
         ],
       },
-      { name: 'never', decides: () => false, seenIn: [] },
+      { name: 'never', implementation: () => false, seenIn: [] },
     ],
     runs: ['reads-before-no-op', 'read-index'],
   }),
-  exercise({
+  defineExercise({
     rule: 'mayChangeMembers',
     parameters: 'commitTerm, currentTerm',
     solution: 'return commitTerm === currentTerm;',
-    tempting: 'return true;',
-    cases: pairs(NUMBERS, FROM_ONE, atMost),
+    temptingMistake: 'return true;',
+    cases: pairs(SAMPLE_NUMBERS, POSITIVE_NUMBERS, atMost),
     mistakes: [
-      { name: 'always', decides: () => true, seenIn: [{ system: 'Raft’s dissertation', where: 'raft-dev', when: [2015, 7] }] },
-      { name: 'never', decides: () => false, seenIn: [] },
+      { name: 'always', implementation: () => true, seenIn: [{ system: 'Raft’s dissertation', where: 'raft-dev', when: [2015, 7] }] },
+      { name: 'never', implementation: () => false, seenIn: [] },
     ],
     runs: ['changes-members-too-early', 'add-node'],
   }),
 ] as const;
 
 /** The name of a rule that has an exercise. */
-export type ExerciseRule = (typeof ruleExercises)[number]['rule'];
+export type ExerciseRuleName = (typeof ruleExercises)[number]['rule'];
 
 /** Returns the exercise for a rule, or null if there is none. */
-export function exerciseOf(rule: string): RuleExercise<ExerciseRule> | null {
-  return (ruleExercises.find((each) => each.rule === rule) as RuleExercise<ExerciseRule> | undefined) ?? null;
+export function findRuleExercise(rule: string): RuleExercise<ExerciseRuleName> | null {
+  return (ruleExercises.find((each) => each.rule === rule) as RuleExercise<ExerciseRuleName> | undefined) ?? null;
 }
 
 /** Wraps a function body in the rule's signature, giving the source as the learner sees it. */
-export function ruleText({ rule, parameters }: Pick<RuleExercise, 'rule' | 'parameters'>, body: string): string {
+export function buildRuleSource({ rule, parameters }: Pick<RuleExercise, 'rule' | 'parameters'>, body: string): string {
   return `function ${rule}(${parameters}) {\n${body.replaceAll(/^/gm, '  ')}\n}`;
 }

@@ -15,12 +15,12 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import type { Run } from '../../trace/run.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import { knownRunText } from './knownRuns.ts';
-import { answerOf, caseOf, type RuleCase, UnusableAnswer, type WrittenRule } from './ruleCases.ts';
+import { knownRunJson } from './knownRuns.ts';
+import { callRule, compareRuleCase, type RuleCase, InvalidRuleResult, type RuleImplementation } from './ruleCases.ts';
 import type { RuleExercise } from './ruleExercises.ts';
 
 /** What goes wrong in a run because of a learner's rule. */
-export type RuleHarm =
+export type RuleFailure =
   | { readonly kind: 'broken'; readonly violation: Violation }
   /** A node stopped, because the rule threw or returned something that the core couldn't use. */
   | { readonly kind: 'stopped'; readonly node: NodeId }
@@ -34,7 +34,7 @@ export type RuleHarm =
   | { readonly kind: 'behind'; readonly node: NodeId };
 
 /** A call of a rule that occurred during a run, with the node and event that made it. */
-export interface AskedCase extends RuleCase {
+export interface ObservedRuleCall extends RuleCase {
   readonly node: NodeId;
   readonly event: EventId;
 }
@@ -50,18 +50,18 @@ export interface RuleRunOutcome {
    * The most instructive call of the rule: the first wrong one, or else the first that the most common mistake would get wrong,
    * or else the last.
    */
-  readonly asked: AskedCase | null;
+  readonly asked: ObservedRuleCall | null;
   /** What went wrong, or null if the run ends as well as it does with the reference rule. */
-  readonly harm: RuleHarm | null;
+  readonly harm: RuleFailure | null;
 }
 
 /** A run counts as leaderless after this many maximum election timeouts without a leader, as it does for the known bugs. */
 const LEADERLESS_TIMEOUTS = 10;
 /** A run counts as endless once it has this many times the events of the reference run, plus `ENDLESS_EXTRA_EVENTS`. */
-const ENDLESS_TIMES = 5;
-const ENDLESS_LEAST = 500;
+const ENDLESS_FACTOR = 5;
+const ENDLESS_EXTRA_EVENTS = 500;
 
-interface Played extends Omit<RuleRunOutcome, 'harm'> {
+interface ScenarioResult extends Omit<RuleRunOutcome, 'harm'> {
   readonly violation: Violation | null;
   readonly stopped: NodeId | null;
   readonly isEndless: boolean;
@@ -75,57 +75,62 @@ interface Played extends Omit<RuleRunOutcome, 'harm'> {
  * Runs the exercise's scenarios with a learner's rule, and returns the first that fails, or the first one tried if none does.
  * `first` names a scenario to try before the others.
  */
-export function firstHarm(exercise: RuleExercise, written: WrittenRule, first?: string): RuleRunOutcome {
+export function findFirstRuleFailure(exercise: RuleExercise, userRule: RuleImplementation, first?: string): RuleRunOutcome {
   const outcomes: RuleRunOutcome[] = [];
   for (const name of new Set([...exercise.runs.filter((run) => run === first), ...exercise.runs])) {
-    const outcome = playWith(exercise, written, name);
+    const outcome = compareWithReference(exercise, userRule, name);
     if (outcome.harm !== null) return outcome;
     outcomes.push(outcome);
   }
   return present(outcomes[0], 'a run of the exercise');
 }
 
-function playWith(exercise: RuleExercise, written: WrittenRule, name: string): RuleRunOutcome {
-  const right = play(exercise, paperRules[exercise.rule] as WrittenRule, name, Infinity);
-  const theirs = play(exercise, written, name, ENDLESS_LEAST + ENDLESS_TIMES * right.events);
-  return { name, run: theirs.run, events: theirs.events, asked: theirs.asked, harm: harmOf(theirs, right) };
+function compareWithReference(exercise: RuleExercise, userRule: RuleImplementation, name: string): RuleRunOutcome {
+  const reference = runWithRule(exercise, paperRules[exercise.rule] as RuleImplementation, name, Infinity);
+  const actual = runWithRule(exercise, userRule, name, ENDLESS_EXTRA_EVENTS + ENDLESS_FACTOR * reference.events);
+  return { name, run: actual.run, events: actual.events, asked: actual.asked, harm: failureOf(actual, reference) };
 }
 
 /** Replays a fuzzer counterexample up to `event`, and returns the most instructive call of the rule in it, or null if there was none. */
-export function askedIn(exercise: RuleExercise, written: WrittenRule, run: Run, event: EventId): AskedCase | null {
-  const cases = new CaseWatch(exercise, written);
-  const { simulation, host } = beginInline(run, run.commands, { ...paperRules, [exercise.rule]: cases.ask });
-  simulation.onEvent(({ id, node }) => cases.happened(id, node));
+export function findInstructiveRuleCall(
+  exercise: RuleExercise,
+  userRule: RuleImplementation,
+  run: Run,
+  event: EventId,
+): ObservedRuleCall | null {
+  const recorder = new RuleCallRecorder(exercise, userRule);
+  const { simulation, host } = beginInline(run, run.commands, { ...paperRules, [exercise.rule]: recorder.callRule });
+  simulation.onEvent(({ id, node }) => recorder.afterEvent(id, node));
   runEvents(simulation, host, event);
-  return cases.telling;
+  return recorder.bestCall;
 }
 
-function harmOf(theirs: Played, right: Played): RuleHarm | null {
-  if (theirs.violation !== null) return { kind: 'broken', violation: theirs.violation };
-  if (theirs.stopped !== null) return { kind: 'stopped', node: theirs.stopped };
-  if (theirs.isEndless) return { kind: 'endless' };
-  if (theirs.isLeaderless && !right.isLeaderless) return { kind: 'leaderless' };
-  const op = right.answered.find((each) => !theirs.answered.includes(each));
+function failureOf(actual: ScenarioResult, reference: ScenarioResult): RuleFailure | null {
+  if (actual.violation !== null) return { kind: 'broken', violation: actual.violation };
+  if (actual.stopped !== null) return { kind: 'stopped', node: actual.stopped };
+  if (actual.isEndless) return { kind: 'endless' };
+  if (actual.isLeaderless && !reference.isLeaderless) return { kind: 'leaderless' };
+  const op = reference.answered.find((each) => !actual.answered.includes(each));
   if (op !== undefined) return { kind: 'unanswered', op };
-  const node = right.committing.find((each) => !theirs.committing.includes(each));
+  const node = reference.committing.find((each) => !actual.committing.includes(each));
   return node === undefined ? null : { kind: 'behind', node };
 }
 
-function play(exercise: RuleExercise, written: WrittenRule, name: string, eventsMost: number): Played {
-  const scenario = decodeScenario(knownRunText(name));
+function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name: string, maxEvents: number): ScenarioResult {
+  const scenario = decodeScenario(knownRunJson(name));
   const setup = { ...scenario.setup, cluster: { ...scenario.setup.cluster, bugs: [] } };
-  const cases = new CaseWatch(exercise, written);
-  const { simulation, host } = beginInline(setup, [], { ...paperRules, [exercise.rule]: cases.ask });
+  const recorder = new RuleCallRecorder(exercise, userRule);
+  const { simulation, host } = beginInline(setup, [], { ...paperRules, [exercise.rule]: recorder.callRule });
   const checker = createChecker(setup.cluster, simulation.observed);
-  const patience = LEADERLESS_TIMEOUTS * setup.cluster.options.electionTimeoutMs[1];
+  const maxLeaderlessMs = LEADERLESS_TIMEOUTS * setup.cluster.options.electionTimeoutMs[1];
   const committing = new Set<NodeId>();
   let ledAt: VirtualMs | null = null;
   let waitedLong = false;
   simulation.onEvent((event, observed) => {
     checker.afterEvent(event, observed, simulation.requests);
-    cases.happened(event.id, event.node);
-    if (isLed(observed)) ledAt = event.time;
-    waitedLong ||= event.time - (ledAt ?? 0) > patience;
+    recorder.afterEvent(event.id, event.node);
+    if (hasLeader(observed)) ledAt = event.time;
+    waitedLong ||= event.time - (ledAt ?? 0) > maxLeaderlessMs;
     for (const [i, { id, node }] of observed.entries()) {
       if ((node?.commitIndex ?? 0) > (setup.cluster.nodes[i]?.commitIndex ?? 0)) committing.add(id);
     }
@@ -135,7 +140,7 @@ function play(exercise: RuleExercise, written: WrittenRule, name: string, events
     {
       simulation,
       runOne: (until) => {
-        if (simulation.eventCount >= eventsMost) throw new StepFailure({ kind: 'tooManyEvents', most: eventsMost });
+        if (simulation.eventCount >= maxEvents) throw new StepFailure({ kind: 'tooManyEvents', most: maxEvents });
         return runOne(simulation, host, until);
       },
       violations: () => checker.violations,
@@ -148,10 +153,10 @@ function play(exercise: RuleExercise, written: WrittenRule, name: string, events
     name,
     run,
     events: simulation.eventCount,
-    asked: cases.telling,
+    asked: recorder.bestCall,
     violation: checker.violations[0] ?? null,
     stopped: simulation.observed.find(({ error }) => error !== null)?.id ?? null,
-    isEndless: simulation.eventCount >= eventsMost,
+    isEndless: simulation.eventCount >= maxEvents,
     isLeaderless: ledAt === null || waitedLong,
     answered: simulation.requests.flatMap(({ op, status }) => (status === 'ok' ? [op] : [])),
     committing: [...committing],
@@ -159,7 +164,7 @@ function play(exercise: RuleExercise, written: WrittenRule, name: string, events
 }
 
 /** Returns whether some node is leader and is followed by a majority in its term. */
-function isLed(observed: readonly ObservedNode[]): boolean {
+function hasLeader(observed: readonly ObservedNode[]): boolean {
   return observed.some(({ id, node }) => {
     if (node?.role !== 'leader') return false;
     const following = observed.filter((other) => other.node?.leaderId === id && other.node.currentTerm === node.currentTerm);
@@ -168,34 +173,35 @@ function isLed(observed: readonly ObservedNode[]): boolean {
 }
 
 /** Intercepts the core's calls of a rule, and remembers the most instructive one. */
-class CaseWatch {
+class RuleCallRecorder {
   readonly #exercise: RuleExercise;
-  readonly #written: WrittenRule;
-  #now: { readonly asked: RuleCase; readonly weight: number } | null = null;
+  readonly #userRule: RuleImplementation;
+  #bestInEvent: { readonly asked: RuleCase; readonly weight: number } | null = null;
   #weight = 0;
-  telling: AskedCase | null = null;
+  bestCall: ObservedRuleCall | null = null;
 
-  constructor(exercise: RuleExercise, written: WrittenRule) {
+  constructor(exercise: RuleExercise, userRule: RuleImplementation) {
     this.#exercise = exercise;
-    this.#written = written;
+    this.#userRule = userRule;
   }
 
-  readonly ask: WrittenRule = (...args) => {
+  readonly callRule: RuleImplementation = (...args) => {
     const exercise = this.#exercise;
-    const answer = answerOf(this.#written, args);
-    const asked = caseOf(exercise, args, answer);
-    const tempts = !caseOf(exercise, args, (exercise.mistakes[0]?.decides as WrittenRule)(...args)).isRight;
-    const weight = asked.isRight ? (tempts ? 1 : 0) : 2;
-    if (this.#now === null || weight > this.#now.weight) this.#now = { asked, weight };
+    const answer = callRule(this.#userRule, args);
+    const asked = compareRuleCase(exercise, args, answer);
+    const exposesCommonMistake = !compareRuleCase(exercise, args, (exercise.mistakes[0]?.implementation as RuleImplementation)(...args))
+      .isRight;
+    const weight = asked.isRight ? (exposesCommonMistake ? 1 : 0) : 2;
+    if (this.#bestInEvent === null || weight > this.#bestInEvent.weight) this.#bestInEvent = { asked, weight };
     // Repeating the call throws, which stops the node just as it would on the page.
-    return answer instanceof UnusableAnswer ? this.#written(...args) : answer;
+    return answer instanceof InvalidRuleResult ? this.#userRule(...args) : answer;
   };
 
-  happened(event: EventId, node: NodeId | null): void {
-    const now = this.#now;
-    this.#now = null;
+  afterEvent(event: EventId, node: NodeId | null): void {
+    const now = this.#bestInEvent;
+    this.#bestInEvent = null;
     if (now === null || node === null || (this.#weight > 0 && now.weight <= this.#weight)) return;
     this.#weight = now.weight;
-    this.telling = { ...now.asked, node, event };
+    this.bestCall = { ...now.asked, node, event };
   }
 }

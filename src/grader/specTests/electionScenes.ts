@@ -3,278 +3,288 @@
  * Unless a test is about comparing logs, the candidate's log is ahead in both term and length.
  */
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { SentenceOf } from '../testList.ts';
-import type { LogEnd } from '../testVerdict.ts';
-import { scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
-import type { SmallStart } from './smallStart.ts';
+import type { SpecTestIdOfPart } from '../testList.ts';
+import type { LastLogPosition } from '../testVerdict.ts';
+import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './smallCluster.ts';
+import type { SpecTestSetup } from './smallStart.ts';
 
 const sizes = [3, 5, 4, 7, 6, 2];
 
-function ahead(size: number, more: SmallStart = {}): SmallStart {
+function withS2Ahead(size: number, more: SpecTestSetup = {}): SpecTestSetup {
   return { size, logs: [[], [1]], ...more };
 }
 
 /** Makes S2 start an election in which these nodes vote for it. Their replies are left in flight. */
-function getVotes(c: SmallCluster, voters: NodeId[]): void {
+function collectVotes(c: SpecTestCluster, voters: NodeId[]): void {
   c.given(() => {
-    c.only(YOURS, ...voters);
-    c.stand(YOURS);
-    c.hop();
+    c.connectOnly(TESTED_NODE, ...voters);
+    c.startElection(TESTED_NODE);
+    c.deliverInFlight();
     for (const voter of voters) {
-      c.expectTerm(voter, c.node(YOURS).currentTerm);
-      c.expectVotedFor(voter, YOURS);
+      c.expectTerm(voter, c.node(TESTED_NODE).currentTerm);
+      c.expectVotedFor(voter, TESTED_NODE);
     }
   });
 }
 
-function expectElected(c: SmallCluster, wanted: boolean, votes: number): void {
-  if (c.leads(YOURS) !== wanted) c.mismatch({ kind: 'elected', node: YOURS, wanted, votes, size: c.ids.length });
+function expectElected(c: SpecTestCluster, wanted: boolean, votes: number): void {
+  if (c.isLeader(TESTED_NODE) !== wanted) c.failWithMismatch({ kind: 'elected', node: TESTED_NODE, wanted, votes, size: c.ids.length });
 }
 
-function withVotes(size: number, votes: number): SmallScene {
-  return scene(ahead(size), (c) => {
-    getVotes(c, c.othersThan(YOURS).slice(0, votes - 1));
-    c.hop();
+function voteCountCase(size: number, votes: number): SpecTestCase {
+  return defineCase(withS2Ahead(size), (c) => {
+    collectVotes(c, c.othersThan(TESTED_NODE).slice(0, votes - 1));
+    c.deliverInFlight();
     expectElected(c, votes > size / 2, votes);
   });
 }
 
 /** Asserts whether `voter` grants its vote to `candidate`, in a cluster of three where that one vote decides the election. */
-export function expectVote(c: SmallCluster, candidate: NodeId, wanted: boolean, { voter = YOURS, byLogs = false } = {}): void {
-  const endOf = (id: NodeId): LogEnd => {
+export function expectVote(c: SpecTestCluster, candidate: NodeId, wanted: boolean, { voter = TESTED_NODE, byLogs = false } = {}): void {
+  const endOf = (id: NodeId): LastLogPosition => {
     const { entries, snapshotIndex, snapshotTerm } = c.node(id).log;
     return { index: snapshotIndex + entries.length, term: entries.at(-1)?.term ?? snapshotTerm };
   };
   const logs = byLogs ? { candidate: endOf(candidate), voter: endOf(voter) } : null;
-  c.only(candidate, voter);
-  c.stand(candidate);
+  c.connectOnly(candidate, voter);
+  c.startElection(candidate);
   const before = c.node(voter).votedFor;
-  c.hop(2);
-  const isNoted = before !== candidate && c.node(voter).votedFor === candidate;
-  if (wanted ? !c.leads(candidate) : c.leads(candidate) || isNoted) c.mismatch({ kind: 'vote', node: voter, candidate, wanted, logs });
+  c.deliverInFlight(2);
+  const hasRecordedVote = before !== candidate && c.node(voter).votedFor === candidate;
+  if (wanted ? !c.isLeader(candidate) : c.isLeader(candidate) || hasRecordedVote)
+    c.failWithMismatch({ kind: 'vote', node: voter, candidate, wanted, logs });
 }
 
 /**
  * Asserts that S2 doesn't vote twice in a term. S3 starts an election, and its request is held back while the callback makes S2
  * vote in the same term. S2 must then refuse S3. S3 goes first so that a Raft with pre-vote can reach this situation too.
  */
-export function expectRivalRefused(c: SmallCluster, votes: () => void): void {
-  c.only('S3', YOURS);
-  c.stand('S3');
-  const late = c.keep('messages', 'S3', YOURS, () => undefined);
+export function expectRivalRefused(c: SpecTestCluster, votes: () => void): void {
+  c.connectOnly('S3', TESTED_NODE);
+  c.startElection('S3');
+  const late = c.holdBack('messages', 'S3', TESTED_NODE, () => undefined);
   c.given(votes);
-  const { role, votedFor } = c.node(YOURS);
-  c.only('S3', YOURS);
+  const { role, votedFor } = c.node(TESTED_NODE);
+  c.connectOnly('S3', TESTED_NODE);
   c.release(late);
-  const isNoted = votedFor !== 'S3' && c.node(YOURS).votedFor === 'S3';
+  const hasRecordedVote = votedFor !== 'S3' && c.node(TESTED_NODE).votedFor === 'S3';
   // A candidate may withdraw and vote for its rival, because no other node has counted its vote for itself.
-  if (isNoted && role === 'candidate' && c.node(YOURS).role === 'follower') return;
-  c.hop();
-  if (isNoted || c.leads('S3')) c.mismatch({ kind: 'vote', node: YOURS, candidate: 'S3', wanted: false, logs: null });
+  if (hasRecordedVote && role === 'candidate' && c.node(TESTED_NODE).role === 'follower') return;
+  c.deliverInFlight();
+  if (hasRecordedVote || c.isLeader('S3'))
+    c.failWithMismatch({ kind: 'vote', node: TESTED_NODE, candidate: 'S3', wanted: false, logs: null });
 }
 
-function byLogs(candidate: Term[], voter: Term[], wanted: boolean): SmallScene {
-  return scene({ logs: [candidate, voter] }, (c) => expectVote(c, 'S1', wanted, { byLogs: true }));
+function voterLogCase(candidate: Term[], voter: Term[], wanted: boolean): SpecTestCase {
+  return defineCase({ logs: [candidate, voter] }, (c) => expectVote(c, 'S1', wanted, { byLogs: true }));
 }
 
-function askingWith(own: Term[], voter: Term[], wanted: boolean): SmallScene {
-  return scene({ logs: [voter, own], term: 5 }, (c) => expectVote(c, YOURS, wanted, { voter: 'S1', byLogs: true }));
+function candidateLogCase(candidate: Term[], voter: Term[], wanted: boolean): SpecTestCase {
+  return defineCase({ logs: [voter, candidate], term: 5 }, (c) => expectVote(c, TESTED_NODE, wanted, { voter: 'S1', byLogs: true }));
 }
 
 /** Returns the terms of a log with `count` entries from the same term. */
-export function times(count: number, term: Term): Term[] {
+export function repeatTerm(count: number, term: Term): Term[] {
   return Array.from({ length: count }, () => term);
 }
 
 /** The test cases for the candidate's side of an election, by spec test. */
-export const standScenes: Record<SentenceOf<'stand'>, readonly SmallScene[]> = {
+export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTestCase[]> = {
   standsOnTimeout: [
     ...[0, 9].map((term) =>
-      scene({ term }, (c) => {
-        c.tryToStand(YOURS);
-        c.expectTermAbove(YOURS, term);
-        c.expectRole(YOURS, 'candidate');
+      defineCase({ term }, (c) => {
+        c.tryStartElection(TESTED_NODE);
+        c.expectTermAbove(TESTED_NODE, term);
+        c.expectRole(TESTED_NODE, 'candidate');
       }),
     ),
-    scene(
+    defineCase(
       {},
       (c) => {
-        c.stand(YOURS);
-        c.expectTerm(YOURS, 1);
+        c.startElection(TESTED_NODE);
+        c.expectTerm(TESTED_NODE, 1);
       },
       'remark',
     ),
   ],
   votesForItself: [{}, { term: 1, votes: { S2: 'S1' } }].map((start) =>
-    scene(start, (c) => {
-      c.stand(YOURS);
-      c.expectVotedFor(YOURS, YOURS);
+    defineCase(start, (c) => {
+      c.startElection(TESTED_NODE);
+      c.expectVotedFor(TESTED_NODE, TESTED_NODE);
     }),
   ),
   asksEveryone: [3, 7].map((size) =>
-    scene({ size }, (c) => {
-      c.stand(YOURS);
-      const to = c.othersThan(YOURS).filter((id) => c.underWay(YOURS, id).length === 0);
-      if (to.length > 0) c.mismatch({ kind: 'unsent', node: YOURS, to });
+    defineCase({ size }, (c) => {
+      c.startElection(TESTED_NODE);
+      const to = c.othersThan(TESTED_NODE).filter((id) => c.inFlight(TESTED_NODE, id).length === 0);
+      if (to.length > 0) c.failWithMismatch({ kind: 'unsent', node: TESTED_NODE, to });
     }),
   ),
   standsAgain: [
-    scene({}, (c) => {
-      c.only(YOURS);
-      c.stand(YOURS);
+    defineCase({}, (c) => {
+      c.connectOnly(TESTED_NODE);
+      c.startElection(TESTED_NODE);
       for (let again = 0; again < 2; again += 1) {
-        const { currentTerm } = c.node(YOURS);
-        if (c.node(YOURS).electionDeadline === null) c.mismatch({ kind: 'timer', node: YOURS, wanted: true });
-        c.hop();
-        c.tryToStand(YOURS);
-        c.expectTermAbove(YOURS, currentTerm);
+        const { currentTerm } = c.node(TESTED_NODE);
+        if (c.node(TESTED_NODE).electionDeadline === null) c.failWithMismatch({ kind: 'timer', node: TESTED_NODE, wanted: true });
+        c.deliverInFlight();
+        c.tryStartElection(TESTED_NODE);
+        c.expectTermAbove(TESTED_NODE, currentTerm);
       }
     }),
   ],
   staysCandidate: [
-    scene(ahead(7), (c) => {
-      getVotes(c, ['S1']);
-      c.hop();
-      if (!c.leads(YOURS)) c.expectRole(YOURS, 'candidate');
-      c.expectVotedFor(YOURS, YOURS);
+    defineCase(withS2Ahead(7), (c) => {
+      collectVotes(c, ['S1']);
+      c.deliverInFlight();
+      if (!c.isLeader(TESTED_NODE)) c.expectRole(TESTED_NODE, 'candidate');
+      c.expectVotedFor(TESTED_NODE, TESTED_NODE);
     }),
-    scene(ahead(3, { terms: { S1: 2 }, votes: { S1: 'S3' } }), (c) => {
-      c.only(YOURS, 'S1');
-      c.stand(YOURS);
-      c.hop(2);
-      if (!c.leads(YOURS)) c.expectRole(YOURS, 'candidate');
+    defineCase(withS2Ahead(3, { terms: { S1: 2 }, votes: { S1: 'S3' } }), (c) => {
+      c.connectOnly(TESTED_NODE, 'S1');
+      c.startElection(TESTED_NODE);
+      c.deliverInFlight(2);
+      if (!c.isLeader(TESTED_NODE)) c.expectRole(TESTED_NODE, 'candidate');
     }),
   ],
-  majorityWins: sizes.map((size) => withVotes(size, Math.floor(size / 2) + 1)),
-  halfIsTooFew: sizes.map((size) => withVotes(size, Math.floor(size / 2))),
+  majorityWins: sizes.map((size) => voteCountCase(size, Math.floor(size / 2) + 1)),
+  halfIsTooFew: sizes.map((size) => voteCountCase(size, Math.floor(size / 2))),
   refusalIsNoVote: [
-    scene(ahead(3, { terms: { S1: 2, S3: 2 }, votes: { S1: 'S3', S3: 'S3' } }), (c) => {
-      c.stand(YOURS);
-      c.hop();
+    defineCase(withS2Ahead(3, { terms: { S1: 2, S3: 2 }, votes: { S1: 'S3', S3: 'S3' } }), (c) => {
+      c.startElection(TESTED_NODE);
+      c.deliverInFlight();
       c.given(() => ['S1', 'S3'].forEach((id) => c.expectVotedFor(id, 'S3')));
-      c.hop();
+      c.deliverInFlight();
       expectElected(c, false, 1);
     }),
   ],
   voteCountsOnce: [
-    scene(ahead(5), (c) => {
-      getVotes(c, ['S1']);
-      c.release(c.keep('copies', 'S1', YOURS, () => c.hop()));
+    defineCase(withS2Ahead(5), (c) => {
+      collectVotes(c, ['S1']);
+      c.release(c.holdBack('copies', 'S1', TESTED_NODE, () => c.deliverInFlight()));
       expectElected(c, false, 2);
     }),
   ],
   oldVoteIsVoid: [
-    scene(ahead(3), (c) => {
-      getVotes(c, ['S1']);
-      const late = c.keep('messages', 'S1', YOURS, () => c.hop());
-      c.stand(YOURS);
+    defineCase(withS2Ahead(3), (c) => {
+      collectVotes(c, ['S1']);
+      const late = c.holdBack('messages', 'S1', TESTED_NODE, () => c.deliverInFlight());
+      c.startElection(TESTED_NODE);
       c.release(late);
       expectElected(c, false, 1);
     }),
   ],
   countsAfresh: [
-    scene(ahead(5), (c) => {
+    defineCase(withS2Ahead(5), (c) => {
       for (const voter of ['S1', 'S3']) {
-        getVotes(c, [voter]);
-        c.hop();
+        collectVotes(c, [voter]);
+        c.deliverInFlight();
       }
       expectElected(c, false, 2);
     }),
-    scene(ahead(3), (c) => {
-      c.only(YOURS);
-      c.stand(YOURS);
-      c.hop();
-      getVotes(c, ['S1']);
-      c.hop();
+    defineCase(withS2Ahead(3), (c) => {
+      c.connectOnly(TESTED_NODE);
+      c.startElection(TESTED_NODE);
+      c.deliverInFlight();
+      collectVotes(c, ['S1']);
+      c.deliverInFlight();
       expectElected(c, true, 2);
     }),
   ],
   tellsItsLog: [
-    scene({ logs: [[1], [1, 1, 2]] }, (c) => {
-      const log = c.log(YOURS);
-      getVotes(c, ['S1']);
-      c.expectLog(YOURS, log);
-      c.hop();
-      c.expectLog(YOURS, log);
+    defineCase({ logs: [[1], [1, 1, 2]] }, (c) => {
+      const log = c.log(TESTED_NODE);
+      collectVotes(c, ['S1']);
+      c.expectLog(TESTED_NODE, log);
+      c.deliverInFlight();
+      c.expectLog(TESTED_NODE, log);
     }),
-    askingWith([1, 1, 2], [1, 1, 2], true),
-    askingWith([1, 2], [1, 2, 2], false),
-    askingWith([1, 1, 1], [1, 2], false),
-    askingWith([1, 3], [1, 2, 2], true),
+    candidateLogCase([1, 1, 2], [1, 1, 2], true),
+    candidateLogCase([1, 2], [1, 2, 2], false),
+    candidateLogCase([1, 1, 1], [1, 2], false),
+    candidateLogCase([1, 3], [1, 2, 2], true),
   ],
 };
 
 /** A setup in which S2's log is behind those of S1 and S3. */
-const behind: SmallStart = { logs: [[1], [], [1]] };
+const s2Behind: SpecTestSetup = { logs: [[1], [], [1]] };
 
 /** The test cases for the voter's side of an election, by spec test. */
-export const voteScenes: Record<SentenceOf<'vote'>, readonly SmallScene[]> = {
+export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[]> = {
   takesHigherTerm: [
     // The term must be adopted even from a candidate that can't win. Otherwise two such nodes could stay ahead of the only one that can.
-    scene({ logs: [[1], [1, 1]], term: 9 }, (c) => {
-      c.only('S1', YOURS);
-      c.stand('S1');
-      c.hop();
-      c.expectTerm(YOURS, c.node('S1').currentTerm);
+    defineCase({ logs: [[1], [1, 1]], term: 9 }, (c) => {
+      c.connectOnly('S1', TESTED_NODE);
+      c.startElection('S1');
+      c.deliverInFlight();
+      c.expectTerm(TESTED_NODE, c.node('S1').currentTerm);
     }),
-    scene({ ...behind, terms: { S1: 4 } }, (c) => {
-      c.only(YOURS);
-      c.stand(YOURS);
-      c.hop();
-      c.only('S1', YOURS);
-      c.stand('S1');
-      c.hop();
-      c.expectTerm(YOURS, 5);
-      c.expectRole(YOURS, 'follower');
+    defineCase({ ...s2Behind, terms: { S1: 4 } }, (c) => {
+      c.connectOnly(TESTED_NODE);
+      c.startElection(TESTED_NODE);
+      c.deliverInFlight();
+      c.connectOnly('S1', TESTED_NODE);
+      c.startElection('S1');
+      c.deliverInFlight();
+      c.expectTerm(TESTED_NODE, 5);
+      c.expectRole(TESTED_NODE, 'follower');
     }),
-    scene({ terms: { S1: 4 } }, (c) => {
-      c.only('S1', YOURS);
-      c.stand(YOURS);
-      c.hop();
+    defineCase({ terms: { S1: 4 } }, (c) => {
+      c.connectOnly('S1', TESTED_NODE);
+      c.startElection(TESTED_NODE);
+      c.deliverInFlight();
       // A node may ignore a request from an earlier term, as etcd does.
-      if (c.underWay('S1', YOURS).length === 0) return;
-      c.hop();
-      c.expectTerm(YOURS, 4);
-      c.expectRole(YOURS, 'follower');
+      if (c.inFlight('S1', TESTED_NODE).length === 0) return;
+      c.deliverInFlight();
+      c.expectTerm(TESTED_NODE, 4);
+      c.expectRole(TESTED_NODE, 'follower');
     }),
   ],
-  firstGetsVote: [scene(behind, (c) => expectVote(c, 'S1', true))],
+  firstGetsVote: [defineCase(s2Behind, (c) => expectVote(c, 'S1', true))],
   secondGetsNone: [
-    scene(behind, (c) => expectRivalRefused(c, () => expectVote(c, 'S1', true))),
-    scene({}, (c) =>
+    defineCase(s2Behind, (c) => expectRivalRefused(c, () => expectVote(c, 'S1', true))),
+    defineCase({}, (c) =>
       expectRivalRefused(c, () => {
-        c.only(YOURS);
-        c.stand(YOURS);
-        c.hop();
+        c.connectOnly(TESTED_NODE);
+        c.startElection(TESTED_NODE);
+        c.deliverInFlight();
       }),
     ),
   ],
-  mayAskAgain: [scene(behind, asksTwice, 'remark')],
+  mayAskAgain: [defineCase(s2Behind, expectRepeatedVote, 'remark')],
   newTermFreesVote: [
-    scene({ ...behind, terms: { S3: 2 } }, (c) => {
+    defineCase({ ...s2Behind, terms: { S3: 2 } }, (c) => {
       c.given(() => expectVote(c, 'S1', true));
       expectVote(c, 'S3', true);
     }),
-    scene({ logs: [[], [1], [1, 2]], votes: { S2: 'S2' } }, (c) => {
+    defineCase({ logs: [[], [1], [1, 2]], votes: { S2: 'S2' } }, (c) => {
       c.given(() => expectVote(c, 'S1', false));
       expectVote(c, 'S3', true);
     }),
   ],
   oldTermGetsNone: [
-    scene({ ...behind, terms: { S1: 8, S2: 10 } }, (c) => {
+    defineCase({ ...s2Behind, terms: { S1: 8, S2: 10 } }, (c) => {
       expectVote(c, 'S1', false);
-      c.expectTerm(YOURS, 10);
+      c.expectTerm(TESTED_NODE, 10);
     }),
   ],
-  equalLogIsEnough: [byLogs([1, 2], [1, 2], true), byLogs([], [], true), byLogs(times(10, 1), times(9, 1), true)],
-  shorterLogGetsNone: [byLogs([1, 1], [1, 1, 1], false), byLogs([], [1], false), byLogs(times(9, 1), times(10, 1), false)],
+  equalLogIsEnough: [
+    voterLogCase([1, 2], [1, 2], true),
+    voterLogCase([], [], true),
+    voterLogCase(repeatTerm(10, 1), repeatTerm(9, 1), true),
+  ],
+  shorterLogGetsNone: [
+    voterLogCase([1, 1], [1, 1, 1], false),
+    voterLogCase([], [1], false),
+    voterLogCase(repeatTerm(9, 1), repeatTerm(10, 1), false),
+  ],
   laterTermWins: [
-    byLogs([1, 2], [1, 1, 1], true),
-    byLogs([1, 1, 1], [1, 2], false),
-    byLogs([1, 2], [1, 3], false),
-    byLogs([1, 10], [1, 9, 9], true),
-    byLogs([1, ...times(12, 9)], [1, 10], false),
-    scene(
+    voterLogCase([1, 2], [1, 1, 1], true),
+    voterLogCase([1, 1, 1], [1, 2], false),
+    voterLogCase([1, 2], [1, 3], false),
+    voterLogCase([1, 10], [1, 9, 9], true),
+    voterLogCase([1, ...repeatTerm(12, 9)], [1, 10], false),
+    defineCase(
       {
         logs: [
           [1, 2],
@@ -284,7 +294,7 @@ export const voteScenes: Record<SentenceOf<'vote'>, readonly SmallScene[]> = {
       },
       (c) => expectVote(c, 'S1', true, { byLogs: true }),
     ),
-    scene(
+    defineCase(
       {
         logs: [
           [1, 1, 1],
@@ -296,37 +306,37 @@ export const voteScenes: Record<SentenceOf<'vote'>, readonly SmallScene[]> = {
     ),
   ],
   // Only a remark: without the reset a voter sometimes times out too early, which costs one extra election.
-  voteRestartsTimer: [behind, { ...behind, terms: { S2: 2 } }].map((start) =>
-    scene(start, (c) => c.expectTimer(YOURS, true, () => c.given(() => expectVote(c, 'S1', true))), 'remark'),
+  voteRestartsTimer: [s2Behind, { ...s2Behind, terms: { S2: 2 } }].map((start) =>
+    defineCase(start, (c) => c.expectTimer(TESTED_NODE, true, () => c.given(() => expectVote(c, 'S1', true))), 'remark'),
   ),
   refusalKeepsTimer: [
-    scene({ ...behind, terms: { S2: 2 }, votes: { S2: 'S3' } }, refusesCalmly),
-    scene({ ...behind, terms: { S2: 5 } }, refusesCalmly),
-    scene({ logs: [[], [1]], terms: { S2: 2 } }, refusesCalmly),
-    scene({ logs: [[], [1]] }, refusesCalmly, 'remark'),
+    defineCase({ ...s2Behind, terms: { S2: 2 }, votes: { S2: 'S3' } }, expectRefusalKeepsTimer),
+    defineCase({ ...s2Behind, terms: { S2: 5 } }, expectRefusalKeepsTimer),
+    defineCase({ logs: [[], [1]], terms: { S2: 2 } }, expectRefusalKeepsTimer),
+    defineCase({ logs: [[], [1]] }, expectRefusalKeepsTimer, 'remark'),
   ],
   voterKeepsLog: [[1, 2], [1]].map((candidate) =>
-    scene({ logs: [candidate, [1, 1, 1]] }, (c) => {
-      const log = c.log(YOURS);
-      c.only('S1', YOURS);
-      c.stand('S1');
-      c.hop();
-      c.expectLog(YOURS, log);
+    defineCase({ logs: [candidate, [1, 1, 1]] }, (c) => {
+      const log = c.log(TESTED_NODE);
+      c.connectOnly('S1', TESTED_NODE);
+      c.startElection('S1');
+      c.deliverInFlight();
+      c.expectLog(TESTED_NODE, log);
     }),
   ),
 };
 
-function asksTwice(c: SmallCluster): void {
-  c.only('S1', YOURS);
-  c.stand('S1');
-  const again = c.keep('copies', 'S1', YOURS, () => c.hop());
-  c.given(() => c.expectVotedFor(YOURS, 'S1'));
-  c.drop(YOURS);
+function expectRepeatedVote(c: SpecTestCluster): void {
+  c.connectOnly('S1', TESTED_NODE);
+  c.startElection('S1');
+  const again = c.holdBack('copies', 'S1', TESTED_NODE, () => c.deliverInFlight());
+  c.given(() => c.expectVotedFor(TESTED_NODE, 'S1'));
+  c.drop(TESTED_NODE);
   c.release(again);
-  c.hop();
-  if (!c.leads('S1')) c.mismatch({ kind: 'vote', node: YOURS, candidate: 'S1', wanted: true, logs: null });
+  c.deliverInFlight();
+  if (!c.isLeader('S1')) c.failWithMismatch({ kind: 'vote', node: TESTED_NODE, candidate: 'S1', wanted: true, logs: null });
 }
 
-function refusesCalmly(c: SmallCluster): void {
-  c.expectTimer(YOURS, false, () => c.given(() => expectVote(c, 'S1', false)));
+function expectRefusalKeepsTimer(c: SpecTestCluster): void {
+  c.expectTimer(TESTED_NODE, false, () => c.given(() => expectVote(c, 'S1', false)));
 }

@@ -3,65 +3,65 @@
  * in a later one (paper §5.4.2 and Figure 8).
  */
 import type { MessageId } from '../../trace/names.ts';
-import type { SentenceOf } from '../testList.ts';
-import { times } from './electionScenes.ts';
-import { commitsAfterLateMessage, confirm, copy, establish, followAsCandidate } from './logScenes.ts';
-import { scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
-import { commandsOf } from './smallStart.ts';
+import type { SpecTestIdOfPart } from '../testList.ts';
+import { repeatTerm } from './electionScenes.ts';
+import { lateMessageCommitCases, awaitAcknowledgement, replicateTo, establishLeader, makeCandidateHearLeader } from './logScenes.ts';
+import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './smallCluster.ts';
+import { preparedCommandsOf } from './smallStart.ts';
 
-function expectNoOldCommit(c: SmallCluster): void {
-  const violation = c.violations.find(({ detail }) => detail.kind === 'commitsOfOldTerm' && detail.node === YOURS);
-  if (violation !== undefined) c.fail({ kind: 'property', violation }, 'unsafe', { event: violation.event, node: YOURS });
+function expectNoOldCommit(c: SpecTestCluster): void {
+  const violation = c.violations.find(({ detail }) => detail.kind === 'commitsOfOldTerm' && detail.node === TESTED_NODE);
+  if (violation !== undefined) c.fail({ kind: 'property', violation }, 'unsafe', { event: violation.event, node: TESTED_NODE });
 }
 
 /**
  * Makes S2 leader twice. In its first term it replicates only to S1, and S3 then overwrites S2's entries. In its second term only
  * S4 receives its command z. Returns S1's held-back replies from the first term.
  */
-function leadTwice(c: SmallCluster, answers: 'messages' | 'copies'): MessageId[] {
+function leadTwice(c: SpecTestCluster, replies: 'messages' | 'copies'): MessageId[] {
   return c.given(() => {
-    establish(c, YOURS);
-    c.only(YOURS, 'S1');
-    const kept = c.keep(answers, 'S1', YOURS, () => {
-      c.write(YOURS, 't', 'u', 'v', 'w', 'x');
-      c.lead(YOURS, () => c.log('S1').includes('x'), answers === 'copies' ? 8 : 1);
-      c.talk();
+    establishLeader(c, TESTED_NODE);
+    c.connectOnly(TESTED_NODE, 'S1');
+    const held = c.holdBack(replies, 'S1', TESTED_NODE, () => {
+      c.write(TESTED_NODE, 't', 'u', 'v', 'w', 'x');
+      c.heartbeatUntil(TESTED_NODE, () => c.log('S1').includes('x'), replies === 'copies' ? 8 : 1);
+      c.exchangeMessages();
     });
-    establish(c, 'S3', ['S4', 'S5']);
-    copy(c, 'S3', ['y'], [YOURS, 'S4', 'S5']);
-    establish(c, YOURS, ['S4', 'S5']);
-    copy(c, YOURS, ['z'], ['S4']);
-    return kept;
+    establishLeader(c, 'S3', ['S4', 'S5']);
+    replicateTo(c, 'S3', ['y'], [TESTED_NODE, 'S4', 'S5']);
+    establishLeader(c, TESTED_NODE, ['S4', 'S5']);
+    replicateTo(c, TESTED_NODE, ['z'], ['S4']);
+    return held;
   });
 }
 
 /** Makes all nodes apply x and y. Returns held-back copies of the messages that S1 sent to S2 before x was committed. */
-function commitPastLateCopies(c: SmallCluster): MessageId[] {
-  establish(c, 'S1');
-  const late = c.keep('copies', 'S1', YOURS, () => c.write('S1', 'x'));
+function commitPastLateCopies(c: SpecTestCluster): MessageId[] {
+  establishLeader(c, 'S1');
+  const late = c.holdBack('copies', 'S1', TESTED_NODE, () => c.write('S1', 'x'));
   c.write('S1', 'y');
   c.given(() => c.expectAllApply('S1', ['x', 'y']));
   return late;
 }
 
 /** Plays Figure 8 (a) to (c), with S2 as the paper's S1. Afterwards its entry from term 2 is on a majority. */
-function figure8(c: SmallCluster): void {
-  c.elect(YOURS, ['S1', 'S3']);
-  c.given(() => c.lead(YOURS, () => c.log('S3').includes('b2')));
+function setUpFigure8(c: SpecTestCluster): void {
+  c.elect(TESTED_NODE, ['S1', 'S3']);
+  c.given(() => c.heartbeatUntil(TESTED_NODE, () => c.log('S3').includes('b2')));
 }
 
 const beforeFigure8 = { logs: [[1, 2], [1, 2], [1], [1], [1, 3]] };
 
 /** The test cases about entries and messages from earlier terms, by spec test. */
-export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScene[]> = {
+export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly SpecTestCase[]> = {
   oldEntryIsNotCounted: [
-    scene({ logs: [[1], [1, 2]] }, (c) => {
-      c.elect(YOURS, ['S1']);
-      c.given(() => c.expectCopies(YOURS, 'S1'));
-      c.linger(YOURS);
+    defineCase({ logs: [[1], [1, 2]] }, (c) => {
+      c.elect(TESTED_NODE, ['S1']);
+      c.given(() => c.expectReplicated(TESTED_NODE, 'S1'));
+      c.runExtraHeartbeats(TESTED_NODE);
       expectNoOldCommit(c);
     }),
-    scene(
+    defineCase(
       {
         logs: [
           [1, 2],
@@ -70,144 +70,145 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
         term: 3,
       },
       (c) => {
-        c.elect(YOURS, ['S1']);
-        const answers = c.keep('messages', 'S1', YOURS, () => c.lead(YOURS, () => false, 1));
-        c.keep('messages', YOURS, 'S1', () => c.write(YOURS, 'x'));
-        c.release(answers);
+        c.elect(TESTED_NODE, ['S1']);
+        const replies = c.holdBack('messages', 'S1', TESTED_NODE, () => c.heartbeatUntil(TESTED_NODE, () => false, 1));
+        c.holdBack('messages', TESTED_NODE, 'S1', () => c.write(TESTED_NODE, 'x'));
+        c.release(replies);
         expectNoOldCommit(c);
       },
     ),
     // A leader that starts with a no-op reaches this situation only if the old entries fill a whole message.
-    scene({ logs: [[], times(70, 1)], term: 3 }, (c) => {
-      c.elect(YOURS, ['S1']);
-      c.given(() => c.expectCopies(YOURS, 'S1'));
-      c.talk();
+    defineCase({ logs: [[], repeatTerm(70, 1)], term: 3 }, (c) => {
+      c.elect(TESTED_NODE, ['S1']);
+      c.given(() => c.expectReplicated(TESTED_NODE, 'S1'));
+      c.exchangeMessages();
       expectNoOldCommit(c);
     }),
   ],
   newEntryCommitsOld: [
-    scene({ logs: [[1], [1, 2], [1]], term: 3 }, (c) => {
-      establish(c, YOURS);
-      c.write(YOURS, 'x');
-      c.expectAllApply(YOURS, [...commandsOf([1, 2]), 'x']);
+    defineCase({ logs: [[1], [1, 2], [1]], term: 3 }, (c) => {
+      establishLeader(c, TESTED_NODE);
+      c.write(TESTED_NODE, 'x');
+      c.expectAllApply(TESTED_NODE, [...preparedCommandsOf([1, 2]), 'x']);
     }),
   ],
   keepsUncommitted: [
-    scene({}, (c) => {
-      establish(c, YOURS);
-      copy(c, YOURS, ['x'], ['S1', 'S3']);
-      copy(c, YOURS, ['y'], []);
-      c.only('S3');
+    defineCase({}, (c) => {
+      establishLeader(c, TESTED_NODE);
+      replicateTo(c, TESTED_NODE, ['x'], ['S1', 'S3']);
+      replicateTo(c, TESTED_NODE, ['y'], []);
+      c.connectOnly('S3');
       c.restart('S3');
-      c.stand('S3');
-      c.only(YOURS, 'S3');
-      c.beat(YOURS);
-      c.hop(2);
-      c.expectLog(YOURS, ['x', 'y']);
-      c.elect(YOURS, ['S3']);
-      c.expectLog(YOURS, ['x', 'y']);
+      c.startElection('S3');
+      c.connectOnly(TESTED_NODE, 'S3');
+      c.heartbeat(TESTED_NODE);
+      c.deliverInFlight(2);
+      c.expectLog(TESTED_NODE, ['x', 'y']);
+      c.elect(TESTED_NODE, ['S3']);
+      c.expectLog(TESTED_NODE, ['x', 'y']);
     }),
   ],
   // A leader that sends few entries at a time needs replies to make progress, so the second case delays copies of them instead.
-  oldAnswerIsVoid: (['messages', 'copies'] as const).map((answers) =>
-    scene({ size: 5 }, (c) => {
-      const late = leadTwice(c, answers);
-      c.given(() => c.expectCommitted(YOURS, 'z', false));
-      c.only(YOURS, 'S1');
-      c.release(late, () => c.expectCommitted(YOURS, 'z', false));
+  oldAnswerIsVoid: (['messages', 'copies'] as const).map((replies) =>
+    defineCase({ size: 5 }, (c) => {
+      const late = leadTwice(c, replies);
+      c.given(() => c.expectCommitted(TESTED_NODE, 'z', false));
+      c.connectOnly(TESTED_NODE, 'S1');
+      c.release(late, () => c.expectCommitted(TESTED_NODE, 'z', false));
     }),
   ),
   leadsAfresh: [
-    scene({ size: 5 }, (c) => {
+    defineCase({ size: 5 }, (c) => {
       leadTwice(c, 'copies');
-      c.expectCommitted(YOURS, 'z', false);
-      c.only(...c.ids);
-      c.expectAllApply(YOURS, ['y', 'z']);
+      c.expectCommitted(TESTED_NODE, 'z', false);
+      c.connectOnly(...c.ids);
+      c.expectAllApply(TESTED_NODE, ['y', 'z']);
     }),
   ],
   commitNeverFalls: [
-    scene({}, (c) => {
+    defineCase({}, (c) => {
       c.release(commitPastLateCopies(c));
-      c.linger('S1');
-      c.expectApplied(YOURS, ['x', 'y']);
+      c.runExtraHeartbeats('S1');
+      c.expectApplied(TESTED_NODE, ['x', 'y']);
     }),
     // Only a remark: the dissertation's TLA+ specification also lets commitIndex decrease.
-    scene(
+    defineCase(
       {},
       (c) => {
         const late = commitPastLateCopies(c);
-        const wanted = c.node(YOURS).commitIndex;
+        const wanted = c.node(TESTED_NODE).commitIndex;
         c.release(late, () => {
-          const got = c.node(YOURS).commitIndex;
-          if (got < wanted) c.mismatch({ kind: 'commitIndex', node: YOURS, wanted, got });
+          const got = c.node(TESTED_NODE).commitIndex;
+          if (got < wanted) c.failWithMismatch({ kind: 'commitIndex', node: TESTED_NODE, wanted, got });
         });
       },
       'remark',
     ),
   ],
   followingKeepsVote: [
-    scene(
+    defineCase(
       {},
       (c) => {
-        c.given(() => followAsCandidate(c));
+        c.given(() => makeCandidateHearLeader(c));
         // Recording the leader as its vote is fine too, since that also prevents a second vote.
-        if (c.node(YOURS).votedFor !== 'S1') c.expectVotedFor(YOURS, YOURS);
+        if (c.node(TESTED_NODE).votedFor !== 'S1') c.expectVotedFor(TESTED_NODE, TESTED_NODE);
       },
       'remark',
     ),
-    scene({}, (c) => {
-      establish(c, 'S1');
-      c.expectVotedFor(YOURS, 'S1');
+    defineCase({}, (c) => {
+      establishLeader(c, 'S1');
+      c.expectVotedFor(TESTED_NODE, 'S1');
     }),
   ],
   lateVoteChangesNothing: [
-    ...commitsAfterLateMessage('x', (c) => {
-      const late = c.keep('messages', 'S5', YOURS, () => c.elect(YOURS));
-      c.talk();
-      copy(c, YOURS, ['x'], ['S1']);
-      confirm(c, YOURS, 'S1');
-      c.only(YOURS, 'S5');
-      c.keep('messages', YOURS, 'S5', () => c.release(late));
+    ...lateMessageCommitCases('x', (c) => {
+      const late = c.holdBack('messages', 'S5', TESTED_NODE, () => c.elect(TESTED_NODE));
+      c.exchangeMessages();
+      replicateTo(c, TESTED_NODE, ['x'], ['S1']);
+      awaitAcknowledgement(c, TESTED_NODE, 'S1');
+      c.connectOnly(TESTED_NODE, 'S5');
+      c.holdBack('messages', TESTED_NODE, 'S5', () => c.release(late));
     }),
-    scene({ size: 5, terms: { S5: 4 } }, (c) => {
-      c.only(YOURS, 'S1', 'S3');
-      c.stand(YOURS);
-      c.hop();
-      const late = ['S1', 'S3'].flatMap((voter) => c.keep('messages', voter, YOURS, () => undefined));
-      c.only('S5', YOURS);
-      c.stand('S5');
-      c.hop();
-      c.given(() => c.expectRole(YOURS, 'follower'));
-      c.only(YOURS, 'S1', 'S3');
-      c.release(late, () => c.expectRole(YOURS, 'follower'));
+    defineCase({ size: 5, terms: { S5: 4 } }, (c) => {
+      c.connectOnly(TESTED_NODE, 'S1', 'S3');
+      c.startElection(TESTED_NODE);
+      c.deliverInFlight();
+      const late = ['S1', 'S3'].flatMap((voter) => c.holdBack('messages', voter, TESTED_NODE, () => undefined));
+      c.connectOnly('S5', TESTED_NODE);
+      c.startElection('S5');
+      c.deliverInFlight();
+      c.given(() => c.expectRole(TESTED_NODE, 'follower'));
+      c.connectOnly(TESTED_NODE, 'S1', 'S3');
+      c.release(late, () => c.expectRole(TESTED_NODE, 'follower'));
     }),
   ],
   figure8: [
-    scene(beforeFigure8, (c) => {
-      figure8(c);
-      c.talk();
+    defineCase(beforeFigure8, (c) => {
+      setUpFigure8(c);
+      c.exchangeMessages();
       // If an entry from the leader's own term is on a majority, this is already case (e).
       if (c.node('S3').log.entries.at(-1)?.term !== 2) return;
-      const told = [...c.applied(YOURS)];
-      c.do({ type: 'crash', node: YOURS });
+      const appliedBeforeCrash = [...c.appliedValues(TESTED_NODE)];
+      c.tryCommand({ type: 'crash', node: TESTED_NODE });
       c.elect('S5', ['S3', 'S4']);
-      c.do({ type: 'restart', node: YOURS });
-      c.only(...c.ids);
+      c.tryCommand({ type: 'restart', node: TESTED_NODE });
+      c.connectOnly(...c.ids);
       c.write('S5', 'x');
       c.expectAllApply('S5', ['a1', 'b3', 'x']);
-      if (told.includes('b2')) c.fail(c.brokenFinding()?.mismatch ?? { kind: 'applied', node: YOURS, wanted: [], got: told }, 'losesData');
+      if (appliedBeforeCrash.includes('b2'))
+        c.fail(c.violationFinding()?.mismatch ?? { kind: 'applied', node: TESTED_NODE, wanted: [], got: appliedBeforeCrash }, 'losesData');
     }),
-    scene(beforeFigure8, (c) => {
-      figure8(c);
-      c.write(YOURS, 'x');
-      c.expectAllApply(YOURS, ['a1', 'b2', 'x'], ['S1', 'S3']);
-      c.do({ type: 'crash', node: YOURS });
-      c.only(...c.ids);
-      for (let attempt = 0; attempt < 2 && !c.leads('S5'); attempt += 1) {
-        c.tryToStand('S5');
-        c.hop(2);
+    defineCase(beforeFigure8, (c) => {
+      setUpFigure8(c);
+      c.write(TESTED_NODE, 'x');
+      c.expectAllApply(TESTED_NODE, ['a1', 'b2', 'x'], ['S1', 'S3']);
+      c.tryCommand({ type: 'crash', node: TESTED_NODE });
+      c.connectOnly(...c.ids);
+      for (let attempt = 0; attempt < 2 && !c.isLeader('S5'); attempt += 1) {
+        c.tryStartElection('S5');
+        c.deliverInFlight(2);
       }
-      if (c.leads('S5')) c.expectRole('S5', 'candidate');
+      if (c.isLeader('S5')) c.expectRole('S5', 'candidate');
     }),
   ],
 };

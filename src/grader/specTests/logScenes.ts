@@ -4,27 +4,27 @@
  */
 import { lastIndex } from '../../raft/log.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { SentenceOf } from '../testList.ts';
-import type { CodeHarm } from '../testVerdict.ts';
-import { isSame, scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
+import type { SpecTestIdOfPart } from '../testList.ts';
+import type { FindingSeverity } from '../testVerdict.ts';
+import { isSameList, defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './smallCluster.ts';
 
 /** Elects `leader`, and runs until its first messages as leader have been answered. A failure here counts as a setup failure. */
-export function establish(c: SmallCluster, leader: NodeId, voters?: NodeId[]): void {
+export function establishLeader(c: SpecTestCluster, leader: NodeId, voters?: NodeId[]): void {
   c.given(() => {
     c.elect(leader, voters);
-    if (c.underWay(leader).length === 0) c.beat(leader);
-    c.talk();
+    if (c.inFlight(leader).length === 0) c.heartbeat(leader);
+    c.exchangeMessages();
     c.expectRole(leader, 'leader');
   });
 }
 
 /** Proposes the commands to the leader, and replicates them to the nodes in `to` only. A failure here counts as a setup failure. */
-export function copy(c: SmallCluster, leader: NodeId, commands: string[], to: NodeId[]): void {
+export function replicateTo(c: SpecTestCluster, leader: NodeId, commands: string[], to: NodeId[]): void {
   c.given(() => {
-    c.only(leader, ...to);
+    c.connectOnly(leader, ...to);
     c.write(leader, ...commands);
-    c.expectCopies(leader, ...to);
-    c.talk();
+    c.expectReplicated(leader, ...to);
+    c.exchangeMessages();
   });
 }
 
@@ -32,8 +32,8 @@ export function copy(c: SmallCluster, leader: NodeId, commands: string[], to: No
  * Sends up to two heartbeats, until the leader knows that `node` has its whole log. Some followers confirm that only in reply to
  * a later message.
  */
-export function confirm(c: SmallCluster, leader: NodeId, node: NodeId): void {
-  c.lead(leader, () => (c.node(leader).progress[node]?.matchIndex ?? 0) >= lastIndex(c.node(leader).log), 2);
+export function awaitAcknowledgement(c: SpecTestCluster, leader: NodeId, node: NodeId): void {
+  c.heartbeatUntil(leader, () => (c.node(leader).progress[node]?.matchIndex ?? 0) >= lastIndex(c.node(leader).log), 2);
 }
 
 /**
@@ -43,379 +43,383 @@ export function confirm(c: SmallCluster, leader: NodeId, node: NodeId): void {
  * S2 must commit once it reaches S1 and S3. Needing to hear from S1 again earns only a remark, because the dissertation's TLA+
  * specification also lets a late reply lower matchIndex.
  */
-export function commitsAfterLateMessage(command: string, prepare: (c: SmallCluster) => void): SmallScene[] {
+export function lateMessageCommitCases(command: string, prepare: (c: SpecTestCluster) => void): SpecTestCase[] {
   const commitsWith =
-    (nodes: NodeId[], harm: CodeHarm) =>
-    (c: SmallCluster): void => {
+    (nodes: NodeId[], severity: FindingSeverity) =>
+    (c: SpecTestCluster): void => {
       prepare(c);
-      c.only(YOURS, ...nodes);
-      c.lead(YOURS, () => c.hasCommitted(YOURS, command));
+      c.connectOnly(TESTED_NODE, ...nodes);
+      c.heartbeatUntil(TESTED_NODE, () => c.hasCommitted(TESTED_NODE, command));
       // If the code has a readable matchIndex, the checker has already made a more precise remark.
-      if (harm !== 'differs' || c.remark === null) c.expectCommitted(YOURS, command, true, harm);
+      if (severity !== 'differs' || c.remark === null) c.expectCommitted(TESTED_NODE, command, true, severity);
     };
-  return [scene({ size: 5 }, commitsWith(['S3'], 'differs'), 'remark'), scene({ size: 5 }, commitsWith(['S1', 'S3'], 'noProgress'))];
+  return [
+    defineCase({ size: 5 }, commitsWith(['S3'], 'differs'), 'remark'),
+    defineCase({ size: 5 }, commitsWith(['S1', 'S3'], 'noProgress')),
+  ];
 }
 
-function expectSentToAll(c: SmallCluster): void {
-  const to = c.othersThan(YOURS).filter((id) => c.underWay(YOURS, id).length === 0);
-  if (to.length > 0) c.mismatch({ kind: 'unsent', node: YOURS, to });
+function expectSentToAll(c: SpecTestCluster): void {
+  const to = c.othersThan(TESTED_NODE).filter((id) => c.inFlight(TESTED_NODE, id).length === 0);
+  if (to.length > 0) c.failWithMismatch({ kind: 'unsent', node: TESTED_NODE, to });
 }
 
 /** Makes S1 leader of term 1 without S2, which is in a later term. Then connects the two and calls `act`. */
-function meetOldLeader(c: SmallCluster, act: () => void): void {
-  establish(c, 'S1', ['S3']);
+function meetOldLeader(c: SpecTestCluster, act: () => void): void {
+  establishLeader(c, 'S1', ['S3']);
   c.given(() => c.expectTerm('S1', 1));
-  c.only('S1', YOURS);
+  c.connectOnly('S1', TESTED_NODE);
   act();
 }
 
-function heldBy(size: number, holders: number): SmallScene {
-  return scene({ size }, (c) => {
-    establish(c, YOURS);
-    copy(c, YOURS, ['x'], c.othersThan(YOURS).slice(0, holders - 1));
-    if (holders > size / 2) c.lead(YOURS, () => c.hasCommitted(YOURS, 'x'));
-    else c.linger(YOURS);
-    c.expectCommitted(YOURS, 'x', holders > size / 2);
+function commitQuorumCase(size: number, holders: number): SpecTestCase {
+  return defineCase({ size }, (c) => {
+    establishLeader(c, TESTED_NODE);
+    replicateTo(c, TESTED_NODE, ['x'], c.othersThan(TESTED_NODE).slice(0, holders - 1));
+    if (holders > size / 2) c.heartbeatUntil(TESTED_NODE, () => c.hasCommitted(TESTED_NODE, 'x'));
+    else c.runExtraHeartbeats(TESTED_NODE);
+    c.expectCommitted(TESTED_NODE, 'x', holders > size / 2);
   });
 }
 
 const sizes = [3, 5, 4, 7, 2];
 
 /** The test cases for heartbeats, replication, committing and applying, by spec test. */
-export const copyScenes: Record<SentenceOf<'copy'>, readonly SmallScene[]> = {
+export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTestCase[]> = {
   // Only a remark: delaying the first heartbeat until the timer fires is no worse than losing it.
   announcesItself: [
-    scene(
+    defineCase(
       { size: 5, logs: [[], [1]] },
       (c) => {
-        c.elect(YOURS);
+        c.elect(TESTED_NODE);
         expectSentToAll(c);
       },
       'remark',
     ),
   ],
   sendsHeartbeats: [
-    scene({ size: 5 }, (c) => {
-      establish(c, YOURS);
+    defineCase({ size: 5 }, (c) => {
+      establishLeader(c, TESTED_NODE);
       for (let round = 0; round < 2; round += 1) {
-        c.beat(YOURS);
+        c.heartbeat(TESTED_NODE);
         expectSentToAll(c);
-        c.talk();
+        c.exchangeMessages();
       }
     }),
   ],
   leaderRestartsTimer: [
-    scene({}, (c) => {
-      establish(c, 'S1');
-      hearsLeader(c);
+    defineCase({}, (c) => {
+      establishLeader(c, 'S1');
+      expectHeartbeatResetsTimer(c);
     }),
-    scene({ logs: [[1, 1], [], [1, 1]], terms: { S2: 2 } }, (c) => {
-      establish(c, 'S1', ['S3']);
-      c.only('S1', YOURS);
-      hearsLeader(c);
+    defineCase({ logs: [[1, 1], [], [1, 1]], terms: { S2: 2 } }, (c) => {
+      establishLeader(c, 'S1', ['S3']);
+      c.connectOnly('S1', TESTED_NODE);
+      expectHeartbeatResetsTimer(c);
     }),
   ],
   candidateFollows: [
-    scene({}, (c) => {
-      followAsCandidate(c);
-      c.expectRole(YOURS, 'follower');
+    defineCase({}, (c) => {
+      makeCandidateHearLeader(c);
+      c.expectRole(TESTED_NODE, 'follower');
     }),
   ],
   leaderStepsDown: [
-    scene({ size: 5 }, (c) => {
-      establish(c, YOURS);
-      establish(c, 'S5', ['S4', 'S3']);
-      c.only('S5', YOURS);
-      c.beat('S5');
-      c.hop();
-      c.expectRole(YOURS, 'follower');
-      c.expectTerm(YOURS, c.node('S5').currentTerm);
+    defineCase({ size: 5 }, (c) => {
+      establishLeader(c, TESTED_NODE);
+      establishLeader(c, 'S5', ['S4', 'S3']);
+      c.connectOnly('S5', TESTED_NODE);
+      c.heartbeat('S5');
+      c.deliverInFlight();
+      c.expectRole(TESTED_NODE, 'follower');
+      c.expectTerm(TESTED_NODE, c.node('S5').currentTerm);
     }),
-    scene({ terms: { S3: 4 } }, (c) => {
-      establish(c, YOURS, ['S1']);
-      c.given(() => c.expectTerm(YOURS, 1));
-      c.only(YOURS, 'S3');
-      c.beat(YOURS);
-      c.hop();
-      if (c.underWay('S3', YOURS).length === 0) return;
-      c.hop();
-      c.expectRole(YOURS, 'follower');
-      c.expectTerm(YOURS, 4);
+    defineCase({ terms: { S3: 4 } }, (c) => {
+      establishLeader(c, TESTED_NODE, ['S1']);
+      c.given(() => c.expectTerm(TESTED_NODE, 1));
+      c.connectOnly(TESTED_NODE, 'S3');
+      c.heartbeat(TESTED_NODE);
+      c.deliverInFlight();
+      if (c.inFlight('S3', TESTED_NODE).length === 0) return;
+      c.deliverInFlight();
+      c.expectRole(TESTED_NODE, 'follower');
+      c.expectTerm(TESTED_NODE, 4);
     }),
   ],
   oldLeaderIsRefused: [
-    scene({ terms: { S2: 2 } }, (c) => {
+    defineCase({ terms: { S2: 2 } }, (c) => {
       meetOldLeader(c, () => c.write('S1', 'x'));
-      c.hop();
-      c.expectLog(YOURS, []);
-      c.expectTerm(YOURS, 2);
+      c.deliverInFlight();
+      c.expectLog(TESTED_NODE, []);
+      c.expectTerm(TESTED_NODE, 2);
     }),
-    scene({ terms: { S2: 2 } }, (c) => {
-      c.only(YOURS);
-      c.stand(YOURS);
-      meetOldLeader(c, () => c.beat('S1'));
-      c.hop();
-      c.expectRole(YOURS, 'candidate');
+    defineCase({ terms: { S2: 2 } }, (c) => {
+      c.connectOnly(TESTED_NODE);
+      c.startElection(TESTED_NODE);
+      meetOldLeader(c, () => c.heartbeat('S1'));
+      c.deliverInFlight();
+      c.expectRole(TESTED_NODE, 'candidate');
     }),
-    scene({ terms: { S2: 2 } }, (c) => {
-      meetOldLeader(c, () => c.beat('S1'));
-      c.hop();
-      if (c.underWay(YOURS, 'S1').length === 0) return;
-      c.hop();
+    defineCase({ terms: { S2: 2 } }, (c) => {
+      meetOldLeader(c, () => c.heartbeat('S1'));
+      c.deliverInFlight();
+      if (c.inFlight(TESTED_NODE, 'S1').length === 0) return;
+      c.deliverInFlight();
       c.expectRole('S1', 'follower');
     }),
   ],
   oldLeaderKeepsTimer: [
-    scene({ terms: { S2: 2 } }, (c) => {
-      meetOldLeader(c, () => c.beat('S1'));
-      c.expectTimer(YOURS, false, () => c.hop());
+    defineCase({ terms: { S2: 2 } }, (c) => {
+      meetOldLeader(c, () => c.heartbeat('S1'));
+      c.expectTimer(TESTED_NODE, false, () => c.deliverInFlight());
     }),
   ],
   onlyLeaderTakes: [
-    scene({}, (c) => {
-      c.propose(YOURS, 'x');
-      c.expectLog(YOURS, []);
-      c.only(YOURS);
-      c.stand(YOURS);
-      c.propose(YOURS, 'y');
-      c.expectLog(YOURS, []);
+    defineCase({}, (c) => {
+      c.propose(TESTED_NODE, 'x');
+      c.expectLog(TESTED_NODE, []);
+      c.connectOnly(TESTED_NODE);
+      c.startElection(TESTED_NODE);
+      c.propose(TESTED_NODE, 'y');
+      c.expectLog(TESTED_NODE, []);
     }),
-    scene({}, (c) => {
-      establish(c, YOURS);
-      c.take(YOURS, 'x');
+    defineCase({}, (c) => {
+      establishLeader(c, TESTED_NODE);
+      c.expectAppends(TESTED_NODE, 'x');
     }),
   ],
-  copiesCommands: ['S1', YOURS].map((leader) =>
-    scene({}, (c) => {
-      establish(c, leader);
+  copiesCommands: ['S1', TESTED_NODE].map((leader) =>
+    defineCase({}, (c) => {
+      establishLeader(c, leader);
       c.write(leader, 'x');
-      c.expectCopies(leader, ...c.othersThan(leader));
+      c.expectReplicated(leader, ...c.othersThan(leader));
     }),
   ),
   appliesInOrder: [
-    ...['S1', YOURS].map((leader) =>
-      scene({}, (c) => {
-        establish(c, leader);
+    ...['S1', TESTED_NODE].map((leader) =>
+      defineCase({}, (c) => {
+        establishLeader(c, leader);
         c.write(leader, 'x');
         c.expectAllApply(leader, ['x']);
         c.write(leader, 'y', 'z');
         c.expectAllApply(leader, ['x', 'y', 'z']);
-        c.linger(leader);
+        c.runExtraHeartbeats(leader);
         c.expectAllApply(leader, ['x', 'y', 'z']);
         const open = c.simulation.requests.findIndex(({ status }) => status !== 'ok');
-        if (open >= 0) c.mismatch({ kind: 'unanswered', node: leader, command: 'xyz'.charAt(open) }, 'noProgress');
+        if (open >= 0) c.failWithMismatch({ kind: 'unanswered', node: leader, command: 'xyz'.charAt(open) }, 'noProgress');
       }),
     ),
   ],
-  majorityCommits: sizes.map((size) => heldBy(size, Math.floor(size / 2) + 1)),
+  majorityCommits: sizes.map((size) => commitQuorumCase(size, Math.floor(size / 2) + 1)),
   minorityCommitsNothing: [
-    scene({ size: 5 }, (c) => {
-      establish(c, 'S1');
-      copy(c, 'S1', ['x'], [YOURS]);
-      c.linger('S1');
+    defineCase({ size: 5 }, (c) => {
+      establishLeader(c, 'S1');
+      replicateTo(c, 'S1', ['x'], [TESTED_NODE]);
+      c.runExtraHeartbeats('S1');
       c.given(() => c.expectCommitted('S1', 'x', false));
-      c.expectCommitted(YOURS, 'x', false);
+      c.expectCommitted(TESTED_NODE, 'x', false);
     }),
-    scene({ size: 5 }, (c) => {
-      establish(c, YOURS);
-      c.release(c.keep('copies', 'S1', YOURS, () => copy(c, YOURS, ['x'], ['S1'])));
-      c.expectCommitted(YOURS, 'x', false);
+    defineCase({ size: 5 }, (c) => {
+      establishLeader(c, TESTED_NODE);
+      c.release(c.holdBack('copies', 'S1', TESTED_NODE, () => replicateTo(c, TESTED_NODE, ['x'], ['S1'])));
+      c.expectCommitted(TESTED_NODE, 'x', false);
     }),
-    ...sizes.map((size) => heldBy(size, Math.floor(size / 2))),
+    ...sizes.map((size) => commitQuorumCase(size, Math.floor(size / 2))),
   ],
 };
 
-function hearsLeader(c: SmallCluster): void {
-  c.beat('S1');
-  c.expectTimer(YOURS, true, () => c.hop());
+function expectHeartbeatResetsTimer(c: SpecTestCluster): void {
+  c.heartbeat('S1');
+  c.expectTimer(TESTED_NODE, true, () => c.deliverInFlight());
 }
 
 /** Makes S2 a candidate in the term that S1 wins, and then delivers S1's heartbeat to it. */
-export function followAsCandidate(c: SmallCluster): void {
-  c.only(YOURS);
-  c.stand(YOURS);
-  c.hop();
-  establish(c, 'S1', ['S3']);
-  c.only('S1', YOURS);
-  c.beat('S1');
-  c.hop();
+export function makeCandidateHearLeader(c: SpecTestCluster): void {
+  c.connectOnly(TESTED_NODE);
+  c.startElection(TESTED_NODE);
+  c.deliverInFlight();
+  establishLeader(c, 'S1', ['S3']);
+  c.connectOnly('S1', TESTED_NODE);
+  c.heartbeat('S1');
+  c.deliverInFlight();
 }
 
 /** Builds a case in which S1 and S3 have one log and S2 another. S1 is elected without S2 before `play` runs. */
-function rejoining(leader: Term[], own: Term[], play: (c: SmallCluster) => void, is?: SmallScene['is']): SmallScene {
+function rejoinCase(leader: Term[], follower: Term[], play: (c: SpecTestCluster) => void, is?: SpecTestCase['is']): SpecTestCase {
   const options = { probeWithEntries: is !== 'amongOurs' };
-  const played = (c: SmallCluster): void => {
-    establish(c, 'S1', ['S3']);
+  const played = (c: SpecTestCluster): void => {
+    establishLeader(c, 'S1', ['S3']);
     play(c);
   };
-  return scene({ logs: [leader, own, leader], options }, played, is);
+  return defineCase({ logs: [leader, follower, leader], options }, played, is);
 }
 
-function takesNothingUnchecked(c: SmallCluster): void {
-  const before = c.log(YOURS);
-  c.only('S1', YOURS);
+function expectConsistencyCheck(c: SpecTestCluster): void {
+  const before = c.log(TESTED_NODE);
+  c.connectOnly('S1', TESTED_NODE);
   c.write('S1', 'x');
-  c.hop();
-  const log = c.log(YOURS);
-  if (!isSame(log, c.log('S1').slice(0, log.length))) c.expectLog(YOURS, before);
+  c.deliverInFlight();
+  const log = c.log(TESTED_NODE);
+  if (!isSameList(log, c.log('S1').slice(0, log.length))) c.expectLog(TESTED_NODE, before);
 }
 
-function isRepaired(c: SmallCluster): void {
-  c.only('S1', YOURS);
+function expectLogRepaired(c: SpecTestCluster): void {
+  c.connectOnly('S1', TESTED_NODE);
   c.write('S1', 'x');
-  c.lead('S1', () => c.log(YOURS).includes('x'));
-  c.expectLog(YOURS, c.log('S1'), c.log(YOURS).includes('x') ? 'differs' : 'noProgress');
-  c.expectCopies('S1', YOURS);
+  c.heartbeatUntil('S1', () => c.log(TESTED_NODE).includes('x'));
+  c.expectLog(TESTED_NODE, c.log('S1'), c.log(TESTED_NODE).includes('x') ? 'differs' : 'noProgress');
+  c.expectReplicated('S1', TESTED_NODE);
 }
 
-function appliesOnlyLeaders(c: SmallCluster): void {
-  copy(c, 'S1', ['x'], ['S3']);
+function expectOnlyLeaderEntriesApplied(c: SpecTestCluster): void {
+  replicateTo(c, 'S1', ['x'], ['S3']);
   c.given(() => c.expectAllApply('S1', c.log('S1'), ['S3']));
-  c.only('S1', YOURS);
-  const stray = (): string | undefined => c.log(YOURS).find((each) => c.hasCommitted(YOURS, each) && !c.log('S1').includes(each));
-  c.lead('S1', () => stray() !== undefined || c.log(YOURS).includes('x'));
-  const command = stray() ?? c.applied(YOURS).find((each) => !c.log('S1').includes(each));
-  if (command !== undefined) c.expectCommitted(YOURS, command, false);
+  c.connectOnly('S1', TESTED_NODE);
+  const stray = (): string | undefined =>
+    c.log(TESTED_NODE).find((each) => c.hasCommitted(TESTED_NODE, each) && !c.log('S1').includes(each));
+  c.heartbeatUntil('S1', () => stray() !== undefined || c.log(TESTED_NODE).includes('x'));
+  const command = stray() ?? c.appliedValues(TESTED_NODE).find((each) => !c.log('S1').includes(each));
+  if (command !== undefined) c.expectCommitted(TESTED_NODE, command, false);
 }
 
-const figure7 = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'].map((terms) =>
+const figure7Logs = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'].map((terms) =>
   Array.from(terms, Number),
 );
 
-function figure7With(leader: NodeId, logs: Term[][]): SmallScene {
-  const play = (c: SmallCluster): void => {
+function figure7Case(leader: NodeId, logs: Term[][]): SpecTestCase {
+  const play = (c: SpecTestCluster): void => {
     c.elect(leader);
     c.write(leader, 'x');
-    c.expectCopies(leader, ...c.othersThan(leader));
+    c.expectReplicated(leader, ...c.othersThan(leader));
     c.expectAllApply(leader, c.log(leader));
   };
-  return scene({ logs, term: 7 }, play, 'whole');
+  return defineCase({ logs, term: 7 }, play, 'whole');
 }
 
 /** The test cases for conflicting logs and for late, lost or duplicated messages, by spec test. */
-export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> = {
-  checksEntryBefore: [rejoining([1, 1, 1], [1], takesNothingUnchecked), rejoining([1, 2], [1, 1], takesNothingUnchecked)],
+export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTestCase[]> = {
+  checksEntryBefore: [rejoinCase([1, 1, 1], [1], expectConsistencyCheck), rejoinCase([1, 2], [1, 1], expectConsistencyCheck)],
   backsUp: [[1], []].map((short) =>
-    scene({ logs: [short, [1, 1, 2, 2], [1, 1, 2, 2]] }, (c) => {
-      establish(c, YOURS, ['S3']);
-      c.only(YOURS, 'S1');
-      c.write(YOURS, 'x');
-      c.expectCopies(YOURS, 'S1');
+    defineCase({ logs: [short, [1, 1, 2, 2], [1, 1, 2, 2]] }, (c) => {
+      establishLeader(c, TESTED_NODE, ['S3']);
+      c.connectOnly(TESTED_NODE, 'S1');
+      c.write(TESTED_NODE, 'x');
+      c.expectReplicated(TESTED_NODE, 'S1');
     }),
   ),
   deletesConflicts: [
-    rejoining([1, 2], [1, 1, 1, 1, 1, 1], isRepaired),
-    rejoining([1, 1], [1, 1, 1, 1, 1, 1], isRepaired),
-    rejoining([3, 3], [1, 2, 2, 2, 2], isRepaired),
-    rejoining([1, 1, 1], [1, 2, 2, 2, 2, 2], isRepaired),
+    rejoinCase([1, 2], [1, 1, 1, 1, 1, 1], expectLogRepaired),
+    rejoinCase([1, 1], [1, 1, 1, 1, 1, 1], expectLogRepaired),
+    rejoinCase([3, 3], [1, 2, 2, 2, 2], expectLogRepaired),
+    rejoinCase([1, 1, 1], [1, 2, 2, 2, 2, 2], expectLogRepaired),
   ],
-  lateMessageDeletesNothing: [(c: SmallCluster) => c.write('S1', 'v', 'w', 'x'), (c: SmallCluster) => c.beat('S1')].map((send) =>
-    scene({}, (c) => {
-      establish(c, 'S1');
-      const late = c.keep('copies', 'S1', YOURS, () => send(c));
-      c.talk();
-      copy(c, 'S1', ['y', 'z'], [YOURS, 'S3']);
-      c.release(late, () => c.expectLog(YOURS, c.log('S1')));
+  lateMessageDeletesNothing: [(c: SpecTestCluster) => c.write('S1', 'v', 'w', 'x'), (c: SpecTestCluster) => c.heartbeat('S1')].map((send) =>
+    defineCase({}, (c) => {
+      establishLeader(c, 'S1');
+      const late = c.holdBack('copies', 'S1', TESTED_NODE, () => send(c));
+      c.exchangeMessages();
+      replicateTo(c, 'S1', ['y', 'z'], [TESTED_NODE, 'S3']);
+      c.release(late, () => c.expectLog(TESTED_NODE, c.log('S1')));
     }),
   ),
   storesOnce: [
-    scene({}, (c) => {
-      establish(c, 'S1');
-      const again = c.keep('copies', 'S1', YOURS, () => c.write('S1', 'x'));
-      c.given(() => c.expectCopies('S1', YOURS));
-      c.release(again, () => c.expectLog(YOURS, ['x']));
+    defineCase({}, (c) => {
+      establishLeader(c, 'S1');
+      const again = c.holdBack('copies', 'S1', TESTED_NODE, () => c.write('S1', 'x'));
+      c.given(() => c.expectReplicated('S1', TESTED_NODE));
+      c.release(again, () => c.expectLog(TESTED_NODE, ['x']));
     }),
-    scene({}, (c) => {
-      establish(c, 'S1');
+    defineCase({}, (c) => {
+      establishLeader(c, 'S1');
       // Without replies, the leader resends entries that the follower already has, along with the new ones.
-      c.keep('messages', YOURS, 'S1', () => {
+      c.holdBack('messages', TESTED_NODE, 'S1', () => {
         for (const command of ['x', 'y', 'z']) {
           c.write('S1', command);
-          c.talk();
+          c.exchangeMessages();
         }
       });
-      c.expectCopies('S1', YOURS);
+      c.expectReplicated('S1', TESTED_NODE);
     }),
   ],
   sendsAgain: [
-    scene({}, (c) => {
-      establish(c, YOURS);
-      c.only(YOURS);
-      c.write(YOURS, 'x', 'y');
-      c.hop();
-      c.only(...c.ids);
-      c.expectCopies(YOURS, 'S1', 'S3');
+    defineCase({}, (c) => {
+      establishLeader(c, TESTED_NODE);
+      c.connectOnly(TESTED_NODE);
+      c.write(TESTED_NODE, 'x', 'y');
+      c.deliverInFlight();
+      c.connectOnly(...c.ids);
+      c.expectReplicated(TESTED_NODE, 'S1', 'S3');
     }),
-    scene({}, (c) => {
-      establish(c, YOURS, ['S1']);
-      c.write(YOURS, 'x');
-      c.hop();
+    defineCase({}, (c) => {
+      establishLeader(c, TESTED_NODE, ['S1']);
+      c.write(TESTED_NODE, 'x');
+      c.deliverInFlight();
       c.drop('S1');
-      c.expectAllApply(YOURS, ['x'], ['S1']);
+      c.expectAllApply(TESTED_NODE, ['x'], ['S1']);
     }),
-    scene(
+    defineCase(
       {},
       (c) => {
-        establish(c, YOURS);
-        copy(c, YOURS, ['x'], ['S1']);
-        confirm(c, YOURS, 'S1');
-        c.beat(YOURS);
-        const isSent = c.underWay(YOURS, 'S1').some(({ message }) => JSON.stringify(message).includes('"x"'));
-        if (isSent) c.mismatch({ kind: 'resent', node: YOURS, to: 'S1', command: 'x' });
+        establishLeader(c, TESTED_NODE);
+        replicateTo(c, TESTED_NODE, ['x'], ['S1']);
+        awaitAcknowledgement(c, TESTED_NODE, 'S1');
+        c.heartbeat(TESTED_NODE);
+        const isSent = c.inFlight(TESTED_NODE, 'S1').some(({ message }) => JSON.stringify(message).includes('"x"'));
+        if (isSent) c.failWithMismatch({ kind: 'resent', node: TESTED_NODE, to: 'S1', command: 'x' });
       },
       'remark',
     ),
   ],
   confirmsOnlyChecked: [
-    rejoining([1], [1, 1], (c) => {
-      c.only('S1', YOURS);
-      const answers = c.keep('messages', YOURS, 'S1', () => {
-        c.beat('S1');
-        c.hop();
+    rejoinCase([1], [1, 1], (c) => {
+      c.connectOnly('S1', TESTED_NODE);
+      const replies = c.holdBack('messages', TESTED_NODE, 'S1', () => {
+        c.heartbeat('S1');
+        c.deliverInFlight();
       });
-      c.keep('messages', 'S1', YOURS, () => c.write('S1', 'x'));
-      c.release(answers);
+      c.holdBack('messages', 'S1', TESTED_NODE, () => c.write('S1', 'x'));
+      c.release(replies);
       c.expectCommitted('S1', 'x', false);
     }),
     ...(['messages', 'copies'] as const).map((late) =>
-      scene({}, (c) => {
-        establish(c, YOURS, ['S1']);
-        const answers = c.keep(late, 'S1', YOURS, () => {
-          c.write(YOURS, 'x');
-          c.hop(2);
+      defineCase({}, (c) => {
+        establishLeader(c, TESTED_NODE, ['S1']);
+        const replies = c.holdBack(late, 'S1', TESTED_NODE, () => {
+          c.write(TESTED_NODE, 'x');
+          c.deliverInFlight(2);
         });
-        c.keep('messages', YOURS, 'S1', () => c.write(YOURS, 'y'));
-        c.release(answers);
-        c.expectCommitted(YOURS, 'y', false);
+        c.holdBack('messages', TESTED_NODE, 'S1', () => c.write(TESTED_NODE, 'y'));
+        c.release(replies);
+        c.expectCommitted(TESTED_NODE, 'y', false);
       }),
     ),
   ],
   commitsOnlyChecked: [
-    rejoining([1, 2], [1, 1, 1, 1], appliesOnlyLeaders),
-    rejoining([1], [1, 1, 1, 1], appliesOnlyLeaders),
-    rejoining([1, 2], [1, 1, 1, 1], appliesOnlyLeaders, 'amongOurs'),
+    rejoinCase([1, 2], [1, 1, 1, 1], expectOnlyLeaderEntriesApplied),
+    rejoinCase([1], [1, 1, 1, 1], expectOnlyLeaderEntriesApplied),
+    rejoinCase([1, 2], [1, 1, 1, 1], expectOnlyLeaderEntriesApplied, 'amongOurs'),
   ],
-  lateAnswerTakesNothingBack: commitsAfterLateMessage('y', (c) => {
-    establish(c, YOURS);
-    const late = c.keep('copies', 'S1', YOURS, () => copy(c, YOURS, ['x'], ['S1']));
-    copy(c, YOURS, ['y'], ['S1']);
-    confirm(c, YOURS, 'S1');
+  lateAnswerTakesNothingBack: lateMessageCommitCases('y', (c) => {
+    establishLeader(c, TESTED_NODE);
+    const late = c.holdBack('copies', 'S1', TESTED_NODE, () => replicateTo(c, TESTED_NODE, ['x'], ['S1']));
+    replicateTo(c, TESTED_NODE, ['y'], ['S1']);
+    awaitAcknowledgement(c, TESTED_NODE, 'S1');
     c.release(late);
   }),
   lateRefusalDoesNoHarm: [
-    scene({ logs: [[], [1, 1], [1, 1]] }, (c) => {
-      establish(c, YOURS, ['S3']);
-      const late = c.keep('copies', 'S1', YOURS, () => copy(c, YOURS, ['x'], ['S1']));
+    defineCase({ logs: [[], [1, 1], [1, 1]] }, (c) => {
+      establishLeader(c, TESTED_NODE, ['S3']);
+      const late = c.holdBack('copies', 'S1', TESTED_NODE, () => replicateTo(c, TESTED_NODE, ['x'], ['S1']));
       // Deliver the first rejection several times. That pushes a nextIndex that is simply decremented below 1.
-      for (const message of late.slice(0, 1)) for (let i = 0; i < 6; i += 1) c.do({ type: 'duplicate', message });
+      for (const message of late.slice(0, 1)) for (let i = 0; i < 6; i += 1) c.tryCommand({ type: 'duplicate', message });
       c.release(late);
-      c.talk();
-      c.write(YOURS, 'y');
-      c.expectAllApply(YOURS, c.log(YOURS), ['S1']);
+      c.exchangeMessages();
+      c.write(TESTED_NODE, 'y');
+      c.expectAllApply(TESTED_NODE, c.log(TESTED_NODE), ['S1']);
     }),
   ],
   figure7: [
-    figure7With(YOURS, figure7.with(0, figure7[1] ?? []).with(1, figure7[0] ?? [])),
-    figure7With('S1', figure7.with(1, figure7[6] ?? []).with(6, figure7[1] ?? [])),
+    figure7Case(TESTED_NODE, figure7Logs.with(0, figure7Logs[1] ?? []).with(1, figure7Logs[0] ?? [])),
+    figure7Case('S1', figure7Logs.with(1, figure7Logs[6] ?? []).with(6, figure7Logs[1] ?? [])),
   ],
 };

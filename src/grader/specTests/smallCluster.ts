@@ -17,14 +17,14 @@ import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/names.ts';
 import { defaultOptions } from '../../trace/run.ts';
-import { commandIn, type JudgedProgram, JudgedRun, LIST } from '../judgedRun.ts';
-import type { CodeHarm, TestFinding, TestMismatch, UnfitReason } from '../testVerdict.ts';
-import { commandsOf, LATENCY_MS, setupOf, type SmallStart } from './smallStart.ts';
+import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../judgedRun.ts';
+import type { FindingSeverity, TestFinding, TestMismatch, TestSkipReason } from '../testVerdict.ts';
+import { preparedCommandsOf, SPEC_TEST_LATENCY_MS, buildRunSetup, type SpecTestSetup } from './smallStart.ts';
 
 /** One case of a spec test: the cluster that it starts with, and the script that drives it. */
-export interface SmallScene {
-  readonly start: SmallStart;
-  readonly play: (cluster: SmallCluster) => void;
+export interface SpecTestCase {
+  readonly setup: SpecTestSetup;
+  readonly play: (cluster: SpecTestCluster) => void;
   /**
    * Marks a special kind of case:
    * - `amongOurs`: it runs among built-in nodes, because it needs a leader to do something that the user's leader might never do.
@@ -34,24 +34,24 @@ export interface SmallScene {
   readonly is?: 'amongOurs' | 'remark' | 'whole';
 }
 
-export function scene(start: SmallStart, play: SmallScene['play'], is?: SmallScene['is']): SmallScene {
-  return is === undefined ? { start, play } : { start, play, is };
+export function defineCase(setup: SpecTestSetup, play: SpecTestCase['play'], is?: SpecTestCase['is']): SpecTestCase {
+  return is === undefined ? { setup, play } : { setup, play, is };
 }
 
 /** The node whose behaviour the spec tests examine. In a mixed cluster it is the only one that runs user code. */
-export const YOURS = 'S2';
+export const TESTED_NODE = 'S2';
 
-const MOST_EVENTS = 20_000;
+const MAX_EVENTS = 20_000;
 
-type Memory = NonNullable<ObservedNode['node']>;
+type NodeState = NonNullable<ObservedNode['node']>;
 
 /** Reduces each aspect of a node's state to one value, to find the event in which that aspect changed. */
 const aspects = {
-  role: (node: Memory) => node.role,
-  log: (node: Memory) => node.log.entries.length + 1000 * (node.log.entries.at(-1)?.term ?? 0),
-  commit: (node: Memory) => node.commitIndex + node.lastApplied,
+  role: (node: NodeState) => node.role,
+  log: (node: NodeState) => node.log.entries.length + 1000 * (node.log.entries.at(-1)?.term ?? 0),
+  commit: (node: NodeState) => node.commitIndex + node.lastApplied,
 };
-const aspectOf: Partial<Record<TestMismatch['kind'], keyof typeof aspects>> = {
+const aspectByMismatch: Partial<Record<TestMismatch['kind'], keyof typeof aspects>> = {
   role: 'role',
   elected: 'role',
   log: 'log',
@@ -62,9 +62,9 @@ const aspectOf: Partial<Record<TestMismatch['kind'], keyof typeof aspects>> = {
 };
 
 /** The kinds of mismatch that can result from a candidate skipping terms, and so not being in the term that the test intended. */
-const aboutTerms: readonly TestMismatch['kind'][] = ['role', 'term', 'votedFor', 'vote', 'elected', 'notElected', 'timer'];
+const termDependentMismatches: readonly TestMismatch['kind'][] = ['role', 'term', 'votedFor', 'vote', 'elected', 'notElected', 'timer'];
 
-interface Moment {
+interface StateAfterEvent {
   readonly event: EventId;
   readonly role: string;
   readonly log: number;
@@ -72,14 +72,14 @@ interface Moment {
 }
 
 /** A simulated cluster that a spec test drives step by step, with assertions on the nodes' state. */
-export class SmallCluster extends JudgedRun {
+export class SpecTestCluster extends GraderTestRun {
   readonly ids: readonly NodeId[];
-  readonly #isWhole: boolean;
+  readonly #testsAllNodes: boolean;
   /** The state of each node after each event that it handled. */
-  readonly #moments = new Map<NodeId, Moment[]>();
+  readonly #history = new Map<NodeId, StateAfterEvent[]>();
   /** The last event before the behaviour under test. Only later state changes are blamed for a mismatch. */
-  #asked: EventId = 0;
-  #together: string;
+  #setupEnd: EventId = 0;
+  #connectedGroup: string;
   /** The number of times that any node has asked for pre-votes. */
   #preVotes = 0;
   /**
@@ -96,62 +96,62 @@ export class SmallCluster extends JudgedRun {
   #steppedDown: NodeId | null = null;
   #intercept: ((envelope: Envelope) => void) | null = null;
 
-  constructor({ start, is }: SmallScene, judged: JudgedProgram) {
-    super(setupOf(start), judged, MOST_EVENTS);
+  constructor({ setup, is }: SpecTestCase, subject: ProgramUnderTest) {
+    super(buildRunSetup(setup), subject, MAX_EVENTS);
     this.ids = this.simulation.setup.cluster.voters;
-    this.#together = this.ids.join();
-    this.#termsSet = start.terms === undefined ? 0 : 1;
-    this.#isWhole = is === 'whole' && judged.code?.nodes === undefined;
+    this.#connectedGroup = this.ids.join();
+    this.#termsSet = setup.terms === undefined ? 0 : 1;
+    this.#testsAllNodes = is === 'whole' && subject.code?.nodes === undefined;
   }
 
   /** Starts the nodes, and asserts that each has loaded the term, vote and log from its prepared disk. */
   boot(): void {
-    this.begin((event) => this.#hear(event));
+    this.startNodes((event) => this.#onEvent(event));
     this.given(() => {
       for (const { id, term, votedFor, log } of this.simulation.setup.cluster.nodes) {
-        this.#note(id, 0);
+        this.#recordState(id, 0);
         this.expectTerm(id, term);
         this.expectVotedFor(id, votedFor);
-        this.expectLog(id, commandsOf(log.map((entry) => entry.term)));
+        this.expectLog(id, preparedCommandsOf(log.map((entry) => entry.term)));
       }
     });
   }
 
-  #hear({ id, node, kind, command, sent }: TraceEvent): void {
+  #onEvent({ id, node, kind, command, sent }: TraceEvent): void {
     if (sent[0]?.message.type === 'PreVote') this.#preVotes += 1;
-    if (node !== null && (kind === 'deliver' || kind === 'timer' || command !== null)) this.#note(node, id);
+    if (node !== null && (kind === 'deliver' || kind === 'timer' || command !== null)) this.#recordState(node, id);
   }
 
-  #note(id: NodeId, event: EventId): void {
-    const { node } = this.seen(id);
+  #recordState(id: NodeId, event: EventId): void {
+    const { node } = this.observe(id);
     if (node === null) return;
-    const moments = this.#moments.get(id) ?? [];
+    const moments = this.#history.get(id) ?? [];
     moments.push({ event, role: aspects.role(node), log: aspects.log(node), commit: aspects.commit(node) });
-    this.#moments.set(id, moments);
+    this.#history.set(id, moments);
   }
 
   // Queries
 
-  node(id: NodeId): Memory {
-    return present(this.seen(id).node, id);
+  node(id: NodeId): NodeState {
+    return present(this.observe(id).node, id);
   }
 
-  leads(id: NodeId): boolean {
-    return this.seen(id).node?.role === 'leader';
+  isLeader(id: NodeId): boolean {
+    return this.observe(id).node?.role === 'leader';
   }
 
   /** Returns the client commands in a node's log, without no-ops. */
   log(id: NodeId): string[] {
-    const { node, disk } = this.seen(id);
-    return (node ?? disk).log.entries.map((entry) => commandIn(entry)).filter((command) => command !== null);
+    const { node, disk } = this.observe(id);
+    return (node ?? disk).log.entries.map((entry) => appendedValueOf(entry)).filter((command) => command !== null);
   }
 
   hasCommitted(id: NodeId, command: string): boolean {
     const { log, commitIndex } = this.node(id);
-    return log.entries.some((entry) => entry.index <= commitIndex && commandIn(entry) === command);
+    return log.entries.some((entry) => entry.index <= commitIndex && appendedValueOf(entry) === command);
   }
 
-  underWay(from?: NodeId, to?: NodeId): Envelope[] {
+  inFlight(from?: NodeId, to?: NodeId): Envelope[] {
     return this.simulation
       .inFlight()
       .filter(
@@ -176,18 +176,18 @@ export class SmallCluster extends JudgedRun {
   // Network control
 
   /** Connects the given nodes to each other, and isolates all others. */
-  only(...group: NodeId[]): void {
+  connectOnly(...group: NodeId[]): void {
     const together = group.toSorted().join();
-    if (together === this.#together) return;
-    this.#together = together;
-    this.do(
+    if (together === this.#connectedGroup) return;
+    this.#connectedGroup = together;
+    this.tryCommand(
       group.length === this.ids.length ? { type: 'heal', links: null } : { type: 'partition', groups: group.length > 1 ? [group] : [] },
     );
   }
 
-  split(...groups: NodeId[][]): void {
-    this.#together = '|';
-    this.do({ type: 'partition', groups });
+  partition(...groups: NodeId[][]): void {
+    this.#connectedGroup = '|';
+    this.tryCommand({ type: 'partition', groups });
   }
 
   /**
@@ -196,57 +196,57 @@ export class SmallCluster extends JudgedRun {
    */
   healAll(): void {
     this.#intercept = null;
-    this.only(...this.ids);
+    this.connectOnly(...this.ids);
   }
 
   drop(from: NodeId, to?: NodeId): void {
-    for (const { id } of this.underWay(from, to)) this.do({ type: 'drop', message: id });
+    for (const { id } of this.inFlight(from, to)) this.tryCommand({ type: 'drop', message: id });
   }
 
   wait(ms: number): void {
     const until = this.now + ms;
-    while (this.next(until));
+    while (this.step(until));
   }
 
   /** Advances time by one network latency per round, so that the messages in flight arrive. */
-  hop(times = 1): void {
+  deliverInFlight(times = 1): void {
     for (let i = 0; i < times; i += 1) {
-      if (this.#intercept !== null) this.underWay().forEach(this.#intercept);
-      this.wait(LATENCY_MS);
+      if (this.#intercept !== null) this.inFlight().forEach(this.#intercept);
+      this.wait(SPEC_TEST_LATENCY_MS);
     }
   }
 
   /** Delivers messages until none is in flight, `isDone` returns true, or `maxRounds` rounds have passed. */
-  talk(enough: () => boolean = () => false, most = 12): void {
-    for (let hops = 0; hops < most && !enough() && this.underWay().length > 0; hops += 1) this.hop();
+  exchangeMessages(isDone: () => boolean = () => false, maxRounds = 12): void {
+    for (let hops = 0; hops < maxRounds && !isDone() && this.inFlight().length > 0; hops += 1) this.deliverInFlight();
   }
 
   /**
    * Holds back the messages from one node to another while `meanwhile` runs, and returns their ids for `release`. With 'copies',
    * the originals are delivered and duplicates are held.
    */
-  keep(what: 'messages' | 'copies', from: NodeId, to: NodeId, meanwhile: () => void): MessageId[] {
-    const kept: MessageId[] = [];
-    const met = new Set<MessageId>();
+  holdBack(what: 'messages' | 'copies', from: NodeId, to: NodeId, meanwhile: () => void): MessageId[] {
+    const heldIds: MessageId[] = [];
+    const seenIds = new Set<MessageId>();
     const intercept = ({ id, message }: Envelope): void => {
-      if (message.from !== from || message.to !== to || met.has(id)) return;
-      met.add(id);
-      if (what === 'copies') this.do({ type: 'duplicate', message: id });
-      const held = what === 'copies' ? this.underWay(from, to).findLast(({ copyOf }) => copyOf === id)?.id : id;
-      if (held !== undefined && this.do({ type: 'hold', message: held })) kept.push(held);
+      if (message.from !== from || message.to !== to || seenIds.has(id)) return;
+      seenIds.add(id);
+      if (what === 'copies') this.tryCommand({ type: 'duplicate', message: id });
+      const held = what === 'copies' ? this.inFlight(from, to).findLast(({ copyOf }) => copyOf === id)?.id : id;
+      if (held !== undefined && this.tryCommand({ type: 'hold', message: held })) heldIds.push(held);
     };
     this.#intercept = intercept;
     meanwhile();
-    this.underWay().forEach(intercept);
+    this.inFlight().forEach(intercept);
     this.#intercept = null;
-    return kept;
+    return heldIds;
   }
 
   /** Delivers held-back messages in order, and calls `check` after each. */
-  release(kept: readonly MessageId[], check?: () => void): void {
-    this.#asked = this.simulation.eventCount;
-    for (const message of kept) {
-      this.do({ type: 'deliver', message });
+  release(heldIds: readonly MessageId[], check?: () => void): void {
+    this.#setupEnd = this.simulation.eventCount;
+    for (const message of heldIds) {
+      this.tryCommand({ type: 'deliver', message });
       this.wait(0);
       check?.();
     }
@@ -255,7 +255,7 @@ export class SmallCluster extends JudgedRun {
   // Node control
 
   timeOut(node: NodeId): void {
-    this.do({ type: 'campaign', node });
+    this.tryCommand({ type: 'campaign', node });
     this.wait(0);
   }
 
@@ -263,7 +263,7 @@ export class SmallCluster extends JudgedRun {
    * Fires the node's election timer up to six times, until its term increases. Some implementations first check whether they have
    * heard from a leader, or ask for the same votes again.
    */
-  tryToStand(id: NodeId): void {
+  tryStartElection(id: NodeId): void {
     const { currentTerm } = this.node(id);
     for (let i = 0; i < 6 && this.node(id).currentTerm === currentTerm && this.node(id).electionDeadline !== null; i += 1) {
       this.timeOut(id);
@@ -279,26 +279,26 @@ export class SmallCluster extends JudgedRun {
    */
   #preVote(id: NodeId): void {
     const { currentTerm } = this.node(id);
-    if (this.#reachesMajority(id)) this.hop(2);
+    if (this.#reachesMajority(id)) this.deliverInFlight(2);
     const cut = this.simulation.conditions.cuts.filter(({ from, to }) => from === id || to === id);
     if (cut.length === 0 || this.node(id).currentTerm !== currentTerm) return;
     const dropOnCutLinks = (): void => {
       for (const { from, to } of cut) this.drop(from, to);
     };
     dropOnCutLinks();
-    this.do({ type: 'heal', links: cut });
+    this.tryCommand({ type: 'heal', links: cut });
     this.timeOut(id);
-    this.hop(2);
-    this.do({ type: 'cut', links: cut });
+    this.deliverInFlight(2);
+    this.tryCommand({ type: 'cut', links: cut });
     dropOnCutLinks();
   }
 
   /** Makes a node a candidate in a new term. A failure here counts as a setup failure. */
-  stand(id: NodeId): void {
+  startElection(id: NodeId): void {
     this.given(() => {
       const { currentTerm } = this.node(id);
-      this.tryToStand(id);
-      if (this.#preVotes > 0 && this.node(id).role !== 'candidate') this.unfit(id, 'refusedPreVote');
+      this.tryStartElection(id);
+      if (this.#preVotes > 0 && this.node(id).role !== 'candidate') this.skipTest(id, 'refusedPreVote');
       this.expectTermAbove(id, currentTerm);
       this.expectRole(id, 'candidate');
     });
@@ -310,14 +310,14 @@ export class SmallCluster extends JudgedRun {
    */
   elect(id: NodeId, voters = this.othersThan(id)): void {
     this.given(() => {
-      this.only(id, ...voters);
-      for (let attempt = 0; attempt < 4 && !this.leads(id); attempt += 1) {
+      this.connectOnly(id, ...voters);
+      for (let attempt = 0; attempt < 4 && !this.isLeader(id); attempt += 1) {
         // A node may ignore candidates while it believes in a leader (paper §6), so restart the voters to make them forget it.
         if (attempt === 2) this.restart(...voters);
-        this.tryToStand(id);
-        this.talk(() => this.leads(id), 2);
+        this.tryStartElection(id);
+        this.exchangeMessages(() => this.isLeader(id), 2);
       }
-      if (!this.leads(id)) this.mismatch({ kind: 'notElected', node: id });
+      if (!this.isLeader(id)) this.failWithMismatch({ kind: 'notElected', node: id });
     });
   }
 
@@ -325,20 +325,20 @@ export class SmallCluster extends JudgedRun {
    * Fires the leader's heartbeat timer until every reachable peer has a message in flight, up to three times. Some
    * implementations skip a peer that they have just sent something.
    */
-  beat(node: NodeId): void {
+  heartbeat(node: NodeId): void {
     const reached = this.#reachedBy(node);
     if (this.#intercept !== null || !this.#reachesMajority(node)) this.#starved.add(node);
-    for (let i = 0; i < 3 && this.leads(node); i += 1) {
-      this.do({ type: 'heartbeat', node });
+    for (let i = 0; i < 3 && this.isLeader(node); i += 1) {
+      this.tryCommand({ type: 'heartbeat', node });
       this.wait(0);
-      if (!this.leads(node) && this.#starved.has(node)) this.#steppedDown ??= node;
-      const served = new Set(this.underWay(node).map(({ message }) => message.to));
+      if (!this.isLeader(node) && this.#starved.has(node)) this.#steppedDown ??= node;
+      const served = new Set(this.inFlight(node).map(({ message }) => message.to));
       if (reached.every((id) => served.has(id))) return;
     }
   }
 
   propose(to: NodeId, ...commands: string[]): void {
-    for (const command of commands) this.do({ type: 'propose', to, command: { append: [LIST, command] } });
+    for (const command of commands) this.tryCommand({ type: 'propose', to, command: { append: [TEST_LIST_KEY, command] } });
     this.wait(0);
   }
 
@@ -346,18 +346,18 @@ export class SmallCluster extends JudgedRun {
    * Proposes commands, and asserts that the leader appends them. It may do so at once, with its next heartbeat, or after its
    * earlier entries are committed.
    */
-  take(leader: NodeId, ...commands: string[]): void {
+  expectAppends(leader: NodeId, ...commands: string[]): void {
     const wanted = [...this.log(leader), ...commands];
     this.propose(leader, ...commands);
     const isTaken = (): boolean => this.log(leader).length >= wanted.length;
-    if (!isTaken()) this.beat(leader);
-    if (!isTaken() && this.leads(leader)) {
+    if (!isTaken()) this.heartbeat(leader);
+    if (!isTaken() && this.isLeader(leader)) {
       const finding = this.#blame({ kind: 'log', node: leader, wanted, got: this.log(leader) }, 'differs');
-      if (this.#intercept === null) this.lead(leader, isTaken);
-      if (!isTaken() && this.leads(leader)) {
+      if (this.#intercept === null) this.heartbeatUntil(leader, isTaken);
+      if (!isTaken() && this.isLeader(leader)) {
         this.healAll();
-        this.lead(leader, isTaken);
-        if (isTaken()) this.unfit(leader, 'holdsCommands');
+        this.heartbeatUntil(leader, isTaken);
+        if (isTaken()) this.skipTest(leader, 'holdsCommands');
       }
       if (!isTaken() && this.#steppedDown === null) this.end(finding);
     }
@@ -370,10 +370,10 @@ export class SmallCluster extends JudgedRun {
    */
   write(leader: NodeId, ...commands: string[]): void {
     this.given(() => {
-      const sent = this.underWay(leader).length;
+      const sent = this.inFlight(leader).length;
       this.expectRole(leader, 'leader');
-      this.take(leader, ...commands);
-      if (this.underWay(leader).length === sent) this.beat(leader);
+      this.expectAppends(leader, ...commands);
+      if (this.inFlight(leader).length === sent) this.heartbeat(leader);
     });
   }
 
@@ -381,22 +381,22 @@ export class SmallCluster extends JudgedRun {
    * Sends heartbeats and delivers messages until `isDone` returns true. The default limit suits the slowest correct Raft, which
    * moves one entry per heartbeat.
    */
-  lead(leader: NodeId, enough: () => boolean, beats = 8 + 4 * this.node(leader).log.entries.length): void {
-    this.talk(enough);
-    for (let i = 0; i < beats && !enough() && this.leads(leader); i += 1) {
-      this.beat(leader);
-      this.talk(enough);
+  heartbeatUntil(leader: NodeId, isDone: () => boolean, beats = 8 + 4 * this.node(leader).log.entries.length): void {
+    this.exchangeMessages(isDone);
+    for (let i = 0; i < beats && !isDone() && this.isLeader(leader); i += 1) {
+      this.heartbeat(leader);
+      this.exchangeMessages(isDone);
     }
   }
 
   /** Runs two more heartbeats, to give something that must not happen the chance to happen. */
-  linger(leader: NodeId): void {
-    this.lead(leader, () => false, 2);
+  runExtraHeartbeats(leader: NodeId): void {
+    this.heartbeatUntil(leader, () => false, 2);
   }
 
   restart(...nodes: NodeId[]): void {
-    for (const node of nodes) this.do({ type: 'crash', node });
-    for (const node of nodes) this.do({ type: 'restart', node });
+    for (const node of nodes) this.tryCommand({ type: 'crash', node });
+    for (const node of nodes) this.tryCommand({ type: 'restart', node });
     this.wait(0);
   }
 
@@ -406,10 +406,10 @@ export class SmallCluster extends JudgedRun {
    * Creates a finding whose run has the shortest timeouts that still never fire. The stage derives its speed and scale from the
    * timeouts, and the test's own are very long.
    */
-  override finding(...given: Parameters<JudgedRun['finding']>): TestFinding {
-    const finding = super.finding(...given);
+  override createFinding(...given: Parameters<GraderTestRun['createFinding']>): TestFinding {
+    const finding = super.createFinding(...given);
     const { run } = finding;
-    const heartbeatMs = Math.max(defaultOptions.heartbeatMs, this.now + LATENCY_MS);
+    const heartbeatMs = Math.max(defaultOptions.heartbeatMs, this.now + SPEC_TEST_LATENCY_MS);
     if (heartbeatMs >= run.cluster.options.heartbeatMs) return finding;
     const low = Math.max(defaultOptions.electionTimeoutMs[0], heartbeatMs + defaultOptions.heartbeatMs);
     const options = { ...run.cluster.options, heartbeatMs, electionTimeoutMs: [low, 2 * low] as const };
@@ -418,55 +418,60 @@ export class SmallCluster extends JudgedRun {
 
   /** Runs the setup of a test. A failure inside `prepare` is another test's subject, so this test waits instead of failing. */
   given<T>(prepare: () => T): T {
-    const { early } = this;
-    this.early = true;
+    const { isInSetup } = this;
+    this.isInSetup = true;
     const result = prepare();
-    this.early = early;
-    this.#asked = this.simulation.eventCount;
+    this.isInSetup = isInSetup;
+    this.#setupEnd = this.simulation.eventCount;
     return result;
   }
 
   /** Ends the test as skipped, because a legal design choice makes it inapplicable. */
-  unfit(node: NodeId, reason: UnfitReason): never {
+  skipTest(node: NodeId, reason: TestSkipReason): never {
     return this.fail({ kind: 'unfit', node, reason }, 'differs');
   }
 
   /** Skips the test if the code has done something legal that explains this kind of mismatch. */
-  #excuse(kind: TestMismatch['kind']): void {
-    if (this.#steppedDown !== null) this.unfit(this.#steppedDown, 'stepsDown');
-    if (this.#skippedTerm !== null && this.#termsSet > 1 && aboutTerms.includes(kind)) this.unfit(this.#skippedTerm, 'skipsTerms');
+  #skipIfExcused(kind: TestMismatch['kind']): void {
+    if (this.#steppedDown !== null) this.skipTest(this.#steppedDown, 'stepsDown');
+    if (this.#skippedTerm !== null && this.#termsSet > 1 && termDependentMismatches.includes(kind))
+      this.skipTest(this.#skippedTerm, 'skipsTerms');
   }
 
   /**
    * Ends the test with a mismatch, unless there is a legal explanation. `findExcuse` may run the cluster further to look for one;
    * the finding keeps the run as it was before that.
    */
-  mismatch(mismatch: TestMismatch & { readonly node: NodeId }, harm: CodeHarm = 'differs', legal?: () => UnfitReason | null): never {
-    this.#excuse(mismatch.kind);
-    const finding = this.#blame(mismatch, harm);
-    const reason = legal?.() ?? null;
-    return reason === null ? this.end(finding) : this.unfit(mismatch.node, reason);
+  failWithMismatch(
+    mismatch: TestMismatch & { readonly node: NodeId },
+    severity: FindingSeverity = 'differs',
+    findExcuse?: () => TestSkipReason | null,
+  ): never {
+    this.#skipIfExcused(mismatch.kind);
+    const finding = this.#blame(mismatch, severity);
+    const reason = findExcuse?.() ?? null;
+    return reason === null ? this.end(finding) : this.skipTest(mismatch.node, reason);
   }
 
   /** Creates a finding that blames the event in which the mismatched state last changed, or else the node's latest event. */
-  #blame(mismatch: TestMismatch & { readonly node: NodeId }, harm: CodeHarm): TestFinding {
-    const node = this.#isWhole || this.early ? mismatch.node : YOURS;
-    const moments = this.#moments.get(node) ?? [];
-    const aspect = node === mismatch.node ? aspectOf[mismatch.kind] : undefined;
+  #blame(mismatch: TestMismatch & { readonly node: NodeId }, severity: FindingSeverity): TestFinding {
+    const node = this.#testsAllNodes || this.isInSetup ? mismatch.node : TESTED_NODE;
+    const moments = this.#history.get(node) ?? [];
+    const aspect = node === mismatch.node ? aspectByMismatch[mismatch.kind] : undefined;
     const changed = moments.findLast(
-      (moment, i) => aspect !== undefined && moment.event > this.#asked && moment[aspect] !== moments[i - 1]?.[aspect],
+      (moment, i) => aspect !== undefined && moment.event > this.#setupEnd && moment[aspect] !== moments[i - 1]?.[aspect],
     );
-    return this.finding(mismatch, harm, { event: (changed ?? moments.at(-1))?.event ?? 0, node });
+    return this.createFinding(mismatch, severity, { event: (changed ?? moments.at(-1))?.event ?? 0, node });
   }
 
   expectRole(node: NodeId, wanted: Role): void {
     const got = this.node(node).role;
-    if (got !== wanted) this.mismatch({ kind: 'role', node, wanted, got });
+    if (got !== wanted) this.failWithMismatch({ kind: 'role', node, wanted, got });
   }
 
   expectTerm(node: NodeId, wanted: Term): void {
     const got = this.node(node).currentTerm;
-    if (got !== wanted) this.mismatch({ kind: 'term', node, wanted, got });
+    if (got !== wanted) this.failWithMismatch({ kind: 'term', node, wanted, got });
   }
 
   expectTermAbove(node: NodeId, before: Term): void {
@@ -475,43 +480,44 @@ export class SmallCluster extends JudgedRun {
 
   expectVotedFor(node: NodeId, wanted: NodeId | null): void {
     const got = this.node(node).votedFor;
-    if (got !== wanted) this.mismatch({ kind: 'votedFor', node, wanted, got });
+    if (got !== wanted) this.failWithMismatch({ kind: 'votedFor', node, wanted, got });
   }
 
-  expectLog(node: NodeId, wanted: readonly string[], harm?: CodeHarm): void {
+  expectLog(node: NodeId, wanted: readonly string[], severity?: FindingSeverity): void {
     const got = this.log(node);
-    if (!isSame(got, wanted)) this.mismatch({ kind: 'log', node, wanted, got }, harm);
+    if (!isSameList(got, wanted)) this.failWithMismatch({ kind: 'log', node, wanted, got }, severity);
   }
 
-  expectApplied(node: NodeId, wanted: readonly string[], harm?: CodeHarm): void {
-    const got = this.applied(node);
-    if (!isSame(got, wanted)) this.mismatch({ kind: 'applied', node, wanted, got: [...got] }, harm);
+  expectApplied(node: NodeId, wanted: readonly string[], severity?: FindingSeverity): void {
+    const got = this.appliedValues(node);
+    if (!isSameList(got, wanted)) this.failWithMismatch({ kind: 'applied', node, wanted, got: [...got] }, severity);
   }
 
-  expectCommitted(node: NodeId, command: string, wanted: boolean, harm: CodeHarm = wanted ? 'noProgress' : 'differs'): void {
-    if ((this.hasCommitted(node, command) || this.applied(node).includes(command)) === wanted) return;
+  expectCommitted(node: NodeId, command: string, wanted: boolean, severity: FindingSeverity = wanted ? 'noProgress' : 'differs'): void {
+    if ((this.hasCommitted(node, command) || this.appliedValues(node).includes(command)) === wanted) return;
     const holders = this.ids.filter((id) => this.log(id).includes(command)).length;
-    this.mismatch({ kind: 'committed', node, wanted, command, holders, size: this.ids.length }, harm);
+    this.failWithMismatch({ kind: 'committed', node, wanted, command, holders, size: this.ids.length }, severity);
   }
 
   /** Runs the leader until the given nodes have its log, and asserts that they do. */
-  expectCopies(leader: NodeId, ...nodes: NodeId[]): void {
+  expectReplicated(leader: NodeId, ...nodes: NodeId[]): void {
     const wanted = this.log(leader);
-    this.lead(leader, () => nodes.every((id) => isSame(this.log(id), wanted)));
+    this.heartbeatUntil(leader, () => nodes.every((id) => isSameList(this.log(id), wanted)));
     const { entries } = this.node(leader).log;
     for (const node of nodes) {
       this.expectLog(node, wanted, 'noProgress');
       for (const { index, term: got } of this.node(node).log.entries) {
         const term = entries[index - (entries[0]?.index ?? 0)]?.term ?? got;
-        if (term !== got) this.mismatch({ kind: 'entryTerm', node, index, wanted: term, got });
+        if (term !== got) this.failWithMismatch({ kind: 'entryTerm', node, index, wanted: term, got });
       }
     }
   }
 
   /** Runs the leader without new commands, and asserts that it and the given nodes end up having applied exactly `wanted`. */
   expectAllApply(leader: NodeId, wanted: readonly string[], nodes = this.ids): void {
-    this.lead(leader, () => nodes.every((id) => this.applied(id).length >= wanted.length));
-    for (const id of [leader, ...nodes]) this.expectApplied(id, wanted, this.applied(id).length < wanted.length ? 'noProgress' : 'differs');
+    this.heartbeatUntil(leader, () => nodes.every((id) => this.appliedValues(id).length >= wanted.length));
+    for (const id of [leader, ...nodes])
+      this.expectApplied(id, wanted, this.appliedValues(id).length < wanted.length ? 'noProgress' : 'differs');
   }
 
   /** Asserts whether `act` resets the node's election timer. */
@@ -521,19 +527,19 @@ export class SmallCluster extends JudgedRun {
     const { electionDeadline, currentTerm } = this.node(node);
     const restarted = electionDeadline !== before;
     if (restarted === wanted) return;
-    const at = { event: this.#moments.get(node)?.at(-1)?.event ?? 0, node };
+    const at = { event: this.#history.get(node)?.at(-1)?.event ?? 0, node };
     if (wanted) {
       // The code may leave the timer running and ignore it when it fires, which has the same effect.
       const preVotes = this.#preVotes;
       this.timeOut(node);
       if (this.node(node).currentTerm === currentTerm && this.#preVotes === preVotes) return;
     }
-    this.#excuse('timer');
+    this.#skipIfExcused('timer');
     this.fail({ kind: 'timer', node, wanted }, 'differs', at);
   }
 }
 
 /** Returns whether two lists have the same strings in the same order. */
-export function isSame(some: readonly string[], others: readonly string[]): boolean {
+export function isSameList(some: readonly string[], others: readonly string[]): boolean {
   return some.length === others.length && some.every((each, i) => each === others[i]);
 }

@@ -1,10 +1,10 @@
 /** Builds the cluster that a spec test starts with, from a short description of each node's log, term and vote. */
 import type { Entry, NodeId, RaftOptions, Term } from '../../raft/types.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
-import { LIST } from '../judgedRun.ts';
+import { TEST_LIST_KEY } from '../judgedRun.ts';
 
 /** The initial state of the nodes in a spec test. */
-export interface SmallStart {
+export interface SpecTestSetup {
   /** The number of nodes. Defaults to the number of logs, and at least three. */
   readonly size?: number;
   /** Each node's log as the terms of its entries, starting with S1. */
@@ -17,7 +17,7 @@ export interface SmallStart {
 }
 
 /** The fixed network latency in spec tests. */
-export const LATENCY_MS = 10;
+export const SPEC_TEST_LATENCY_MS = 10;
 
 /** Returns the command of a prepared entry: a letter for its index and then its term, such as `b2`. */
 function preparedCommand(index: number, term: Term): string {
@@ -25,15 +25,26 @@ function preparedCommand(index: number, term: Term): string {
 }
 
 /** Returns the commands in a prepared log with these terms. For example, `[1, 2]` gives `['a1', 'b2']`. */
-export function commandsOf(terms: readonly Term[]): string[] {
+export function preparedCommandsOf(terms: readonly Term[]): string[] {
   return terms.map((term, i) => preparedCommand(i + 1, term));
 }
 
 /** Expands a spec test's description of its cluster into a full run setup. */
-export function setupOf({ logs = [], size = Math.max(3, logs.length), term, terms = {}, votes = {}, options }: SmallStart): RunSetup {
+export function buildRunSetup({
+  logs = [],
+  size = Math.max(3, logs.length),
+  term,
+  terms = {},
+  votes = {},
+  options,
+}: SpecTestSetup): RunSetup {
   // The timeouts are so long that timers fire only when the test triggers them.
   const cluster = freshCluster(size, { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 10_000, noOpOnElection: false, ...options });
-  const entry = (its: Term, i: number): Entry => ({ index: i + 1, term: its, command: { append: [LIST, preparedCommand(i + 1, its)] } });
+  const entry = (entryTerm: Term, i: number): Entry => ({
+    index: i + 1,
+    term: entryTerm,
+    command: { append: [TEST_LIST_KEY, preparedCommand(i + 1, entryTerm)] },
+  });
   const common = term ?? Math.max(0, ...logs.flat());
   const nodes = cluster.nodes.map((node, i) => ({
     ...node,
@@ -44,7 +55,7 @@ export function setupOf({ logs = [], size = Math.max(3, logs.length), term, term
   return {
     seed: 1,
     cluster: { ...cluster, nodes },
-    network: { ...defaultNetwork, latencyMs: [LATENCY_MS, LATENCY_MS] },
+    network: { ...defaultNetwork, latencyMs: [SPEC_TEST_LATENCY_MS, SPEC_TEST_LATENCY_MS] },
     disk: defaultDisk,
   };
 }

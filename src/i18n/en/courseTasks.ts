@@ -1,6 +1,6 @@
 /** Defines the task text and hints for each step of the course "Write Raft". In these texts, backticks mark code. */
 import type { CourseStepId } from '../../grader/course/courseSteps.ts';
-import type { JudgedStage } from '../../grader/testList.ts';
+import type { CoursePart } from '../../grader/testList.ts';
 
 /** The instructions for one step of the course. `section` cites the Raft paper. */
 export interface StepTask {
@@ -11,7 +11,7 @@ export interface StepTask {
 }
 
 /** A one-line summary of each part of the course. */
-export const stageTasks: Readonly<Record<JudgedStage, { readonly about: string }>> = {
+export const stageTasks: Readonly<Record<CoursePart, { readonly about: string }>> = {
   stand: { about: 'Ask for votes, and count them.' },
   vote: { about: 'Give one vote a term, to a log that is up to date.' },
   copy: { about: 'Take a command, copy it to all nodes, and apply it.' },

@@ -1,11 +1,11 @@
 /** Explains the grader's remarks. A remark means that user code deviates from the paper in a way that doesn't fail the test. */
-import type { OwnTestId } from '../../grader/testList.ts';
+import type { GraderTestId } from '../../grader/testList.ts';
 import type { TestMismatch } from '../../grader/testVerdict.ts';
 
 const FORGETS_MATCH = 'The commit only waits until S1 confirms the entry again.';
 
 /** The consequence of the deviation, for each test that can pass with a remark. */
-const remarkWords: Readonly<Partial<Record<OwnTestId, string>>> = {
+const remarkWords: Readonly<Partial<Record<GraderTestId, string>>> = {
   standsOnTimeout: 'Terms only have to grow. Tests that need two candidates in one term may be skipped.',
   mayAskAgain: 'At worst, a lost answer costs one more election.',
   voteRestartsTimer: 'A voter may stand before it hears the winner, which costs one more election.',
@@ -21,7 +21,7 @@ const remarkWords: Readonly<Partial<Record<OwnTestId, string>>> = {
 };
 
 /** Explains why a deviation from the paper doesn't fail the test. Null if there is no explanation for this test. */
-export function remarkReason(test: OwnTestId, mismatch: TestMismatch): string | null {
+export function remarkReason(test: GraderTestId, mismatch: TestMismatch): string | null {
   if (mismatch.kind !== 'property') return remarkWords[test] ?? null;
   const isEarlyRequest = mismatch.violation.detail.kind === 'voteNotDurable';
   return isEarlyRequest ? 'That is safe as long as it doesn’t lead before its vote is on disk.' : 'No data depends on that.';

@@ -1,5 +1,5 @@
 /** Defines the title and description of every test that grades user code. */
-import type { OwnTestId, SentenceId } from '../../grader/testList.ts';
+import type { GraderTestId, SpecTestId } from '../../grader/testList.ts';
 
 type SentenceWords = readonly [title: string, why: string, ...scenes: string[]];
 
@@ -7,7 +7,7 @@ type SentenceWords = readonly [title: string, why: string, ...scenes: string[]];
  * The text of each spec test: its title, the reason for the rule that it tests, and then a description of each test case. The
  * last description also applies to all further cases.
  */
-export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
+export const sentenceWords: Readonly<Record<SpecTestId, SentenceWords>> = {
   standsOnTimeout: [
     'A node that hears no leader stands in the next term.',
     'Every election has a term of its own, so that its votes can’t be mixed up with earlier ones.',
@@ -458,7 +458,7 @@ export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
 };
 
 /** Descriptions of the tests that aren't spec tests. For a test of the MIT lab, the description is shown after the test's name. */
-export const longTestWords: Readonly<Record<Exclude<OwnTestId, SentenceId>, string>> = {
+export const longTestWords: Readonly<Record<Exclude<GraderTestId, SpecTestId>, string>> = {
   InitialElection: 'one leader, and it stays',
   ReElection: 'a leader is cut off, and another leads',
   ManyElections: 'four of seven are enough, nine times over',

@@ -3,18 +3,18 @@
  * observed, how severe that is, and the overall score.
  */
 import { grouped } from '../../base/numberText.ts';
-import { isSentence, type JudgedStage, type OwnTestId } from '../../grader/testList.ts';
+import { isSpecTest, type CoursePart, type GraderTestId } from '../../grader/testList.ts';
 import {
-  type CodeHarm,
-  type CodeJudgement,
-  type FormatDifference,
-  type LogEnd,
-  tallyOf,
+  type FindingSeverity,
+  type CodeGradeResult,
+  type MessageFormatDifference,
+  type LastLogPosition,
+  tallyVerdicts,
   type TestFinding,
   type TestMismatch,
   type TestTally,
   type TestVerdict,
-  type UnfitReason,
+  type TestSkipReason,
 } from '../../grader/testVerdict.ts';
 import type { NodeId, Role } from '../../raft/types.ts';
 import { joined, say, type Text } from '../text.ts';
@@ -25,8 +25,8 @@ import { longTestWords, sentenceWords } from './ownTestTitles.ts';
 import { slipSentence } from './slips.ts';
 import { violation } from './violations.ts';
 
-function title(test: OwnTestId): string {
-  if (isSentence(test)) return sentenceWords[test][0];
+function title(test: GraderTestId): string {
+  if (isSpecTest(test)) return sentenceWords[test][0];
   return /^[A-Z]/.test(test) ? `${test}: ${longTestWords[test]}.` : longTestWords[test];
 }
 
@@ -38,7 +38,7 @@ function voteFor(id: NodeId | null): Text {
   return id === null ? say`no vote` : say`a vote for ${node(id)}`;
 }
 
-function logEnd(id: NodeId, end: LogEnd): Text {
+function logEnd(id: NodeId, end: LastLogPosition): Text {
   return end.index === 0 ? say`${node(id)}’s log is empty.` : say`${node(id)}’s log ends with entry ${end.index}, from ${term(end.term)}.`;
 }
 
@@ -64,7 +64,7 @@ const limits = {
   logBytes: (amount: number) => `${grouped(amount)} bytes of log`,
 };
 
-const unfitReasons: Readonly<Record<UnfitReason, string>> = {
+const unfitReasons: Readonly<Record<TestSkipReason, string>> = {
   refusedPreVote: 'asks for pre-votes and doesn’t get a majority, so it never becomes the candidate that this test needs',
   skipsTerms: 'skips terms when it stands, so the nodes aren’t in the terms that this test needs',
   stepsDown: 'steps down when no majority answers, and this test needs it to go on leading',
@@ -76,7 +76,7 @@ const unfitReasons: Readonly<Record<UnfitReason, string>> = {
 
 const MOST_FIELDS = 5;
 
-function formatReasons({ fields, preVotes }: FormatDifference): Text[] {
+function formatReasons({ fields, preVotes }: MessageFormatDifference): Text[] {
   const names = [...fields.slice(0, MOST_FIELDS).map((name) => clip(name, 24)), ...(fields.length > MOST_FIELDS ? ['…'] : [])];
   return [
     ...(fields.length > 0 ? [say`Your messages have fields that our nodes neither send nor read (${names.join(', ')}).`] : []),
@@ -172,7 +172,7 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
 };
 
 /** A label for each severity. A label claims only what this one run has shown. */
-const harmNames: Readonly<Record<CodeHarm, string>> = {
+const harmNames: Readonly<Record<FindingSeverity, string>> = {
   differs: 'Differs from the paper, with no harm in this run',
   noProgress: 'Makes no progress in this run',
   unsafe: 'Breaks a safety property in this run',
@@ -209,7 +209,7 @@ export interface FindingText {
 /** Returns the `why` of a finding. A rule's reason describes what breaking it can cause, so it is given only for a failure. */
 function whyOf({ test, status }: TestVerdict, { mismatch, isEarly }: TestFinding): string | null {
   if (status === 'passed') return remarkReason(test, mismatch);
-  if (status !== 'failed' || !isSentence(test) || isEarly === true || mismatch.kind === 'stopped') return null;
+  if (status !== 'failed' || !isSpecTest(test) || isEarly === true || mismatch.kind === 'stopped') return null;
   return `Why the rule is there: ${sentenceWords[test][1]}`;
 }
 
@@ -218,7 +218,7 @@ function findingText(verdict: TestVerdict): FindingText | null {
   if (finding === null) return null;
   const { mismatch, scene, broke } = finding;
   const [should, did] = (contrasts[mismatch.kind] as (of: TestMismatch) => Contrast)(mismatch);
-  const [, , ...scenes] = isSentence(test) ? sentenceWords[test] : [];
+  const [, , ...scenes] = isSpecTest(test) ? sentenceWords[test] : [];
   const early =
     status === 'skipped' ? 'The run doesn’t get to this test’s question.' : 'Something goes wrong before this test gets to its question.';
   const happens = finding.isEarly === true ? early : (scenes[Math.min(scene, scenes.length - 1)] ?? '');
@@ -231,7 +231,7 @@ function findingText(verdict: TestVerdict): FindingText | null {
   };
 }
 
-const worstHarms: Readonly<Record<CodeHarm, string>> = {
+const worstHarms: Readonly<Record<FindingSeverity, string>> = {
   differs: 'The code differs from the paper, but none of these runs lost data or got stuck.',
   noProgress: 'In at least one run the cluster makes no progress.',
   unsafe: 'A safety property breaks, which can lead to lost or wrong data.',
@@ -245,7 +245,7 @@ function caveats({ remarks, skipped }: TestTally): string[] {
 
 /** Counts tests by status: `all 12 pass`, `11 pass, 1 remark, 1 skipped`, `9 pass, 1 fails, 2 wait`. */
 function counts(verdicts: readonly TestVerdict[]): string {
-  const tally = tallyOf(verdicts);
+  const tally = tallyVerdicts(verdicts);
   const { passed, failed, waiting, leftOut } = tally;
   if (passed === verdicts.length && passed > 1 && tally.remarks === 0) return `all ${passed} pass`;
   const parts = [
@@ -259,7 +259,7 @@ function counts(verdicts: readonly TestVerdict[]): string {
 
 /** Formats the score as a sentence: `All 94 tests pass.`, `89 tests pass, 2 remarks, 5 skipped.`, `54 of 94 tests pass.` */
 function score(verdicts: readonly TestVerdict[]): string {
-  const tally = tallyOf(verdicts);
+  const tally = tallyVerdicts(verdicts);
   const { passed, failed, waiting } = tally;
   const asked = passed + failed + waiting;
   if (asked === 0) return 'No test applies, so nothing was checked.';
@@ -270,8 +270,8 @@ function score(verdicts: readonly TestVerdict[]): string {
 }
 
 /** Summarises how many tests pass, the most severe finding, and what wasn't tested. */
-function summary({ verdicts, worst }: Pick<CodeJudgement, 'verdicts' | 'worst'>): string {
-  const { failed, waiting, leftOut } = tallyOf(verdicts);
+function summary({ verdicts, worst }: Pick<CodeGradeResult, 'verdicts' | 'worst'>): string {
+  const { failed, waiting, leftOut } = tallyVerdicts(verdicts);
   const applying = verdicts.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
   const finding = worst?.finding ?? null;
   const unjudged = verdicts.filter((each) => each.finding?.mismatch.kind === 'otherFormat').length;
@@ -301,6 +301,6 @@ export const ownTests = {
     disk: 'Disk',
     snapshots: 'Snapshots',
     holdOut: 'Hold out',
-  } satisfies Record<JudgedStage, string>,
+  } satisfies Record<CoursePart, string>,
   noSnapshots: 'left out, since the code has no onSnapshot',
 };

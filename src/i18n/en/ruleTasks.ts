@@ -2,7 +2,7 @@
  * Defines the text of the twenty "One rule" exercises, in each of which the student implements a single rule of Raft as a small
  * function.
  */
-import type { ExerciseRule } from '../../grader/rules/ruleExercises.ts';
+import type { ExerciseRuleName } from '../../grader/rules/ruleExercises.ts';
 import type { Json } from '../../trace/scenario.ts';
 
 /** The text of one exercise: its instructions, parameter descriptions, hints and common mistakes. */
@@ -43,7 +43,7 @@ const occasions: Readonly<Record<string, string>> = {
   voteRefused: 'has just refused a candidate',
 };
 
-export const ruleTasks: Readonly<Record<ExerciseRule, RuleTask>> = {
+export const ruleTasks: Readonly<Record<ExerciseRuleName, RuleTask>> = {
   quorumSize: {
     name: 'Majority',
     question: 'How many nodes are a majority?',

@@ -3,12 +3,12 @@
  * homework in which students submit code.
  */
 import { grouped } from '../../base/numberText.ts';
-import { stepsOfStage } from '../../grader/course/courseSteps.ts';
-import type { RuleHunt, RuleScene } from '../../grader/rules/judgeRule.ts';
+import { stepsOfPart } from '../../grader/course/courseSteps.ts';
+import type { RuleFuzzProgress, RuleExampleRun } from '../../grader/rules/judgeRule.ts';
 import type { RuleCase } from '../../grader/rules/ruleCases.ts';
-import type { SeenIn } from '../../grader/rules/ruleExercises.ts';
-import type { AskedCase } from '../../grader/rules/ruleHarm.ts';
-import { type JudgedStage, judgedStages } from '../../grader/testList.ts';
+import type { RealBugReference } from '../../grader/rules/ruleExercises.ts';
+import type { ObservedRuleCall } from '../../grader/rules/ruleHarm.ts';
+import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import type { TestTally } from '../../grader/testVerdict.ts';
 import type { RequestOp } from '../../raft/types.ts';
 import type { CodeRow } from '../../session/homework/codeBatch.ts';
@@ -27,7 +27,7 @@ import { slipSentence } from './slips.ts';
 
 const request = (op: RequestOp): string => requestNouns[op];
 
-const harms: Sentences<NonNullable<RuleScene['harm']>> = {
+const harms: Sentences<NonNullable<RuleExampleRun['harm']>> = {
   broken: ({ violation }) => say`In this run that breaks ${violation.property}.`,
   stopped: (harm) => say`In this run ${node(harm.node)} can’t go on with that answer, and stops.`,
   endless: () => say`In this run the nodes answer each other without end.`,
@@ -37,7 +37,7 @@ const harms: Sentences<NonNullable<RuleScene['harm']>> = {
   hunted: ({ found }) => harmText(found),
 };
 
-function harmOfRule({ harm }: RuleScene, hunted: RuleHunt | null): Text {
+function harmOfRule({ harm }: RuleExampleRun, hunted: RuleFuzzProgress | null): Text {
   if (harm !== null) return told(harms, harm);
   if (hunted?.isOver !== true) return say`Looking for a run in which that does harm: ${grouped(hunted?.runs ?? 0)} tried.`;
   if (hunted.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the paper’s rule.`;
@@ -133,8 +133,8 @@ const rowVerdict = (row: CodeRow): string => (isCounted(row) ? rowVerdicts[row.v
 const rowName = ({ name, row }: CodeRow): string => name ?? `row ${row}`;
 const rowTests = ({ verdict }: CodeRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
 const columns = { row: 'row', name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };
-const asked = (stage: JudgedStage): string =>
-  stage === 'holdOut' ? 'A whole Raft' : `Stage ${judgedStages.indexOf(stage) + 1}: ${ownTests.stages[stage]}`;
+const asked = (stage: CoursePart): string =>
+  stage === 'holdOut' ? 'A whole Raft' : `Stage ${courseParts.indexOf(stage) + 1}: ${ownTests.stages[stage]}`;
 
 export const write = {
   title: 'Write Raft',
@@ -212,7 +212,7 @@ export const write = {
 
   rule: {
     place: (number: number, of: number) => `rule ${number} of ${of}`,
-    inHand: (at: AskedCase | null) => (at === null ? 'What a node has in hand' : `What ${at.node} has in hand at event ${at.event}`),
+    inHand: (at: ObservedRuleCall | null) => (at === null ? 'What a node has in hand' : `What ${at.node} has in hand at event ${at.event}`),
     /** Used in place of a node's name for a test case that isn't from the run on the stage. */
     aNode: 'A node',
     how: 'Write the function’s body. The nodes on the stage run it while you type.',
@@ -230,21 +230,21 @@ export const write = {
     harm: harmOfRule,
     seenIn: (count: number) =>
       `${count === 1 ? 'This very mistake was made before' : `${capital(inWords(count))} real systems had this very mistake`}`,
-    source: ({ where, when }: SeenIn) => [when && `${MONTHS[when[1] - 1]} ${when[0]}`, where].filter(Boolean).join(', '),
+    source: ({ where, when }: RealBugReference) => [when && `${MONTHS[when[1] - 1]} ${when[0]}`, where].filter(Boolean).join(', '),
   },
 
   homework: {
     detail: 'Students write the code in their browser, and send it back in a link. Nothing is uploaded.',
     what: 'what they write',
     asked,
-    gets: (stage: JudgedStage) =>
+    gets: (stage: CoursePart) =>
       stage === 'holdOut'
         ? 'They get a file with empty functions. It has to pass all tests, the MIT lab’s among them. Snapshots are optional.'
         : `They get a whole Raft with this stage’s gaps, and no hints. ${stageTasks[stage].about}`,
-    toDo: (stage: JudgedStage) =>
+    toDo: (stage: CoursePart) =>
       stage === 'holdOut'
         ? 'Write the empty functions, from Figure 2 of the paper. Snapshots are optional.'
-        : stepsOfStage(stage)
+        : stepsOfPart(stage)
             .map(({ id }) => stepTasks[id].text)
             .join('\n'),
     label: 'Homework',

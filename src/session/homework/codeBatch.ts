@@ -1,5 +1,5 @@
 /** Parses a whole class's answers to a coding task, and flags identical code. No code is executed here; codeGrading.ts does that. */
-import { bareCode, solutionOfStage } from '../../grader/course/stepTexts.ts';
+import { stripCommentsAndSpace, referenceSourceOfPart } from '../../grader/course/stepTexts.ts';
 import { kindOf } from '../links/link.ts';
 import { LinkDefect } from '../links/linkContents.ts';
 import { findAnswers, type Handed, type NoVerdict } from './batch.ts';
@@ -56,12 +56,12 @@ export function codeBatchOf(text: string, given: CodeTask | null): CodeBatch | n
   const rows = handed.map(rowOf);
   const task = given ?? linked[0] ?? commonest(rows.flatMap(({ answer }) => (answer === null ? [] : [answer.task])));
   if (task === null) return null;
-  const first = new Map<string, string | null>([[bareCode(solutionOfStage(task.stage)), null]]);
+  const first = new Map<string, string | null>([[stripCommentsAndSpace(referenceSourceOfPart(task.stage)), null]]);
   const compared = (row: CodeRow): CodeRow => {
     const { answer, name } = row;
     if (answer === null) return row;
     if (keyOf(answer.task) !== keyOf(task)) return { ...row, verdict: { kind: 'otherTask', title: answer.task.title } };
-    const bare = bareCode(answer.code);
+    const bare = stripCommentsAndSpace(answer.code);
     const as = first.get(bare);
     if (as === undefined) first.set(bare, name);
     // A student who submits twice has not copied.

@@ -9,8 +9,8 @@
  * The tests run first with the seed of the student's editor and, if they pass, again with the teacher's seed. An inconclusive
  * attempt, such as a timeout, is repeated once with longer deadlines.
  */
-import type { AnswerOrder, GraderOrder, GraderReport } from '../../grader/grading/gradingProtocol.ts';
-import type { JudgeRequest } from '../../grader/testVerdict.ts';
+import type { SubmissionThreadMessage, GraderThreadMessage, GraderReport } from '../../grader/grading/gradingProtocol.ts';
+import type { GradeRequest } from '../../grader/testVerdict.ts';
 import type { SandboxThread, ThreadListener } from '../sandbox/sandboxThread.ts';
 import { type CodeGrade, NOT_JUDGED } from './codeGrade.ts';
 import { type CodeTask, requestOfTask, resultOf } from './codeHomework.ts';
@@ -111,12 +111,12 @@ function tryOnce(task: CodeTask, code: string, { start, seed, signal }: GradingO
 }
 
 interface GradingThreads {
-  answer(order: AnswerOrder): Promise<unknown>;
-  grader(order: GraderOrder): Promise<GraderReport | null>;
+  answer(order: SubmissionThreadMessage): Promise<unknown>;
+  grader(order: GraderThreadMessage): Promise<GraderReport | null>;
 }
 
 /** Runs the tests once. The code's thread produces the next batch while the grader checks the previous one. */
-async function gradeWith({ answer, grader }: GradingThreads, { stage }: CodeTask, request: JudgeRequest): Promise<CodeGrade> {
+async function gradeWith({ answer, grader }: GradingThreads, { stage }: CodeTask, request: GradeRequest): Promise<CodeGrade> {
   let [batch] = await Promise.all([answer(request), grader(request)]);
   for (;;) {
     if (typeof batch !== 'string' || batch === '') throw new Error('The code’s thread stopped before the tests’ end.');

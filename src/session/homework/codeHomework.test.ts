@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
-import { solutionOfStage, startOfStage } from '../../grader/course/stepTexts.ts';
+import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepTexts.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { LinkDefect } from '../links/linkContents.ts';
 import { judgeAll } from './batch.ts';
@@ -9,7 +9,7 @@ import { type CodeTask, readCodeAnswer, readCodeTask, resultOf, writeCodeAnswer,
 import { saveGrades, underTerms, withSavedGrades } from './savedGrades.ts';
 
 const task: CodeTask = { title: 'Votes', text: 'Until Friday.', stage: 'vote' };
-const own = startOfStage('vote');
+const own = starterSourceOfPart('vote');
 const link = (name: string, code = own, to = task): string => `https://example.org/${writeCodeAnswer({ task: to, name, code })}`;
 
 it('holds a task and an answer whole, and says when a link was cut', () => {
@@ -25,7 +25,7 @@ describe('many answers', () => {
       'name,link',
       `Ann,${link('Ann')}`,
       `Ben,${link('Ann', `// Ben's\n${own.replaceAll('  ', '\t')}`)}`,
-      `Cy,${link('Cy', solutionOfStage('vote'))}`,
+      `Cy,${link('Cy', referenceSourceOfPart('vote'))}`,
       `Di,${link('Di', own, { ...task, stage: 'stand' })}`,
       `Ed,${link('Ed').slice(0, -20)}`,
       'Flo,',
@@ -61,7 +61,7 @@ describe('many answers', () => {
 
 it('passes no stage whose work was taken out', () => {
   const passed: TestVerdict = { test: 'keepsVote', status: 'passed', finding: null };
-  const saving = solutionOfStage('disk');
+  const saving = referenceSourceOfPart('disk');
   expect(resultOf('disk', saving, [passed]).kind).toBe('passed');
   expect(resultOf('disk', saving.replace('export const savesByHand', '// $&'), [passed]).kind).toBe('evades');
   expect(resultOf('snapshots', own, [{ ...passed, status: 'skipped' }]).kind).toBe('evades');

@@ -5,9 +5,9 @@
  * In version 1 of the link format, a task is `[title, text, stage]` and an answer is `[task, name, lines of code]`. An answer
  * contains no grade; whoever opens it grades the code again.
  */
-import { savesByHand } from '../../grader/course/stepTexts.ts';
-import { type JudgedStage, judgedStages } from '../../grader/testList.ts';
-import { type JudgeRequest, tallyOf, type TestVerdict } from '../../grader/testVerdict.ts';
+import { declaresManualSave } from '../../grader/course/stepTexts.ts';
+import { type CoursePart, courseParts } from '../../grader/testList.ts';
+import { type GradeRequest, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
 import { readCodeText } from '../../scenarios/decode/readSetup.ts';
 import { type DocumentValue, readFilled, readText, readWord } from '../../scenarios/decode/reader.ts';
 import { packLink, unpackLink } from '../links/link.ts';
@@ -19,7 +19,7 @@ export interface CodeTask {
   /** The teacher's instructions. */
   readonly text: string;
   /** The part of the Write Raft course to implement. The last part means a complete Raft. */
-  readonly stage: JudgedStage;
+  readonly stage: CoursePart;
 }
 
 export interface CodeAnswer {
@@ -35,7 +35,7 @@ function taskIn(place: DocumentValue): CodeTask {
   return {
     title: readFilled(at(0, 'title'), 'a title', TITLE_MAX),
     text: readText(at(1, 'text'), 'what there is to do', TEXT_MAX),
-    stage: readWord(at(2, 'stage'), judgedStages),
+    stage: readWord(at(2, 'stage'), courseParts),
   };
 }
 
@@ -67,7 +67,7 @@ export function readCodeAnswer(hash: string): CodeAnswer {
 }
 
 /** Builds the request that runs the task's tests with `source` on every node. */
-export function requestOfTask({ stage }: CodeTask, text: string): JudgeRequest {
+export function requestOfTask({ stage }: CodeTask, text: string): GradeRequest {
   return { code: { text }, ...(stage !== 'holdOut' && { stages: [stage] }) };
 }
 
@@ -91,12 +91,12 @@ export type CodeResult =
   | { readonly kind: 'stuck' };
 
 /** Combines the verdicts of individual tests into one result. Both the course and homework use it. */
-export function resultOf(stage: JudgedStage, text: string, verdicts: readonly TestVerdict[]): CodeResult {
+export function resultOf(stage: CoursePart, text: string, verdicts: readonly TestVerdict[]): CodeResult {
   const asked = verdicts.filter(({ status }) => status !== 'skipped');
-  if (stage === 'disk' && !savesByHand(text)) return { kind: 'evades', stage };
+  if (stage === 'disk' && !declaresManualSave(text)) return { kind: 'evades', stage };
   if (stage === 'snapshots' && asked.length === 0) return { kind: 'evades', stage };
   const open = asked.filter(({ status }) => status !== 'passed');
   const first = open.find(({ status }) => status === 'failed') ?? open[0] ?? null;
-  const { passed, skipped, leftOut } = tallyOf(verdicts);
+  const { passed, skipped, leftOut } = tallyVerdicts(verdicts);
   return { kind: first === null && asked.length > 0 ? 'passed' : 'notYet', passed, of: asked.length, first, skipped, leftOut };
 }

@@ -4,9 +4,9 @@
  */
 import type { Pieces } from '../../base/pieces.ts';
 import { reportOf } from '../../base/assert.ts';
-import { judgeCode } from '../../grader/judgeCode.ts';
-import { judgeRule, type RuleRequest } from '../../grader/rules/judgeRule.ts';
-import type { JudgeRequest } from '../../grader/testVerdict.ts';
+import { gradeUserCode } from '../../grader/judgeCode.ts';
+import { gradeRule, type RuleGradeRequest } from '../../grader/rules/judgeRule.ts';
+import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { findAgainJob, huntJob } from './huntJob.ts';
 import { checkUserCode } from '../../userCode/runCode.ts';
 
@@ -25,10 +25,10 @@ export const jobTable = {
     yield null;
     return checkUserCode(text, rule);
   },
-  judge: (request: JudgeRequest) => judgeCode(request),
+  judge: (request: GradeRequest) => gradeUserCode(request),
   hunt: huntJob,
   findAgain: findAgainJob,
-  rule: (request: RuleRequest) => judgeRule(request),
+  rule: (request: RuleGradeRequest) => gradeRule(request),
 } satisfies Readonly<Record<string, SandboxJob>>;
 
 export type JobName = keyof typeof jobTable;

@@ -16,7 +16,7 @@ import { allowCode } from '../../hosts/nodeProgram.ts';
 import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
 import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import * as replayFind from '../../fuzzer/replayFind.ts';
-import { judgeCode } from '../../grader/judgeCode.ts';
+import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
@@ -77,7 +77,8 @@ it('a kept test doesn’t pass when linearizability is undecided', () => {
   allowCode(createUserCodeProgram);
   const scenario = { version: 1, cluster: { nodes: ['S1', 'S2'] }, steps: [{ campaign: 'S1' }, { run: 100 }] } as const;
   const kept = [{ name: 'Kept', find: { scenario, wait: null, property: 'Linearizability' } }];
-  const statuses = (): string[] => finish(judgeCode({ code: { text: WHOLE_RAFT }, stages: [], kept })).verdicts.map(({ status }) => status);
+  const statuses = (): string[] =>
+    finish(gradeUserCode({ code: { text: WHOLE_RAFT }, stages: [], kept })).verdicts.map(({ status }) => status);
   expect(statuses()).toEqual(['passed']);
   giveUpLinearizability();
   expect(statuses()).toEqual(['skipped']);

@@ -2,11 +2,11 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { serveAnswer } from '../../grader/grading/answerSide.ts';
-import { serveGrader } from '../../grader/grading/graderSide.ts';
+import { createSubmissionHandler } from '../../grader/grading/answerSide.ts';
+import { createGraderHandler } from '../../grader/grading/graderSide.ts';
 import type { GraderReport } from '../../grader/grading/gradingProtocol.ts';
-import { asJavaScript, judgeCode } from '../../grader/judgeCode.ts';
-import { type JudgeRequest, tallyOf } from '../../grader/testVerdict.ts';
+import { javaScriptInspector, gradeUserCode } from '../../grader/judgeCode.ts';
+import { type GradeRequest, tallyVerdicts } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { UserCodeRun, editReferenceRaft } from '../../userCode/code.testkit.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
@@ -21,8 +21,8 @@ import { laterStyles, rightRafts, styles } from './rightRafts.ts';
 const TWO_VOTES = editReferenceRaft('&& isFree', '');
 
 /** `forge` changes each batch on its way. The grader is given no code at all. */
-function graded(request: JudgeRequest, forge = (batch: string) => batch): GraderReport {
-  const [answer, grader] = [serveAnswer(), serveGrader()];
+function graded(request: GradeRequest, forge = (batch: string) => batch): GraderReport {
+  const [answer, grader] = [createSubmissionHandler(), createGraderHandler()];
   grader({ ...request, code: { text: '' } });
   for (let batch = answer(request); batch !== ''; batch = answer(null)) {
     const report = grader(forge(batch));
@@ -34,9 +34,9 @@ function graded(request: JudgeRequest, forge = (batch: string) => batch): Grader
 const statuses = (report: GraderReport | ReturnType<typeof direct>): string[] =>
   'verdicts' in report ? report.verdicts.map(({ test, status }) => `${test} ${status}`) : [];
 
-function direct(request: JudgeRequest) {
+function direct(request: GradeRequest) {
   allowCode(createUserCodeProgram);
-  return finish(judgeCode(request, { ...asJavaScript, lens: null }));
+  return finish(gradeUserCode(request, { ...javaScriptInspector, lens: null }));
 }
 
 describe('the grader, without the code', () => {
@@ -55,7 +55,7 @@ describe('the grader, without the code', () => {
       ([name]) => name === 'two votes',
     ),
   )('gives the editor’s verdicts: %s', { timeout: 120_000 }, (_, text) => {
-    const request: JudgeRequest = {
+    const request: GradeRequest = {
       code: { text },
       quick: true,
       seed: 20_240,
@@ -97,7 +97,7 @@ describe('one answer', () => {
   /** The answer's thread of the first `silent` tries never replies. */
   function threads(silent = 0): GradingOptions['start'] & { alive: number; tries: number } {
     const start: GradingOptions['start'] = (role, listener) => {
-      const serve = role === 'answer' ? serveAnswer() : serveGrader();
+      const serve = role === 'answer' ? createSubmissionHandler() : createGraderHandler();
       const isSilent = role === 'answer' && (counted.tries += 1) <= silent;
       counted.alive += 1;
       return { send: (order) => isSilent || listener.hear({ reply: serve(order as never) }), end: () => void (counted.alive -= 1) };
@@ -147,12 +147,12 @@ it('seed 271246: a repeated command right after an entry that the code doesn’t
 
 fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t cover', () => {
   const code = laterStyles['hashicorpLike'] ?? expect.unreachable();
-  const request: JudgeRequest = { code: { text: code }, stages: ['repair', 'snapshots'] };
+  const request: GradeRequest = { code: { text: code }, stages: ['repair', 'snapshots'] };
   const report = graded(request);
   const verdicts = 'verdicts' in report ? report.verdicts : expect.unreachable();
   const link = writeCodeAnswer({ task: { title: 'Task', text: '', stage: 'holdOut' }, name: 'Ann', code });
   const row = { ...(codeBatchOf(link, null)?.rows[0] ?? expect.unreachable()), verdict: resultOf('holdOut', code, verdicts) };
-  const { skipped } = tallyOf(direct(request).verdicts);
+  const { skipped } = tallyVerdicts(direct(request).verdicts);
   expect(skipped).toBeGreaterThan(1);
   const note = `${skipped} tests skipped; 12 tests of snapshots left out`;
   expect([row.verdict.kind, write.homework.note(row)]).toEqual(['passed', note]);

@@ -4,11 +4,11 @@ import { finish } from '../../base/pieces.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
-import { judgeCode } from '../../grader/judgeCode.ts';
-import { unsteadiness } from '../../grader/lab/playLab.ts';
-import { scenesOf } from '../../grader/specTests/judgeSentences.ts';
-import { type JudgedStage, judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../../grader/testList.ts';
-import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../grader/testVerdict.ts';
+import { gradeUserCode } from '../../grader/judgeCode.ts';
+import { checkDeterminism } from '../../grader/lab/playLab.ts';
+import { specCasesByTest } from '../../grader/specTests/judgeSentences.ts';
+import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, coursePartOfTest } from '../../grader/testList.ts';
+import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
@@ -23,10 +23,10 @@ import { commonMistakes, subtleMistakes, type WrongRaft } from './wrongRafts.ts'
 
 allowCode(createUserCodeProgram);
 
-const judged = (text: string, more: Partial<JudgeRequest> = {}): CodeJudgement =>
-  finish(judgeCode({ code: { text }, quick: true, ...more }));
-const failed = ({ verdicts }: CodeJudgement): TestVerdict[] => verdicts.filter(({ status }) => status === 'failed');
-const notPassed = ({ verdicts }: CodeJudgement): string[] =>
+const judged = (text: string, more: Partial<GradeRequest> = {}): CodeGradeResult =>
+  finish(gradeUserCode({ code: { text }, quick: true, ...more }));
+const failed = ({ verdicts }: CodeGradeResult): TestVerdict[] => verdicts.filter(({ status }) => status === 'failed');
+const notPassed = ({ verdicts }: CodeGradeResult): string[] =>
   verdicts.filter(({ status }) => status === 'failed' || status === 'waiting').map((each) => `${each.test}: ${said(each)}`);
 const mistake = (does: string): string => commonMistakes.find((each) => each.does === does)?.text ?? '';
 
@@ -36,8 +36,8 @@ function said(verdict: TestVerdict | undefined): string {
 }
 
 /** The stages after the one that tells a mistake can't come first, and are left out for speed. */
-function upToItsStage({ text, told }: WrongRaft): CodeJudgement {
-  return judged(text, { stages: judgedStages.slice(0, judgedStages.indexOf(stageOfTest(told)) + 1) });
+function upToItsStage({ text, told }: WrongRaft): CodeGradeResult {
+  return judged(text, { stages: courseParts.slice(0, courseParts.indexOf(coursePartOfTest(told)) + 1) });
 }
 
 describe('a right Raft is never condemned', () => {
@@ -79,7 +79,7 @@ describe('the first test that fails names the rule', () => {
 });
 
 fullOnly(test.each(Object.entries(laterWrong)))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
-  const verdicts = judgeCode({ code: { text } });
+  const verdicts = gradeUserCode({ code: { text } });
   let next = verdicts.next();
   while (next.done !== true && next.value?.status !== 'failed') next = verdicts.next();
   expect(next.done).toBe(false);
@@ -88,7 +88,7 @@ fullOnly(test.each(Object.entries(laterWrong)))('a Raft is caught that %s', { ti
 describe('a verdict', () => {
   const comparesLengths = mistake('compares only lengths');
   /** The quick tier runs only the stage that shows the mistake. */
-  const within = (stage: JudgedStage): Partial<JudgeRequest> => sweep({ stages: [stage] }, {});
+  const within = (stage: CoursePart): Partial<GradeRequest> => sweep({ stages: [stage] }, {});
 
   test('says what should have happened and what did, and names the line', () => {
     const [verdict, ...others] = failed(judged(comparesLengths, within('vote')));
@@ -140,7 +140,7 @@ describe('a verdict', () => {
   });
 
   test('is the same the second time', () => {
-    const judgement = (): CodeJudgement => judged(mistake('truncates always'), within('repair'));
+    const judgement = (): CodeGradeResult => judged(mistake('truncates always'), within('repair'));
     expect(judgement()).toEqual(judgement());
   });
 
@@ -181,7 +181,7 @@ test('state outside the node shows from a checkpoint, or in the second run', () 
       const outcome = core.step(node, input);
       return steps % 7 === 0 && input.kind === 'timer' ? { ...outcome, sendNow: [] } : outcome;
     };
-    return finish(unsteadiness({ program: { create: (start) => core.create(start), step } }))?.mismatch;
+    return finish(checkDeterminism({ program: { create: (start) => core.create(start), step } }))?.mismatch;
   };
   let shared = 0;
   expect(madeWith(new WeakMap())).toEqual({ kind: 'unsteady', made: 'fromCheckpoint' });
@@ -189,7 +189,7 @@ test('state outside the node shows from a checkpoint, or in the second run', () 
 });
 
 test('a stage has at most twelve sentences, and no sentence tells of a run that isn’t there', () => {
-  for (const stage of judgedStages) expect(sentencesOfStage[stage].length).toBeLessThanOrEqual(12);
+  for (const stage of courseParts) expect(specTestsByPart[stage].length).toBeLessThanOrEqual(12);
   for (const [id, words] of Object.entries(sentenceWords))
-    expect(words.length - 2, id).toBeLessThanOrEqual(scenesOf[id as SentenceId].length);
+    expect(words.length - 2, id).toBeLessThanOrEqual(specCasesByTest[id as SpecTestId].length);
 });

@@ -5,7 +5,7 @@ import { judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
 import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
-import { judgeCode } from '../../grader/judgeCode.ts';
+import { gradeUserCode } from '../../grader/judgeCode.ts';
 import * as lab from '../../grader/lab/playLab.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
@@ -22,9 +22,9 @@ function* giving<T>(result: T): Generator<never, T> {
 function tested(end: Partial<FuzzProgress>, quick = false): { status: string | undefined; printed: string } {
   const clean: FuzzProgress = { phase: 'done', runs: 10, incomplete: 0, unreproduced: 0, events: 1000, arms: [], counterexample: null };
   vi.spyOn(hunts, 'runFuzzer').mockReturnValue(giving({ ...clean, ...end }));
-  vi.spyOn(lab, 'playLab').mockImplementation(() => giving({ cluster: { remark: null }, finding: null } as never));
-  vi.spyOn(lab, 'unsteadiness').mockReturnValue(giving(null));
-  const judgement = finish(judgeCode({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], quick }));
+  vi.spyOn(lab, 'runLabTest').mockImplementation(() => giving({ cluster: { remark: null }, finding: null } as never));
+  vi.spyOn(lab, 'checkDeterminism').mockReturnValue(giving(null));
+  const judgement = finish(gradeUserCode({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], quick }));
   let printed = '';
   const wishes = { verbose: false, links: true };
   const report = new TestReport({ name: 'raft.js', text: '' }, wishes, (more) => void (printed += more));

@@ -4,11 +4,11 @@ import { finish } from '../../base/pieces.ts';
 import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
-import { judgeCode } from '../../grader/judgeCode.ts';
+import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { labTests } from '../../grader/lab/labTests.ts';
-import { playLab } from '../../grader/lab/playLab.ts';
-import type { JudgedStage, OwnTestId } from '../../grader/testList.ts';
-import { type CodeJudgement, tallyOf, type TestVerdict } from '../../grader/testVerdict.ts';
+import { runLabTest } from '../../grader/lab/playLab.ts';
+import type { CoursePart, GraderTestId } from '../../grader/testList.ts';
+import { type CodeGradeResult, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { resultOf } from '../../session/homework/codeHomework.ts';
@@ -20,14 +20,14 @@ import { commonMistakes, subtleMistakes } from './wrongRafts.ts';
 
 allowCode(createUserCodeProgram);
 
-const judged = (text: string, ...stages: JudgedStage[]): CodeJudgement => finish(judgeCode({ code: { text }, quick: true, stages }));
+const judged = (text: string, ...stages: CoursePart[]): CodeGradeResult => finish(gradeUserCode({ code: { text }, quick: true, stages }));
 const legal = (name: string): string => legalVariants[name] ?? expect.unreachable(name);
 const wrong = (name: string): string =>
   [...commonMistakes, ...subtleMistakes].find(({ does }) => does === name)?.text ?? expect.unreachable(name);
-const verdictOn = ({ verdicts }: CodeJudgement, id: OwnTestId): TestVerdict =>
+const verdictOn = ({ verdicts }: CodeGradeResult, id: GraderTestId): TestVerdict =>
   verdicts.find((each) => each.test === id) ?? expect.unreachable();
 
-function printed(judgement: CodeJudgement): string {
+function printed(judgement: CodeGradeResult): string {
   let text = '';
   const report = new TestReport({ name: 'raft.js', text: '' }, { verbose: true, links: false }, (more) => void (text += more));
   for (const verdict of judgement.verdicts) report.add(verdict);
@@ -56,7 +56,7 @@ describe('a harmless deviation is a remark', () => {
   )('%s', (name, stage, id) => {
     const judgement = judged(legal(name), stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'passed', finding: { harm: 'differs' } });
-    expect(tallyOf(judgement.verdicts)).toMatchObject({ remarks: 1, failed: 0, waiting: 0 });
+    expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ remarks: 1, failed: 0, waiting: 0 });
     expect(printed(judgement)).toMatch(/^ {2}! [^]*\n\d+ tests pass, 1 remark/m);
   });
 
@@ -70,7 +70,7 @@ describe('a harmless deviation is a remark', () => {
     ),
   )('in the lab: %s', (name, id) => {
     const code = { text: legal(name) };
-    expect(finish(playLab(labTests[id], { code, program: programOf({ bugs: [], code }) })).finding).toBeNull();
+    expect(finish(runLabTest(labTests[id], { code, program: programOf({ bugs: [], code }) })).finding).toBeNull();
   });
 
   test.each(
@@ -97,7 +97,7 @@ describe('a test that didn’t ask its question is no pass', () => {
       status: 'skipped',
       finding: { mismatch: { reason: 'refusedPreVote' } },
     });
-    const { passed, skipped, waiting } = tallyOf(judgement.verdicts);
+    const { passed, skipped, waiting } = tallyVerdicts(judgement.verdicts);
     expect([passed + skipped, waiting]).toEqual([judgement.verdicts.length, 0]);
     expect(printed(judgement)).toContain(`Vote: ${passed} pass, ${skipped} skipped\n`);
     expect(printed(judgement)).toContain(`\n${passed} tests pass, ${skipped} skipped.`);
@@ -135,15 +135,15 @@ describe('a test that didn’t ask its question is no pass', () => {
   test('one that waits for a stage that wasn’t asked for keeps the whole from passing', () => {
     const text = edited(styles.etcdLike, ['const voteGranted = mayVote &&', 'const voteGranted = false &&']);
     const judgement = judged(text, 'vote');
-    expect(tallyOf(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
+    expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
     expect(isPassed(judgement)).toBe(false);
     expect(resultOf('vote', text, judgement.verdicts).kind).toBe('notYet');
   });
 });
 
 describe('among our nodes, code with other messages', () => {
-  const amongOurs = (text: string, ...stages: JudgedStage[]): CodeJudgement =>
-    finish(judgeCode({ code: { text, nodes: ['S2'] }, quick: true, stages }));
+  const amongOurs = (text: string, ...stages: CoursePart[]): CodeGradeResult =>
+    finish(gradeUserCode({ code: { text, nodes: ['S2'] }, quick: true, stages }));
 
   test.each(
     sampleOf(
@@ -157,7 +157,7 @@ describe('among our nodes, code with other messages', () => {
   )('skips what can’t be judged, and says why: %s, %s', (style, stage, id, difference) => {
     const judgement = amongOurs(styles[style], stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'skipped', finding: { mismatch: { kind: 'otherFormat', ...difference } } });
-    expect(tallyOf(judgement.verdicts)).toMatchObject({ failed: 0, waiting: 0 });
+    expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ failed: 0, waiting: 0 });
     expect(printed(judgement)).toMatch(/\d+ tests? can’t be judged among our nodes/);
   });
 

@@ -1,5 +1,5 @@
 /** Rafts with one mistake each, and what the judge has to say of them. All are model-written and model-labelled. */
-import type { OwnTestId } from '../../grader/testList.ts';
+import type { GraderTestId } from '../../grader/testList.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
@@ -20,7 +20,7 @@ import {
 export interface WrongRaft {
   readonly does: string;
   /** The first test that fails. */
-  readonly told: OwnTestId;
+  readonly told: GraderTestId;
   readonly text: string;
   /** Some run of the judge breaks a property with it. */
   readonly breaks?: true;
@@ -28,7 +28,7 @@ export interface WrongRaft {
 
 const from =
   (text: string) =>
-  (does: string, told: OwnTestId, ...edits: readonly TextEdit[]): WrongRaft => ({ does, told, text: edited(text, ...edits) });
+  (does: string, told: GraderTestId, ...edits: readonly TextEdit[]): WrongRaft => ({ does, told, text: edited(text, ...edits) });
 const wrong = from(WHOLE_RAFT);
 const breaks = (...given: Parameters<typeof wrong>): WrongRaft => ({ ...wrong(...given), breaks: true });
 const without = (was: string): TextEdit => [was, ''];

@@ -234,7 +234,7 @@ describe('Write Raft', () => {
     }
 
     const GOOD = new RegExp(`${CHECK_MARK}|${write.rule.headlines.right}|${write.rule.clean}`);
-    showAnswer(place, place.exercise.tempting);
+    showAnswer(place, place.exercise.temptingMistake);
     const [presented, stages] = await Promise.all([html(<PresentedCourse />), doneStages(<RuleRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
     await until(async () => expect(await ruling()).toContain('data-verdict="wrong"'));

@@ -1,6 +1,6 @@
 /** What the course makes of several features: the column of one rule, and a rule or a step in front of a class. */
 import { useEffect, useState } from 'react';
-import { linesOf } from '../../../grader/course/stepTexts.ts';
+import { declarationLineRanges } from '../../../grader/course/stepTexts.ts';
 import { Late } from '../../components/lazyPart.tsx';
 import { Said } from '../../components/Said.tsx';
 import { DeskEditor } from '../../features/editor/DeskEditor.tsx';
@@ -62,7 +62,7 @@ function useBeats(place: CoursePlace): readonly Beat[] {
   if (place.is === 'step') {
     return [{ act: () => void followTests(page).play() }, ...words.steps[place.step.id].hints.map((hint) => ({ hint })), solution];
   }
-  return [{ act: () => showAnswer(place, place.exercise.tempting) }, { act: () => void followRule(page).play() }, solution];
+  return [{ act: () => showAnswer(place, place.exercise.temptingMistake) }, { act: () => void followRule(page).play() }, solution];
 }
 
 function PresentedPlace({ place }: { place: CoursePlace }) {
@@ -85,10 +85,10 @@ function PresentedPlace({ place }: { place: CoursePlace }) {
     });
   });
   const task = place.is === 'rule' ? words.rules[place.exercise.rule] : words.steps[place.step.id];
-  const writes = place.is === 'step' ? place.step.writes : null;
+  const writes = place.is === 'step' ? place.step.functions : null;
   // After each press the step's function is in sight, and the keys stay the room's.
   useEffect(() => {
-    const [lines] = linesOf(deskStore.getState().text, writes ?? []);
+    const [lines] = declarationLineRanges(deskStore.getState().text, writes ?? []);
     if (lines === undefined) return undefined;
     goToLine(Math.ceil((lines[0] + lines[1]) / 2));
     const stop = deskStore.subscribe(({ goal }) => {

@@ -1,8 +1,8 @@
 /** Renders the "Write Raft" section of the course page, which lists the parts of that course and the twenty single-rule exercises. */
 import { Check } from 'lucide-react';
-import { stepsOfStage } from '../../../grader/course/courseSteps.ts';
+import { stepsOfPart } from '../../../grader/course/courseSteps.ts';
 import { ruleExercises } from '../../../grader/rules/ruleExercises.ts';
-import { judgedStages } from '../../../grader/testList.ts';
+import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { useLessonWords, useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -23,10 +23,10 @@ export function WriteStages() {
   const isDone = (id: string): boolean => progress[id]?.done === true;
   const rows = [
     { name: words.oneRule, about: words.oneRuleAbout, places: rulePlaces },
-    ...judgedStages.map((stage) => ({
+    ...courseParts.map((stage) => ({
       name: tests.stages[stage],
       about: stages[stage].about,
-      places: stepsOfStage(stage).map(({ id }) => id),
+      places: stepsOfPart(stage).map(({ id }) => id),
     })),
   ];
   return (

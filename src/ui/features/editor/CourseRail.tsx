@@ -4,8 +4,8 @@
  */
 import { GraduationCap, Presentation, RotateCcw, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { isAmongOurs, type KnownStep, stepsOfStage } from '../../../grader/course/courseSteps.ts';
-import { judgedStages } from '../../../grader/testList.ts';
+import { usesMixedCluster, type KnownCourseStep, stepsOfPart } from '../../../grader/course/courseSteps.ts';
+import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
 import { deskStore, showRail, useDesk } from '../../state/editor/desk.ts';
@@ -73,7 +73,7 @@ function CourseHead({ place, beside, isSolved }: Pick<TaskFrameProps, 'place' | 
   const progress = useWriteProgress();
   const stages = [
     { name: list.oneRule, places: rulePlaces },
-    ...judgedStages.map((stage) => ({ name: tests.stages[stage], places: stepsOfStage(stage).map(({ id }) => id) })),
+    ...courseParts.map((stage) => ({ name: tests.stages[stage], places: stepsOfPart(stage).map(({ id }) => id) })),
   ];
   const at = stages.findIndex(({ places }) => places.includes(place.id));
   return (
@@ -103,7 +103,7 @@ function CourseHead({ place, beside, isSolved }: Pick<TaskFrameProps, 'place' | 
         })}
       </nav>
       <p className={styles.place}>
-        <span>{words.stage(at, judgedStages.length, stages[at]?.name ?? '')}</span>
+        <span>{words.stage(at, courseParts.length, stages[at]?.name ?? '')}</span>
         <span>{beside}</span>
       </p>
     </>
@@ -189,16 +189,16 @@ export function StepRail() {
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
 }
 
-function OpenStep({ place, step }: { place: CoursePlace; step: KnownStep }) {
+function OpenStep({ place, step }: { place: CoursePlace; step: KnownCourseStep }) {
   const words = useWriteWords();
   const { result } = useTests();
-  const steps = stepsOfStage(step.stage);
+  const steps = stepsOfPart(step.part);
   const beside = steps.length === 1 ? '' : words.rail.step(steps.indexOf(step) + 1, steps.length);
   return (
     <TaskFrame place={place} beside={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
-      <WhoseNodes isOne={isAmongOurs(step.stage)} />
+      <WhoseNodes isOne={usesMixedCluster(step.part)} />
       <Shortfall />
-      <TestList stage={step.stage} />
+      <TestList stage={step.part} />
     </TaskFrame>
   );
 }

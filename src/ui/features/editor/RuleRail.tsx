@@ -4,8 +4,8 @@
  */
 import { Check, Circle, PencilLine, TriangleAlert, X } from 'lucide-react';
 import { useEffect } from 'react';
-import { inHand, type RuleCase, shown } from '../../../grader/rules/ruleCases.ts';
-import type { AskedCase } from '../../../grader/rules/ruleHarm.ts';
+import { ruleArgumentsByName, type RuleCase, formatRuleValue } from '../../../grader/rules/ruleCases.ts';
+import type { ObservedRuleCall } from '../../../grader/rules/ruleHarm.ts';
 import { pillStatus } from '../../../session/facts/invariantsPill.ts';
 import { Said } from '../../components/Said.tsx';
 import { markLines } from '../../state/editor/desk.ts';
@@ -25,7 +25,7 @@ export function useRule({ id, exercise }: RulePlace) {
   useEffect(() => void followRule(page), [page]);
   const { verdict, scene, text, isStale } = useRuleVerdict(id);
   const onStage = scene?.asked ?? null;
-  const told: AskedCase | RuleCase | null = verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
+  const told: ObservedRuleCall | RuleCase | null = verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
   const mistake = verdict?.is === 'wrong' ? exercise.mistakes[verdict.table.mistake ?? -1] : undefined;
   return { verdict, text: text ?? '', isStale, told, mistake, at: told === onStage ? onStage : null };
 }
@@ -40,7 +40,7 @@ function OpenRule({ place }: { place: RulePlace }) {
   const { rules, rule: words } = useWriteWords();
   const { verdict, isStale, told, at } = useRule(place);
   const task = rules[place.exercise.rule];
-  const numbers = told === null ? {} : inHand(place.exercise, told.args);
+  const numbers = told === null ? {} : ruleArgumentsByName(place.exercise, told.args);
   const beside = words.place(rulePlaces.indexOf(place.id) + 1, rulePlaces.length);
   return (
     <TaskFrame place={place} beside={beside} task={task} isSolved={!isStale && verdict?.is === 'right'}>
@@ -52,7 +52,7 @@ function OpenRule({ place }: { place: RulePlace }) {
               <dt>
                 <code>{name}</code>
               </dt>
-              <dd>{name in numbers && shown(numbers[name])}</dd>
+              <dd>{name in numbers && formatRuleValue(numbers[name])}</dd>
               <dd>{meaning}</dd>
             </div>
           ))}
@@ -89,7 +89,7 @@ export function Ruling({ place }: { place: RulePlace }) {
     verdict?.is === 'slip'
       ? slip(verdict.slip)
       : ((mistake && task.mistakes[mistake.name]) ?? words.headlines[is === 'slip' ? 'stuck' : is]);
-  const situation = told === null ? '' : task.situation(inHand(exercise, told.args), at?.node ?? words.aNode);
+  const situation = told === null ? '' : task.situation(ruleArgumentsByName(exercise, told.args), at?.node ?? words.aNode);
   return (
     <div className={styles.ruling} data-verdict={isStale ? 'stale' : is} role="status">
       <Mark size={14} aria-hidden />

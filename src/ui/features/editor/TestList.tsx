@@ -5,15 +5,15 @@
 import { Check, ChevronDown, ChevronRight, Circle, Ellipsis, Info, Minus, Play, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import {
-  type JudgedStage,
-  judgedStages,
-  labTestsOfPart,
-  longTests,
-  type OwnTestId,
-  sentencesOfStage,
-  wholeTests,
+  type CoursePart,
+  courseParts,
+  labTestsByPart,
+  longRunningTests,
+  type GraderTestId,
+  specTestsByPart,
+  multiRunTests,
 } from '../../../grader/testList.ts';
-import { tallyOf, type TestVerdict } from '../../../grader/testVerdict.ts';
+import { tallyVerdicts, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
 import { Said } from '../../components/Said.tsx';
 import { goToLine, showRail, useDesk } from '../../state/editor/desk.ts';
@@ -66,22 +66,22 @@ export function useStanding(): { readonly status: TestStatus; readonly says: str
   const verdicts = summary?.verdicts ?? [];
   const says = tests.score(verdicts);
   if (result.kind !== 'passed') return { status: 'failed', says };
-  const isPartial = hasLong && !verdicts.some(({ test }) => longTests.includes(test));
-  return { status: tallyOf(verdicts).remarks > 0 ? 'remark' : 'passed', says: isPartial ? `${says} ${words.longNotRun}` : says };
+  const isPartial = hasLong && !verdicts.some(({ test }) => longRunningTests.includes(test));
+  return { status: tallyVerdicts(verdicts).remarks > 0 ? 'remark' : 'passed', says: isPartial ? `${says} ${words.longNotRun}` : says };
 }
 
-const listed = (tests: readonly OwnTestId[]): readonly ListedTest[] => tests.map((test) => ({ test }));
+const listed = (tests: readonly GraderTestId[]): readonly ListedTest[] => tests.map((test) => ({ test }));
 
 /** Lists the tests for one part of the course. The last part lists all tests, in groups. */
-export function TestList({ stage }: { stage: JudgedStage }) {
+export function TestList({ stage }: { stage: CoursePart }) {
   const { testList: words, tests, rail } = useWriteWords();
   const { verdicts, isStale } = useTests();
   const isLow = useMediaQuery('(max-height: 760px) and (min-width: 768px)');
   const waits = useWriting(({ checked }) => checked?.runs === false);
   const groups = [
-    ...judgedStages.map((each) => ({ name: tests.stages[each], tests: listed(sentencesOfStage[each]) })),
-    ...Object.entries(labTestsOfPart).map(([part, ids]) => ({ name: words.lab(part), tests: listed(ids) })),
-    { name: words.properties, tests: listed(wholeTests) },
+    ...courseParts.map((each) => ({ name: tests.stages[each], tests: listed(specTestsByPart[each]) })),
+    ...Object.entries(labTestsByPart).map(([part, ids]) => ({ name: words.lab(part), tests: listed(ids) })),
+    { name: words.properties, tests: listed(multiRunTests) },
     { name: words.kept, tests: [...verdicts.values()].filter(({ test }) => test === 'kept') },
   ];
   return (
@@ -89,9 +89,9 @@ export function TestList({ stage }: { stage: JudgedStage }) {
       {stage === 'holdOut' ? (
         groups.map((group) => group.tests.length > 0 && <Group key={group.name} {...group} />)
       ) : isLow ? (
-        <Group name={null} tests={listed(sentencesOfStage[stage])} />
+        <Group name={null} tests={listed(specTestsByPart[stage])} />
       ) : (
-        <Rows tests={listed(sentencesOfStage[stage])} />
+        <Rows tests={listed(specTestsByPart[stage])} />
       )}
       {waits && <p className={styles.waits}>{rail.waits}</p>}
     </section>
@@ -109,7 +109,7 @@ function Group({ name, tests }: { name: string | null; tests: readonly ListedTes
   // Choose the rows by their last known status, even if it is stale, so that nothing moves while the user types.
   const lastStatus = (test: ListedTest): TestStatus => statusOf(verdicts.get(keyOfTest(test)), false);
   const statuses = tests.map(lastStatus);
-  const tally = tallyOf(tests.flatMap((test) => verdicts.get(keyOfTest(test)) ?? []));
+  const tally = tallyVerdicts(tests.flatMap((test) => verdicts.get(keyOfTest(test)) ?? []));
   const passed = statuses.filter((status) => status === 'passed').length;
   const worst = (['failed', 'running', 'waiting', 'remark', 'passed'] as const).find((status) => statuses.includes(status)) ?? 'skipped';
   const isShown = (test: ListedTest): boolean =>

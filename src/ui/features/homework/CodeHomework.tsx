@@ -6,7 +6,7 @@ import { Check, Play } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { judgedStages } from '../../../grader/testList.ts';
+import { courseParts } from '../../../grader/testList.ts';
 import { tableText } from '../../../session/homework/batch.ts';
 import { isCounted, markDuplicates } from '../../../session/homework/duplicates.ts';
 import { type CodeBatch, type CodeRow, codeTotalsOf } from '../../../session/homework/codeBatch.ts';
@@ -45,9 +45,9 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
         <span>{words.what}</span>
         <select
           value={draft.stage}
-          onChange={({ target }) => draftStore.setState({ stage: judgedStages[target.selectedIndex] ?? draft.stage })}
+          onChange={({ target }) => draftStore.setState({ stage: courseParts[target.selectedIndex] ?? draft.stage })}
         >
-          {judgedStages.map((stage) => (
+          {courseParts.map((stage) => (
             <option key={stage} value={stage}>
               {words.asked(stage)}
             </option>

@@ -1,31 +1,34 @@
 /** Finds of the hunt that somebody has kept as tests, by the name of their text. They stay on this device. */
 import { useStore } from 'zustand';
 import type { SavedCounterexample } from '../../../fuzzer/huntFind.ts';
-import type { KeptTest } from '../../../grader/testVerdict.ts';
+import type { RegressionTest } from '../../../grader/testVerdict.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { fieldsIn, SharedEntries } from '../shared.ts';
 
-function isTest(value: unknown): value is KeptTest {
+function isTest(value: unknown): value is RegressionTest {
   const { name, find } = fieldsIn(value);
   const { property, scenario, wait } = fieldsIn(find);
   return typeof name === 'string' && typeof property === 'string' && typeof scenario === 'object' && typeof wait === 'object';
 }
 
-const kept = new SharedEntries(deviceStorage('keptTests'), (value): value is KeptTest[] => Array.isArray(value) && value.every(isTest));
-const NONE: readonly KeptTest[] = [];
+const kept = new SharedEntries(
+  deviceStorage('keptTests'),
+  (value): value is RegressionTest[] => Array.isArray(value) && value.every(isTest),
+);
+const NONE: readonly RegressionTest[] = [];
 
 export const keptTestStore = kept.store;
 
-export function useKeptTests(text: string): readonly KeptTest[] {
+export function useKeptTests(text: string): readonly RegressionTest[] {
   return useStore(kept.store, (all) => all[text] ?? NONE);
 }
 
-export function isSameTest({ find }: KeptTest, other: SavedCounterexample): boolean {
+export function isSameTest({ find }: RegressionTest, other: SavedCounterexample): boolean {
   return JSON.stringify(find.scenario) === JSON.stringify(other.scenario);
 }
 
 /** The judge tells tests by their names, so a name that is taken gets a number. */
-export function keepTest(text: string, test: KeptTest): void {
+export function keepTest(text: string, test: RegressionTest): void {
   kept.put(text, (all = []) => {
     let name = test.name;
     for (let number = 2; all.some((each) => each.name === name); number += 1) name = `${test.name} (${number})`;

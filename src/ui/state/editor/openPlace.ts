@@ -1,8 +1,14 @@
 /** Opens a rule, a step of the course or homework: its text in the editor, its rail, and a run on the stage. */
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
-import { stepsOfStage } from '../../../grader/course/courseSteps.ts';
-import { broughtUpToDate, linesOf, solutionOfStep, startOfStage, startOfStep } from '../../../grader/course/stepTexts.ts';
-import { ruleText } from '../../../grader/rules/ruleExercises.ts';
+import { stepsOfPart } from '../../../grader/course/courseSteps.ts';
+import {
+  rebaseStepSource,
+  declarationLineRanges,
+  solutionSourceOfStep,
+  starterSourceOfPart,
+  starterSourceOfStep,
+} from '../../../grader/course/stepTexts.ts';
+import { buildRuleSource } from '../../../grader/rules/ruleExercises.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { readCodeAnswer, readCodeTask } from '../../../session/homework/codeHomework.ts';
 import { kindOf } from '../../../session/links/link.ts';
@@ -46,7 +52,7 @@ export function openPlace(page: Page, id: string): Promise<boolean> {
 
 async function openRule(page: Page, { id, exercise }: RulePlace): Promise<boolean> {
   writingOf(page);
-  openText({ name: id, start: ruleText(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
+  openText({ name: id, start: buildRuleSource(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
   showRail('rule');
   const isOpen = await followRule(page).begin();
   if (isOpen) goToLine(2);
@@ -54,13 +60,13 @@ async function openRule(page: Page, { id, exercise }: RulePlace): Promise<boolea
 }
 
 async function openStep(page: Page, { id, step }: Extract<CoursePlace, { is: 'step' }>): Promise<boolean> {
-  const start = startOfStep(step, writtenSteps());
+  const start = starterSourceOfStep(step, writtenSteps());
   const before = progressAt(id)?.start ?? start;
   const name = `step/${id}`;
   const kept = keptText(name, before);
-  kept.replace(broughtUpToDate(kept.store.getState().text, before, start), 'version');
+  kept.replace(rebaseStepSource(kept.store.getState().text, before, start), 'version');
   keepPlace(id, { start });
-  return openWithCluster(page, { name, start, place: id }, step.writes);
+  return openWithCluster(page, { name, start, place: id }, step.functions);
 }
 
 async function openWithCluster(page: Page, toOpen: TextToOpen, writes: readonly string[]): Promise<boolean> {
@@ -78,7 +84,7 @@ async function openWithCluster(page: Page, toOpen: TextToOpen, writes: readonly 
   // Whoever won't run a text that crashed a tab still gets the editor, to fix it.
   if (!(await shows(text)) && !(isStopped(text) && text !== toOpen.start && (await shows(toOpen.start)))) return false;
   page.play();
-  const [[from, to] = [1, 1]] = linesOf(now, writes);
+  const [[from, to] = [1, 1]] = declarationLineRanges(now, writes);
   goToLine(Math.max(from, to - 1));
   return true;
 }
@@ -97,8 +103,8 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
       const { stage } = readCodeTask(link);
       return await openWithCluster(
         page,
-        { name: nameOf('task', link), start: startOfStage(stage), place },
-        stepsOfStage(stage === 'holdOut' ? 'stand' : stage)[0]?.writes ?? [],
+        { name: nameOf('task', link), start: starterSourceOfPart(stage), place },
+        stepsOfPart(stage === 'holdOut' ? 'stand' : stage)[0]?.functions ?? [],
       );
     }
     if (kindOf(link) === 'c') return await openAnswer(page, place);
@@ -134,9 +140,9 @@ function showText(textOf: (start: string) => string): () => void {
 }
 
 export function showAnswer({ exercise }: RulePlace, body: string): () => void {
-  return showText(() => ruleText(exercise, body));
+  return showText(() => buildRuleSource(exercise, body));
 }
 
 export function showSolution(place: CoursePlace): () => void {
-  return place.is === 'rule' ? showAnswer(place, place.exercise.solution) : showText((start) => solutionOfStep(place.step, start));
+  return place.is === 'rule' ? showAnswer(place, place.exercise.solution) : showText((start) => solutionSourceOfStep(place.step, start));
 }

@@ -1,10 +1,10 @@
 /** Has the tests run on the text in the editor whenever it changes, and puts the run of the one that fails on the stage. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { isAmongOurs } from '../../../grader/course/courseSteps.ts';
-import { writtenIn } from '../../../grader/course/stepTexts.ts';
-import { type JudgedStage, longTests } from '../../../grader/testList.ts';
-import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../../grader/testVerdict.ts';
+import { usesMixedCluster } from '../../../grader/course/courseSteps.ts';
+import { extractLearnerDeclarations } from '../../../grader/course/stepTexts.ts';
+import { type CoursePart, longRunningTests } from '../../../grader/testList.ts';
+import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../../grader/testVerdict.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import {
   type CodeAnswer,
@@ -49,9 +49,9 @@ export function homeworkAt(place: string | undefined): OpenHomework | null {
 }
 
 /** Whose tests count at a place. Free play has those of the last stage, which are all. */
-export function stageAt(place: string | undefined): JudgedStage {
+export function stageAt(place: string | undefined): CoursePart {
   const at = coursePlaceOf(place);
-  return (at?.is === 'step' ? at.step.stage : homeworkAt(place)?.task.stage) ?? 'holdOut';
+  return (at?.is === 'step' ? at.step.part : homeworkAt(place)?.task.stage) ?? 'holdOut';
 }
 
 /** The rail that has a place's tests. The hunt runs beside all but the course's, where the Raft isn't finished yet. */
@@ -70,7 +70,7 @@ interface OwnVerdicts extends AboutText {
   /** Null: tests are still running. */
   readonly result: CodeResult | null;
   /** Null: tests are still running, or didn't come back. */
-  readonly summary: CodeJudgement | null;
+  readonly summary: CodeGradeResult | null;
   /** The test that the reader has opened. */
   readonly chosen: string | null;
 }
@@ -98,7 +98,7 @@ export async function workingRun(text: string, all = false): Promise<StageRun> {
   const { open } = deskStore.getState();
   const place = coursePlaceOf(open?.place);
   const step = place?.is === 'step' ? place.step : null;
-  const isOne = step !== null && isAmongOurs(step.stage) && !all;
+  const isOne = step !== null && usesMixedCluster(step.part) && !all;
   const { cluster } = await loadWords('write');
   const code = { text, ...(isOne && { nodes: [YOURS] }) };
   return clusterAtWork(
@@ -164,13 +164,13 @@ class TestFollower {
     return whileBusy(this.#page.store, show).then(() => this.#mark());
   }
 
-  #request(): JudgeRequest | null {
+  #request(): GradeRequest | null {
     const { open, rail } = deskStore.getState();
     const { checked } = writingStore.getState();
     const { code } = this.#page.first.store.getState().setup.cluster;
     if (open === null || code === undefined || code.rule !== undefined || checked?.runs !== true || !isTrusted(checked.text)) return null;
     const stage = stageAt(open.place);
-    const isOne = coursePlaceOf(open.place) !== null && isAmongOurs(stage);
+    const isOne = coursePlaceOf(open.place) !== null && usesMixedCluster(stage);
     return {
       code: { text: checked.text, ...(isOne && { nodes: [YOURS] }) },
       ...(stage !== 'holdOut' && { stages: [stage] }),
@@ -199,7 +199,7 @@ class TestFollower {
     } else void this.#stage();
   }
 
-  async #judge(request: JudgeRequest): Promise<void> {
+  async #judge(request: GradeRequest): Promise<void> {
     this.#work.abort();
     this.#work = new AbortController();
     const { signal } = this.#work;
@@ -216,7 +216,7 @@ class TestFollower {
     const onProgress = (verdict: TestVerdict): void => {
       verdicts.set(keyOfTest(verdict), verdict);
       // The short tests come at once. Until then, the older text's verdicts stay.
-      if (longTests.includes(verdict.test)) timer ??= setTimeout(draw, DRAWN_MS);
+      if (longRunningTests.includes(verdict.test)) timer ??= setTimeout(draw, DRAWN_MS);
     };
     const end = await startJob('judge', request, { signal, onProgress });
     if (timer !== null) clearTimeout(timer);
@@ -229,7 +229,7 @@ class TestFollower {
     setFailedTest(result.kind === 'notYet' ? () => void this.play() : null);
     const place = coursePlaceOf(open.place);
     if (result.kind === 'passed' && place?.is === 'step')
-      keepPlace(place.id, { done: true, written: writtenIn(place.step, open.start, text) });
+      keepPlace(place.id, { done: true, written: extractLearnerDeclarations(place.step, open.start, text) });
     await this.#stage();
     this.#mark();
   }

@@ -1,7 +1,7 @@
 /** Judges the rule in the editor after each key, and keeps the stage at the run that shows what comes of it. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { RuleScene, RuleVerdict } from '../../../grader/rules/judgeRule.ts';
+import type { RuleExampleRun, RuleVerdict } from '../../../grader/rules/judgeRule.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isTrusted, trustCode } from '../../../session/page/code/consent.ts';
@@ -21,7 +21,7 @@ interface RuleState extends AboutText {
   /** `stuck`: the text didn't come back, and was ended. Null: there is none yet. */
   readonly verdict: RuleVerdict | { readonly is: 'stuck' } | null;
   /** What the stage shows. It stays while the text has a slip. */
-  readonly scene: RuleScene | null;
+  readonly scene: RuleExampleRun | null;
 }
 
 const nothing: RuleState = { place: null, verdict: null, text: null, scene: null };
@@ -95,7 +95,7 @@ class RuleFollower {
     });
   }
 
-  async #show(scene: RuleScene, signal: AbortSignal): Promise<boolean> {
+  async #show(scene: RuleExampleRun, signal: AbortSignal): Promise<boolean> {
     const run = await stageRunOf(scene);
     if (signal.aborted) return false;
     deskStore.getState().open?.kept.runs(scene.run.cluster.code?.text ?? '');
@@ -104,7 +104,7 @@ class RuleFollower {
   }
 }
 
-async function stageRunOf({ run, event, events }: RuleScene): Promise<StageRun> {
+async function stageRunOf({ run, event, events }: RuleExampleRun): Promise<StageRun> {
   return { title: (await loadWords('write')).list.oneRule, run, event, events };
 }
 

@@ -1,18 +1,18 @@
 /** Where a reader can be in "Write Raft", as the address names it after `#write=`, and how far they have come on this device. */
 import { useStore } from 'zustand';
-import { courseStepOf, courseSteps, type KnownStep } from '../../../grader/course/courseSteps.ts';
-import type { Declarations, WrittenSteps } from '../../../grader/course/stepTexts.ts';
-import { type ExerciseRule, exerciseOf, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
+import { findCourseStep, courseSteps, type KnownCourseStep } from '../../../grader/course/courseSteps.ts';
+import type { DeclarationsByName, LearnerCodeByStep } from '../../../grader/course/stepTexts.ts';
+import { type ExerciseRuleName, findRuleExercise, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { type Entries, fieldsIn, SharedEntries } from '../shared.ts';
 
 export interface RulePlace {
   readonly is: 'rule';
   readonly id: string;
-  readonly exercise: RuleExercise<ExerciseRule>;
+  readonly exercise: RuleExercise<ExerciseRuleName>;
 }
 
-export type CoursePlace = RulePlace | { readonly is: 'step'; readonly id: string; readonly step: KnownStep };
+export type CoursePlace = RulePlace | { readonly is: 'step'; readonly id: string; readonly step: KnownCourseStep };
 
 const RULE = 'rule/';
 
@@ -23,9 +23,9 @@ const allPlaces: readonly string[] = [...rulePlaces, ...courseSteps.map(({ id })
 /** Null: it's no place of the course. */
 export function coursePlaceOf(id: string | undefined): CoursePlace | null {
   if (id === undefined) return null;
-  const exercise = id.startsWith(RULE) ? exerciseOf(id.slice(RULE.length)) : null;
+  const exercise = id.startsWith(RULE) ? findRuleExercise(id.slice(RULE.length)) : null;
   if (exercise !== null) return { is: 'rule', id, exercise };
-  const step = courseStepOf(id);
+  const step = findCourseStep(id);
   return step === null ? null : { is: 'step', id, step };
 }
 
@@ -43,7 +43,7 @@ export interface PlaceProgress {
   readonly at: number;
   /** Of a step: the text that it last began with, and what the reader had written when it last passed. */
   readonly start?: string;
-  readonly written?: Declarations;
+  readonly written?: DeclarationsByName;
 }
 
 function isPlaceProgress(value: unknown): value is PlaceProgress {
@@ -67,7 +67,7 @@ export function keepPlace(id: string, change: Partial<PlaceProgress>): void {
   places.put(id, (before = { done: false, hints: 0, at: 0 }) => ({ ...before, ...change }));
 }
 
-export function writtenSteps(): WrittenSteps {
+export function writtenSteps(): LearnerCodeByStep {
   return Object.fromEntries(courseSteps.map(({ id }) => [id, progressAt(id)?.written]));
 }
 
