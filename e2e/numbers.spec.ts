@@ -1,7 +1,7 @@
 /** Ask with numbers. Most journeys use a small question of a teacher's, since the page's own make thousands of runs. */
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
-import { dotsOf } from '../src/experiments/askDots.ts';
+import { runTrials } from '../src/experiments/askDots.ts';
 import { course } from '../src/scenarios/course.ts';
 import { runIn } from '../src/session/links/runInPicture.ts';
 import { askAddress, askingOf, planOf } from '../src/session/experiments/asking.ts';
@@ -31,7 +31,7 @@ test(
 
     await desk.plot.focus();
     for (const key of ['ArrowRight', 'ArrowRight', 'End', 'Enter']) await page.keyboard.press(key);
-    const longest = [...dotsOf(planOf(askingOf(ownQuestion)))].reduce((a, b) => (b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a));
+    const longest = [...runTrials(planOf(askingOf(ownQuestion)))].reduce((a, b) => (b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a));
     await expect(desk.run).toContainText(`failure ${longest.number} of 60 at 1,000 ms`);
     await playground.idle();
     await expect(desk.run).toContainText(/S\d won term \d/);
@@ -70,7 +70,7 @@ test('a link gives the same dots on any number of workers, and its pictures hold
   await expect(page.getByRole('textbox', { name: 'round trip' })).toHaveValue('150 ms');
   await desk.answered();
 
-  const dots = [...dotsOf(planOf({ ...askingOf(ownQuestion), values: { roundTripMs: 150 } }))].sort((a, b) => a.column - b.column);
+  const dots = [...runTrials(planOf({ ...askingOf(ownQuestion), values: { roundTripMs: 150 } }))].sort((a, b) => a.column - b.column);
   const rows = String(await desk.save('CSV'))
     .trim()
     .split(/\r?\n/)

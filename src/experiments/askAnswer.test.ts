@@ -5,20 +5,20 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../base/assert.ts';
 import { fullOnly, sampleOf, sweep } from '../testing/sweep.ts';
-import { answerOf } from './askAnswer.ts';
-import { type AskDot, dotBatches, dotsOf, planQuestion } from './askDots.ts';
-import { builtInQuestion } from './askLibrary.ts';
-import type { AskQuestion } from './askQuestion.ts';
-import type { AskValues } from './askSettings.ts';
+import { summarizeTrials } from './askAnswer.ts';
+import { type ExperimentTrial, trialBatches, runTrials, planExperiment } from './askDots.ts';
+import { builtInExperiment } from './askLibrary.ts';
+import type { ExperimentDefinition } from './askQuestion.ts';
+import type { SettingValues } from './askSettings.ts';
 
-const question = (id: string): AskQuestion => present(builtInQuestion(id), id);
+const question = (id: string): ExperimentDefinition => present(builtInExperiment(id), id);
 
 /** `only`: the columns that matter, by label or least timeout. */
-function ask(id: string, values: AskValues, times: number, only?: readonly (string | number)[]) {
+function ask(id: string, values: SettingValues, times: number, only?: readonly (string | number)[]) {
   const whole = question(id);
   const columns = whole.columns.filter((column) => only?.includes(column.label ?? Number(column.values.timeoutMs)) ?? true);
-  const plan = planQuestion({ ...whole, columns, times }, values);
-  const answer = answerOf(plan, [...dotsOf(plan)]);
+  const plan = planExperiment({ ...whole, columns, times }, values);
+  const answer = summarizeTrials(plan, [...runTrials(plan)]);
   const place = (key: string | number): number => plan.columns.findIndex(({ label, values: own }) => (label ?? own.timeoutMs) === key);
   const advised = 'column' in answer.advice ? plan.columns[answer.advice.column ?? -1] : undefined;
   return { ...answer, advised, at: (key: string | number) => present(answer.columns[place(key)], `column ${key}`) };
@@ -27,10 +27,10 @@ function ask(id: string, values: AskValues, times: number, only?: readonly (stri
 const off = (found: number | null, printed: number): number => Math.abs((found ?? Infinity) / printed - 1);
 
 describe('the figures of a column', () => {
-  const plan = planQuestion({ ...question('election-timeout'), times: 200 }, { roundTripMs: 2, stallMs: 0, writeMs: 0 });
-  const dots = (of: (column: number, number: number) => number | null, times = 200): AskDot[] =>
+  const plan = planExperiment({ ...question('election-timeout'), times: 200 }, { roundTripMs: 2, stallMs: 0, writeMs: 0 });
+  const dots = (of: (column: number, number: number) => number | null, times = 200): ExperimentTrial[] =>
     plan.columns.flatMap((_, column) =>
-      Array.from({ length: times }, (__, i): AskDot => ({
+      Array.from({ length: times }, (__, i): ExperimentTrial => ({
         column,
         number: i + 1,
         ms: of(column, i + 1),
@@ -41,7 +41,7 @@ describe('the figures of a column', () => {
     );
 
   it('count what never ended as longer than everything', () => {
-    const { columns, axisMs } = answerOf(
+    const { columns, axisMs } = summarizeTrials(
       plan,
       dots((column, number) => (column === 0 && number > 180 ? null : number === 1 ? 9000 : number)),
     );
@@ -52,10 +52,10 @@ describe('the figures of a column', () => {
 
   it('advise the longest timeout that is at most 15 % above the best, once there are 200 dots', () => {
     const ms = (column: number): number => [300, 100, 110, 114, 116][column] ?? 200;
-    expect(answerOf(plan, dots(ms)).advice).toMatchObject({ kind: 'timeout', column: 3, shorter: 'gainsLittle' });
-    expect(answerOf(plan, dots(ms, 199)).advice).toEqual({ kind: 'counting' });
+    expect(summarizeTrials(plan, dots(ms)).advice).toMatchObject({ kind: 'timeout', column: 3, shorter: 'gainsLittle' });
+    expect(summarizeTrials(plan, dots(ms, 199)).advice).toEqual({ kind: 'counting' });
     expect(
-      answerOf(
+      summarizeTrials(
         plan,
         dots((column, number) => (column === 3 && number > 180 ? 500 : ms(column))),
       ).advice,
@@ -63,12 +63,12 @@ describe('the figures of a column', () => {
   });
 
   it('are the same however the work was shared', () => {
-    const small = planQuestion({ ...question('election-timeout'), times: sweep(4, 7) });
-    const shared = dotBatches(small, 3)
+    const small = planExperiment({ ...question('election-timeout'), times: sweep(4, 7) });
+    const shared = trialBatches(small, 3)
       .reverse()
-      .flatMap((batch) => [...dotsOf(structuredClone(small), batch)]);
+      .flatMap((batch) => [...runTrials(structuredClone(small), batch)]);
     expect(shared).toHaveLength(14 * sweep(4, 7));
-    expect(answerOf(small, shared)).toEqual(answerOf(small, [...dotsOf(small)]));
+    expect(summarizeTrials(small, shared)).toEqual(summarizeTrials(small, [...runTrials(small)]));
   });
 });
 
@@ -111,7 +111,7 @@ describe('the six questions', () => {
   });
 
   it('commit as many commands as clients and messages allow', () => {
-    const slowest = (values: AskValues) =>
+    const slowest = (values: SettingValues) =>
       ask('commands-a-second', { clients: 8, writeMs: 0, ...values }, sweep(1, 3)).columns[3]?.figure ?? null;
     // A round trip takes 100 ms: every client gets ten answers a second, or every message carries one entry.
     expect(off(slowest({ appendsInFlight: 100 }), 80)).toBeLessThan(0.05);
@@ -125,8 +125,8 @@ describe('the six questions', () => {
   });
 
   it('advise no kind of read that was stale once, and no local read that happened to be fresh', () => {
-    const plan = planQuestion({ ...question('stale-reads'), times: 200 }, {});
-    const [sample] = dotsOf(plan);
+    const plan = planExperiment({ ...question('stale-reads'), times: 200 }, {});
+    const [sample] = runTrials(plan);
     // Later columns answer sooner, and the last two are local.
     const advice = (...stale: readonly number[]) => {
       const dots = plan.columns.flatMap((_, column) =>
@@ -138,7 +138,7 @@ describe('the six questions', () => {
           tally: [1, 10 - column] as const,
         })),
       );
-      return answerOf(plan, dots).advice;
+      return summarizeTrials(plan, dots).advice;
     };
     expect([advice(), advice(2), advice(0, 1, 2)]).toMatchObject([{ column: 2 }, { column: 1 }, { column: null }]);
   });

@@ -3,10 +3,16 @@
  * the trials doesn't affect the result.
  */
 import { present } from '../base/assert.ts';
-import type { AskDot, AskPlan, DotCause } from './askDots.ts';
+import type { ExperimentTrial, ExperimentPlan, TrialCause } from './askDots.ts';
 import type { AdviceRule } from './askQuestion.ts';
-import { type AskSettingName, type AskSettings, longestStall, stallProofMs, timingOf } from './askSettings.ts';
-import { isSettable, minimumTimeout, type TimeoutMinimum } from './systems.ts';
+import {
+  type ExperimentSettingName,
+  type ExperimentSettings,
+  longestStallMs,
+  minStallSafeTimeoutMs,
+  resolveTiming,
+} from './askSettings.ts';
+import { systemAcceptsTimeout, minAdvisedTimeout, type MinAdvisedTimeout } from './systems.ts';
 
 /**
  * Statistics of the trials in one column of an experiment, with times in ms. A percentile is null if it falls among the trials
@@ -37,21 +43,21 @@ export interface ColumnSummary {
   /** True if the cluster's own stalls can depose a leader at this column's election timeout. */
   readonly trippedByStalls: boolean;
   /** The number of trials for each cause. */
-  readonly causes: Partial<Record<DotCause, number>>;
+  readonly causes: Partial<Record<TrialCause, number>>;
 }
 
 /**
  * The recommendation that an experiment arrives at, as data without text. `column`, `best`, `next`, `stalest` and `slowest` are
  * indexes into the plan's columns. The kind `counting` means that too few trials have finished to give advice.
  */
-export type AskAdvice =
+export type ExperimentAdvice =
   | { readonly kind: 'counting' }
   /** No advice is possible: too few nodes are up for a majority, or too few trials ended in every column. */
   | { readonly kind: 'noMajority' | 'noAnswer' }
   /** The cluster's stalls would trip every timeout that was tried. The timeout has to be longer than `neededMs`. */
   | { readonly kind: 'stallsTooLong'; readonly stallMs: number; readonly neededMs: number }
   /** Every timeout that performs well is below the advisable minimum. `best` is the column that performs best. */
-  | { readonly kind: 'belowMinimum'; readonly best: number; readonly minimum: TimeoutMinimum }
+  | { readonly kind: 'belowMinimum'; readonly best: number; readonly minimum: MinAdvisedTimeout }
   /**
    * Recommends the election timeout of `column`. `best` is the column that the trials alone favour; `column` has a longer timeout
    * if that one is below the minimum. `shorter` is the reason against the next shorter timeout, or null if there is no shorter
@@ -61,7 +67,7 @@ export type AskAdvice =
       readonly kind: 'timeout';
       readonly column: number;
       readonly best: number;
-      readonly minimum: TimeoutMinimum;
+      readonly minimum: MinAdvisedTimeout;
       readonly shorter: 'gainsLittle' | 'stalls' | 'minimum' | null;
       readonly stallMs: number;
     }
@@ -69,7 +75,7 @@ export type AskAdvice =
    * From column `best` on, no election happens unless a node fails, and `column` is the first of those columns that may be
    * advised. Both are null if even the longest timeout has such elections.
    */
-  | { readonly kind: 'fewElections'; readonly column: number | null; readonly best: number | null; readonly minimum: TimeoutMinimum }
+  | { readonly kind: 'fewElections'; readonly column: number | null; readonly best: number | null; readonly minimum: MinAdvisedTimeout }
   /** `next` is the first column that is more than twice as slow as column 0, or null if none is. `column` is the last one before it. */
   | { readonly kind: 'slowNodes'; readonly column: number; readonly next: number | null }
   /** Recommends the first column that performs about as well as the best one. */
@@ -87,75 +93,76 @@ export type AskAdvice =
       readonly kind: 'compare';
       readonly column: number;
       readonly slowest: number;
-      readonly factors: readonly { readonly setting: AskSettingName; readonly times: number }[];
+      readonly factors: readonly { readonly setting: ExperimentSettingName; readonly times: number }[];
     };
 
 /** The statistics and the advice of an experiment, computed from the trials that have finished so far. */
-export interface AskAnswer {
+export interface ExperimentResult {
   readonly columns: readonly ColumnSummary[];
   /** The upper end of the plot's time axis. */
   readonly axisMs: number;
-  readonly advice: AskAdvice;
+  readonly advice: ExperimentAdvice;
   readonly isComplete: boolean;
 }
 
 /** Returns the index of the column whose election timeout is advised and may be exported. Null if the result advises no timeout. */
-export function advisedTimeout({ advice }: AskAnswer): number | null {
+export function advisedTimeoutColumn({ advice }: ExperimentResult): number | null {
   return advice.kind === 'timeout' || advice.kind === 'fewElections' ? advice.column : null;
 }
 
 /** No advice is given until every column has this many trials (or all of its trials, if the experiment has fewer). */
-const ENOUGH_DOTS = 200;
+const MIN_TRIALS_FOR_ADVICE = 200;
 /** A time of at most this multiple of the best time counts as equally good. */
-const AS_GOOD = 1.15;
+const NEAR_BEST_FACTOR = 1.15;
 const DAY_MS = 86_400_000;
 
 /** Computes the result of an experiment from its trials, which may be incomplete and in any order. */
-export function answerOf(plan: AskPlan, dots: readonly AskDot[]): AskAnswer {
-  const byColumn = plan.columns.map((): AskDot[] => []);
-  for (const dot of dots) byColumn[dot.column]?.push(dot);
+export function summarizeTrials(plan: ExperimentPlan, trials: readonly ExperimentTrial[]): ExperimentResult {
+  const byColumn = plan.columns.map((): ExperimentTrial[] => []);
+  for (const trial of trials) byColumn[trial.column]?.push(trial);
   // Sort first, because floating-point sums depend on the order of their terms.
-  for (const own of byColumn) own.sort((a, b) => a.number - b.number);
-  const summaries = byColumn.map((own, column) => summarize(plan, column, own));
-  const axisMs = axisOf(plan, summaries);
+  for (const columnTrials of byColumn) columnTrials.sort((a, b) => a.number - b.number);
+  const summaries = byColumn.map((columnTrials, column) => summarizeColumn(plan, column, columnTrials));
+  const axisMs = chooseAxisEnd(plan, summaries);
   const columns = summaries.map((summary, i) => ({ ...summary, beyond: byColumn[i]?.filter(({ ms }) => (ms ?? 0) > axisMs).length ?? 0 }));
   const { times, advice } = plan.question;
-  const least = Math.min(...columns.map((column) => column.dots));
-  const isComplete = least >= times;
-  if (least < Math.min(ENOUGH_DOTS, times)) return { columns, axisMs, advice: { kind: 'counting' }, isComplete };
+  const minTrials = Math.min(...columns.map((column) => column.dots));
+  const isComplete = minTrials >= times;
+  if (minTrials < Math.min(MIN_TRIALS_FOR_ADVICE, times)) return { columns, axisMs, advice: { kind: 'counting' }, isComplete };
   const noMajority = columns.every(({ causes, dots: all }) => causes.noMajority === all);
-  return { columns, axisMs, advice: noMajority ? { kind: 'noMajority' } : RULES[advice](plan, columns), isComplete };
+  return { columns, axisMs, advice: noMajority ? { kind: 'noMajority' } : ADVICE_RULES[advice](plan, columns), isComplete };
 }
 
-function summarize(plan: AskPlan, column: number, dots: readonly AskDot[]): ColumnSummary {
+function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly ExperimentTrial[]): ColumnSummary {
   const { settings } = present(plan.columns[column], 'the column');
   const { measure } = plan.question;
-  const ended = Float64Array.from(dots.flatMap(({ ms }) => ms ?? [])).sort();
-  const among = measure === 'read' ? ended.length : dots.length;
-  const share = (part: number): number | null => ended[Math.ceil(part * among - 1e-9) - 1] ?? null;
-  const sum = (of: (dot: AskDot) => number | null | undefined): number => dots.reduce((all, dot) => all + (of(dot) ?? 0), 0);
+  const ended = Float64Array.from(trials.flatMap(({ ms }) => ms ?? [])).sort();
+  const sampleSize = measure === 'read' ? ended.length : trials.length;
+  const quantile = (part: number): number | null => ended[Math.ceil(part * sampleSize - 1e-9) - 1] ?? null;
+  const sum = (of: (trial: ExperimentTrial) => number | null | undefined): number =>
+    trials.reduce((all, trial) => all + (of(trial) ?? 0), 0);
   const [count, ms] = [sum(({ tally }) => tally?.[0]), sum(({ tally }) => tally?.[1])];
   const figures = {
-    stall: (DAY_MS * count) / ms + (settings.stallsPerDay * sum(({ elections }) => elections)) / dots.length,
+    stall: (DAY_MS * count) / ms + (settings.stallsPerDay * sum(({ elections }) => elections)) / trials.length,
     write: (1000 * count) / ms,
     read: ms / count,
     failover: NaN,
     rollingRestart: NaN,
   };
   const causes: ColumnSummary['causes'] = {};
-  for (const { cause } of dots) causes[cause] = (causes[cause] ?? 0) + 1;
+  for (const { cause } of trials) causes[cause] = (causes[cause] ?? 0) + 1;
   return {
-    dots: dots.length,
-    never: dots.length - ended.length,
+    dots: trials.length,
+    never: trials.length - ended.length,
     beyond: 0,
     aboveZero: ended.filter((each) => each > 0).length,
-    half: share(0.5),
-    p95: share(0.95),
-    p999: share(0.999),
-    longest: share(1),
-    mean: ended.length === 0 ? null : sum((dot) => dot.ms) / ended.length,
+    half: quantile(0.5),
+    p95: quantile(0.95),
+    p999: quantile(0.999),
+    longest: quantile(1),
+    mean: ended.length === 0 ? null : sum((trial) => trial.ms) / ended.length,
     figure: Number.isFinite(figures[measure]) ? figures[measure] : null,
-    trippedByStalls: longestStall(settings) > 0 && timingOf(settings).nominalMs <= stallProofMs(settings),
+    trippedByStalls: longestStallMs(settings) > 0 && resolveTiming(settings).nominalMs <= minStallSafeTimeoutMs(settings),
     causes,
   };
 }
@@ -164,57 +171,57 @@ function summarize(plan: AskPlan, column: number, dots: readonly AskDot[]): Colu
  * Returns the end of the time axis in ms: a round number above every column's 95th percentile. If only the timeout varies, a
  * linear axis is capped near four times the middle column's value, so that a few slow columns don't flatten the others.
  */
-function axisOf({ question }: AskPlan, columns: readonly ColumnSummary[]): number {
+function chooseAxisEnd({ question }: ExperimentPlan, columns: readonly ColumnSummary[]): number {
   const highs = columns.flatMap(({ p95, half, mean }) => p95 ?? half ?? mean ?? []).sort((a, b) => a - b);
   const [middle = 0, highest = 0] = [highs[highs.length >> 1], highs.at(-1)];
   const longest = Math.max(0, ...columns.map((column) => column.longest ?? 0));
-  const squeezes = question.varies.join() === 'timeoutMs' && middle > 0;
+  const capsOutliers = question.varies.join() === 'timeoutMs' && middle > 0;
   const wanted =
-    (question.scale === 'log' ? Math.max(longest, highest) : squeezes ? Math.min(highest, 4 * middle) : highest) || longest || 1;
+    (question.scale === 'log' ? Math.max(longest, highest) : capsOutliers ? Math.min(highest, 4 * middle) : highest) || longest || 1;
   const power = 10 ** Math.floor(Math.log10(wanted));
   return power * ([1, 1.5, 2, 3, 4, 5, 6, 8].find((step) => step * power >= 1.05 * wanted) ?? 10);
 }
 
 /** Returns those of `columnIndexes` whose median and 95th percentile are both close to the best. */
-function nearBest(columns: readonly ColumnSummary[], places: readonly number[]): number[] {
-  const known = places.flatMap((place) => {
-    const { half = null, p95 = null } = columns[place] ?? {};
-    return half === null || p95 === null ? [] : [{ place, half, p95 }];
+function nearBest(columns: readonly ColumnSummary[], columnIndexes: readonly number[]): number[] {
+  const known = columnIndexes.flatMap((columnIndex) => {
+    const { half = null, p95 = null } = columns[columnIndex] ?? {};
+    return half === null || p95 === null ? [] : [{ place: columnIndex, half, p95 }];
   });
   const [half, p95] = [Math.min(...known.map((each) => each.half)), Math.min(...known.map((each) => each.p95))];
   const above = (each: (typeof known)[number]): number =>
     Math.max(each.half === half ? 1 : each.half / half, each.p95 === p95 ? 1 : each.p95 / p95);
   // Widen the tolerance if the best median and the best 95th percentile are so far apart that no column is near both.
-  const allowed = Math.max(AS_GOOD, Math.min(...known.map(above)));
+  const allowed = Math.max(NEAR_BEST_FACTOR, Math.min(...known.map(above)));
   return known.filter((each) => above(each) <= allowed).map(({ place }) => place);
 }
 
-function settingsAt({ columns }: AskPlan, place: number): AskSettings {
-  return present(columns[place], 'the column').settings;
+function settingsAt({ columns }: ExperimentPlan, columnIndex: number): ExperimentSettings {
+  return present(columns[columnIndex], 'the column').settings;
 }
 
 /** Returns whether the plan's system accepts this column's timeout, and the timeout isn't below the advisable minimum. */
-function mayBeAdvised(plan: AskPlan, place: number): boolean {
-  const settings = settingsAt(plan, place);
-  return isSettable(plan.system, settings) && timingOf(settings).nominalMs >= minimumTimeout(settings).ms;
+function mayBeAdvised(plan: ExperimentPlan, columnIndex: number): boolean {
+  const settings = settingsAt(plan, columnIndex);
+  return systemAcceptsTimeout(plan.system, settings) && resolveTiming(settings).nominalMs >= minAdvisedTimeout(settings).ms;
 }
 
-const RULES: Readonly<Record<AdviceRule, (plan: AskPlan, columns: readonly ColumnSummary[]) => AskAdvice>> = {
+const ADVICE_RULES: Readonly<Record<AdviceRule, (plan: ExperimentPlan, columns: readonly ColumnSummary[]) => ExperimentAdvice>> = {
   /**
    * Advises the longest of the timeouts that perform about equally well, because longer is safer. The simulated network has no
    * sudden delays, so the advice never goes below the minimum, whatever the trials show.
    */
   timeout(plan, columns) {
     const settings = settingsAt(plan, 0);
-    const [stallMs, minimum] = [longestStall(settings), minimumTimeout(settings)];
-    const all = [...columns.keys()].filter((place) => isSettable(plan.system, settingsAt(plan, place)));
-    const safe = all.filter((place) => !columns[place]?.trippedByStalls);
-    if (safe.length === 0 && all.length > 0) return { kind: 'stallsTooLong', stallMs, neededMs: stallProofMs(settings) };
+    const [stallMs, minimum] = [longestStallMs(settings), minAdvisedTimeout(settings)];
+    const all = [...columns.keys()].filter((columnIndex) => systemAcceptsTimeout(plan.system, settingsAt(plan, columnIndex)));
+    const safe = all.filter((columnIndex) => !columns[columnIndex]?.trippedByStalls);
+    if (safe.length === 0 && all.length > 0) return { kind: 'stallsTooLong', stallMs, neededMs: minStallSafeTimeoutMs(settings) };
     const best = nearBest(columns, safe).at(-1);
     if (best === undefined) return { kind: 'noAnswer' };
-    const allowed = safe.filter((place) => place >= best && mayBeAdvised(plan, place));
+    const allowed = safe.filter((columnIndex) => columnIndex >= best && mayBeAdvised(plan, columnIndex));
     if (allowed.length === 0) return { kind: 'belowMinimum', best, minimum };
-    const column = allowed.find((place) => columns[place]?.p95 !== null);
+    const column = allowed.find((columnIndex) => columns[columnIndex]?.p95 !== null);
     if (column === undefined) return { kind: 'noAnswer' };
     const wouldGain = (nearBest(columns, all).at(-1) ?? column) < column;
     const shorter = column > best ? 'minimum' : column === 0 ? null : wouldGain ? 'stalls' : 'gainsLittle';
@@ -223,11 +230,11 @@ const RULES: Readonly<Record<AdviceRule, (plan: AskPlan, columns: readonly Colum
 
   fewElections(plan, columns) {
     const settings = settingsAt(plan, 0);
-    const [stalls, minimum] = [settings.stallsPerDay !== 0, minimumTimeout(settings)];
+    const [stalls, minimum] = [settings.stallsPerDay !== 0, minAdvisedTimeout(settings)];
     const best =
       1 + columns.findLastIndex(({ figure, never, trippedByStalls }) => figure !== 0 || never > 0 || (stalls && trippedByStalls));
     if (best === columns.length) return { kind: 'fewElections', column: null, best: null, minimum };
-    const column = [...columns.keys()].find((place) => place >= best && mayBeAdvised(plan, place));
+    const column = [...columns.keys()].find((columnIndex) => columnIndex >= best && mayBeAdvised(plan, columnIndex));
     return column === undefined ? { kind: 'belowMinimum', best, minimum } : { kind: 'fewElections', column, best, minimum };
   },
 
@@ -246,7 +253,9 @@ const RULES: Readonly<Record<AdviceRule, (plan: AskPlan, columns: readonly Colum
   freshRead(plan, columns) {
     const answered = [...columns.entries()].filter(([, { figure }]) => figure !== null);
     // Exclude local reads: even if all of them happened to be fresh, they guarantee nothing.
-    const fresh = answered.filter(([place, { aboveZero }]) => aboveZero === 0 && plan.columns[place]?.settings.read !== 'local');
+    const fresh = answered.filter(
+      ([columnIndex, { aboveZero }]) => aboveZero === 0 && plan.columns[columnIndex]?.settings.read !== 'local',
+    );
     const [quickest] = fresh.sort(([, a], [, b]) => (a.figure ?? 0) - (b.figure ?? 0));
     const [stalest] = answered.filter(([, { aboveZero }]) => aboveZero > 0).sort(([, a], [, b]) => (b.longest ?? 0) - (a.longest ?? 0));
     return answered.length === 0
@@ -255,8 +264,8 @@ const RULES: Readonly<Record<AdviceRule, (plan: AskPlan, columns: readonly Colum
   },
 
   compare(plan, columns) {
-    const halfOf = (place: number): number => columns[place]?.half ?? Number.MAX_VALUE;
-    const order = [...columns.keys()].sort((a, b) => halfOf(a) - halfOf(b));
+    const medianOf = (columnIndex: number): number => columns[columnIndex]?.half ?? Number.MAX_VALUE;
+    const order = [...columns.keys()].sort((a, b) => medianOf(a) - medianOf(b));
     const [column = 0] = order;
     if (columns[column]?.half === null) return { kind: 'noAnswer' };
     const { varies } = plan.question;

@@ -6,22 +6,29 @@
 import { present } from '../base/assert.ts';
 import { type ExportedRun, exportedRun } from '../scenarios/export/exportedRun.ts';
 import { toMicros } from '../simulation/clock.ts';
-import { advisesTimeout, type AskColumn, type AskQuestion } from './askQuestion.ts';
-import { type AskSettings, type AskValues, type MsSpan, stallProofMs, timingOf, usualSettings } from './askSettings.ts';
-import { type DotReason, type Measured, measures } from './measures.ts';
-import { type FlagSystem, hasMultiplier, minimumTimeout, settableTimeout, systemProfiles } from './systems.ts';
+import { advisesTimeout, type ExperimentColumn, type ExperimentDefinition } from './askQuestion.ts';
+import {
+  type ExperimentSettings,
+  type SettingValues,
+  type MsSpan,
+  minStallSafeTimeoutMs,
+  resolveTiming,
+  defaultExperimentSettings,
+} from './askSettings.ts';
+import { type TrialReason, type Measurement, measureFunctions } from './measures.ts';
+import { type ModelledSystem, usesTimeoutMultiplier, minAdvisedTimeout, nextAcceptedTimeout, systemProfiles } from './systems.ts';
 import { TrialRun, TrialTooLong } from './trialRun.ts';
 
-export interface PlannedColumn extends AskColumn {
-  readonly settings: AskSettings;
+export interface PlannedColumn extends ExperimentColumn {
+  readonly settings: ExperimentSettings;
 }
 
 /** An experiment that is ready to run: its fields are filled in and its columns are chosen. Plain data, so it can be sent to a worker. */
-export interface AskPlan {
+export interface ExperimentPlan {
   /** The experiment's definition. */
-  readonly question: AskQuestion;
+  readonly question: ExperimentDefinition;
   /** The value of every field, including those that the user didn't change. */
-  readonly values: AskValues;
+  readonly values: SettingValues;
   readonly columns: readonly PlannedColumn[];
   /**
    * The index of the baseline column that the others are compared with. Null if the experiment has no baseline, or it isn't among
@@ -32,19 +39,23 @@ export interface AskPlan {
    * The real system, such as etcd, whose timers the trials use and whose accepted timeouts form the columns. Null to run the
    * experiment as it is defined.
    */
-  readonly system: FlagSystem | null;
+  readonly system: ModelledSystem | null;
 }
 
 /**
  * Fills in an experiment's fields and chooses its columns. `changed` holds the field values that differ from the definition's.
  * `chosenSystem` is ignored unless the experiment advises an election timeout.
  */
-export function planQuestion(question: AskQuestion, changed: AskValues = {}, chosen: FlagSystem | null = null): AskPlan {
-  const values: AskValues = Object.fromEntries(question.fields.map(({ name, value }) => [name, changed[name] ?? value]));
-  const system = advisesTimeout(question) ? chosen : null;
+export function planExperiment(
+  question: ExperimentDefinition,
+  changed: SettingValues = {},
+  chosenSystem: ModelledSystem | null = null,
+): ExperimentPlan {
+  const values: SettingValues = Object.fromEntries(question.fields.map(({ name, value }) => [name, changed[name] ?? value]));
+  const system = advisesTimeout(question) ? chosenSystem : null;
   // Current versions of all the modelled systems have PreVote. An experiment can override this to model older ones.
   const shared = {
-    ...usualSettings,
+    ...defaultExperimentSettings,
     ...(system && { preVote: true }),
     ...question.given,
     ...values,
@@ -55,20 +66,20 @@ export function planQuestion(question: AskQuestion, changed: AskValues = {}, cho
     settings: { ...shared, ...column.values },
   }));
   const possible = all.filter(({ values: { slowNodes = 0 }, settings }) => slowNodes <= settings.nodes);
-  const usualValues = usualOf(question, system);
-  const isUsual = ({ settings }: PlannedColumn): boolean =>
-    usualValues !== null &&
-    Object.entries(usualValues).every(([key, value]) => JSON.stringify(settings[key as keyof AskSettings]) === JSON.stringify(value));
-  const tried = suiting(possible.length > 0 ? possible : all, question.atMost);
+  const baseline = baselineValues(question, system);
+  const isBaseline = ({ settings }: PlannedColumn): boolean =>
+    baseline !== null &&
+    Object.entries(baseline).every(([key, value]) => JSON.stringify(settings[key as keyof ExperimentSettings]) === JSON.stringify(value));
+  const tried = selectTimeoutColumns(possible.length > 0 ? possible : all, question.atMost);
   // Always keep the baseline column, for comparison.
-  const kept = all.filter((column) => tried.includes(column) || (isUsual(column) && possible.includes(column)));
+  const kept = all.filter((column) => tried.includes(column) || (isBaseline(column) && possible.includes(column)));
   // Also keep at least one timeout that is long enough to be advised. Without a system it is only ever added at the end, because
   // links refer to columns by index.
-  const reachesMinimum = ({ settings }: PlannedColumn): boolean => timingOf(settings).nominalMs >= minimumTimeout(settings).ms;
+  const reachesMinimum = ({ settings }: PlannedColumn): boolean => resolveTiming(settings).nominalMs >= minAdvisedTimeout(settings).ms;
   const lacksMinimum = advisesTimeout(question) && !(system === null ? kept : tried).some(reachesMinimum);
-  const least = lacksMinimum ? all.find(reachesMinimum) : undefined;
-  const columns = all.filter((column) => kept.includes(column) || column === least);
-  const usual = columns.findIndex(isUsual);
+  const shortestAdvisable = lacksMinimum ? all.find(reachesMinimum) : undefined;
+  const columns = all.filter((column) => kept.includes(column) || column === shortestAdvisable);
+  const usual = columns.findIndex(isBaseline);
   return { question, values, columns, usual: usual < 0 ? null : usual, system };
 }
 
@@ -76,12 +87,12 @@ export function planQuestion(question: AskQuestion, changed: AskValues = {}, cho
  * Returns whether the plan's baseline column is the chosen system's default timeout, rather than the baseline that the experiment
  * names.
  */
-export function comparesWithDefault({ question, system }: Pick<AskPlan, 'question' | 'system'>): boolean {
+export function baselineIsSystemDefault({ question, system }: Pick<ExperimentPlan, 'question' | 'system'>): boolean {
   return system !== null && question.usual?.isDefault !== false;
 }
 
-function usualOf(question: AskQuestion, system: FlagSystem | null): AskValues | null {
-  if (system !== null && comparesWithDefault({ question, system })) return { timeoutMs: systemProfiles[system].defaultMs };
+function baselineValues(question: ExperimentDefinition, system: ModelledSystem | null): SettingValues | null {
+  if (system !== null && baselineIsSystemDefault({ question, system })) return { timeoutMs: systemProfiles[system].defaultMs };
   return question.usual?.values ?? null;
 }
 
@@ -89,14 +100,14 @@ function usualOf(question: AskQuestion, system: FlagSystem | null): AskValues | 
  * Returns the columns for a real system: the experiment's timeouts and the advisable minimum, rounded up to values that the
  * system accepts, plus the baseline. A system that is configured with a multiplier gets one column per multiplier instead.
  */
-function systemColumns(question: AskQuestion, system: FlagSystem, shared: AskSettings): AskColumn[] {
-  const { stepMs, mostMs } = systemProfiles[system];
-  const nominalOf = (values: AskValues): number => timingOf({ ...shared, ...values }).nominalMs;
-  const wanted = hasMultiplier(system)
-    ? Array.from({ length: mostMs / stepMs }, (_, i) => (i + 1) * stepMs)
-    : [...question.columns.map(({ values }) => nominalOf(values)), minimumTimeout(shared).ms];
-  const settable = wanted.flatMap((ms) => settableTimeout(system, ms, shared) ?? []);
-  const timeouts = new Set([...settable, nominalOf(usualOf(question, system) ?? {})]);
+function systemColumns(question: ExperimentDefinition, system: ModelledSystem, shared: ExperimentSettings): ExperimentColumn[] {
+  const { stepMs, maxMs } = systemProfiles[system];
+  const nominalOf = (values: SettingValues): number => resolveTiming({ ...shared, ...values }).nominalMs;
+  const wanted = usesTimeoutMultiplier(system)
+    ? Array.from({ length: maxMs / stepMs }, (_, i) => (i + 1) * stepMs)
+    : [...question.columns.map(({ values }) => nominalOf(values)), minAdvisedTimeout(shared).ms];
+  const settable = wanted.flatMap((ms) => nextAcceptedTimeout(system, ms, shared) ?? []);
+  const timeouts = new Set([...settable, nominalOf(baselineValues(question, system) ?? {})]);
   return [...timeouts].sort((a, b) => a - b).map((timeoutMs) => ({ label: null, values: { timeoutMs }, printed: {} }));
 }
 
@@ -104,18 +115,18 @@ function systemColumns(question: AskQuestion, system: FlagSystem, shared: AskSet
  * Selects at most `atMost` consecutive columns: the shortest timeouts that still extend a few columns beyond what stalls and
  * elections need.
  */
-function suiting(columns: readonly PlannedColumn[], atMost: number): readonly PlannedColumn[] {
+function selectTimeoutColumns(columns: readonly PlannedColumn[], atMost: number): readonly PlannedColumn[] {
   const enough = columns.findIndex(({ settings }) => {
-    const { nominalMs, roundTrip, write } = timingOf(settings);
-    return nominalMs > Math.max(stallProofMs(settings), 4 * (roundTrip[1] + write[0] + write[1]));
+    const { nominalMs, roundTrip, write } = resolveTiming(settings);
+    return nominalMs > Math.max(minStallSafeTimeoutMs(settings), 4 * (roundTrip[1] + write[0] + write[1]));
   });
   const end = Math.min(columns.length, Math.max(atMost, enough < 0 ? Infinity : enough + 4));
   return columns.slice(Math.max(0, end - atMost), end);
 }
 
 /** A one-word summary of a `TrialReason`, by which trials are counted and labelled. */
-export type DotCause =
-  | Exclude<DotReason['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
+export type TrialCause =
+  | Exclude<TrialReason['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
   | ('firstTry' | 'splitVote' | 'oldLog' | 'lateVotes' | 'leaderKept')
   | ('waitedOut' | 'replaced')
   | ('majority' | 'slowNode' | 'leaderLost')
@@ -123,58 +134,58 @@ export type DotCause =
   | ('fresh' | 'behind' | 'cutOff' | 'noAnswer');
 
 /** The result of one simulated run of an experiment. The plot draws it as one dot. */
-export interface AskDot {
+export interface ExperimentTrial {
   /** The index into the plan's columns, from 0. */
   readonly column: number;
   /** The trial's number within its column, from 1. */
   readonly number: number;
   /** The measured time. Null if the awaited leader, commit or reply never came. */
   readonly ms: number | null;
-  readonly cause: DotCause;
+  readonly cause: TrialCause;
   readonly elections: number;
-  readonly tally: Measured['tally'] | null;
+  readonly tally: Measurement['tally'] | null;
 }
 
 /** A trial together with its recorded run and its explanation, so that the page can play it. */
-export interface PlayedDot extends ExportedRun {
+export interface ReplayableTrial extends ExportedRun {
   /** The trial's result. */
-  readonly dot: AskDot;
+  readonly dot: ExperimentTrial;
   /** The intervals of virtual time that add up to the trial's `ms`. */
   readonly spans: readonly MsSpan[];
-  readonly reason: DotReason;
+  readonly reason: TrialReason;
 }
 
 /** Multiplies the experiment's seed, so that experiments with different seeds share no trial seed. */
-const DOTS_OF_SEED = 1_000_000;
+const TRIAL_SEED_STRIDE = 1_000_000;
 
 /** Simulates trial `number` (from 1) of the column with index `column` (from 0), and returns it with its recorded run. */
-export function playDot({ question, columns }: AskPlan, column: number, number: number): PlayedDot {
+export function runTrial({ question, columns }: ExperimentPlan, column: number, number: number): ReplayableTrial {
   // The seed doesn't depend on the column, so that columns differ by their settings more than by chance.
-  const trial = new TrialRun(present(columns[column], `column ${column}`).settings, question.seed * DOTS_OF_SEED + number);
-  const { spans, ended, reason, elections, tally = null } = measure(question, trial);
+  const trialRun = new TrialRun(present(columns[column], `column ${column}`).settings, question.seed * TRIAL_SEED_STRIDE + number);
+  const { spans, ended, reason, elections, tally = null } = measure(question, trialRun);
   const ms = ended ? toMicros(spans.reduce((sum, [from, to]) => sum + to - from, 0)) : null;
-  const dot = { column, number, ms, cause: causeOf(reason, ended), elections, tally };
-  return { ...exportedRun(trial.simulation, null), dot, spans, reason };
+  const trial = { column, number, ms, cause: causeOf(reason, ended), elections, tally };
+  return { ...exportedRun(trialRun.simulation, null), dot: trial, spans, reason };
 }
 
-function measure(question: AskQuestion, trial: TrialRun): Measured {
+function measure(question: ExperimentDefinition, trialRun: TrialRun): Measurement {
   try {
-    return measures[question.measure](trial);
+    return measureFunctions[question.measure](trialRun);
   } catch (error) {
-    if (error instanceof TrialTooLong) return { spans: [], ended: false, reason: { kind: 'tooLong' }, elections: trial.term - 1 };
+    if (error instanceof TrialTooLong) return { spans: [], ended: false, reason: { kind: 'tooLong' }, elections: trialRun.term - 1 };
     throw error;
   }
 }
 
 const CAUSE_OF_LOSS = { split: 'splitVote', behind: 'oldLog', late: 'lateVotes', kept: 'leaderKept' } as const;
 
-function causeOf(reason: DotReason, ended: boolean): DotCause {
+function causeOf(reason: TrialReason, ended: boolean): TrialCause {
   switch (reason.kind) {
     case 'failover': {
       const { lost, won } = reason.elections;
       const times = (by: string): number => lost.filter((each) => each.by === by).length;
-      const [most] = lost.toSorted((a, b) => times(b.by) - times(a.by));
-      return most !== undefined ? CAUSE_OF_LOSS[most.by] : won.length > 1 ? 'leaderLost' : ended ? 'firstTry' : 'lateVotes';
+      const [commonest] = lost.toSorted((a, b) => times(b.by) - times(a.by));
+      return commonest !== undefined ? CAUSE_OF_LOSS[commonest.by] : won.length > 1 ? 'leaderLost' : ended ? 'firstTry' : 'lateVotes';
     }
     case 'stall':
       return reason.elections.waitedMs === null ? 'waitedOut' : 'replaced';
@@ -192,13 +203,13 @@ function causeOf(reason: DotReason, ended: boolean): DotCause {
 }
 
 /** A unit of work for one thread: the trials numbered `from` to `to`, inclusive, in every column. */
-export interface DotBatch {
+export interface TrialBatch {
   readonly from: number;
   readonly to: number;
 }
 
 /** Splits a plan's trials into batches of `size` trials per column, in the order in which they should run. */
-export function dotBatches({ question: { times } }: AskPlan, size = 10): DotBatch[] {
+export function trialBatches({ question: { times } }: ExperimentPlan, size = 10): TrialBatch[] {
   return Array.from({ length: Math.ceil(times / size) }, (_, i) => ({ from: i * size + 1, to: Math.min(times, (i + 1) * size) }));
 }
 
@@ -206,8 +217,11 @@ export function dotBatches({ question: { times } }: AskPlan, size = 10): DotBatc
  * Runs a batch of trials (by default all of them) and yields after each, so that the caller can stop at any point. Runs a trial
  * number in every column before it moves to the next number.
  */
-export function* dotsOf(plan: AskPlan, { from, to }: DotBatch = { from: 1, to: plan.question.times }): Generator<AskDot, void, undefined> {
+export function* runTrials(
+  plan: ExperimentPlan,
+  { from, to }: TrialBatch = { from: 1, to: plan.question.times },
+): Generator<ExperimentTrial, void, undefined> {
   for (let number = from; number <= to; number += 1) {
-    for (let column = 0; column < plan.columns.length; column += 1) yield playDot(plan, column, number).dot;
+    for (let column = 0; column < plan.columns.length; column += 1) yield runTrial(plan, column, number).dot;
   }
 }

@@ -1,26 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../base/assert.ts';
-import { planQuestion } from './askDots.ts';
-import { builtInQuestion, questionDocuments } from './askLibrary.ts';
-import { decodeQuestion, isPublished, readFieldValues, typedInto } from './askQuestion.ts';
+import { planExperiment } from './askDots.ts';
+import { builtInExperiment, experimentDocuments } from './askLibrary.ts';
+import { decodeExperiment, reproducesPublication, readFieldValues, parseFieldInput } from './askQuestion.ts';
 
 const LEAST = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] } };
-const read = (changes: object) => decodeQuestion(JSON.stringify({ ...LEAST, ...changes }));
-const timeouts = present(builtInQuestion('election-timeout'), 'the question');
+const read = (changes: object) => decodeExperiment(JSON.stringify({ ...LEAST, ...changes }));
+const timeouts = present(builtInExperiment('election-timeout'), 'the question');
 
 describe('a question’s file', () => {
-  it.each(Object.keys(questionDocuments))('%s says what it leaves out', (id) => {
-    expect(builtInQuestion(id)?.leavesOut.length).toBeGreaterThan(1);
+  it.each(Object.keys(experimentDocuments))('%s says what it leaves out', (id) => {
+    expect(builtInExperiment(id)?.leavesOut.length).toBeGreaterThan(1);
   });
 
   it('has the same preset and range for a number as every other question about the reader’s cluster', () => {
-    const questions = Object.keys(questionDocuments).map((id) => present(builtInQuestion(id), id));
-    const fields = questions.flatMap((question) => (isPublished(question) ? [] : question.fields));
+    const questions = Object.keys(experimentDocuments).map((id) => present(builtInExperiment(id), id));
+    const fields = questions.flatMap((question) => (reproducesPublication(question) ? [] : question.fields));
     for (const { label: _label, ...each } of fields) expect(fields.find(({ name }) => name === each.name)).toMatchObject(each);
   });
 
   it('makes a column of each pair of values, the last setting changing fastest', () => {
-    const { columns } = planQuestion(read({ vary: { nodes: [3, 5], preVote: [false, true] }, given: { writeMs: [1, 2] } }));
+    const { columns } = planExperiment(read({ vary: { nodes: [3, 5], preVote: [false, true] }, given: { writeMs: [1, 2] } }));
     expect(columns.map(({ settings }) => [settings.nodes, settings.preVote, settings.writeMs])).toEqual([
       [3, false, [1, 2]],
       [3, true, [1, 2]],
@@ -51,8 +51,8 @@ describe('a question’s file', () => {
   });
 
   it('may stand in a Markdown fence, and an error still names its line', () => {
-    expect(decodeQuestion(`\uFEFF\`\`\`json\r\n${JSON.stringify(LEAST)}\r\n\`\`\`\r\n`)).toEqual(read({}));
-    expect(() => decodeQuestion('```json\n{\n  "version" 1\n}\n```')).toThrow('line 3');
+    expect(decodeExperiment(`\uFEFF\`\`\`json\r\n${JSON.stringify(LEAST)}\r\n\`\`\`\r\n`)).toEqual(read({}));
+    expect(() => decodeExperiment('```json\n{\n  "version" 1\n}\n```')).toThrow('line 3');
   });
 });
 
@@ -82,7 +82,7 @@ describe('a field', () => {
     ['', null],
     ['slow', null],
   ])('reads “%s”', (text, value) => {
-    expect(typedInto(write, text)).toEqual(value);
+    expect(parseFieldInput(write, text)).toEqual(value);
   });
 
   it('holds a link’s values to its own range', () => {
@@ -95,7 +95,7 @@ describe('a field', () => {
 describe('the columns', () => {
   it('move to longer timeouts where stalls need them', () => {
     const ends = (stallMs: number) => {
-      const { columns, usual } = planQuestion(timeouts, { stallMs });
+      const { columns, usual } = planExperiment(timeouts, { stallMs });
       return [columns.length, columns[0]?.values, columns.at(-1)?.values, columns[usual ?? -1]?.values];
     };
     expect(ends(100)).toEqual([14, { timeoutMs: 50 }, { timeoutMs: 2000 }, { timeoutMs: 1000 }]);
@@ -103,6 +103,6 @@ describe('the columns', () => {
   });
 
   it('have no more slow nodes than there are nodes', () => {
-    expect(planQuestion(present(builtInQuestion('slow-nodes'), 'the question'), { nodes: 3 }).columns).toHaveLength(4);
+    expect(planExperiment(present(builtInExperiment('slow-nodes'), 'the question'), { nodes: 3 }).columns).toHaveLength(4);
   });
 });

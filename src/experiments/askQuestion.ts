@@ -23,17 +23,17 @@ import {
 import { parseJson } from '../scenarios/decode/json.ts';
 import type { Json } from '../trace/scenario.ts';
 import {
-  askSettingNames,
-  askSettings,
-  type AskSettingName,
-  type AskValue,
-  type AskValueKind,
-  type AskValues,
-  readAskValue,
-  typedValue,
+  experimentSettingNames,
+  settingDefinitions,
+  type ExperimentSettingName,
+  type SettingValue,
+  type SettingValueKind,
+  type SettingValues,
+  readSettingValue,
+  parseSettingText,
 } from './askSettings.ts';
 
-const CLUSTER: readonly AskSettingName[] = [
+const CLUSTER_SETTINGS: readonly ExperimentSettingName[] = [
   'nodes',
   'roundTripMs',
   'lossPercent',
@@ -64,50 +64,58 @@ const MEASURES = {
   read: { settings: ['read', 'readAt', 'writeEveryMs', 'cutOffMs', 'clockPercent'], advice: ['freshRead'] },
 } as const;
 
-export type AskMeasure = keyof typeof MEASURES;
+export type MeasureName = keyof typeof MEASURES;
 /** The method by which an experiment derives its advice from the statistics of its columns. */
-export type AdviceRule = 'compare' | 'best' | (typeof MEASURES)[AskMeasure]['advice'][number];
+export type AdviceRule = 'compare' | 'best' | (typeof MEASURES)[MeasureName]['advice'][number];
 
 /** The setting that an experiment must vary, and vary alone, for each of these advice rules to make sense. */
-const ADVISED: Partial<Record<AdviceRule, AskSettingName>> = { timeout: 'timeoutMs', fewElections: 'timeoutMs', slowNodes: 'slowNodes' };
+const VARIED_SETTING_FOR_ADVICE: Partial<Record<AdviceRule, ExperimentSettingName>> = {
+  timeout: 'timeoutMs',
+  fewElections: 'timeoutMs',
+  slowNodes: 'slowNodes',
+};
 
 /** A setting that the user can change, with its label, its preset value and the values that it allows. */
-export type AskField = AskValueKind & { readonly name: AskSettingName; readonly label: string; readonly value: AskValue };
+export type ExperimentField = SettingValueKind & {
+  readonly name: ExperimentSettingName;
+  readonly label: string;
+  readonly value: SettingValue;
+};
 
-const PRINTED = ['half', 'mean', 'p999', 'longest'] as const;
+const PUBLISHED_STATISTICS = ['half', 'mean', 'p999', 'longest'] as const;
 /** The statistics that a publication reports for one column of an experiment, in ms. `half` is the median. */
-export type PrintedFigures = Partial<Record<(typeof PRINTED)[number], number>>;
+export type PublishedStatistics = Partial<Record<(typeof PUBLISHED_STATISTICS)[number], number>>;
 
 /** One combination of settings that an experiment compares with the others. */
-export interface AskColumn {
+export interface ExperimentColumn {
   /** Null if the column is labelled with its values. */
   readonly label: string | null;
-  readonly values: AskValues;
+  readonly values: SettingValues;
   /** The published statistics to compare this column with. Empty if there are none. */
-  readonly printed: PrintedFigures;
+  readonly printed: PublishedStatistics;
 }
 
 /** An experiment as its file defines it, with the defaults filled in. */
-export interface AskQuestion {
+export interface ExperimentDefinition {
   readonly name: string;
   readonly description: string | null;
-  readonly measure: AskMeasure;
-  readonly fields: readonly AskField[];
+  readonly measure: MeasureName;
+  readonly fields: readonly ExperimentField[];
   /** The settings that are fixed for all columns. */
-  readonly given: AskValues;
+  readonly given: SettingValues;
   /**
    * The settings whose combinations of values form the columns; the last one changes fastest. Empty if the file lists its columns
    * explicitly.
    */
-  readonly varies: readonly AskSettingName[];
-  readonly columns: readonly AskColumn[];
+  readonly varies: readonly ExperimentSettingName[];
+  readonly columns: readonly ExperimentColumn[];
   /** The maximum number of columns to run from a long list of timeouts. The plan picks those that suit the field values. */
   readonly atMost: number;
   /**
    * The baseline column to compare with, such as etcd's default timeout. If `isDefault` is true, the default of the system that
    * the user chooses replaces it.
    */
-  readonly usual: { readonly label: string; readonly values: AskValues; readonly isDefault: boolean } | null;
+  readonly usual: { readonly label: string; readonly values: SettingValues; readonly isDefault: boolean } | null;
   /** The number of trials per column. */
   readonly times: number;
   readonly seed: number;
@@ -117,22 +125,22 @@ export interface AskQuestion {
   readonly leavesOut: readonly string[];
 }
 
-export function advisesTimeout({ advice }: AskQuestion): boolean {
-  return ADVISED[advice] === 'timeoutMs';
+export function advisesTimeout({ advice }: ExperimentDefinition): boolean {
+  return VARIED_SETTING_FOR_ADVICE[advice] === 'timeoutMs';
 }
 
 /**
  * Returns whether the experiment repeats one from a publication. Such an experiment keeps the publication's field values instead
  * of taking over the user's.
  */
-export function isPublished({ columns }: AskQuestion): boolean {
+export function reproducesPublication({ columns }: ExperimentDefinition): boolean {
   return columns.some(({ printed }) => Object.keys(printed).length > 0);
 }
 
-const FIELDS_MAX = 5;
-const COLUMNS_MAX = 40;
+const MAX_FIELDS = 5;
+const MAX_COLUMNS = 40;
 /** The allowed number of trials per column. */
-export const TIMES = { low: 1, high: 100_000 };
+export const TRIAL_COUNT_RANGE = { low: 1, high: 100_000 };
 const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'vary', 'columns'].concat([
   'atMost',
   'usual',
@@ -147,15 +155,15 @@ const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'v
  * Parses and validates the text of an experiment file.
  * @throws `ScenarioDefect` if the text is not a valid experiment
  */
-export function decodeQuestion(text: string): AskQuestion {
-  return readAskQuestion(questionJson(text));
+export function decodeExperiment(text: string): ExperimentDefinition {
+  return readExperiment(parseExperimentJson(text));
 }
 
 /**
  * Parses the text of an experiment file as JSON. The text may be wrapped in a Markdown code block.
  * @throws `ScenarioDefect` if the text is not valid JSON
  */
-export function questionJson(text: string): Json {
+export function parseExperimentJson(text: string): Json {
   // Blank the fence lines instead of removing them, so that errors report the right line number.
   return parseJson(text.replace(/^\uFEFF?[ \t]*(?:```|~~~).*$/gm, ''));
 }
@@ -164,22 +172,22 @@ export function questionJson(text: string): Json {
  * Validates a JSON value as an experiment definition and fills in its defaults.
  * @throws `ScenarioDefect` if the value is not a valid experiment
  */
-export function readAskQuestion(value: Json): AskQuestion {
+export function readExperiment(value: Json): ExperimentDefinition {
   const place = { path: ROOT, value };
   const loose = readFields(place, null, 'a question (an object)');
   if (loose.at('version').value !== 1) refuse(loose.at('version'), 'the version 1');
   if (loose.has('cluster')) refuse(place, 'a question', 'a scenario');
   const document = readFields(place, KEYS);
-  const measure = readWord(document.at('measure'), Object.keys(MEASURES) as AskMeasure[]);
-  const names = new SettingNames(measure);
-  const fields = optional(document.at('fields'), [], (at) => readAskFields(at, names));
+  const measure = readWord(document.at('measure'), Object.keys(MEASURES) as MeasureName[]);
+  const names = new SettingUsage(measure);
+  const fields = optional(document.at('fields'), [], (at) => readExperimentFields(at, names));
   const given = optional(document.at('given'), {}, (at) => readValues(names.claim(at)));
   const { varies, columns } =
     onlyKey(document, ['vary', 'columns']) === 'vary' ? readVary(document.at('vary'), names) : readColumns(document.at('columns'), names);
   const advice = optional(document.at('advice'), 'compare', (at) =>
     readWord<AdviceRule>(at, ['compare', 'best', ...MEASURES[measure].advice]),
   );
-  const advised = ADVISED[advice];
+  const advised = VARIED_SETTING_FOR_ADVICE[advice];
   if (advised !== undefined && varies.join() !== advised)
     refuse(document.at('advice'), `"vary" to have "${advised}" and nothing else for this advice`, quoteList(varies) || '"columns"');
   if (document.has('atMost') && varies.join() !== 'timeoutMs')
@@ -192,12 +200,12 @@ export function readAskQuestion(value: Json): AskQuestion {
     given,
     varies,
     columns,
-    atMost: optional(document.at('atMost'), COLUMNS_MAX, (at) => readInteger(at, 'a count', { low: 5, high: COLUMNS_MAX })),
-    usual: optional<AskQuestion['usual']>(document.at('usual'), null, (at) => {
+    atMost: optional(document.at('atMost'), MAX_COLUMNS, (at) => readInteger(at, 'a count', { low: 5, high: MAX_COLUMNS })),
+    usual: optional<ExperimentDefinition['usual']>(document.at('usual'), null, (at) => {
       const usual = readFields(at, ['label', 'isDefault', ...new Set(columns.flatMap(({ values }) => Object.keys(values)))]);
       return { label: readLabel(usual), values: readValues(usual), isDefault: optional(usual.at('isDefault'), false, readBoolean) };
     }),
-    times: optional(document.at('times'), 1000, (at) => readInteger(at, 'a count', TIMES)),
+    times: optional(document.at('times'), 1000, (at) => readInteger(at, 'a count', TRIAL_COUNT_RANGE)),
     seed: optional(document.at('seed'), 1, (at) => readInteger(at, 'a seed', { low: 0, high: COUNT_MAX })),
     advice,
     scale: optional(document.at('scale'), 'linear', (at) => readWord(at, ['linear', 'log'])),
@@ -211,18 +219,18 @@ export function readAskQuestion(value: Json): AskQuestion {
  * Tracks which part of an experiment file sets each setting. Rejects a setting that the measure ignores or that is set in two
  * places, because the experiment would then silently measure something other than its author intended.
  */
-class SettingNames {
-  readonly #measure: AskMeasure;
+class SettingUsage {
+  readonly #measure: MeasureName;
   readonly #claimed = new Map<string, string>();
 
-  constructor(measure: AskMeasure) {
+  constructor(measure: MeasureName) {
     this.#measure = measure;
   }
 
   /** Reads an object whose keys are either in `others`, or settings that the measure uses and no other part has claimed. */
   check(place: DocumentValue, others: readonly string[] = []): DocumentFields {
-    const fields = readFields(place, [...others, ...askSettingNames], 'an object of settings');
-    const known: readonly string[] = [...others, ...CLUSTER, ...MEASURES[this.#measure].settings];
+    const fields = readFields(place, [...others, ...experimentSettingNames], 'an object of settings');
+    const known: readonly string[] = [...others, ...CLUSTER_SETTINGS, ...MEASURES[this.#measure].settings];
     for (const key of fields.keys) {
       const before = this.#claimed.get(key);
       if (!known.includes(key)) refuse(fields.at(key), `a setting that the measure "${this.#measure}" looks at`, `"${key}"`);
@@ -238,66 +246,66 @@ class SettingNames {
   }
 }
 
-function settingsIn({ keys }: DocumentFields): AskSettingName[] {
-  return keys.filter((key): key is AskSettingName => Object.hasOwn(askSettings, key));
+function settingsIn({ keys }: DocumentFields): ExperimentSettingName[] {
+  return keys.filter((key): key is ExperimentSettingName => Object.hasOwn(settingDefinitions, key));
 }
 
-function readValues(fields: DocumentFields): AskValues {
-  return Object.fromEntries(settingsIn(fields).map((name) => [name, readAskValue(fields.at(name), askSettings[name][0])]));
+function readValues(fields: DocumentFields): SettingValues {
+  return Object.fromEntries(settingsIn(fields).map((name) => [name, readSettingValue(fields.at(name), settingDefinitions[name][0])]));
 }
 
 function readLabel(fields: DocumentFields): string {
   return readFilled(fields.at('label'), 'a label', 60);
 }
 
-function readAskFields(place: DocumentValue, names: SettingNames): AskField[] {
+function readExperimentFields(place: DocumentValue, names: SettingUsage): ExperimentField[] {
   const fields = names.claim(place);
-  if (fields.keys.length > FIELDS_MAX) refuse(place, `at most ${FIELDS_MAX} fields`, String(fields.keys.length));
+  if (fields.keys.length > MAX_FIELDS) refuse(place, `at most ${MAX_FIELDS} fields`, String(fields.keys.length));
   return settingsIn(fields).map((name) => {
-    const [whole] = askSettings[name];
-    const field = readFields(fields.at(name), ['label', 'value', ...('range' in whole ? ['range'] : [])], 'a field as {label, value}');
-    const kind = 'range' in whole && field.has('range') ? narrowed(field.at('range'), whole) : whole;
-    return { ...kind, name, label: readLabel(field), value: readAskValue(field.at('value'), kind) };
+    const [fullKind] = settingDefinitions[name];
+    const field = readFields(fields.at(name), ['label', 'value', ...('range' in fullKind ? ['range'] : [])], 'a field as {label, value}');
+    const kind = 'range' in fullKind && field.has('range') ? readNarrowedRange(field.at('range'), fullKind) : fullKind;
+    return { ...kind, name, label: readLabel(field), value: readSettingValue(field.at('value'), kind) };
   });
 }
 
-function narrowed(place: DocumentValue, whole: Extract<AskValueKind, { readonly range: unknown }>): AskValueKind {
-  const [low, high, more] = readList(place, 'a range as [least, most]').map((end) => readNumber(end, 'an end', whole.range));
+function readNarrowedRange(place: DocumentValue, fullKind: Extract<SettingValueKind, { readonly range: unknown }>): SettingValueKind {
+  const [low, high, more] = readList(place, 'a range as [least, most]').map((end) => readNumber(end, 'an end', fullKind.range));
   if (low === undefined || high === undefined || more !== undefined || low > high) return refuse(place, 'a range as [least, most]');
-  return { ...whole, range: { low, high } };
+  return { ...fullKind, range: { low, high } };
 }
 
-type ReadColumns = Pick<AskQuestion, 'varies' | 'columns'>;
+type ParsedColumns = Pick<ExperimentDefinition, 'varies' | 'columns'>;
 
-function readVary(place: DocumentValue, names: SettingNames): ReadColumns {
+function readVary(place: DocumentValue, names: SettingUsage): ParsedColumns {
   const fields = names.claim(place);
   const varies = settingsIn(fields);
   if (varies.length < 1 || varies.length > 2) refuse(place, 'one or two settings, each with a list of values');
-  let all: AskValues[] = [{}];
+  let all: SettingValues[] = [{}];
   for (const name of varies) {
-    const values = readSome(fields.at(name), 'a list of values').map((at) => readAskValue(at, askSettings[name][0]));
+    const values = readNonEmptyList(fields.at(name), 'a list of values').map((at) => readSettingValue(at, settingDefinitions[name][0]));
     const sizes = values.flatMap((value) => (typeof value === 'number' ? [value] : []));
     if (sizes.some((size, i) => size <= (sizes[i - 1] ?? -1))) refuse(fields.at(name), 'numbers that rise');
     all = all.flatMap((before) => values.map((value) => ({ ...before, [name]: value })));
   }
-  if (all.length > COLUMNS_MAX) refuse(place, `at most ${COLUMNS_MAX} columns`, String(all.length));
+  if (all.length > MAX_COLUMNS) refuse(place, `at most ${MAX_COLUMNS} columns`, String(all.length));
   return { varies, columns: all.map((values) => ({ label: null, values, printed: {} })) };
 }
 
-function readColumns(place: DocumentValue, names: SettingNames): ReadColumns {
-  const columns = readSome(place, 'a list of columns').map((at): AskColumn => {
+function readColumns(place: DocumentValue, names: SettingUsage): ParsedColumns {
+  const columns = readNonEmptyList(place, 'a list of columns').map((at): ExperimentColumn => {
     const column = names.check(at, ['label', 'printed']);
     const printed = optional(column.at('printed'), {}, (figures) => {
-      const said = readFields(figures, PRINTED);
-      return Object.fromEntries(said.keys.map((key) => [key, readNumber(said.at(key), 'a time in ms', { low: 0, high: COUNT_MAX })]));
+      const entries = readFields(figures, PUBLISHED_STATISTICS);
+      return Object.fromEntries(entries.keys.map((key) => [key, readNumber(entries.at(key), 'a time in ms', { low: 0, high: COUNT_MAX })]));
     });
     return { label: readLabel(column), values: readValues(column), printed };
   });
   return { varies: [], columns };
 }
 
-function readSome(place: DocumentValue, what: string): DocumentValue[] {
-  const list = readList(place, what, COLUMNS_MAX);
+function readNonEmptyList(place: DocumentValue, what: string): DocumentValue[] {
+  const list = readList(place, what, MAX_COLUMNS);
   return list.length > 0 ? list : refuse(place, `${what} that is not empty`);
 }
 
@@ -307,15 +315,15 @@ const UP_TO = /^\s*(?:up to|at most|under|below|max\.?|<=?|≤)\s*/i;
  * Parses text that the user typed into a field. `up to 95` means the range from the field's minimum to 95. Null if the text is
  * not a valid value for the field, or is out of its range.
  */
-export function typedInto(field: AskField, text: string): AskValue | null {
-  if (field.kind !== 'span' || !UP_TO.test(text)) return fittingValue(field, typedValue(text));
-  return fittingValue(field, [field.range.low, typedValue(text.replace(UP_TO, ''))]);
+export function parseFieldInput(field: ExperimentField, text: string): SettingValue | null {
+  if (field.kind !== 'span' || !UP_TO.test(text)) return validateFieldValue(field, parseSettingText(text));
+  return validateFieldValue(field, [field.range.low, parseSettingText(text.replace(UP_TO, ''))]);
 }
 
 /** Returns `value` if it is valid for `field`. Null if it has the wrong type or is out of the field's range. */
-export function fittingValue(field: AskField, value: Json): AskValue | null {
+export function validateFieldValue(field: ExperimentField, value: Json): SettingValue | null {
   try {
-    return readAskValue({ path: field.name, value }, field);
+    return readSettingValue({ path: field.name, value }, field);
   } catch (error) {
     if (error instanceof ScenarioDefect) return null;
     throw error;
@@ -326,12 +334,12 @@ export function fittingValue(field: AskField, value: Json): AskValue | null {
  * Reads values for an experiment's fields from an object keyed by setting name, such as the one in a link.
  * @throws `ScenarioDefect` for an unknown field or an invalid value
  */
-export function readFieldValues({ fields }: AskQuestion, place: DocumentValue): AskValues {
-  const said = readFields(
+export function readFieldValues({ fields }: ExperimentDefinition, place: DocumentValue): SettingValues {
+  const entries = readFields(
     place,
     fields.map(({ name }) => name),
   );
   return Object.fromEntries(
-    fields.filter(({ name }) => said.has(name)).map((field) => [field.name, readAskValue(said.at(field.name), field)]),
+    fields.filter(({ name }) => entries.has(name)).map((field) => [field.name, readSettingValue(entries.at(field.name), field)]),
   );
 }

@@ -16,7 +16,7 @@ import type { Json } from '../trace/scenario.ts';
 
 export type MsSpan = readonly [low: number, high: number];
 
-export interface AskSettings {
+export interface ExperimentSettings {
   readonly nodes: number;
   /** A single number means a range of ±10 % around it. */
   readonly roundTripMs: number | MsSpan;
@@ -57,25 +57,25 @@ export interface AskSettings {
   readonly clockPercent: number;
 }
 
-export type AskSettingName = keyof AskSettings;
-export type AskValue = AskSettings[AskSettingName];
+export type ExperimentSettingName = keyof ExperimentSettings;
+export type SettingValue = ExperimentSettings[ExperimentSettingName];
 /** Values for a subset of the settings, such as those that the user has entered in an experiment's fields. */
-export type AskValues = Partial<AskSettings>;
+export type SettingValues = Partial<ExperimentSettings>;
 
 /** Describes the type and the allowed values of a setting. A `span` is either one number or a range `[low, high]`. */
-export type AskValueKind =
+export type SettingValueKind =
   | { readonly kind: 'count' | 'number' | 'span'; readonly unit: '' | 'ms' | '%'; readonly range: NumberRange }
   | { readonly kind: 'switch' }
   | { readonly kind: 'choice'; readonly choices: readonly string[] };
 
-const count = (low: number, high: number): AskValueKind => ({ kind: 'count', unit: '', range: { low, high } });
-const number = (low: number, high: number, unit: '' | 'ms' | '%'): AskValueKind => ({ kind: 'number', unit, range: { low, high } });
-const span = (low: number, high: number): AskValueKind => ({ kind: 'span', unit: 'ms', range: { low, high } });
-const choice = (...choices: string[]): AskValueKind => ({ kind: 'choice', choices });
-const SWITCH: AskValueKind = { kind: 'switch' };
+const count = (low: number, high: number): SettingValueKind => ({ kind: 'count', unit: '', range: { low, high } });
+const number = (low: number, high: number, unit: '' | 'ms' | '%'): SettingValueKind => ({ kind: 'number', unit, range: { low, high } });
+const span = (low: number, high: number): SettingValueKind => ({ kind: 'span', unit: 'ms', range: { low, high } });
+const choice = (...choices: string[]): SettingValueKind => ({ kind: 'choice', choices });
+const SWITCH: SettingValueKind = { kind: 'switch' };
 
 /** The kind and the default value of each setting. Experiment files of version 1 rely on these defaults, so they must never change. */
-export const askSettings: { readonly [Name in AskSettingName]: readonly [AskValueKind, AskSettings[Name]] } = {
+export const settingDefinitions: { readonly [Name in ExperimentSettingName]: readonly [SettingValueKind, ExperimentSettings[Name]] } = {
   nodes: [count(2, 15), 3],
   roundTripMs: [span(0.01, 5000), 20],
   lossPercent: [number(0, 90, '%'), 0],
@@ -109,17 +109,19 @@ export const askSettings: { readonly [Name in AskSettingName]: readonly [AskValu
   clockPercent: [number(1, 200, '%'), 100],
 };
 
-export const askSettingNames = Object.keys(askSettings) as AskSettingName[];
+export const experimentSettingNames = Object.keys(settingDefinitions) as ExperimentSettingName[];
 
-export const usualSettings = Object.fromEntries(askSettingNames.map((name) => [name, askSettings[name][1]])) as unknown as AskSettings;
+export const defaultExperimentSettings = Object.fromEntries(
+  experimentSettingNames.map((name) => [name, settingDefinitions[name][1]]),
+) as unknown as ExperimentSettings;
 
 /**
  * Reads one setting's value from a JSON document and checks it against the setting's kind.
  * @throws `ScenarioDefect` if the value has the wrong type or is out of range
  */
-export function readAskValue(place: DocumentValue, of: AskValueKind): AskValue {
+export function readSettingValue(place: DocumentValue, of: SettingValueKind): SettingValue {
   if (of.kind === 'switch') return readBoolean(place);
-  if (of.kind === 'choice') return readWord(place, of.choices) as AskValue;
+  if (of.kind === 'choice') return readWord(place, of.choices) as SettingValue;
   if (of.kind === 'count') return readInteger(place, 'a count', of.range);
   if (of.kind === 'span' && Array.isArray(place.value)) return readMsRange(place, of.range);
   return readNumber(place, { ms: 'a time in ms', '%': 'a percentage', '': 'a value' }[of.unit], of.range);
@@ -133,7 +135,7 @@ const SWITCH_WORDS = new Map(Object.entries({ on: true, yes: true, true: true, o
  * Converts text that the user typed (`20`, `5–95 ms`, `1.5 s`, `300us`, `1,000`, `on`) to the JSON value that an experiment file
  * would hold, with times in ms. Unrecognised text is returned as a string.
  */
-export function typedValue(text: string): Json {
+export function parseSettingText(text: string): Json {
   const plain = text
     .trim()
     .toLowerCase()
@@ -148,7 +150,7 @@ export function typedValue(text: string): Json {
 }
 
 /** The time settings of an experiment in ms, with single numbers expanded to ranges. */
-export interface AskTiming {
+export interface ClusterTiming {
   readonly roundTrip: MsSpan;
   readonly write: MsSpan;
   /** The range that election timers actually wait. With tick-based timers it is one tick shorter than configured. */
@@ -161,23 +163,26 @@ export interface AskTiming {
 
 const TICK_SHARE = 0.1;
 
-export function timingOf({ roundTripMs, writeMs, timeoutMs, stallMs, heartbeatShare, timers }: AskSettings): AskTiming {
+export function resolveTiming({ roundTripMs, writeMs, timeoutMs, stallMs, heartbeatShare, timers }: ExperimentSettings): ClusterTiming {
   const spanOf = (value: number | MsSpan, low = 1, high = 1): MsSpan =>
-    typeof value === 'number' ? [micros(low * value), micros(high * value)] : value;
+    typeof value === 'number' ? [roundToMicros(low * value), roundToMicros(high * value)] : value;
   const [nominalMs, longestMs] = spanOf(timeoutMs, 1, 2);
   // A timer that waits 10 to 19 ticks starts anywhere between two ticks, so it fires after 9 to 19 tick intervals.
   const earlyMs = timers === 'ticks' ? TICK_SHARE * nominalMs : 0;
   return {
     roundTrip: spanOf(roundTripMs, 0.9, 1.1),
     write: spanOf(writeMs),
-    timeout: earlyMs === 0 ? [nominalMs, longestMs] : [Math.max(1, micros(nominalMs - earlyMs)), Math.max(1, micros(longestMs - earlyMs))],
+    timeout:
+      earlyMs === 0
+        ? [nominalMs, longestMs]
+        : [Math.max(1, roundToMicros(nominalMs - earlyMs)), Math.max(1, roundToMicros(longestMs - earlyMs))],
     nominalMs,
     stall: spanOf(stallMs),
-    heartbeatMs: Math.max(1, micros(heartbeatShare * nominalMs)),
+    heartbeatMs: Math.max(1, roundToMicros(heartbeatShare * nominalMs)),
   };
 }
 
-function micros(ms: number): number {
+function roundToMicros(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
@@ -185,8 +190,8 @@ function micros(ms: number): number {
  * Returns the longest time for which a live leader may send nothing, on top of its heartbeat interval. The cause is a stall, or a
  * disk write if the node waits for its disk.
  */
-export function longestStall(settings: AskSettings): number {
-  const { stall, write } = timingOf(settings);
+export function longestStallMs(settings: ExperimentSettings): number {
+  const { stall, write } = resolveTiming(settings);
   return Math.max(stall[1], settings.waitsForDisk ? write[1] : 0);
 }
 
@@ -197,7 +202,7 @@ const HASHICORP_COMMIT_MS = 100;
  * Returns whether the leader has hashicorp/raft's leader lease. The lease lasts half an election timeout, so it expires long
  * before any follower's timer does.
  */
-export function hasLeaderLease({ timers, checkQuorum }: AskSettings): boolean {
+export function hasLeaderLease({ timers, checkQuorum }: ExperimentSettings): boolean {
   return timers === 'hashicorp' && checkQuorum;
 }
 
@@ -210,20 +215,20 @@ export function hasLeaderLease({ timers, checkQuorum }: AskSettings): boolean {
  *
  * With a leader lease, the interval, the stall and a whole round trip must fit into half of the timeout.
  */
-export function stallProofMs(settings: AskSettings): number {
+export function minStallSafeTimeoutMs(settings: ExperimentSettings): number {
   const { heartbeatShare, timers } = settings;
-  const [quick, slow] = timingOf(settings).roundTrip;
+  const [quick, slow] = resolveTiming(settings).roundTrip;
   if (!hasLeaderLease(settings)) {
-    return (longestStall(settings) + (slow - quick) / 2) / (1 - heartbeatShare - (timers === 'ticks' ? TICK_SHARE : 0));
+    return (longestStallMs(settings) + (slow - quick) / 2) / (1 - heartbeatShare - (timers === 'ticks' ? TICK_SHARE : 0));
   }
-  const silentMs = longestStall(settings) + slow;
+  const silentMs = longestStallMs(settings) + slow;
   const withIntervals = (intervals: number): number => silentMs / Math.max(0.001, 0.5 - intervals * heartbeatShare);
   return Math.max(withIntervals(1), Math.min(withIntervals(2), 2 * (silentMs + HASHICORP_COMMIT_MS)));
 }
 
 /** Returns the longest stall that the election timeout in `settings` is sure to outlast. This is the inverse of `minStallSafeTimeoutMs`. */
-export function stallOutlastedMs(settings: AskSettings): number {
-  const { timeout, roundTrip, heartbeatMs } = timingOf(settings);
+export function maxToleratedStallMs(settings: ExperimentSettings): number {
+  const { timeout, roundTrip, heartbeatMs } = resolveTiming(settings);
   if (!hasLeaderLease(settings)) return Math.max(0, timeout[0] - heartbeatMs - (roundTrip[1] - roundTrip[0]) / 2);
   const intervalMs = Math.max(heartbeatMs, Math.min(2 * heartbeatMs, HASHICORP_COMMIT_MS));
   return Math.max(0, timeout[0] / 2 - intervalMs - roundTrip[1]);

@@ -8,15 +8,15 @@ import type { NodeId } from '../raft/types.ts';
 import { type ClientSettings, defaultClient } from '../trace/client.ts';
 import type { LinkEnd } from '../trace/command.ts';
 import type { RequestRecord } from '../trace/event.ts';
-import type { AskMeasure } from './askQuestion.ts';
+import type { MeasureName } from './askQuestion.ts';
 import type { MsSpan } from './askSettings.ts';
-import type { ElectionStory, TrialRun } from './trialRun.ts';
+import type { ElectionHistory, TrialRun } from './trialRun.ts';
 
 /** Explains the time that a trial measured, as data from which the page builds a sentence. */
-export type DotReason =
+export type TrialReason =
   /** Only `up` of the `nodes` are up, which is not a majority. */
   | { readonly kind: 'noMajority'; readonly up: number; readonly nodes: number }
-  | { readonly kind: 'failover'; readonly elections: ElectionStory }
+  | { readonly kind: 'failover'; readonly elections: ElectionHistory }
   /**
    * The leader `node` was frozen for `stallMs`. `steppedDown` is true if CheckQuorum then made it step down, before any election
    * deposed it.
@@ -26,7 +26,7 @@ export type DotReason =
       readonly node: NodeId;
       readonly stallMs: number;
       readonly steppedDown: boolean;
-      readonly elections: ElectionStory;
+      readonly elections: ElectionHistory;
     }
   /**
    * `last` is the node whose copy completed the majority, or null if the write was never committed. `stalledMs` is how long the
@@ -38,7 +38,7 @@ export type DotReason =
       readonly last: NodeId | null;
       readonly lastIsSlow: boolean;
       readonly stalledMs: number;
-      readonly elections: ElectionStory;
+      readonly elections: ElectionHistory;
     }
   /**
    * Counts how often the leader was stopped and how often it handed over first. `disturbedBy` lists the nodes that deposed a
@@ -56,12 +56,12 @@ export type DotReason =
   | { readonly kind: 'tooLong' };
 
 /** The raw outcome of one trial, as a measure function returns it. */
-export interface Measured {
+export interface Measurement {
   /** The intervals of virtual time whose lengths add up to the measured time. */
   readonly spans: readonly MsSpan[];
   /** False if the awaited leader, commit or reply never came. The spans then only say how long the trial waited. */
   readonly ended: boolean;
-  readonly reason: DotReason;
+  readonly reason: TrialReason;
   /** The number of terms that began during the measurement. */
   readonly elections: number;
   /**
@@ -72,45 +72,51 @@ export interface Measured {
 }
 
 /** The function that drives the cluster and takes the measurement, for each measure. */
-export const measures: Readonly<Record<AskMeasure, (trial: TrialRun) => Measured>> = { failover, stall, write, rollingRestart, read };
+export const measureFunctions: Readonly<Record<MeasureName, (trial: TrialRun) => Measurement>> = {
+  failover,
+  stall,
+  write,
+  rollingRestart,
+  read,
+};
 
-const NEVER_LED: Measured = { spans: [], ended: false, reason: { kind: 'neverLed' }, elections: 0 };
+const NO_LEADER_MEASUREMENT: Measurement = { spans: [], ended: false, reason: { kind: 'neverLed' }, elections: 0 };
 
 /**
  * Measures the time without a leader after the leader crashes, at a random moment between two heartbeats, together with
  * `failing − 1` other nodes (paper §9.3, dissertation §9.4).
  */
-function failover(trial: TrialRun): Measured {
+function failover(trial: TrialRun): Measurement {
   const { settings, timing, ids, simulation } = trial;
-  const differ = settings.logs === 'different';
-  if (settings.begin === 'crash' || differ) trial.beginLed(differ ? () => staggerLogs(trial) : undefined);
-  else trial.slowDown();
-  if (settings.begin === 'crash' && settings.timers === 'hashicorp' && !differ) {
+  const logsDiffer = settings.logs === 'different';
+  if (settings.begin === 'crash' || logsDiffer) trial.startWithLeader(logsDiffer ? () => staggerLogs(trial) : undefined);
+  else trial.applySlowness();
+  if (settings.begin === 'crash' && settings.timers === 'hashicorp' && !logsDiffer) {
     // Free-running timers all start at time 0. Let them drift apart for a few rounds, as they have in a long-running cluster.
-    trial.pass(trial.between([1.5 * timing.timeout[0], 3 * timing.timeout[0]]));
-    if (trial.leader()?.id !== 'S1') return NEVER_LED;
+    trial.runFor(trial.randomMs([1.5 * timing.timeout[0], 3 * timing.timeout[0]]));
+    if (trial.leader()?.id !== 'S1') return NO_LEADER_MEASUREMENT;
   }
-  if (settings.begin === 'crash') trial.pass(timing.heartbeatMs + trial.between([0, timing.heartbeatMs - 0.001]));
+  if (settings.begin === 'crash') trial.runFor(timing.heartbeatMs + trial.randomMs([0, timing.heartbeatMs - 0.001]));
   const down = ids.slice(0, settings.failing);
-  for (const node of down) trial.give({ type: 'crash', node });
-  if (differ) trial.give({ type: 'heal', links: null });
+  for (const node of down) trial.apply({ type: 'crash', node });
+  if (logsDiffer) trial.apply({ type: 'heal', links: null });
   // If no node is to fail, the leader was only needed to fill the logs. Restart it so that it loses its leadership.
-  if (differ && down.length === 0) for (const type of ['crash', 'restart'] as const) trial.give({ type, node: 'S1' });
+  if (logsDiffer && down.length === 0) for (const type of ['crash', 'restart'] as const) trial.apply({ type, node: 'S1' });
   const from = trial.now;
   const before = trial.term;
   const up = simulation.observed.slice(down.length);
   if (2 * up.length <= ids.length) {
-    trial.pass(3 * timing.timeout[1]);
+    trial.runFor(3 * timing.timeout[1]);
     return { spans: [[from, trial.now]], ended: false, reason: { kind: 'noMajority', up: up.length, nodes: ids.length }, elections: 0 };
   }
-  const story = trial.watchElections();
-  const ended = trial.until(() => {
+  const electionHistory = trial.watchElections();
+  const ended = trial.waitUntil(() => {
     const leader = trial.leader()?.node;
     if (!leader || settings.until === 'elected') return Boolean(leader);
     if (settings.until === 'committed') return leader.commitIndex === leader.log.entries.length;
     return up.every(({ node }) => node?.leaderId === leader.id && node.currentTerm === leader.currentTerm);
   });
-  return { spans: [[from, trial.now]], ended, reason: { kind: 'failover', elections: story() }, elections: trial.term - before };
+  return { spans: [[from, trial.now]], ended, reason: { kind: 'failover', elections: electionHistory() }, elections: trial.term - before };
 }
 
 /**
@@ -120,12 +126,12 @@ function failover(trial: TrialRun): Measured {
 function staggerLogs(trial: TrialRun): void {
   const followers = trial.ids.slice(1);
   for (const to of followers.toReversed()) {
-    trial.give({ type: 'cut', links: [{ from: 'S1', to }] });
-    trial.give({ type: 'propose', to: 'S1', command: null });
-    trial.pass(0);
+    trial.apply({ type: 'cut', links: [{ from: 'S1', to }] });
+    trial.apply({ type: 'propose', to: 'S1', command: null });
+    trial.runFor(0);
   }
-  trial.give({ type: 'heal', links: null });
-  trial.give({ type: 'cut', links: linksTo(trial, 'S1') });
+  trial.apply({ type: 'heal', links: null });
+  trial.apply({ type: 'cut', links: linksTo(trial, 'S1') });
 }
 
 function linksTo({ ids }: TrialRun, to: NodeId): LinkEnd[] {
@@ -133,7 +139,7 @@ function linksTo({ ids }: TrialRun, to: NodeId): LinkEnd[] {
 }
 
 /** Returns settings for a client with almost no latency to any node, so that only the cluster's own time is measured. */
-function clientOf({ timing }: TrialRun, thinkMs: MsSpan): ClientSettings {
+function clientSettingsFor({ timing }: TrialRun, thinkMs: MsSpan): ClientSettings {
   const { roundTrip, write, timeout } = timing;
   const timeoutMs = Math.max(timeout[0], 4 * (roundTrip[1] + write[1]));
   return { ...defaultClient, does: 'set', key: 'x', thinkMs, latencyMs: [0.01, 0.01], timeoutMs };
@@ -143,53 +149,53 @@ function clientOf({ timing }: TrialRun, thinkMs: MsSpan): ClientSettings {
 const QUIET_TIMEOUTS = 5;
 
 /** Measures the time without a working leader when the cluster takes writes for a while and its leader then freezes once. */
-function stall(trial: TrialRun): Measured {
+function stall(trial: TrialRun): Measurement {
   const { settings, timing } = trial;
-  trial.beginLed();
+  trial.startWithLeader();
   // More than one write per heartbeat interval would cost events without changing the result.
   const everyMs = Math.max(settings.writeEveryMs, timing.heartbeatMs);
-  trial.give({ type: 'startClient', client: 'c1', settings: clientOf(trial, [everyMs, 3 * everyMs]) });
-  trial.pass(QUIET_TIMEOUTS * timing.timeout[0] + trial.between([0, timing.heartbeatMs]));
+  trial.apply({ type: 'startClient', client: 'c1', settings: clientSettingsFor(trial, [everyMs, 3 * everyMs]) });
+  trial.runFor(QUIET_TIMEOUTS * timing.timeout[0] + trial.randomMs([0, timing.heartbeatMs]));
   const tally = [trial.term - 1, trial.now] as const;
-  trial.give({ type: 'stopClient', client: 'c1' });
+  trial.apply({ type: 'stopClient', client: 'c1' });
   const node = awaitLeader(trial);
-  if (node === null) return { ...NEVER_LED, tally };
+  if (node === null) return { ...NO_LEADER_MEASUREMENT, tally };
   const before = trial.term;
-  const stallMs = trial.between(timing.stall);
-  const [gaps, story] = [trial.watchGaps(), trial.watchElections()];
+  const stallMs = trial.randomMs(timing.stall);
+  const [gaps, electionHistory] = [trial.watchLeaderlessSpans(), trial.watchElections()];
   let steppedDown = false;
   trial.simulation.onEvent((event, observed) => {
-    const own = event.node === node ? observed.find(({ id }) => id === node)?.node : null;
-    if (own?.role === 'follower' && own.currentTerm === before) steppedDown = true;
+    const stalledNode = event.node === node ? observed.find(({ id }) => id === node)?.node : null;
+    if (stalledNode?.role === 'follower' && stalledNode.currentTerm === before) steppedDown = true;
   });
-  trial.give({ type: 'pause', node });
+  trial.apply({ type: 'pause', node });
   // If the leader is replaced during the stall, there is no need to resume it: it would come back as a follower and change nothing.
-  const replaced = trial.until(() => trial.leader() !== null, stallMs);
+  const replaced = trial.waitUntil(() => trial.leader() !== null, stallMs);
   if (!replaced) {
-    trial.give({ type: 'resume', node });
+    trial.apply({ type: 'resume', node });
     // Wait for any vote request that is still on its way to the resumed node.
-    trial.pass(timing.roundTrip[1] + 2 * timing.write[1]);
+    trial.runFor(timing.roundTrip[1] + 2 * timing.write[1]);
   }
   const ended = awaitLeader(trial) !== null;
   return {
     spans: gaps(),
     ended,
-    reason: { kind: 'stall', node, stallMs, steppedDown, elections: story() },
+    reason: { kind: 'stall', node, stallMs, steppedDown, elections: electionHistory() },
     elections: trial.term - before,
     tally,
   };
 }
 
 function awaitLeader(trial: TrialRun): NodeId | null {
-  trial.until(() => trial.leader() !== null);
+  trial.waitUntil(() => trial.leader() !== null);
   return trial.leader()?.id ?? null;
 }
 
 /** Waits up to `ms` for the most recent request to finish, and returns its record. */
-function answerTo(trial: TrialRun, ms?: number): RequestRecord {
+function awaitLastRequest(trial: TrialRun, ms?: number): RequestRecord {
   const { requests } = trial.simulation;
   const at = requests.length - 1;
-  trial.until(() => requests[at]?.status !== 'pending', ms);
+  trial.waitUntil(() => requests[at]?.status !== 'pending', ms);
   return present(requests[at], 'the request');
 }
 
@@ -197,12 +203,12 @@ function answerTo(trial: TrialRun, ms?: number): RequestRecord {
  * Measures the time to commit one write that reaches the leader at a random moment. Meanwhile, `clients` other clients each send
  * a new write as soon as their last one gets a reply.
  */
-function write(trial: TrialRun): Measured {
+function write(trial: TrialRun): Measurement {
   const { settings, simulation } = trial;
-  trial.beginLed();
-  if (settings.slowNodes > 0) trial.pass(trial.between([settings.slowMs, 3 * settings.slowMs]));
+  trial.startWithLeader();
+  if (settings.slowNodes > 0) trial.runFor(trial.randomMs([settings.slowMs, 3 * settings.slowMs]));
   const tally = settings.clients > 0 ? loadWithClients(trial) : undefined;
-  const [from, before, story] = [trial.now, trial.term, trial.watchElections()];
+  const [from, before, electionHistory] = [trial.now, trial.term, trial.watchElections()];
   let leader: NodeId | null = null;
   let request = 0;
   let last: NodeId | null = null;
@@ -216,17 +222,17 @@ function write(trial: TrialRun): Measured {
     if (replies.some((reply) => reply.request === request && reply.status === 'ok')) last = message?.message.from ?? node;
   });
   let ended = false;
-  while (!ended && trial.now - from < trial.patienceMs) {
+  while (!ended && trial.now - from < trial.maxWaitMs) {
     const next = awaitLeader(trial);
     if (next === null) break;
     leader = next;
     request = simulation.requests.length + 1;
-    trial.give({ type: 'propose', to: leader, command: { set: ['y', 'measured'] } });
-    ended = answerTo(trial).status === 'ok';
+    trial.apply({ type: 'propose', to: leader, command: { set: ['y', 'measured'] } });
+    ended = awaitLastRequest(trial).status === 'ok';
   }
-  if (leader === null) return NEVER_LED;
+  if (leader === null) return NO_LEADER_MEASUREMENT;
   const lastIsSlow = trial.slowIds.some((id) => id === last);
-  const reason = { kind: 'write', leader, last, lastIsSlow, stalledMs, elections: story() } as const;
+  const reason = { kind: 'write', leader, last, lastIsSlow, stalledMs, elections: electionHistory() } as const;
   return { spans: [[from, trial.now]], ended, reason, elections: trial.term - before, ...(tally && { tally }) };
 }
 
@@ -237,13 +243,13 @@ function loadWithClients(trial: TrialRun): readonly [count: number, ms: number] 
   trial.simulation.onEvent(({ client }) => {
     if (client?.reply?.status === 'ok') done += 1;
   });
-  const settings = { ...clientOf(trial, [0, 0]), timeoutMs: trial.patienceMs / 10 };
-  for (let number = 1; number <= clients; number += 1) trial.give({ type: 'startClient', client: `c${number}`, settings });
-  trial.until(() => done >= 2 * clients);
+  const settings = { ...clientSettingsFor(trial, [0, 0]), timeoutMs: trial.maxWaitMs / 10 };
+  for (let number = 1; number <= clients; number += 1) trial.apply({ type: 'startClient', client: `c${number}`, settings });
+  trial.waitUntil(() => done >= 2 * clients);
   const [since, before] = [trial.now, done];
-  trial.until(() => done >= 4 * clients);
+  trial.waitUntil(() => done >= 4 * clients);
   const tally = [done - before, trial.now - since] as const;
-  trial.pass(trial.between([0, tally[1] / 2]));
+  trial.runFor(trial.randomMs([0, tally[1] / 2]));
   return tally;
 }
 
@@ -251,10 +257,10 @@ function loadWithClients(trial: TrialRun): readonly [count: number, ms: number] 
  * Measures the time without a leader while the nodes are stopped and restarted one by one. Each node is stopped once the previous
  * one has rejoined and caught up with the leader.
  */
-function rollingRestart(trial: TrialRun): Measured {
+function rollingRestart(trial: TrialRun): Measurement {
   const { settings, timing, ids, simulation } = trial;
-  trial.beginLed();
-  const gaps = trial.watchGaps();
+  trial.startWithLeader();
+  const gaps = trial.watchLeaderlessSpans();
   const first = nextBelow(trial.prng, ids.length);
   const order = [...ids.slice(first), ...ids.slice(0, first)];
   const reason = { kind: 'rollingRestart' as const, stopped: 0, handedOver: 0, disturbedBy: [] as NodeId[] };
@@ -267,21 +273,21 @@ function rollingRestart(trial: TrialRun): Measured {
   };
   let ended = true;
   for (const [at, node] of order.entries()) {
-    trial.pass(trial.between([timing.heartbeatMs, 2 * timing.heartbeatMs]));
+    trial.runFor(trial.randomMs([timing.heartbeatMs, 2 * timing.heartbeatMs]));
     if (settings.handOver && trial.leader()?.id === node) {
       // Hand over to the node that was restarted last, so that it won't have to hand over again.
-      trial.give({ type: 'transfer', from: node, to: present(order.at(at - 1), 'another node') });
-      if (answerTo(trial).status === 'ok') reason.handedOver += 1;
+      trial.apply({ type: 'transfer', from: node, to: present(order.at(at - 1), 'another node') });
+      if (awaitLastRequest(trial).status === 'ok') reason.handedOver += 1;
     }
     if (trial.leader()?.id === node) reason.stopped += 1;
-    trial.give({ type: 'crash', node });
-    trial.pass(settings.downMs);
+    trial.apply({ type: 'crash', node });
+    trial.runFor(settings.downMs);
     const ledTerm = trial.leader()?.node?.currentTerm;
-    if (settings.unreachableMs > 0) trial.give({ type: 'cut', links: linksTo(trial, node) });
-    trial.give({ type: 'restart', node });
-    trial.pass(settings.unreachableMs);
-    if (settings.unreachableMs > 0) trial.give({ type: 'heal', links: null });
-    ended = trial.until(isSettled);
+    if (settings.unreachableMs > 0) trial.apply({ type: 'cut', links: linksTo(trial, node) });
+    trial.apply({ type: 'restart', node });
+    trial.runFor(settings.unreachableMs);
+    if (settings.unreachableMs > 0) trial.apply({ type: 'heal', links: null });
+    ended = trial.waitUntil(isSettled);
     if (ledTerm !== undefined && trial.term > ledTerm) reason.disturbedBy.push(node);
     if (!ended) break;
   }
@@ -293,28 +299,34 @@ function rollingRestart(trial: TrialRun): Measured {
  * been cut off by then in about half of the trials. The staleness is the time since the first write that the read missed was
  * acknowledged.
  */
-function read(trial: TrialRun): Measured {
+function read(trial: TrialRun): Measurement {
   const { settings, timing, simulation } = trial;
   const { writeEveryMs, cutOffMs, clockPercent } = settings;
-  trial.beginLed();
+  trial.startWithLeader();
   const node = settings.readAt === 'leader' ? 'S1' : 'S2';
-  if (clockPercent !== 100) trial.give({ type: 'clockRate', node, rate: clockPercent / 100 });
-  trial.give({ type: 'startClient', client: 'c1', settings: clientOf(trial, [writeEveryMs / 2, 1.5 * writeEveryMs]) });
-  if (!trial.until(() => simulation.operations.length > 2)) return NEVER_LED;
-  trial.pass(trial.between([0, 2 * (writeEveryMs + timing.heartbeatMs)]));
-  const cutFor = cutOffMs > 0 && nextBelow(trial.prng, 2) === 0 ? trial.between([0, cutOffMs]) : null;
+  if (clockPercent !== 100) trial.apply({ type: 'clockRate', node, rate: clockPercent / 100 });
+  trial.apply({ type: 'startClient', client: 'c1', settings: clientSettingsFor(trial, [writeEveryMs / 2, 1.5 * writeEveryMs]) });
+  if (!trial.waitUntil(() => simulation.operations.length > 2)) return NO_LEADER_MEASUREMENT;
+  trial.runFor(trial.randomMs([0, 2 * (writeEveryMs + timing.heartbeatMs)]));
+  const cutFor = cutOffMs > 0 && nextBelow(trial.prng, 2) === 0 ? trial.randomMs([0, cutOffMs]) : null;
   if (cutFor !== null) {
-    trial.give({ type: 'partition', groups: [trial.ids.filter((id) => id !== node), [node]] });
-    trial.pass(cutFor);
+    trial.apply({ type: 'partition', groups: [trial.ids.filter((id) => id !== node), [node]] });
+    trial.runFor(cutFor);
   }
-  const asked = trial.now;
+  const readStartedAt = trial.now;
   const acknowledged = simulation.operations.filter(({ outcome }) => outcome === 'ok');
-  trial.give({ type: 'read', to: node, key: 'x', mode: settings.read });
-  const { status, result } = answerTo(trial, 2 * timing.timeout[1] + 4 * (timing.roundTrip[1] + timing.write[1]));
+  trial.apply({ type: 'read', to: node, key: 'x', mode: settings.read });
+  const { status, result } = awaitLastRequest(trial, 2 * timing.timeout[1] + 4 * (timing.roundTrip[1] + timing.write[1]));
   const seen = typeof result === 'string' ? Number(result.split('.')[1]) : 0;
   const missed = status === 'ok' ? acknowledged.filter(({ number }) => number > seen) : [];
   const reason = { kind: 'read', node, missed: missed.length, cutOffMs: cutFor } as const;
   const elections = trial.term - 1;
-  if (status !== 'ok') return { spans: [[asked, trial.now]], ended: false, reason, elections };
-  return { spans: [[missed[0]?.endedAt ?? asked, asked]], ended: true, reason, elections, tally: [1, trial.now - asked] };
+  if (status !== 'ok') return { spans: [[readStartedAt, trial.now]], ended: false, reason, elections };
+  return {
+    spans: [[missed[0]?.endedAt ?? readStartedAt, readStartedAt]],
+    ended: true,
+    reason,
+    elections,
+    tally: [1, trial.now - readStartedAt],
+  };
 }

@@ -6,22 +6,28 @@ import { describe, expect, it } from 'vitest';
 import { present } from '../base/assert.ts';
 import { createPrng, nextBelow, nextUnit } from '../base/prng.ts';
 import { sweep } from '../testing/sweep.ts';
-import { advisedTimeout, answerOf } from './askAnswer.ts';
-import { type AskDot, type AskPlan, dotsOf, planQuestion } from './askDots.ts';
-import { builtInQuestion } from './askLibrary.ts';
-import { type AskValues, stallOutlastedMs, stallProofMs, usualSettings } from './askSettings.ts';
-import { flagsFor } from './systemFlags.ts';
-import { FLAG_SYSTEMS, type FlagSystem } from './systems.ts';
+import { advisedTimeoutColumn, summarizeTrials } from './askAnswer.ts';
+import { type ExperimentTrial, type ExperimentPlan, runTrials, planExperiment } from './askDots.ts';
+import { builtInExperiment } from './askLibrary.ts';
+import { type SettingValues, maxToleratedStallMs, minStallSafeTimeoutMs, defaultExperimentSettings } from './askSettings.ts';
+import { advisedSystemConfig } from './systemFlags.ts';
+import { MODELLED_SYSTEMS, type ModelledSystem } from './systems.ts';
 
 /** `only`: the timeouts to run. */
-function planFor(id: string, system: FlagSystem | null, values: AskValues, times: number, only?: readonly number[]): AskPlan {
-  const plan = planQuestion({ ...present(builtInQuestion(id), id), times }, values, system);
+function planFor(
+  id: string,
+  system: ModelledSystem | null,
+  values: SettingValues,
+  times: number,
+  only?: readonly number[],
+): ExperimentPlan {
+  const plan = planExperiment({ ...present(builtInExperiment(id), id), times }, values, system);
   return only === undefined
     ? plan
     : { ...plan, usual: null, columns: plan.columns.filter((each) => only.includes(Number(each.values.timeoutMs))) };
 }
 
-const answerTo = (plan: AskPlan) => answerOf(plan, [...dotsOf(plan)]);
+const answerTo = (plan: ExperimentPlan) => summarizeTrials(plan, [...runTrials(plan)]);
 
 type SystemRules = (numbers: readonly number[], roundTripMs: number, stallMs: number) => Record<string, boolean>;
 
@@ -31,7 +37,7 @@ const multiplied: SystemRules = ([multiplier = NaN], roundTripMs, stallMs) => ({
   'the lease outlasts a pause': stallMs === 0 || 500 * multiplier > 100 * multiplier + stallMs + roundTripMs,
 });
 
-const RULES: Record<FlagSystem, SystemRules> = {
+const RULES: Record<ModelledSystem, SystemRules> = {
   etcd: ([heartbeat = NaN, timeout = NaN], roundTripMs, stallMs) => ({
     'ten round trips': timeout >= 10 * roundTripMs,
     'at most 50 s': timeout <= 50_000,
@@ -60,7 +66,7 @@ const RULES: Record<FlagSystem, SystemRules> = {
 describe('whatever the runs show', () => {
   const CASES = sweep(60, 400);
   /** Random inputs, with made-up dots that favour a random column, and often the shortest timeout. */
-  function* cases(system: FlagSystem | null) {
+  function* cases(system: ModelledSystem | null) {
     for (let seed = 1; seed <= CASES; seed += 1) {
       const prng = createPrng(seed, 1);
       const between = (low: number, high: number): number => Number((low * (high / low) ** nextUnit(prng)).toPrecision(3));
@@ -73,18 +79,18 @@ describe('whatever the runs show', () => {
       };
       const plan = planFor(seed % 2 === 0 ? 'election-timeout' : 'elections-a-day', system, values, 1);
       const favoured = nextBelow(prng, 2) * nextBelow(prng, plan.columns.length);
-      const dots = plan.columns.map((_, column): AskDot => {
+      const dots = plan.columns.map((_, column): ExperimentTrial => {
         const ms = 100 * (1 + Math.abs(column - favoured));
         return { column, number: 1, ms, cause: 'firstTry', elections: column < favoured ? 1 : 0, tally: [0, 1000] };
       });
-      yield { plan, answer: answerOf(plan, dots), roundTripMs, stallMs, values };
+      yield { plan, answer: summarizeTrials(plan, dots), roundTripMs, stallMs, values };
     }
   }
 
-  it.each(FLAG_SYSTEMS)('settings for %s follow its rules', (system) => {
+  it.each(MODELLED_SYSTEMS)('settings for %s follow its rules', (system) => {
     let exported = 0;
     for (const { plan, answer, roundTripMs, stallMs, values } of cases(system)) {
-      const flags = flagsFor(plan, answer);
+      const flags = advisedSystemConfig(plan, answer);
       if (flags === null) continue;
       exported += 1;
       const rules = RULES[system](flags.text.match(/[\d.]*\d/g)?.map(Number) ?? [], roundTripMs, stallMs);
@@ -99,7 +105,7 @@ describe('whatever the runs show', () => {
 
   it('the headline without a system keeps ten round trips and 150 ms', () => {
     for (const { plan, answer, roundTripMs, values } of cases(null)) {
-      const advised = plan.columns[advisedTimeout(answer) ?? -1]?.settings.timeoutMs;
+      const advised = plan.columns[advisedTimeoutColumn(answer) ?? -1]?.settings.timeoutMs;
       expect(answer.advice.kind, JSON.stringify(values)).not.toBe('belowMinimum');
       if (advised !== undefined) expect(advised, JSON.stringify(values)).toBeGreaterThanOrEqual(Math.max(150, 10 * roundTripMs));
     }
@@ -111,7 +117,10 @@ describe('with real runs', () => {
     const plan = planFor('election-timeout', 'etcd', { roundTripMs: 130, writeMs: [1, 10] }, 30, [400, 1000, 1300, 1500]);
     const answer = answerTo(plan);
     expect(answer.advice).toMatchObject({ column: 2, best: 0, shorter: 'minimum', minimum: { ms: 1300, by: 'roundTrips' } });
-    expect(flagsFor(plan, answer)).toMatchObject({ text: '--heartbeat-interval=130 --election-timeout=1300', isFarBelowDefault: false });
+    expect(advisedSystemConfig(plan, answer)).toMatchObject({
+      text: '--heartbeat-interval=130 --election-timeout=1300',
+      isFarBelowDefault: false,
+    });
   });
 
   it('a question whose timeouts are all too short advises none', () => {
@@ -120,9 +129,9 @@ describe('with real runs', () => {
   });
 
   it('a multiplier of 1 is far below the default of Consul and Vault, and is Nomad’s', () => {
-    const far = (system: FlagSystem) => {
+    const far = (system: ModelledSystem) => {
       const plan = planFor('election-timeout', system, { roundTripMs: 9 }, 5, [1000]);
-      const { isFarBelowDefault, isTooFarApart } = present(flagsFor(plan, answerTo(plan)), 'flags');
+      const { isFarBelowDefault, isTooFarApart } = present(advisedSystemConfig(plan, answerTo(plan)), 'flags');
       return [isFarBelowDefault, isTooFarApart];
     };
     expect([far('Consul'), far('Vault'), far('Nomad')]).toEqual([
@@ -134,11 +143,12 @@ describe('with real runs', () => {
 
   it('a pause that no lease outlasts gets no settings', () => {
     const plan = planFor('election-timeout', 'Vault', { stallMs: 5000 }, 1);
-    expect([answerTo(plan).advice.kind, flagsFor(plan, answerTo(plan))]).toEqual(['stallsTooLong', null]);
+    expect([answerTo(plan).advice.kind, advisedSystemConfig(plan, answerTo(plan))]).toEqual(['stallsTooLong', null]);
   });
 
   it('slow writes cost etcd its leader, and not Consul; a pause of over half the timeout does the opposite', () => {
-    const perDay = (system: FlagSystem, values: AskValues) => answerTo(planFor('elections-a-day', system, values, 8, [1000])).columns[0];
+    const perDay = (system: ModelledSystem, values: SettingValues) =>
+      answerTo(planFor('elections-a-day', system, values, 8, [1000])).columns[0];
     const slowDisk = { writeMs: [1, 2500], stallsPerDay: 0, stallMs: 0 } as const;
     expect([perDay('etcd', slowDisk)?.trippedByStalls, perDay('Consul', slowDisk)?.trippedByStalls]).toEqual([true, false]);
     expect(perDay('etcd', slowDisk)?.figure).toBeGreaterThan(0);
@@ -161,7 +171,7 @@ describe('with real runs', () => {
 
 it.each(['paper', 'ticks', 'hashicorp'] as const)('with %s timers, the timeout that a stall needs outlasts just that stall', (timers) => {
   for (const stallMs of [10, 150, 300, 4000]) {
-    const settings = { ...usualSettings, timers, checkQuorum: true, stallMs };
-    expect(stallOutlastedMs({ ...settings, timeoutMs: stallProofMs(settings) })).toBeCloseTo(stallMs, 1);
+    const settings = { ...defaultExperimentSettings, timers, checkQuorum: true, stallMs };
+    expect(maxToleratedStallMs({ ...settings, timeoutMs: minStallSafeTimeoutMs(settings) })).toBeCloseTo(stallMs, 1);
   }
 });

@@ -3,17 +3,17 @@
  * detects what its operator should be warned about.
  */
 import { present } from '../base/assert.ts';
-import { advisedTimeout, type AskAnswer } from './askAnswer.ts';
-import type { AskPlan } from './askDots.ts';
-import { type AskSettings, timingOf } from './askSettings.ts';
-import { etcdHeartbeatMs, type FlagSystem, statedRoundTripMs, systemProfiles } from './systems.ts';
+import { advisedTimeoutColumn, type ExperimentResult } from './askAnswer.ts';
+import type { ExperimentPlan } from './askDots.ts';
+import { type ExperimentSettings, resolveTiming } from './askSettings.ts';
+import { etcdHeartbeatMs, type ModelledSystem, configuredRoundTripMs, systemProfiles } from './systems.ts';
 
-export interface SystemFlags {
-  readonly system: FlagSystem;
+export interface AdvisedSystemConfig {
+  readonly system: ModelledSystem;
   /** The text to copy into the system's command line, configuration file or code. */
   readonly text: string;
   /** The settings of the advised column. */
-  readonly settings: AskSettings;
+  readonly settings: ExperimentSettings;
   readonly timeoutMs: number;
   /** True if the timeout is less than half of the system's default. */
   readonly isFarBelowDefault: boolean;
@@ -25,23 +25,23 @@ export interface SystemFlags {
  * Returns the advised election timeout as configuration for the plan's system. Null if the plan has no system or the result
  * advises no timeout, because only an advised timeout is ever exported.
  */
-export function flagsFor(plan: AskPlan, answer: AskAnswer): SystemFlags | null {
+export function advisedSystemConfig(plan: ExperimentPlan, result: ExperimentResult): AdvisedSystemConfig | null {
   const { system } = plan;
-  const settings = plan.columns[advisedTimeout(answer) ?? -1]?.settings;
+  const settings = plan.columns[advisedTimeoutColumn(result) ?? -1]?.settings;
   if (system === null || settings === undefined) return null;
-  const timeoutMs = timingOf(settings).nominalMs;
+  const timeoutMs = resolveTiming(settings).nominalMs;
   const { defaultMs, roundTripBelowMs } = systemProfiles[system];
   return {
     system,
-    text: configuration(system, timeoutMs, settings),
+    text: formatConfig(system, timeoutMs, settings),
     settings,
     timeoutMs,
     isFarBelowDefault: 2 * timeoutMs < defaultMs,
-    isTooFarApart: statedRoundTripMs(settings) >= (roundTripBelowMs ?? Infinity),
+    isTooFarApart: configuredRoundTripMs(settings) >= (roundTripBelowMs ?? Infinity),
   };
 }
 
-function configuration(system: FlagSystem, ms: number, settings: AskSettings): string {
+function formatConfig(system: ModelledSystem, ms: number, settings: ExperimentSettings): string {
   const multiplier = ms / systemProfiles[system].stepMs;
   switch (system) {
     case 'etcd':

@@ -2,46 +2,46 @@
  * Describes the real Raft systems that experiments can model: how each one's timers behave, which election timeouts it accepts,
  * and its default. docs/numbers.md names the sources.
  */
-import { type AskSettings, type AskValues, timingOf } from './askSettings.ts';
+import { type ExperimentSettings, type SettingValues, resolveTiming } from './askSettings.ts';
 
-export const FLAG_SYSTEMS = ['etcd', 'Consul', 'Vault', 'Nomad', 'hashicorp/raft', 'TiKV'] as const;
-export type FlagSystem = (typeof FLAG_SYSTEMS)[number];
+export const MODELLED_SYSTEMS = ['etcd', 'Consul', 'Vault', 'Nomad', 'hashicorp/raft', 'TiKV'] as const;
+export type ModelledSystem = (typeof MODELLED_SYSTEMS)[number];
 
 /** How one real system is simulated, and the limits on its election timeout. */
 export interface SystemProfile {
   /** The settings that make a simulated cluster behave like this system. */
-  readonly model: AskValues;
+  readonly model: SettingValues;
   readonly defaultMs: number;
   /** The system's election timeout must be a multiple of this. */
   readonly stepMs: number;
   /** The longest election timeout that the system's code or documentation allows. */
-  readonly mostMs: number;
+  readonly maxMs: number;
   /** The system's documentation requires round trips below this. Null if it names no limit. */
   readonly roundTripBelowMs: number | null;
 }
 
-const TICKING: AskValues = { timers: 'ticks', heartbeatShare: 0.1, waitsForDisk: true, checkQuorum: true };
-const HASHICORP: AskValues = { timers: 'hashicorp', heartbeatShare: 0.1, waitsForDisk: false, checkQuorum: true };
+const TICK_BASED_MODEL: SettingValues = { timers: 'ticks', heartbeatShare: 0.1, waitsForDisk: true, checkQuorum: true };
+const HASHICORP_MODEL: SettingValues = { timers: 'hashicorp', heartbeatShare: 0.1, waitsForDisk: false, checkQuorum: true };
 /** Consul, Vault and Nomad multiply hashicorp/raft's timeout of 1 s by a factor from 1 to 10. */
-const MULTIPLIED = { model: HASHICORP, stepMs: 1000, mostMs: 10_000 };
+const MULTIPLIER_PROFILE = { model: HASHICORP_MODEL, stepMs: 1000, maxMs: 10_000 };
 
-export const systemProfiles: Readonly<Record<FlagSystem, SystemProfile>> = {
-  etcd: { model: TICKING, defaultMs: 1000, stepMs: 5, mostMs: 50_000, roundTripBelowMs: null },
-  Consul: { ...MULTIPLIED, defaultMs: 5000, roundTripBelowMs: 50 },
-  Vault: { ...MULTIPLIED, defaultMs: 5000, roundTripBelowMs: 8 },
-  Nomad: { ...MULTIPLIED, defaultMs: 1000, roundTripBelowMs: 10 },
-  'hashicorp/raft': { model: HASHICORP, defaultMs: 1000, stepMs: 5, mostMs: Infinity, roundTripBelowMs: null },
+export const systemProfiles: Readonly<Record<ModelledSystem, SystemProfile>> = {
+  etcd: { model: TICK_BASED_MODEL, defaultMs: 1000, stepMs: 5, maxMs: 50_000, roundTripBelowMs: null },
+  Consul: { ...MULTIPLIER_PROFILE, defaultMs: 5000, roundTripBelowMs: 50 },
+  Vault: { ...MULTIPLIER_PROFILE, defaultMs: 5000, roundTripBelowMs: 8 },
+  Nomad: { ...MULTIPLIER_PROFILE, defaultMs: 1000, roundTripBelowMs: 10 },
+  'hashicorp/raft': { model: HASHICORP_MODEL, defaultMs: 1000, stepMs: 5, maxMs: Infinity, roundTripBelowMs: null },
   // Twice TiKV's timeout must fit into `peer-stale-state-check-interval`, which is five minutes by default.
-  TiKV: { model: { ...TICKING, heartbeatShare: 0.2 }, defaultMs: 10_000, stepMs: 10, mostMs: 150_000, roundTripBelowMs: null },
+  TiKV: { model: { ...TICK_BASED_MODEL, heartbeatShare: 0.2 }, defaultMs: 10_000, stepMs: 10, maxMs: 150_000, roundTripBelowMs: null },
 };
 
 /** Returns whether the system's election timeout is configured as a multiplier of 1 s, as in Consul, Vault and Nomad. */
-export function hasMultiplier(system: FlagSystem): boolean {
-  return systemProfiles[system].stepMs === MULTIPLIED.stepMs;
+export function usesTimeoutMultiplier(system: ModelledSystem): boolean {
+  return systemProfiles[system].stepMs === MULTIPLIER_PROFILE.stepMs;
 }
 
 /** The shortest election timeout that may be advised, whatever the trials show, and the rule that sets it. */
-export interface TimeoutMinimum {
+export interface MinAdvisedTimeout {
   readonly ms: number;
   /**
    * `roundTrips` means ten round trips (etcd's tuning guide; paper §5.6). `paper` means the shortest timeout that the paper
@@ -50,18 +50,18 @@ export interface TimeoutMinimum {
   readonly by: 'roundTrips' | 'paper';
 }
 
-const ROUND_TRIPS_LEAST = 10;
-const PAPER_LEAST_MS = 150;
+const MIN_ROUND_TRIPS = 10;
+const PAPER_MIN_TIMEOUT_MS = 150;
 
 /** Returns the round-trip time as the user entered it, or the slow end if it is a range. */
-export function statedRoundTripMs({ roundTripMs }: AskSettings): number {
+export function configuredRoundTripMs({ roundTripMs }: ExperimentSettings): number {
   return typeof roundTripMs === 'number' ? roundTripMs : roundTripMs[1];
 }
 
 /** Returns the shortest election timeout that may be advised: ten round trips or 150 ms, whichever is longer. */
-export function minimumTimeout(settings: AskSettings): TimeoutMinimum {
-  const ms = Math.ceil(ROUND_TRIPS_LEAST * statedRoundTripMs(settings) - 1e-9);
-  return ms >= PAPER_LEAST_MS ? { ms, by: 'roundTrips' } : { ms: PAPER_LEAST_MS, by: 'paper' };
+export function minAdvisedTimeout(settings: ExperimentSettings): MinAdvisedTimeout {
+  const ms = Math.ceil(MIN_ROUND_TRIPS * configuredRoundTripMs(settings) - 1e-9);
+  return ms >= PAPER_MIN_TIMEOUT_MS ? { ms, by: 'roundTrips' } : { ms: PAPER_MIN_TIMEOUT_MS, by: 'paper' };
 }
 
 const ETCD_DEFAULT_HEARTBEAT_MS = 100;
@@ -76,27 +76,27 @@ const LOCAL_ROUND_TRIP_MS = 10;
  * of etcd's tuning guide. On a local network the upper limit is etcd's default interval instead. For example, a timeout of 2,000
  * ms and a round trip of 20 ms give 25 ms.
  */
-export function etcdHeartbeatMs(timeoutMs: number, settings: AskSettings): number | null {
-  const roundTripMs = statedRoundTripMs(settings);
+export function etcdHeartbeatMs(timeoutMs: number, settings: ExperimentSettings): number | null {
+  const roundTripMs = configuredRoundTripMs(settings);
   const longest = Math.min(timeoutMs / 10, roundTripMs < LOCAL_ROUND_TRIP_MS ? ETCD_DEFAULT_HEARTBEAT_MS : 1.5 * roundTripMs);
   for (let ms = Math.floor(longest); ms >= Math.max(1, roundTripMs / 2); ms -= 1) if (timeoutMs % ms === 0) return ms;
   return null;
 }
 
 /** Returns the shortest election timeout of at least `wantedMs` that the system accepts. Null if it accepts none that long. */
-export function settableTimeout(system: FlagSystem, wantedMs: number, settings: AskSettings): number | null {
-  const { stepMs, mostMs } = systemProfiles[system];
+export function nextAcceptedTimeout(system: ModelledSystem, wantedMs: number, settings: ExperimentSettings): number | null {
+  const { stepMs, maxMs } = systemProfiles[system];
   // Below the advisable minimum no heartbeat interval satisfies etcd's guide. That is fine, since such timeouts are only shown
   // for comparison.
-  const needsHeartbeat = system === 'etcd' && wantedMs >= minimumTimeout(settings).ms;
-  for (let ms = stepMs * Math.ceil(wantedMs / stepMs); ms <= mostMs; ms += stepMs) {
+  const needsHeartbeat = system === 'etcd' && wantedMs >= minAdvisedTimeout(settings).ms;
+  for (let ms = stepMs * Math.ceil(wantedMs / stepMs); ms <= maxMs; ms += stepMs) {
     if (!needsHeartbeat || etcdHeartbeatMs(ms, settings) !== null) return ms;
   }
   return null;
 }
 
 /** Returns whether the system accepts exactly the election timeout in `settings`. Always true if `system` is null. */
-export function isSettable(system: FlagSystem | null, settings: AskSettings): boolean {
-  const { nominalMs } = timingOf(settings);
-  return system === null || settableTimeout(system, nominalMs, settings) === nominalMs;
+export function systemAcceptsTimeout(system: ModelledSystem | null, settings: ExperimentSettings): boolean {
+  const { nominalMs } = resolveTiming(settings);
+  return system === null || nextAcceptedTimeout(system, nominalMs, settings) === nominalMs;
 }

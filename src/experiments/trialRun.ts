@@ -11,7 +11,7 @@ import type { RunCommand, Slowness } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { VirtualMs } from '../trace/names.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
-import { askSettings, type AskSettings, type AskTiming, type MsSpan, timingOf } from './askSettings.ts';
+import { settingDefinitions, type ExperimentSettings, type ClusterTiming, type MsSpan, resolveTiming } from './askSettings.ts';
 
 /**
  * An election that produced no leader. `by` is the reason:
@@ -27,7 +27,7 @@ export interface LostElection {
 }
 
 /** A summary of the elections since `TrialRun.watchElections` was called. */
-export interface ElectionStory {
+export interface ElectionHistory {
   /** The time until the first node started an election. Null if none did. */
   readonly waitedMs: number | null;
   readonly lost: readonly LostElection[];
@@ -42,26 +42,26 @@ export class TrialTooLong extends Error {
   override readonly name = 'TrialTooLong';
 }
 
-const EVENTS_MAX = 200_000;
+const MAX_TRIAL_EVENTS = 200_000;
 /** A trial gives up waiting after this many maximum election timeouts, and counts as one that never ends. */
-const TIMEOUTS_MAX = 100;
+const MAX_WAIT_TIMEOUTS = 100;
 const TRIAL_STREAM = 0x61736b;
 
 /** The simulated cluster of one trial. For speed, it checks no invariants. */
 export class TrialRun {
-  readonly settings: AskSettings;
-  readonly timing: AskTiming;
+  readonly settings: ExperimentSettings;
+  readonly timing: ClusterTiming;
   readonly simulation: Simulation;
   readonly ids: readonly NodeId[];
   /** The random generator for the measure's own choices, such as when the leader crashes. */
   readonly prng: Prng;
   readonly #run: InlineRun;
 
-  constructor(settings: AskSettings, seed: number) {
+  constructor(settings: ExperimentSettings, seed: number) {
     this.settings = settings;
-    this.timing = timingOf(settings);
+    this.timing = resolveTiming(settings);
     this.prng = createPrng(seed, TRIAL_STREAM);
-    this.#run = beginInline(setupOf(settings, this.timing, seed));
+    this.#run = beginInline(trialSetup(settings, this.timing, seed));
     this.simulation = this.#run.simulation;
     this.ids = this.simulation.setup.cluster.voters;
   }
@@ -71,31 +71,31 @@ export class TrialRun {
   }
 
   /** The default limit for `waitUntil`, in virtual ms. */
-  get patienceMs(): number {
-    return TIMEOUTS_MAX * this.timing.timeout[1];
+  get maxWaitMs(): number {
+    return MAX_WAIT_TIMEOUTS * this.timing.timeout[1];
   }
 
-  between([low, high]: MsSpan): number {
+  randomMs([low, high]: MsSpan): number {
     return nextMs(this.prng, low, high);
   }
 
-  give(command: RunCommand): void {
+  apply(command: RunCommand): void {
     commandNow(this.simulation, this.#run.host, command);
   }
 
-  pass(ms: number): void {
-    this.until(() => false, ms);
+  runFor(ms: number): void {
+    this.waitUntil(() => false, ms);
   }
 
   /**
    * Runs events until `condition` holds. Returns false if that doesn't happen within `ms`.
    * @throws TrialTooLong if the trial exceeds its limit of events
    */
-  until(holds: () => boolean, ms = this.patienceMs): boolean {
+  waitUntil(condition: () => boolean, ms = this.maxWaitMs): boolean {
     const end = Math.round((this.now + ms) * 1000) / 1000;
     try {
-      while (!holds()) {
-        if (this.simulation.eventCount >= EVENTS_MAX) throw new TrialTooLong();
+      while (!condition()) {
+        if (this.simulation.eventCount >= MAX_TRIAL_EVENTS) throw new TrialTooLong();
         if (!runOne(this.simulation, this.#run.host, end)) return false;
       }
     } catch (error) {
@@ -108,17 +108,17 @@ export class TrialRun {
    * Makes S1 the leader at time 0. The election runs with an instant network and instant disks, because an experiment may use
    * settings under which no election is ever won. `prepare` runs before their real speeds are restored.
    */
-  beginLed(prepare?: () => void): void {
+  startWithLeader(prepare?: () => void): void {
     const { network, disk } = this.simulation.setup;
     const hasDisk = disk.fsyncMs[1] > 0;
-    this.give({ type: 'network', link: null, settings: { latencyMs: [0, 0], loss: 0 } });
-    if (hasDisk) this.give({ type: 'disk', settings: { fsyncMs: [0, 0] } });
-    this.give({ type: 'campaign', node: 'S1' });
-    this.pass(0);
+    this.apply({ type: 'network', link: null, settings: { latencyMs: [0, 0], loss: 0 } });
+    if (hasDisk) this.apply({ type: 'disk', settings: { fsyncMs: [0, 0] } });
+    this.apply({ type: 'campaign', node: 'S1' });
+    this.runFor(0);
     prepare?.();
-    this.give({ type: 'network', link: null, settings: { latencyMs: network.latencyMs, loss: network.loss } });
-    if (hasDisk) this.give({ type: 'disk', settings: disk });
-    this.slowDown();
+    this.apply({ type: 'network', link: null, settings: { latencyMs: network.latencyMs, loss: network.loss } });
+    if (hasDisk) this.apply({ type: 'disk', settings: disk });
+    this.applySlowness();
   }
 
   /** The nodes that are slow. S1, the initial leader, is chosen first or last, depending on `slowFirst`. */
@@ -127,14 +127,14 @@ export class TrialRun {
     return (slowFirst === 'leader' ? this.ids : this.ids.toReversed()).slice(0, slowNodes);
   }
 
-  slowDown(): void {
+  applySlowness(): void {
     const { slowIds } = this;
     for (const node of this.ids) {
       const settings = {
         ...(this.settings.waitsForDisk && { waitsForDisk: true }),
         ...(slowIds.includes(node) && slownessOf(this.settings)),
       };
-      if (Object.keys(settings).length > 0) this.give({ type: 'slow', node, settings });
+      if (Object.keys(settings).length > 0) this.apply({ type: 'slow', node, settings });
     }
   }
 
@@ -144,12 +144,12 @@ export class TrialRun {
    */
   leader(): ObservedNode | null {
     const { observed } = this.simulation;
-    for (const one of observed) {
-      const { node } = one;
-      if (node?.role !== 'leader' || node.transfer !== null || (one.status !== 'up' && !one.slow?.stall)) continue;
+    for (const observedNode of observed) {
+      const { node } = observedNode;
+      if (node?.role !== 'leader' || node.transfer !== null || (observedNode.status !== 'up' && !observedNode.slow?.stall)) continue;
       let behind = 0;
       for (const other of observed) if (other.node !== null && other.node.currentTerm <= node.currentTerm) behind += 1;
-      if (2 * behind > observed.length) return one;
+      if (2 * behind > observed.length) return observedNode;
     }
     return null;
   }
@@ -160,14 +160,14 @@ export class TrialRun {
   }
 
   /** Starts recording elections. Returns a function that summarises those seen so far. */
-  watchElections(): () => ElectionStory {
+  watchElections(): () => ElectionHistory {
     const since = this.now;
     const terms = new Map<Term, { candidates: NodeId[]; behind: Set<NodeId> }>();
-    const kept = new Set<Term>();
-    const won: ElectionStory['won'][number][] = [];
+    const termsWithIgnoredVotes = new Set<Term>();
+    const won: ElectionHistory['won'][number][] = [];
     const writes = new Map<number, VirtualMs>();
     let waitedMs: number | null = null;
-    let slowestWrite: ElectionStory['slowestWrite'] = null;
+    let slowestWrite: ElectionHistory['slowestWrite'] = null;
     this.simulation.onEvent(({ id, kind, cause, node, notes, persist, time }: TraceEvent) => {
       if (node === null) return;
       if (persist[0]?.hardState) writes.set(id, time);
@@ -187,7 +187,7 @@ export class TrialRun {
           terms.get(note.values.messageTerm)?.behind.add(note.values.candidate);
         // With PreVote an ignored request can't be the reason: a majority had already given up the old leader.
         else if (note.what === 'voteIgnored' && note.rule === 'keepsKnownLeader' && !this.settings.preVote)
-          kept.add(note.values.messageTerm);
+          termsWithIgnoredVotes.add(note.values.messageTerm);
       }
     });
     return () => {
@@ -197,7 +197,7 @@ export class TrialRun {
         .map(([term, { candidates, behind }]): LostElection => {
           const by = candidates.every((id) => behind.has(id))
             ? 'behind'
-            : kept.has(term)
+            : termsWithIgnoredVotes.has(term)
               ? 'kept'
               : candidates.length > 1
                 ? 'split'
@@ -212,23 +212,23 @@ export class TrialRun {
    * Starts recording the intervals without a leader. Returns a function that lists them; an interval that is still open ends at
    * the time of that call.
    */
-  watchGaps(): () => MsSpan[] {
+  watchLeaderlessSpans(): () => MsSpan[] {
     const gaps: MsSpan[] = [];
     let since: VirtualMs | null = this.leader() === null ? this.now : null;
     this.simulation.onEvent(({ time }) => {
-      const isLed = this.leader() !== null;
-      if (isLed && since !== null && time > since) gaps.push([since, time]);
-      since = isLed ? null : (since ?? time);
+      const hasLeader = this.leader() !== null;
+      if (hasLeader && since !== null && time > since) gaps.push([since, time]);
+      since = hasLeader ? null : (since ?? time);
     });
     return () => (since === null ? gaps.slice() : [...gaps, [since, this.now]]);
   }
 }
 
-function setupOf(settings: AskSettings, { roundTrip, write, timeout, heartbeatMs }: AskTiming, seed: number): RunSetup {
+function trialSetup(settings: ExperimentSettings, { roundTrip, write, timeout, heartbeatMs }: ClusterTiming, seed: number): RunSetup {
   const { nodes, preVote, checkQuorum, lossPercent } = settings;
   // The default, which is the highest allowed value, means no limit.
   const limit = (name: 'entriesPerAppend' | 'appendsInFlight'): number | null =>
-    settings[name] === askSettings[name][1] ? null : settings[name];
+    settings[name] === settingDefinitions[name][1] ? null : settings[name];
   return {
     seed,
     cluster: freshCluster(nodes, {
@@ -246,7 +246,7 @@ function setupOf(settings: AskSettings, { roundTrip, write, timeout, heartbeatMs
   };
 }
 
-function slownessOf({ slowBy, slowMs }: AskSettings): Slowness {
+function slownessOf({ slowBy, slowMs }: ExperimentSettings): Slowness {
   if (slowBy === 'busy') return { busy: 0.9 };
   const long: MsSpan = [slowMs / 2, slowMs];
   return slowBy === 'disk' ? { fsyncMs: long } : { pauses: { everyMs: [1, slowMs], forMs: long } };

@@ -1,8 +1,8 @@
 /** The failover that "Which election timeout?" predicts for a system, against that system itself. docs/numbers.md has the method. */
-import { answerOf } from '../../experiments/askAnswer.ts';
-import { dotsOf, planQuestion } from '../../experiments/askDots.ts';
-import { builtInQuestion } from '../../experiments/askLibrary.ts';
-import type { FlagSystem } from '../../experiments/systems.ts';
+import { summarizeTrials } from '../../experiments/askAnswer.ts';
+import { runTrials, planExperiment } from '../../experiments/askDots.ts';
+import { builtInExperiment } from '../../experiments/askLibrary.ts';
+import type { ModelledSystem } from '../../experiments/systems.ts';
 import { present } from '../../base/assert.ts';
 import { type BenchRow, count, median, ratio } from './benchTable.ts';
 import { hasEtcd } from './etcdCluster.ts';
@@ -10,7 +10,7 @@ import { hasGoLibrary } from './goProgram.ts';
 import { etcdFailovers, hashicorpFailovers } from './realFailover.ts';
 
 interface Comparison {
-  readonly system: FlagSystem;
+  readonly system: ModelledSystem;
   readonly nodes: number;
   readonly preVote: boolean;
   /** Null: the system isn't installed. */
@@ -22,11 +22,11 @@ const HASHICORP_TRIALS = 300;
 
 /** Median and 95th percentile of the model, with a timeout of 1 s on one machine. */
 function predicted({ system, nodes, preVote }: Comparison): readonly [number, number] {
-  const whole = present(builtInQuestion('election-timeout'), 'the question');
+  const whole = present(builtInExperiment('election-timeout'), 'the question');
   const question = { ...whole, given: { ...whole.given, preVote }, times: 2000 };
-  const all = planQuestion(question, { nodes, roundTripMs: 0.5, writeMs: system === 'etcd' ? [1, 10] : 0, stallMs: 0 }, system);
+  const all = planExperiment(question, { nodes, roundTripMs: 0.5, writeMs: system === 'etcd' ? [1, 10] : 0, stallMs: 0 }, system);
   const plan = { ...all, columns: all.columns.filter(({ settings }) => settings.timeoutMs === 1000) };
-  const { half, p95 } = present(answerOf(plan, [...dotsOf(plan)]).columns[0], 'the column of 1 s');
+  const { half, p95 } = present(summarizeTrials(plan, [...runTrials(plan)]).columns[0], 'the column of 1 s');
   return [half ?? NaN, p95 ?? NaN];
 }
 

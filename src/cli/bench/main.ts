@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { dotsOf, planQuestion } from '../../experiments/askDots.ts';
-import { builtInQuestion } from '../../experiments/askLibrary.ts';
+import { runTrials, planExperiment } from '../../experiments/askDots.ts';
+import { builtInExperiment } from '../../experiments/askLibrary.ts';
 import { present } from '../../base/assert.ts';
 import { processTerminal, type Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT, runCommand } from '../parser/command.ts';
@@ -154,7 +154,7 @@ function askRows(): BenchRow[] {
   seconds('--times', '1');
   const onTwo = median([1, 2, 3].map(() => seconds('--threads', '2')));
   const before = process.cpuUsage();
-  const { length } = [...dotsOf(planQuestion(present(builtInQuestion('election-timeout'), 'the question')))];
+  const { length } = [...runTrials(planExperiment(present(builtInExperiment('election-timeout'), 'the question')))];
   const { user, system } = process.cpuUsage(before);
   return [
     {

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { type PlayedDot, planQuestion, playDot } from '../../experiments/askDots.ts';
-import { builtInQuestion, questionDocuments } from '../../experiments/askLibrary.ts';
-import type { AskMeasure } from '../../experiments/askQuestion.ts';
-import { askSettingNames } from '../../experiments/askSettings.ts';
+import { type ReplayableTrial, planExperiment, runTrial } from '../../experiments/askDots.ts';
+import { builtInExperiment, experimentDocuments } from '../../experiments/askLibrary.ts';
+import type { MeasureName } from '../../experiments/askQuestion.ts';
+import { experimentSettingNames } from '../../experiments/askSettings.ts';
 import { present } from '../../base/assert.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -33,7 +33,7 @@ async function call(...args: string[]) {
 const says = (event: TraceEvent, what: string): boolean => event.notes.some((note) => note.what === what);
 
 /** Each measure again, from the events of the replayed run alone. */
-const MEASURED: Record<AskMeasure, (events: readonly TraceEvent[], simulation: Simulation, played: PlayedDot) => number> = {
+const MEASURED: Record<MeasureName, (events: readonly TraceEvent[], simulation: Simulation, played: ReplayableTrial) => number> = {
   failover: (events) => present(events.at(-1), 'an event').time - (events.find(({ command }) => command?.type === 'crash')?.time ?? 0),
   write(_events, { requests }) {
     const own = requests.filter((request) => JSON.stringify(request).includes('measured'));
@@ -68,11 +68,11 @@ function gapsOf(events: readonly TraceEvent[]): number {
 }
 
 describe('a dot', () => {
-  it.each(Object.keys(questionDocuments))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
-    const plan = planQuestion(present(builtInQuestion(id), id));
+  it.each(Object.keys(experimentDocuments))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
+    const plan = planExperiment(present(builtInExperiment(id), id));
     for (const column of sampleOf([1, plan.columns.length - 1], 1))
       for (const number of sweep([1], [1, 2, 3])) {
-        const played = playDot(plan, column, number);
+        const played = runTrial(plan, column, number);
         const scenario = decodeScenario((await call(id, '--play', `${column + 1}:${number}`)).out);
         const events: TraceEvent[] = [];
         const world = createInlineWorld(scenario.setup, { listener: (event) => events.push(event) });
@@ -89,19 +89,19 @@ describe('a dot', () => {
   });
 
   it('names the terms in which the vote was split', () => {
-    const plan = planQuestion(present(builtInQuestion('election-timeout'), 'the question'));
+    const plan = planExperiment(present(builtInExperiment('election-timeout'), 'the question'));
     const dot = present(
-      Array.from({ length: 20 }, (_, i) => playDot(plan, 6, i + 1).dot).find(({ elections }) => elections === 3),
+      Array.from({ length: 20 }, (_, i) => runTrial(plan, 6, i + 1).dot).find(({ elections }) => elections === 3),
       'a dot',
     );
-    expect(plain(askWords.why(playDot(plan, 6, dot.number)))).toMatch(
+    expect(plain(askWords.why(runTrial(plan, 6, dot.number)))).toMatch(
       /^S2 and S3 asked for votes at the same time in terms 2 and 3\. S\d won term 4\./,
     );
   });
 });
 
 describe('experiment', () => {
-  it.each(Object.keys(questionDocuments))('answers %s in whole sentences', async (id) => {
+  it.each(Object.keys(experimentDocuments))('answers %s in whole sentences', async (id) => {
     const { code, out } = await call(id, '--times', sweep('1', '2'));
     expect([code, out]).toEqual([0, expect.stringContaining('What this leaves out')]);
     expect(out).not.toMatch(/undefined|NaN|null|nobody|Infinity|Counting/);
@@ -123,7 +123,7 @@ describe('experiment', () => {
 
   it('plays a dot with the system’s timers', async () => {
     const scenario = decodeScenario((await call('election-timeout', '--for', 'consul', '--play', '1:3')).out);
-    const played = playDot(planQuestion(present(builtInQuestion('election-timeout'), 'the question'), {}, 'Consul'), 0, 3);
+    const played = runTrial(planExperiment(present(builtInExperiment('election-timeout'), 'the question'), {}, 'Consul'), 0, 3);
     const events: TraceEvent[] = [];
     const { state } = runScenario(scenario, createInlineWorld(scenario.setup, { listener: (event) => events.push(event) }), wording);
     expect([state.violations, state.time, events.some((event) => says(event, 'contactChecked'))]).toEqual([[], played.endTime, true]);
@@ -153,7 +153,7 @@ describe('experiment', () => {
       }),
     );
     expect(answers).toEqual(saved.map(() => ({ code: 0, out: answers[0]?.out, err: '' })));
-    expect([...askSettingNames, ...Object.keys(questionDocuments)].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+    expect([...experimentSettingNames, ...Object.keys(experimentDocuments)].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
   });
 
   it.each([

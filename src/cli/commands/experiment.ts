@@ -1,13 +1,19 @@
 /** `raft-playground experiment`: measures a cluster over many simulated trials. docs/numbers.md */
 import { didYouMean } from '../../base/nearest.ts';
 import { printable } from '../../base/quote.ts';
-import { answerOf, type AskAnswer } from '../../experiments/askAnswer.ts';
-import { type AskPlan, planQuestion, playDot } from '../../experiments/askDots.ts';
-import { questionDocuments } from '../../experiments/askLibrary.ts';
-import { advisesTimeout, type AskQuestion, decodeQuestion, TIMES, typedInto } from '../../experiments/askQuestion.ts';
-import type { AskValues } from '../../experiments/askSettings.ts';
-import { flagsFor } from '../../experiments/systemFlags.ts';
-import { FLAG_SYSTEMS } from '../../experiments/systems.ts';
+import { summarizeTrials, type ExperimentResult } from '../../experiments/askAnswer.ts';
+import { type ExperimentPlan, planExperiment, runTrial } from '../../experiments/askDots.ts';
+import { experimentDocuments } from '../../experiments/askLibrary.ts';
+import {
+  advisesTimeout,
+  type ExperimentDefinition,
+  decodeExperiment,
+  TRIAL_COUNT_RANGE,
+  parseFieldInput,
+} from '../../experiments/askQuestion.ts';
+import type { SettingValues } from '../../experiments/askSettings.ts';
+import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
+import { MODELLED_SYSTEMS } from '../../experiments/systems.ts';
 import { askWords as words } from '../../i18n/en/askWords.ts';
 import { plain } from '../../i18n/text.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
@@ -24,14 +30,14 @@ import { experimentJson, experimentList, experimentText } from '../reports/exper
 const OPTIONS = {
   for: {
     value: 'SYSTEM',
-    parse: oneOf(FLAG_SYSTEMS),
-    help: `Use the timers of ${FLAG_SYSTEMS.join(', ')}. Without an output format, print the advised settings, and their basis on standard error`,
+    parse: oneOf(MODELLED_SYSTEMS),
+    help: `Use the timers of ${MODELLED_SYSTEMS.join(', ')}. Without an output format, print the advised settings, and their basis on standard error`,
   },
   json: { help: 'Print the advice and each column’s statistics, such as its median, as JSON' },
   csv: { help: 'Print every trial as CSV' },
   play: { value: 'COLUMN:TRIAL', help: 'Print one trial as a scenario, which the page opens' },
   source: { help: 'Print the experiment’s file, as a start for your own' },
-  trials: { value: 'N', alias: 'times', parse: integer(1, TIMES.high), help: 'Run N trials for each column' },
+  trials: { value: 'N', alias: 'times', parse: integer(1, TRIAL_COUNT_RANGE.high), help: 'Run N trials for each column' },
   threads: { value: 'N', parse: integer(1, 64), help: 'Use N threads' },
   list: { help: 'List the bundled experiments and their fields' },
 } as const;
@@ -61,30 +67,30 @@ export const experimentCommand = defineCommand(
       return EXIT.ok;
     };
     if (options.list || name === 'list') return done(experimentList());
-    if (name === undefined) throw new ArgumentError(`Name an experiment: ${Object.keys(questionDocuments).join(', ')}, or a file.`);
+    if (name === undefined) throw new ArgumentError(`Name an experiment: ${Object.keys(experimentDocuments).join(', ')}, or a file.`);
     const outputs = ['csv', 'json', 'play', 'source'].filter((option) => given.includes(option));
     if (outputs.length > 1) throw new ArgumentError(`Choose one of --${outputs.join(' and --')}.`);
-    const source = await readFileOrName(name, 'experiment', () => Object.keys(questionDocuments).map((id) => ({ id })));
-    const text = typeof source === 'string' ? source : `${JSON.stringify(questionDocuments[source.id], null, 2)}\n`;
+    const source = await readFileOrName(name, 'experiment', () => Object.keys(experimentDocuments).map((id) => ({ id })));
+    const text = typeof source === 'string' ? source : `${JSON.stringify(experimentDocuments[source.id], null, 2)}\n`;
     const experiment = parseExperimentFile(name, text);
     if (options.source) return done(text);
     const system = options.for ?? null;
     if (system !== null && !advisesTimeout(experiment))
       throw new UsageError('--for needs an experiment that advises a timeout, such as election-timeout.');
-    const plan = planQuestion({ ...experiment, times: options.trials ?? experiment.times }, fieldValues(experiment, assignments), system);
+    const plan = planExperiment({ ...experiment, times: options.trials ?? experiment.times }, fieldValues(experiment, assignments), system);
     if (options.play !== undefined) return done(trialAsScenario(plan, options.play));
     const trials = await runTrialsOnThreads(plan, terminal, options.threads);
     if (options.csv) return done(tableText(words.dotTable(plan, trials)));
-    const answer = answerOf(plan, trials);
+    const answer = summarizeTrials(plan, trials);
     if (options.json) return done(experimentJson(plan, answer));
     return system === null ? done(experimentText(plan, answer, terminal.style)) : printAdvisedSettings(plan, answer, terminal);
   },
 );
 
 /** Standard output gets only the settings, so that a script can use them. */
-function printAdvisedSettings(plan: AskPlan, answer: AskAnswer, { print, printError }: Terminal): number {
+function printAdvisedSettings(plan: ExperimentPlan, answer: ExperimentResult, { print, printError }: Terminal): number {
   const { headline, detail } = words.advice(plan, answer);
-  const flags = flagsFor(plan, answer);
+  const flags = advisedSystemConfig(plan, answer);
   const lines = [headline, detail];
   if (flags !== null) {
     const { warnings, notes } = words.flagNotes(plan, flags);
@@ -101,15 +107,15 @@ function printAdvisedSettings(plan: AskPlan, answer: AskAnswer, { print, printEr
   return EXIT.ok;
 }
 
-function parseExperimentFile(name: string, text: string): AskQuestion {
+function parseExperimentFile(name: string, text: string): ExperimentDefinition {
   try {
-    return decodeQuestion(text);
+    return decodeExperiment(text);
   } catch (error) {
     throw error instanceof ScenarioDefect ? new UsageError(`${printable(name, 100)}: ${error.message}`) : error;
   }
 }
 
-function fieldValues({ fields }: AskQuestion, assignments: readonly string[]): AskValues {
+function fieldValues({ fields }: ExperimentDefinition, assignments: readonly string[]): SettingValues {
   const names = fields.map(({ name }) => name);
   return Object.fromEntries(
     assignments.map((each) => {
@@ -119,20 +125,20 @@ function fieldValues({ fields }: AskQuestion, assignments: readonly string[]): A
         throw new UsageError(
           `This experiment has no field ${printable(name, 40)}${didYouMean(name, names)}. It has ${names.join(', ') || 'none'}.`,
         );
-      const value = typedInto(field, text);
+      const value = parseFieldInput(field, text);
       if (value === null) throw new UsageError(`${name} takes ${words.fieldTakes(field)}, not “${printable(text, 40)}”.`);
       return [name, value];
     }),
   );
 }
 
-function trialAsScenario(plan: AskPlan, which: string): string {
+function trialAsScenario(plan: ExperimentPlan, which: string): string {
   const [column = '', number = ''] =
     /^(\d+):(\d+)$/.exec(which)?.slice(1) ?? invalidValue('--play', 'a column and a trial, such as 7:841', which);
-  const played = playDot(
+  const played = runTrial(
     plan,
     integer(1, plan.columns.length)(column, 'The column of --play') - 1,
-    integer(1, TIMES.high)(number, 'The trial of --play'),
+    integer(1, TRIAL_COUNT_RANGE.high)(number, 'The trial of --play'),
   );
   const title = `${words.whichDot(plan, played.dot)}: ${words.time(played.dot.ms)}`;
   return printScenario({ description: plain(words.why(played)), ...exportScenario({ ...played, title }) });

@@ -2,34 +2,34 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { grouped } from '../../base/numberText.ts';
-import { type AskDot, type AskPlan, dotBatches, dotsOf } from '../../experiments/askDots.ts';
+import { type ExperimentTrial, type ExperimentPlan, trialBatches, runTrials } from '../../experiments/askDots.ts';
 import { childEntry } from '../io/packageFolder.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
 
 export interface SharedWork {
-  readonly plan: AskPlan;
+  readonly plan: ExperimentPlan;
   /** One shared counter: how many batches have been taken. */
   readonly taken: Int32Array;
 }
 
-export function* runBatches({ plan, taken }: SharedWork): Generator<AskDot[]> {
-  const batches = dotBatches(plan);
-  for (let batch; (batch = batches[Atomics.add(taken, 0, 1)]) !== undefined;) yield [...dotsOf(plan, batch)];
+export function* runBatches({ plan, taken }: SharedWork): Generator<ExperimentTrial[]> {
+  const batches = trialBatches(plan);
+  for (let batch; (batch = batches[Atomics.add(taken, 0, 1)]) !== undefined;) yield [...runTrials(plan, batch)];
 }
 
 /** Returns all trials of the plan, in any order. */
 export async function runTrialsOnThreads(
-  plan: AskPlan,
+  plan: ExperimentPlan,
   terminal: Terminal,
   threads = Math.min(8, availableParallelism()),
-): Promise<AskDot[]> {
+): Promise<ExperimentTrial[]> {
   const work = { plan, taken: new Int32Array(new SharedArrayBuffer(4)) };
-  const trials: AskDot[] = [];
-  const collect = (batch: readonly AskDot[]): void => {
+  const trials: ExperimentTrial[] = [];
+  const collect = (batch: readonly ExperimentTrial[]): void => {
     trials.push(...batch);
     terminal.progress(`${grouped(trials.length)} of ${grouped(plan.columns.length * plan.question.times)} trials`);
   };
-  const workers = Array.from({ length: Math.min(threads, dotBatches(plan).length) - 1 }, () => {
+  const workers = Array.from({ length: Math.min(threads, trialBatches(plan).length) - 1 }, () => {
     const { path, execArgv } = childEntry('experiments/trialWorker.ts');
     const worker = new Worker(path, { workerData: work, execArgv });
     return new Promise((resolve, reject) => worker.on('message', collect).on('error', reject).on('exit', resolve));

@@ -2,25 +2,25 @@
 import { present } from '../../base/assert.ts';
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
-import type { AskAnswer } from '../../experiments/askAnswer.ts';
-import type { AskPlan } from '../../experiments/askDots.ts';
-import { builtInQuestion, questionDocuments } from '../../experiments/askLibrary.ts';
-import { flagsFor } from '../../experiments/systemFlags.ts';
+import type { ExperimentResult } from '../../experiments/askAnswer.ts';
+import type { ExperimentPlan } from '../../experiments/askDots.ts';
+import { builtInExperiment, experimentDocuments } from '../../experiments/askLibrary.ts';
+import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
 import { askWords as words } from '../../i18n/en/askWords.ts';
 import type { Style } from '../io/style.ts';
 
 /** The bundled experiments, with the defaults of their fields. */
 export function experimentList(): string {
-  return Object.keys(questionDocuments)
+  return Object.keys(experimentDocuments)
     .map((id) => {
-      const { name, fields } = present(builtInQuestion(id), id);
+      const { name, fields } = present(builtInExperiment(id), id);
       const values = fields.map((field) => `${field.name}=${[field.value].flat().join('-')}`);
       return `${id.padEnd(19)}${name}\n${''.padEnd(19)}${values.join(' ')}\n`;
     })
     .join('\n');
 }
 
-export function experimentText(plan: AskPlan, answer: AskAnswer, style: Style): string {
+export function experimentText(plan: ExperimentPlan, answer: ExperimentResult, style: Style): string {
   const { name, fields, measure, times } = plan.question;
   const leavesOut = words.leftOut(plan);
   const { headline, detail } = words.advice(plan, answer);
@@ -55,9 +55,9 @@ export function experimentText(plan: AskPlan, answer: AskAnswer, style: Style): 
     .join('\n\n')}\n`;
 }
 
-export function experimentJson(plan: AskPlan, answer: AskAnswer): string {
+export function experimentJson(plan: ExperimentPlan, answer: ExperimentResult): string {
   const { name, measure, times } = plan.question;
-  const flags = flagsFor(plan, answer);
+  const flags = advisedSystemConfig(plan, answer);
   const exported = plan.system !== null && {
     system: plan.system,
     flags: flags && { text: flags.text, timeoutMs: flags.timeoutMs, ...words.flagNotes(plan, flags) },

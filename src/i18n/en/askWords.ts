@@ -5,12 +5,24 @@
  * An experiment runs many trials for each column of its plot, and a column is one combination of settings. The parameter `place`
  * is always the index of a column.
  */
-import type { AskAdvice, AskAnswer, ColumnSummary } from '../../experiments/askAnswer.ts';
-import { type AskDot, type AskPlan, comparesWithDefault, type DotCause, type PlayedDot } from '../../experiments/askDots.ts';
-import type { AskField, AskMeasure, PrintedFigures } from '../../experiments/askQuestion.ts';
-import { askSettings, type AskSettingName, type AskValue, hasLeaderLease, timingOf } from '../../experiments/askSettings.ts';
-import type { SystemFlags } from '../../experiments/systemFlags.ts';
-import { hasMultiplier, minimumTimeout } from '../../experiments/systems.ts';
+import type { ExperimentAdvice, ExperimentResult, ColumnSummary } from '../../experiments/askAnswer.ts';
+import {
+  type ExperimentTrial,
+  type ExperimentPlan,
+  baselineIsSystemDefault,
+  type TrialCause,
+  type ReplayableTrial,
+} from '../../experiments/askDots.ts';
+import type { ExperimentField, MeasureName, PublishedStatistics } from '../../experiments/askQuestion.ts';
+import {
+  settingDefinitions,
+  type ExperimentSettingName,
+  type SettingValue,
+  hasLeaderLease,
+  resolveTiming,
+} from '../../experiments/askSettings.ts';
+import type { AdvisedSystemConfig } from '../../experiments/systemFlags.ts';
+import { usesTimeoutMultiplier, minAdvisedTimeout } from '../../experiments/systems.ts';
 import { present } from '../../base/assert.ts';
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
@@ -30,8 +42,8 @@ function figure(value: number): string {
 }
 
 /** Formats a setting's value the way its field shows and accepts it: `5–95 ms`, `on`. */
-function value(name: AskSettingName, is: AskValue): string {
-  const [kind] = askSettings[name];
+function value(name: ExperimentSettingName, is: SettingValue): string {
+  const [kind] = settingDefinitions[name];
   if (typeof is === 'boolean') return is ? 'on' : 'off';
   if (typeof is === 'string') return is;
   const unit = 'unit' in kind && kind.unit !== '' ? ` ${kind.unit}` : '';
@@ -39,7 +51,7 @@ function value(name: AskSettingName, is: AskValue): string {
 }
 
 /** Describes the values that a field accepts, for its validation error. */
-function fieldTakes(field: AskField): string {
+function fieldTakes(field: ExperimentField): string {
   if (field.kind === 'switch') return 'on or off';
   if (field.kind === 'choice') return field.choices.join(', ').replace(/, (?!.*, )/, ' or ');
   const range = `from ${figure(field.range.low)} to ${value(field.name, field.range.high)}`;
@@ -50,7 +62,7 @@ function fieldTakes(field: AskField): string {
   return `a time or two times ${range}, such as ${low} or ${low}-${high}`;
 }
 
-const SETTINGS: Record<AskSettingName, string> = {
+const SETTINGS: Record<ExperimentSettingName, string> = {
   nodes: 'nodes',
   roundTripMs: 'round trip',
   lossPercent: 'messages lost',
@@ -85,9 +97,9 @@ const SETTINGS: Record<AskSettingName, string> = {
 };
 
 /** Returns a column's label on the plot's axis: `300 ms`, `5 nodes, 20 ms`. */
-function column({ columns, question: { varies } }: AskPlan, place: number): string {
+function column({ columns, question: { varies } }: ExperimentPlan, place: number): string {
   const { label, settings } = present(columns[place], 'the column');
-  const one = (name: AskSettingName): string => {
+  const one = (name: ExperimentSettingName): string => {
     const is = settings[name];
     if (name === 'nodes' || name === 'clients') return counted(settings[name], name.slice(0, -1));
     return typeof is === 'boolean' ? `${SETTINGS[name]} ${value(name, is)}` : value(name, is);
@@ -96,11 +108,11 @@ function column({ columns, question: { varies } }: AskPlan, place: number): stri
 }
 
 /** Names a column for use inside a sentence: `a timeout of 300 ms`. */
-function columnNamed(plan: AskPlan, place: number): string {
+function columnNamed(plan: ExperimentPlan, place: number): string {
   const { varies } = plan.question;
   if (varies.length === 0) return `“${column(plan, place)}”`;
   const { settings } = present(plan.columns[place], 'the column');
-  const one = (name: AskSettingName): string => {
+  const one = (name: ExperimentSettingName): string => {
     const is = value(name, settings[name]);
     if (name === 'nodes' || name === 'clients' || name === 'slowNodes') return counted(settings[name], SETTINGS[name].slice(0, -1));
     return name === 'roundTripMs' || name === 'timeoutMs'
@@ -121,7 +133,7 @@ interface MeasureWords {
   readonly figure: string | null;
 }
 
-const MEASURES: Record<AskMeasure, MeasureWords> = {
+const MEASURES: Record<MeasureName, MeasureWords> = {
   failover: { dot: 'failure', dots: 'failures', axis: 'Time without a leader', never: 'never elected', figure: null },
   stall: { dot: 'stall', dots: 'stalls', axis: 'Time without a working leader', never: 'never elected', figure: 'elections a day' },
   write: { dot: 'write', dots: 'writes', axis: 'Time until a write is committed', never: 'never committed', figure: 'commands a second' },
@@ -135,7 +147,7 @@ const MEASURES: Record<AskMeasure, MeasureWords> = {
   read: { dot: 'read', dots: 'reads', axis: 'Time since the value was overwritten', never: 'no answer', figure: 'ms to answer' },
 };
 
-const CAUSES: Record<DotCause, string> = {
+const CAUSES: Record<TrialCause, string> = {
   firstTry: 'won at the first try',
   splitVote: 'split vote',
   oldLog: 'a candidate’s log was too old',
@@ -158,15 +170,15 @@ const CAUSES: Record<DotCause, string> = {
   tooLong: 'too long to simulate',
 };
 
-const PRINTED: Record<keyof PrintedFigures, string> = {
+const PRINTED: Record<keyof PublishedStatistics, string> = {
   half: 'median',
   mean: 'mean',
   p999: '99.9th percentile',
   longest: 'longest time',
 };
 
-function printedKeys(printed: PrintedFigures): (keyof PrintedFigures)[] {
-  return Object.keys(printed) as (keyof PrintedFigures)[];
+function printedKeys(printed: PublishedStatistics): (keyof PublishedStatistics)[] {
+  return Object.keys(printed) as (keyof PublishedStatistics)[];
 }
 
 /** An experiment's advice: a short headline, and a detail paragraph with the supporting figures. */
@@ -175,16 +187,17 @@ export interface AdviceText {
   readonly detail: string;
 }
 
-function usualLabel(plan: AskPlan): string {
-  return comparesWithDefault(plan) ? `${plan.system}’s default` : (plan.question.usual?.label ?? '');
+function usualLabel(plan: ExperimentPlan): string {
+  return baselineIsSystemDefault(plan) ? `${plan.system}’s default` : (plan.question.usual?.label ?? '');
 }
 
 /**
  * Returns a caveat if the best timeout is in the first or last column, because a better one may lie outside the tested range.
  * Empty otherwise.
  */
-function edgeOfPlot({ columns, system }: AskPlan, best: number): string {
-  if (best === 0) return system !== null && hasMultiplier(system) ? `, the shortest that ${system} has` : ', the shortest in the plot';
+function edgeOfPlot({ columns, system }: ExperimentPlan, best: number): string {
+  if (best === 0)
+    return system !== null && usesTimeoutMultiplier(system) ? `, the shortest that ${system} has` : ', the shortest in the plot';
   return best === columns.length - 1 ? ', the longest in the plot' : '';
 }
 
@@ -192,15 +205,15 @@ function edgeOfPlot({ columns, system }: AskPlan, best: number): string {
  * Returns a warning if a column's timeout is below the recommended minimum, or else an empty string. Used by experiments that
  * compare timeouts without advising one.
  */
-function belowMinimum(plan: AskPlan, place: number): string {
+function belowMinimum(plan: ExperimentPlan, place: number): string {
   const { values, settings } = present(plan.columns[place], 'the column');
-  const minimum = minimumTimeout(settings);
-  if (values.timeoutMs === undefined || timingOf(settings).nominalMs >= minimum.ms) return '';
+  const minimum = minAdvisedTimeout(settings);
+  if (values.timeoutMs === undefined || resolveTiming(settings).nominalMs >= minimum.ms) return '';
   return ` That’s too short for a real cluster: ${minimumRule(null, minimum)}.`;
 }
 
 /** Builds the values and helpers that all advice sentences share. */
-function termsOf(plan: AskPlan, answer: AskAnswer) {
+function termsOf(plan: ExperimentPlan, answer: ExperimentResult) {
   const { measure } = plan.question;
   const { dots } = MEASURES[measure];
   const at = (place: number): ColumnSummary => present(answer.columns[place], 'the column');
@@ -212,7 +225,10 @@ function termsOf(plan: AskPlan, answer: AskAnswer) {
 }
 
 const ADVICE: {
-  readonly [Kind in AskAdvice['kind']]: (given: AskAdvice & { readonly kind: Kind }, terms: ReturnType<typeof termsOf>) => AdviceText;
+  readonly [Kind in ExperimentAdvice['kind']]: (
+    given: ExperimentAdvice & { readonly kind: Kind },
+    terms: ReturnType<typeof termsOf>,
+  ) => AdviceText;
 } = {
   counting: (_given, { dots }) => ({ headline: `Counting ${dots}…`, detail: '' }),
   noMajority: () => ({
@@ -227,7 +243,7 @@ const ADVICE: {
     const lease = hasLeaderLease(present(plan.columns[0], 'a column').settings)
       ? 'The leader steps down when its lease, half of the timeout, ends without answers. '
       : '';
-    const limit = plan.system !== null && hasMultiplier(plan.system) ? ` ${systemLimit(plan.system)}` : '';
+    const limit = plan.system !== null && usesTimeoutMultiplier(plan.system) ? ` ${systemLimit(plan.system)}` : '';
     return {
       headline: `Every one of these timeouts is too short for a stall of ${time(given.stallMs)}.`,
       detail: `${lease}It would take a timeout of more than ${time(given.neededMs)}.${limit} Find the cause of the stalls instead.`,
@@ -246,7 +262,7 @@ const ADVICE: {
     };
     const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
     const isUsualTooShort =
-      plan.usual !== null && timingOf(present(plan.columns[plan.usual], 'the column').settings).nominalMs < given.minimum.ms;
+      plan.usual !== null && resolveTiming(present(plan.columns[plan.usual], 'the column').settings).nominalMs < given.minimum.ms;
     const against = other?.trippedByStalls
       ? ', your longest stall can set off an election.'
       : other?.p95 === null
@@ -294,7 +310,7 @@ const ADVICE: {
       headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,
       detail:
         given.column === null
-          ? `Even the longest of these timeouts doesn’t prevent them all. ${plan.system !== null && hasMultiplier(plan.system) ? systemLimit(plan.system) : ''}`.trim()
+          ? `Even the longest of these timeouts doesn’t prevent them all. ${plan.system !== null && usesTimeoutMultiplier(plan.system) ? systemLimit(plan.system) : ''}`.trim()
           : `${calm}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`,
     };
   },
@@ -346,7 +362,8 @@ const ADVICE: {
   compare(given, { plan, measure, dots, at, name }) {
     const [quick, slow] = [at(given.column), at(given.slowest)];
     const [most, least] = given.factors.toSorted((a, b) => Math.abs(Math.log(b.times)) - Math.abs(Math.log(a.times)));
-    const named = (setting: AskSettingName): string => (askSettings[setting][0].kind === 'count' ? 'number of ' : '') + SETTINGS[setting];
+    const named = (setting: ExperimentSettingName): string =>
+      (settingDefinitions[setting][0].kind === 'count' ? 'number of ' : '') + SETTINGS[setting];
     const growth =
       most && least
         ? ` The ${named(most.setting)} changes the time by a factor of ${about(most.times)}, and the ${named(least.setting)} by ${about(least.times)}.`
@@ -387,8 +404,8 @@ const ADVICE: {
  * with the longest one that is at most a third of it, or else with the shortest. Empty if the shorter one doesn't fail more
  * often.
  */
-function retries(plan: AskPlan, { columns }: AskAnswer, advised: number): string {
-  const timeoutAt = (place: number): number => timingOf(present(plan.columns[place], 'the column').settings).timeout[0];
+function retries(plan: ExperimentPlan, { columns }: ExperimentResult, advised: number): string {
+  const timeoutAt = (place: number): number => resolveTiming(present(plan.columns[place], 'the column').settings).timeout[0];
   const shorter = Math.max(
     0,
     plan.columns.findLastIndex((_, place) => 3 * timeoutAt(place) <= timeoutAt(advised)),
@@ -401,15 +418,15 @@ function retries(plan: AskPlan, { columns }: AskAnswer, advised: number): string
   return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${there} times in 100 at ${column(plan, shorter)}, and ${here} at ${column(plan, advised)}.`;
 }
 
-function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
-  const teller = ADVICE[answer.advice.kind] as (given: AskAdvice, terms: ReturnType<typeof termsOf>) => AdviceText;
+function advice(plan: ExperimentPlan, answer: ExperimentResult): AdviceText {
+  const teller = ADVICE[answer.advice.kind] as (given: ExperimentAdvice, terms: ReturnType<typeof termsOf>) => AdviceText;
   return teller(answer.advice, termsOf(plan, answer));
 }
 
 /** Explains why the trials of a column never end. */
-function whyNever(plan: AskPlan, place: number, { causes, dots }: ColumnSummary): string {
+function whyNever(plan: ExperimentPlan, place: number, { causes, dots }: ColumnSummary): string {
   const { settings } = present(plan.columns[place], 'the column');
-  const { roundTrip, write, timeout, heartbeatMs } = timingOf(settings);
+  const { roundTrip, write, timeout, heartbeatMs } = resolveTiming(settings);
   if (causes.noMajority === dots) return 'Too few nodes are up to elect a leader.';
   if (2 * (causes.tooLong ?? 0) > dots) return 'These runs need too many events to simulate.';
   if (plan.question.measure === 'read') return 'The node can’t confirm that it leads, so it doesn’t answer.';
@@ -424,7 +441,7 @@ function whyNever(plan: AskPlan, place: number, { causes, dots }: ColumnSummary)
 }
 
 /** Lists the limitations of the experiment and of its model, each in a sentence or two. */
-function leftOut(plan: AskPlan): string[] {
+function leftOut(plan: ExperimentPlan): string[] {
   return [...plan.question.leavesOut, ...modelLeavesOut(plan)];
 }
 
@@ -432,7 +449,7 @@ function leftOut(plan: AskPlan): string[] {
  * Returns the warnings and notes that accompany an exported system configuration. `assumed` names the fields whose values were
  * neither entered by the user nor presets.
  */
-function flagNotes(plan: AskPlan, flags: SystemFlags, assumed: readonly string[] = []) {
+function flagNotes(plan: ExperimentPlan, flags: AdvisedSystemConfig, assumed: readonly string[] = []) {
   const inputs = plan.question.fields.map(({ name, label, value: preset }) => {
     const is = plan.values[name] ?? preset;
     const origin = assumed.includes(name) ? ' (assumed)' : JSON.stringify(is) === JSON.stringify(preset) ? ' (preset)' : '';
@@ -445,7 +462,7 @@ function flagNotes(plan: AskPlan, flags: SystemFlags, assumed: readonly string[]
 }
 
 /** Builds the human-readable summary table: a header row, then one row for each column of the plot. */
-function summaryTable(plan: AskPlan, { columns }: AskAnswer): string[][] {
+function summaryTable(plan: ExperimentPlan, { columns }: ExperimentResult): string[][] {
   const words = MEASURES[plan.question.measure];
   const hasFigure = columns.some((each) => each.figure !== null);
   const printed = plan.columns.map((each) =>
@@ -468,7 +485,7 @@ function summaryTable(plan: AskPlan, { columns }: AskAnswer): string[][] {
 }
 
 /** Names the settings that differ between columns. Empty if the columns are identified by their labels. */
-function varied({ question }: AskPlan): string {
+function varied({ question }: ExperimentPlan): string {
   return question.varies.map((name) => SETTINGS[name]).join(' and ');
 }
 
@@ -476,7 +493,7 @@ function varied({ question }: AskPlan): string {
  * Builds the table for a spreadsheet: a header row, then one row of plain numbers for each trial. `ms` is empty if the trial
  * never ended.
  */
-function dotTable(plan: AskPlan, dots: readonly AskDot[]): string[][] {
+function dotTable(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): string[][] {
   const { varies } = plan.question;
   const keys = plan.columns.map(({ label, settings }) =>
     label === null ? varies.map((name) => [settings[name]].flat().join('–')) : [printable(label, 400)],
@@ -502,9 +519,9 @@ export const askWords = {
   advice,
   whyNever,
   /** Explains why one trial took as long as it did. */
-  why: ({ reason, dot }: Pick<PlayedDot, 'reason' | 'dot'>): Text => reasonText(reason, dot.ms),
+  why: ({ reason, dot }: Pick<ReplayableTrial, 'reason' | 'dot'>): Text => reasonText(reason, dot.ms),
   /** Names one trial: `failure 841 of 1,000 at 300 ms`. */
-  whichDot: (plan: AskPlan, dot: Pick<AskDot, 'column' | 'number'>): string =>
+  whichDot: (plan: ExperimentPlan, dot: Pick<ExperimentTrial, 'column' | 'number'>): string =>
     `${MEASURES[plan.question.measure].dot} ${grouped(dot.number)} of ${grouped(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${column(plan, dot.column)}` : `with ${columnNamed(plan, dot.column)}`}`,
   usualLabel,
   leftOut,

@@ -1,6 +1,6 @@
 /** Explains why one trial of an experiment took as long as it did, for example because of a split vote or a slow disk. */
-import type { DotReason } from '../../experiments/measures.ts';
-import type { ElectionStory, LostElection } from '../../experiments/trialRun.ts';
+import type { TrialReason } from '../../experiments/measures.ts';
+import type { ElectionHistory, LostElection } from '../../experiments/trialRun.ts';
 import { unreachable } from '../../base/assert.ts';
 import { joined, say, type Text } from '../text.ts';
 import { agree, listed, node, nodes, term } from './nouns.ts';
@@ -19,7 +19,7 @@ function terms(lost: readonly LostElection[]): Text {
     : say`${agree(lost.length, 'term', 'terms')} ${listed(lost.map((each) => ({ ...term(each.term), text: String(each.term) })))}`;
 }
 
-function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: number | null): Text {
+function elections({ waitedMs, lost, won, slowestWrite }: ElectionHistory, ms: number | null): Text {
   if (waitedMs === null) return say`No node got as far as an election.`;
   const told = (by: LostElection['by'], sentence: (who: Text, when: Text) => Text): Text => {
     const some = lost.filter((each) => each.by === by);
@@ -50,7 +50,7 @@ function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: num
 }
 
 /** Explains a trial's measured time `ms`, which is null if the trial never ended. */
-export function reasonText(reason: DotReason, ms: number | null): Text {
+export function reasonText(reason: TrialReason, ms: number | null): Text {
   switch (reason.kind) {
     case 'noMajority':
       if (reason.up === 0) return say`No node is up.`;

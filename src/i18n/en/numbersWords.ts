@@ -1,10 +1,10 @@
 /** Defines the labels of the experiments page. The text that it shares with the command line is in experimentWords.ts. */
-import type { AskAnswer, ColumnSummary } from '../../experiments/askAnswer.ts';
-import type { AskPlan, PlayedDot } from '../../experiments/askDots.ts';
-import type { AskMeasure } from '../../experiments/askQuestion.ts';
-import type { AskSettingName, AskSettings } from '../../experiments/askSettings.ts';
-import { flagsFor } from '../../experiments/systemFlags.ts';
-import type { FlagSystem } from '../../experiments/systems.ts';
+import type { ExperimentResult, ColumnSummary } from '../../experiments/askAnswer.ts';
+import type { ExperimentPlan, ReplayableTrial } from '../../experiments/askDots.ts';
+import type { MeasureName } from '../../experiments/askQuestion.ts';
+import type { ExperimentSettingName, ExperimentSettings } from '../../experiments/askSettings.ts';
+import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
+import type { ModelledSystem } from '../../experiments/systems.ts';
 import { grouped } from '../../base/numberText.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import type { LogQuestionWords } from '../../session/experiments/askOfLogs.ts';
@@ -16,10 +16,10 @@ import { flagWarnings } from './systemWords.ts';
 
 const { measures, time } = askWords;
 
-const dotsOf = ({ question }: AskPlan): string => measures[question.measure].dots;
+const dotsOf = ({ question }: ExperimentPlan): string => measures[question.measure].dots;
 
 /** Hints shown while the user edits a field. */
-const HINTS: Partial<Record<AskSettingName, string>> = {
+const HINTS: Partial<Record<ExperimentSettingName, string>> = {
   roundTripMs: 'What ping shows between two nodes. One time, or a range such as 2–8.',
   writeMs: 'How long one fsync takes: quickest to slowest, such as 1–10.',
   stallMs: 'How long a disk or a process stands still. If you don’t know, take your slowest fsync.',
@@ -27,14 +27,14 @@ const HINTS: Partial<Record<AskSettingName, string>> = {
   failing: 'The leader is one of them.',
 };
 
-const WAITS: Record<AskSettings['timers'], string> = {
+const WAITS: Record<ExperimentSettings['timers'], string> = {
   paper: 'Each node waits between this and twice as long',
   ticks: 'Each node waits between 0.9 and 1.9 times this',
   hashicorp: 'Each node checks on its leader after one to two times this',
 };
 
 /** Labels of the measured interval on the timeline, for each measure. */
-const SPANS: Record<AskMeasure, string> = {
+const SPANS: Record<MeasureName, string> = {
   failover: 'without a leader',
   stall: 'without a working leader',
   write: 'until it’s committed',
@@ -72,8 +72,9 @@ export const numbers = {
   },
   count: {
     label: 'Runs made',
-    soFar: (plan: AskPlan, made: number) => `${grouped(made)} of ${grouped(plan.question.times * plan.columns.length)} ${dotsOf(plan)}`,
-    all: (plan: AskPlan, made: number, ms: number) =>
+    soFar: (plan: ExperimentPlan, made: number) =>
+      `${grouped(made)} of ${grouped(plan.question.times * plan.columns.length)} ${dotsOf(plan)}`,
+    all: (plan: ExperimentPlan, made: number, ms: number) =>
       `${grouped(made)} ${dotsOf(plan)}, run in this page in ${time(Number(ms.toPrecision(2)))}`,
     fewer: (times: number) => `The file asks for ${grouped(times)} in each column. The command line makes them all.`,
     stop: 'Stop',
@@ -81,15 +82,15 @@ export const numbers = {
     again: 'Try again',
   },
   /** Returns the advice, or the reason why there is none. */
-  status(plan: AskPlan, answer: AskAnswer, count: string | { readonly failed: string }): AdviceText {
+  status(plan: ExperimentPlan, answer: ExperimentResult, count: string | { readonly failed: string }): AdviceText {
     if (typeof count === 'object') return { headline: 'The runs couldn’t be made.', detail: `The browser says: ${count.failed}.` };
     return count === 'stopped' && answer.advice.kind === 'counting'
       ? { headline: 'Stopped before there were enough runs for advice.', detail: 'Continue, or change a number.' }
       : askWords.advice(plan, answer);
   },
   /** Returns the warnings that must accompany any advice for a real system. */
-  warnings(plan: AskPlan, answer: AskAnswer): string[] {
-    const flags = flagsFor(plan, answer);
+  warnings(plan: ExperimentPlan, answer: ExperimentResult): string[] {
+    const flags = advisedSystemConfig(plan, answer);
     return flags === null ? [] : flagWarnings(flags);
   },
   ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderReport): LogQuestionWords => ({
@@ -97,25 +98,26 @@ export const numbers = {
     caveat: `These logs ${isTimed && until > from ? `cover ${covered(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
   }),
   alwaysLeftOut: 'Processors and bandwidth have no limit here, and all nodes are equally far apart.',
-  neverAt: (plan: AskPlan, column: number, summary: ColumnSummary) =>
+  neverAt: (plan: ExperimentPlan, column: number, summary: ColumnSummary) =>
     `${capital(askWords.column(plan, column))}: ${measures[plan.question.measure].never}. ${askWords.whyNever(plan, column, summary)}`,
   answer: 'Answer',
   views: { label: 'Shown as', dots: 'Dots', curves: 'Curves', table: 'Table' },
   plot: {
-    label: (plan: AskPlan) => `${measures[plan.question.measure].axis}, one dot for each ${measures[plan.question.measure].dot}`,
+    label: (plan: ExperimentPlan) => `${measures[plan.question.measure].axis}, one dot for each ${measures[plan.question.measure].dot}`,
     keys: 'Left and right choose a column. Up and down choose a longer or a shorter run, with Shift the very next one. Enter plays it.',
-    caption(plan: AskPlan): string {
+    caption(plan: ExperimentPlan): string {
       const { measure, varies } = plan.question;
       const by = varies.length === 0 ? '' : `, by ${askWords.varied(plan)}`;
       const { timeoutMs, timers = 'paper' } = plan.columns[0]?.settings ?? {};
       const drawn = varies.join() === 'timeoutMs' && typeof timeoutMs === 'number';
       return `${measures[measure].axis}${by}${drawn ? ` in ms. ${WAITS[timers]}` : ''}. Each dot is one ${measures[measure].dot}.`;
     },
-    curvesCaption: (plan: AskPlan) => `${measures[plan.question.measure].axis}, and how many of the ${dotsOf(plan)} were over by then.`,
+    curvesCaption: (plan: ExperimentPlan) =>
+      `${measures[plan.question.measure].axis}, and how many of the ${dotsOf(plan)} were over by then.`,
     half: 'half',
     p95: '95 of 100',
     longer: (count: number) => `${grouped(count)} longer`,
-    never: ({ question }: AskPlan, count: number) => `${grouped(count)} ${question.measure === 'read' ? 'unanswered' : 'never'}`,
+    never: ({ question }: ExperimentPlan, count: number) => `${grouped(count)} ${question.measure === 'read' ? 'unanswered' : 'never'}`,
     percent: (share: number) => `${Math.round(100 * share)} %`,
     published: (figure: string, ms: number) => `published: ${figure} ${time(ms)}`,
     thisOne: (ms: number | null) => (ms === null ? 'This one never ended. Below is why.' : `This one: ${time(ms)}. Below is why.`),
@@ -123,21 +125,22 @@ export const numbers = {
   },
   run: {
     label: 'The run of one dot',
-    none: (plan: AskPlan) => `Click a dot to play that ${measures[plan.question.measure].dot} here, and to see why it went that way.`,
-    span: (plan: AskPlan, { dot, spans }: PlayedDot) =>
+    none: (plan: ExperimentPlan) =>
+      `Click a dot to play that ${measures[plan.question.measure].dot} here, and to see why it went that way.`,
+    span: (plan: ExperimentPlan, { dot, spans }: ReplayableTrial) =>
       dot.ms === null
         ? measures[plan.question.measure].never
         : `${time(dot.ms)} ${SPANS[plan.question.measure]}${spans.length > 1 ? ', in all' : ''}`,
     whole: 'Open on the stage',
   },
-  runTitle: (plan: AskPlan, dot: DotPlace) => capital(askWords.whichDot(plan, dot)),
+  runTitle: (plan: ExperimentPlan, dot: DotPlace) => capital(askWords.whichDot(plan, dot)),
   flags: {
-    button: (system: FlagSystem) => `For ${system}…`,
+    button: (system: ModelledSystem) => `For ${system}…`,
     buttonTitle: 'Settings for etcd, Consul, Vault, Nomad or TiKV',
     title: 'Settings for your system',
     system: 'System',
     text: 'Settings to copy',
-    counting: (system: FlagSystem) => `Making the runs with ${system}’s timers…`,
+    counting: (system: ModelledSystem) => `Making the runs with ${system}’s timers…`,
     warning: 'Warning:',
   },
   save: {

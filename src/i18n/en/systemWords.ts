@@ -2,35 +2,41 @@
  * Defines what experiments say about real systems such as etcd and Consul: their timeout limits, what their models leave out, and
  * the warnings that accompany an exported configuration.
  */
-import type { AskPlan } from '../../experiments/askDots.ts';
+import type { ExperimentPlan } from '../../experiments/askDots.ts';
 import { advisesTimeout } from '../../experiments/askQuestion.ts';
-import { type AskSettings, stallOutlastedMs } from '../../experiments/askSettings.ts';
-import type { SystemFlags } from '../../experiments/systemFlags.ts';
-import { type FlagSystem, hasMultiplier, statedRoundTripMs, systemProfiles, type TimeoutMinimum } from '../../experiments/systems.ts';
+import { type ExperimentSettings, maxToleratedStallMs } from '../../experiments/askSettings.ts';
+import type { AdvisedSystemConfig } from '../../experiments/systemFlags.ts';
+import {
+  type ModelledSystem,
+  usesTimeoutMultiplier,
+  configuredRoundTripMs,
+  systemProfiles,
+  type MinAdvisedTimeout,
+} from '../../experiments/systems.ts';
 import { grouped } from '../../base/numberText.ts';
 import { time } from './dotReasons.ts';
 
 const ms = (count: number): string => `${grouped(count)} ms`;
 
 /** Cites the source of the minimum recommended timeout, as a clause: `etcd’s tuning guide asks for at least ten round trips, 1,300 ms`. */
-export function minimumRule(system: FlagSystem | null, minimum: TimeoutMinimum): string {
+export function minimumRule(system: ModelledSystem | null, minimum: MinAdvisedTimeout): string {
   if (minimum.by === 'paper') return `the Raft paper recommends at least ${ms(minimum.ms)}`;
   const who = system === 'etcd' ? 'etcd’s tuning guide asks' : 'the Raft paper and etcd’s tuning guide ask';
   return `${who} for ${system === 'etcd' ? 'at least' : 'a margin of'} ten round trips, ${ms(minimum.ms)}`;
 }
 
 /** States the longest election timeout that a system allows, as a sentence. Empty if `system` is null or has no limit. */
-export function systemLimit(system: FlagSystem | null): string {
-  if (system === null || systemProfiles[system].mostMs === Infinity) return '';
-  const most = ms(systemProfiles[system].mostMs);
-  return hasMultiplier(system)
+export function systemLimit(system: ModelledSystem | null): string {
+  if (system === null || systemProfiles[system].maxMs === Infinity) return '';
+  const most = ms(systemProfiles[system].maxMs);
+  return usesTimeoutMultiplier(system)
     ? `${system}’s documentation allows a multiplier of at most 10, which gives ${most}.`
     : `${system} allows at most ${most}.`;
 }
 
 /** Formats the longest stall that the election timeout tolerates. The value is rounded down, so that it never promises too much. */
-export function stallOutlasted(settings: AskSettings): string {
-  const outlastedMs = stallOutlastedMs(settings);
+export function stallOutlasted(settings: ExperimentSettings): string {
+  const outlastedMs = maxToleratedStallMs(settings);
   const unit = 10 ** Math.floor(Math.log10(Math.max(10, outlastedMs)) - 1);
   return time(unit * Math.floor(outlastedMs / unit));
 }
@@ -39,7 +45,7 @@ export function stallOutlasted(settings: AskSettings): string {
  * Lists the model's assumptions about timers, which add to the limitations that the experiment itself declares. Empty unless the
  * experiment advises a timeout.
  */
-export function modelLeavesOut({ system, question, columns }: AskPlan): string[] {
+export function modelLeavesOut({ system, question, columns }: ExperimentPlan): string[] {
   const [first] = columns;
   if (first === undefined || !advisesTimeout(question)) return [];
   const { timers, preVote, heartbeatShare } = first.settings;
@@ -61,21 +67,21 @@ export function modelLeavesOut({ system, question, columns }: AskPlan): string[]
   ];
 }
 
-function defaultOf(system: FlagSystem): string {
+function defaultOf(system: ModelledSystem): string {
   const { defaultMs, stepMs } = systemProfiles[system];
-  if (hasMultiplier(system)) return `a multiplier of ${defaultMs / stepMs}, or ${ms(defaultMs)}`;
+  if (usesTimeoutMultiplier(system)) return `a multiplier of ${defaultMs / stepMs}, or ${ms(defaultMs)}`;
   return `${ms(defaultMs)}${system === 'etcd' ? ', with a heartbeat of 100 ms' : system === 'TiKV' ? ', in ticks of 1 s' : ''}`;
 }
 
 /** Lists the risks of an advised configuration that an operator should know before applying it. */
-export function flagWarnings({ system, settings, timeoutMs, isFarBelowDefault, isTooFarApart }: SystemFlags): string[] {
+export function flagWarnings({ system, settings, timeoutMs, isFarBelowDefault, isTooFarApart }: AdvisedSystemConfig): string[] {
   const { defaultMs, roundTripBelowMs } = systemProfiles[system];
   const [own, usual] = [timeoutMs, defaultMs].map((each) => stallOutlasted({ ...settings, timeoutMs: each }));
   const ticks = system === 'TiKV' ? ' Every region ticks more often too, which costs processor time and messages.' : '';
   return [
     ...(isTooFarApart
       ? [
-          `${system}’s documentation asks for round trips below ${ms(roundTripBelowMs ?? 0)}, and yours is ${time(statedRoundTripMs(settings))}. No timeout changes that.`,
+          `${system}’s documentation asks for round trips below ${ms(roundTripBelowMs ?? 0)}, and yours is ${time(configuredRoundTripMs(settings))}. No timeout changes that.`,
         ]
       : []),
     ...(isFarBelowDefault
@@ -90,7 +96,7 @@ export function flagWarnings({ system, settings, timeoutMs, isFarBelowDefault, i
 }
 
 /** Describes a system's default election timeout and its rules for tuning it. */
-export function systemRules({ system }: SystemFlags): string {
+export function systemRules({ system }: AdvisedSystemConfig): string {
   const rule =
     system === 'etcd'
       ? ' Its tuning guide asks for a timeout of at least ten round trips, and a heartbeat of 0.5 to 1.5 round trips. Below a round trip of 10 ms, this heartbeat may be as long as the default.'

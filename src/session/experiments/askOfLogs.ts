@@ -2,9 +2,9 @@
  * Prepares the election-timeout experiment with values taken from a real cluster's imported logs, to answer "Would a shorter
  * timeout do?".
  */
-import { questionDocuments } from '../../experiments/askLibrary.ts';
-import type { AskSettingName } from '../../experiments/askSettings.ts';
-import type { FlagSystem } from '../../experiments/systems.ts';
+import { experimentDocuments } from '../../experiments/askLibrary.ts';
+import type { ExperimentSettingName } from '../../experiments/askSettings.ts';
+import type { ModelledSystem } from '../../experiments/systems.ts';
 import type { LeaderReport, LoggedProgram, LossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { type Asking, askingOf, FIRST_QUESTION, type ValueOrigin } from './asking.ts';
@@ -16,7 +16,7 @@ export interface LogQuestionWords {
   readonly caveat: string;
 }
 
-const SYSTEMS: Partial<Record<LoggedProgram, FlagSystem>> = {
+const SYSTEMS: Partial<Record<LoggedProgram, ModelledSystem>> = {
   etcd: 'etcd',
   consul: 'Consul',
   vault: 'Vault',
@@ -33,7 +33,7 @@ const ASSUMED = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as const;
  * becomes the baseline column.
  */
 export function askOfLogs({ members, electionTimeout, changes, timing, program }: LeaderReport, words: LogQuestionWords): Asking {
-  const usual = questionDocuments[FIRST_QUESTION] as { readonly vary: { readonly timeoutMs: number[] }; readonly leavesOut: string[] };
+  const usual = experimentDocuments[FIRST_QUESTION] as { readonly vary: { readonly timeoutMs: number[] }; readonly leavesOut: string[] };
   const timeoutMs = Math.min(120_000, Math.max(1, Math.round(electionTimeout.ms)));
   const document: Json = {
     ...usual,
@@ -45,14 +45,14 @@ export function askOfLogs({ members, electionTimeout, changes, timing, program }
   const asking = askingOf(document);
   const hasStalled = changes.some(({ cause, wanted }) => !wanted && STALLING.has(cause));
   const stallMs = Math.max(timing.longestStallMs ?? 0, hasStalled ? timeoutMs : 0);
-  const logged: Partial<Record<AskSettingName, number | null>> = {
+  const logged: Partial<Record<ExperimentSettingName, number | null>> = {
     // If the logs name fewer than three members, they most likely cover only part of the cluster.
     nodes: members.length >= 3 ? members.length : null,
     roundTripMs: timing.quickestVoteMs,
     stallMs: stallMs > ASSUMED.stallMs ? stallMs : null,
   };
   const values: Record<string, unknown> = { ...ASSUMED };
-  const origins: Partial<Record<AskSettingName, ValueOrigin>> = {};
+  const origins: Partial<Record<ExperimentSettingName, ValueOrigin>> = {};
   for (const field of asking.question.fields) {
     const value = logged[field.name] ?? null;
     if (value !== null && 'range' in field) values[field.name] = Math.min(field.range.high, Math.max(field.range.low, Math.ceil(value)));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type AskDot, dotsOf } from '../../experiments/askDots.ts';
-import { questionDocuments } from '../../experiments/askLibrary.ts';
+import { type ExperimentTrial, runTrials } from '../../experiments/askDots.ts';
+import { experimentDocuments } from '../../experiments/askLibrary.ts';
 import { readSamples } from '../../importers/read.testkit.ts';
 import { mainReport } from '../../importers/why/leaderReport.ts';
 import { present } from '../../base/assert.ts';
@@ -77,7 +77,8 @@ describe('the next question', () => {
 
 describe('counting dots', () => {
   const plan = planOf(askingOf(own));
-  const inOrder = (dots: readonly AskDot[]): AskDot[] => dots.toSorted((a, b) => a.number - b.number || a.column - b.column);
+  const inOrder = (dots: readonly ExperimentTrial[]): ExperimentTrial[] =>
+    dots.toSorted((a, b) => a.number - b.number || a.column - b.column);
 
   /** Threads that answer dot by dot when `step` lets them, the later ones more often. */
   function bench() {
@@ -111,7 +112,7 @@ describe('counting dots', () => {
     count.go(listener, threads);
     while (step());
     expect(told.indexOf(true)).toBe(told.length - 1);
-    expect(inOrder(count.dots)).toEqual([...dotsOf(plan)]);
+    expect(inOrder(count.dots)).toEqual([...runTrials(plan)]);
   });
 
   it('makes no more dots than the page can draw', () => {
@@ -145,6 +146,6 @@ describe('a question from elsewhere', () => {
       ask === null ? [] : [[number, askingOfCard(ask).source] as [number, Json]],
     );
     expect(asked.map(([number]) => number)).toEqual([3, 18]);
-    for (const [, source] of asked) expect(Object.keys(questionDocuments)).toContain(source);
+    for (const [, source] of asked) expect(Object.keys(experimentDocuments)).toContain(source);
   });
 });

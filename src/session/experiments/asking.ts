@@ -2,11 +2,17 @@
  * Represents an experiment together with the user's choices for it (field values, system and selected trial), and converts that
  * to and from a URL hash.
  */
-import { type AskPlan, planQuestion } from '../../experiments/askDots.ts';
-import { builtInQuestion, questionDocuments } from '../../experiments/askLibrary.ts';
-import { type AskQuestion, fittingValue, isPublished, readAskQuestion, readFieldValues } from '../../experiments/askQuestion.ts';
-import type { AskSettingName, AskValues } from '../../experiments/askSettings.ts';
-import { FLAG_SYSTEMS, type FlagSystem } from '../../experiments/systems.ts';
+import { type ExperimentPlan, planExperiment } from '../../experiments/askDots.ts';
+import { builtInExperiment, experimentDocuments } from '../../experiments/askLibrary.ts';
+import {
+  type ExperimentDefinition,
+  validateFieldValue,
+  reproducesPublication,
+  readExperiment,
+  readFieldValues,
+} from '../../experiments/askQuestion.ts';
+import type { ExperimentSettingName, SettingValues } from '../../experiments/askSettings.ts';
+import { MODELLED_SYSTEMS, type ModelledSystem } from '../../experiments/systems.ts';
 import { present } from '../../base/assert.ts';
 import { type DocumentValue, nullable, readInteger, readList, readWord } from '../../scenarios/decode/reader.ts';
 import type { CardQuestion } from '../../scenarios/lesson/lessonDocument.ts';
@@ -19,18 +25,18 @@ export interface Asking {
   /** The name of a built-in experiment, or the whole JSON document of a custom one. */
   readonly source: Json;
   /** The definition that `source` names or contains. */
-  readonly question: AskQuestion;
+  readonly question: ExperimentDefinition;
   /** The values of the fields that were changed from their presets. */
-  readonly values: AskValues;
+  readonly values: SettingValues;
   /**
    * Says for each field whether its value came from a cluster's logs or was assumed. Fields that the user has edited since aren't
    * listed. Null if no logs were used.
    */
-  readonly origins: Partial<Record<AskSettingName, ValueOrigin>> | null;
+  readonly origins: Partial<Record<ExperimentSettingName, ValueOrigin>> | null;
   /** The trial that the user has selected in the plot, if any. */
   readonly dot: DotPlace | null;
   /** The real system to model: the user's choice, or the system that wrote the imported logs. */
-  readonly system?: FlagSystem;
+  readonly system?: ModelledSystem;
   /** The user's values from earlier experiments, including settings for which this experiment has no field. */
   readonly carried?: Pick<Asking, 'values' | 'origins'>;
 }
@@ -48,8 +54,8 @@ export const FIRST_QUESTION = 'election-timeout';
 export function askingOf(source: Json): Asking {
   const question =
     typeof source === 'string'
-      ? present(builtInQuestion(readWord({ path: 'question', value: source }, Object.keys(questionDocuments))), 'the question')
-      : readAskQuestion(source);
+      ? present(builtInExperiment(readWord({ path: 'question', value: source }, Object.keys(experimentDocuments))), 'the question')
+      : readExperiment(source);
   return { source, question, values: {}, origins: null, dot: null };
 }
 
@@ -59,13 +65,13 @@ export function askingOf(source: Json): Asking {
  */
 export function askingAfter(before: Asking, id: string): Asking {
   const { values: earlier = {}, origins: earlierOrigins = null } = before.carried ?? {};
-  const own = isPublished(before.question) ? null : before;
-  const elsewhere = Object.entries(earlierOrigins ?? {}).filter(([name]) => own?.values[name as AskSettingName] === undefined);
+  const own = reproducesPublication(before.question) ? null : before;
+  const elsewhere = Object.entries(earlierOrigins ?? {}).filter(([name]) => own?.values[name as ExperimentSettingName] === undefined);
   const carried = { values: { ...earlier, ...own?.values }, origins: { ...Object.fromEntries(elsewhere), ...own?.origins } };
   const next = { ...askingOf(id), carried, ...(before.system && { system: before.system }) };
-  if (isPublished(next.question)) return next;
+  if (reproducesPublication(next.question)) return next;
   const fitting = next.question.fields.flatMap((field) => {
-    const value = fittingValue(field, carried.values[field.name] ?? null);
+    const value = validateFieldValue(field, carried.values[field.name] ?? null);
     return value === null ? [] : [[field.name, value] as const];
   });
   const origins = Object.entries(carried.origins).filter(([name]) => fitting.some(([field]) => field === name));
@@ -88,8 +94,8 @@ export function askingOfCard({ question, values }: CardQuestion): Asking {
 const PAGE_DOTS_MAX = 100_000;
 
 /** Plans the experiment, lowering its trials per column so that the total stays within `MAX_PAGE_TRIALS`. */
-export function planOf({ question, values, system }: Pick<Asking, 'question' | 'values' | 'system'>): AskPlan {
-  const plan = planQuestion(question, values, system);
+export function planOf({ question, values, system }: Pick<Asking, 'question' | 'values' | 'system'>): ExperimentPlan {
+  const plan = planExperiment(question, values, system);
   const times = Math.min(question.times, Math.floor(PAGE_DOTS_MAX / plan.columns.length));
   return { ...plan, question: { ...question, times } };
 }
@@ -136,7 +142,7 @@ export function readAskAddress(hash: string): Asking {
 
 function readAsking1(place: DocumentValue): Asking {
   const { at } = elements(place, 'a question', 6);
-  const system = nullable(at(5, 'system'), (name) => readWord(name, FLAG_SYSTEMS));
+  const system = nullable(at(5, 'system'), (name) => readWord(name, MODELLED_SYSTEMS));
   const asking = { ...askingOf(at(0, 'question').value ?? null), ...(system && { system }) };
   const values = readFieldValues(asking.question, at(1, 'fields'));
   const { columns, question } = planOf({ ...asking, values });

@@ -1,5 +1,11 @@
 /** Runs an experiment's trials on a pool of Web Workers, and loads the recorded run of a single trial for playback. */
-import { type AskDot, type AskPlan, type DotBatch, dotBatches, type PlayedDot } from '../../experiments/askDots.ts';
+import {
+  type ExperimentTrial,
+  type ExperimentPlan,
+  type TrialBatch,
+  trialBatches,
+  type ReplayableTrial,
+} from '../../experiments/askDots.ts';
 import '../page/channel/ownScripts.ts';
 import type { DotAnswer, DotCall, DotPlace } from './dotCalls.ts';
 
@@ -46,21 +52,21 @@ export interface DotListener {
  * can be stopped at any time; starting it again continues with the unfinished batches.
  */
 export class DotCount {
-  readonly #plan: AskPlan;
+  readonly #plan: ExperimentPlan;
   readonly #start: StartDotThread;
   /** Keyed by trial number and column, so that running an interrupted batch again adds no duplicates. */
-  readonly #dots = new Map<number, AskDot>();
-  readonly #open: Set<DotBatch>;
+  readonly #dots = new Map<number, ExperimentTrial>();
+  readonly #open: Set<TrialBatch>;
   #threads: DotThread[] = [];
 
-  constructor(plan: AskPlan, start = startWorker) {
+  constructor(plan: ExperimentPlan, start = startWorker) {
     this.#plan = plan;
     this.#start = start;
-    this.#open = new Set(dotBatches(plan));
+    this.#open = new Set(trialBatches(plan));
   }
 
   /** The trials that have finished so far, in no particular order. */
-  get dots(): AskDot[] {
+  get dots(): ExperimentTrial[] {
     return [...this.#dots.values()];
   }
 
@@ -77,7 +83,7 @@ export class DotCount {
       listener.failed(reason);
     };
     this.#threads = waiting.splice(0, threads).map((first) => {
-      let batch: DotBatch | undefined = first;
+      let batch: TrialBatch | undefined = first;
       const thread = this.#start((answer) => {
         if (!('dots' in answer) || batch === undefined) return;
         for (const dot of answer.dots) this.#dots.set(dot.number * plan.columns.length + dot.column, dot);
@@ -102,10 +108,10 @@ export class DotCount {
 /** Loads the recorded run of one trial at a time, by simulating the trial again in a worker. The worker is reused until `end` is called. */
 export class DotPlayer {
   #thread: DotThread | null = null;
-  #waiting: { resolve(played: PlayedDot | null): void; reject(error: Error): void } | null = null;
+  #waiting: { resolve(played: ReplayableTrial | null): void; reject(error: Error): void } | null = null;
 
   /** Resolves to the trial with its run. Resolves to null if another trial is requested, or `end` is called, before it finishes. */
-  play(plan: AskPlan, { column, number }: DotPlace): Promise<PlayedDot | null> {
+  play(plan: ExperimentPlan, { column, number }: DotPlace): Promise<ReplayableTrial | null> {
     if (this.#waiting !== null) this.end();
     return new Promise((resolve, reject) => {
       this.#waiting = { resolve, reject };

@@ -1,7 +1,7 @@
 /** "Ask with numbers": the question at the left, its answer at the right, and under them the run of one dot. */
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import type { PlayedDot } from '../../experiments/askDots.ts';
+import type { ReplayableTrial } from '../../experiments/askDots.ts';
 import { plain } from '../../i18n/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Said, Spoken } from '../components/Said.tsx';
@@ -106,7 +106,7 @@ function DotRun({ panels, transport, lanes, isPhone }: RunBesideProps & { readon
 }
 
 /** Why the dot is where it is. While the reader steps through its run, the line tells each event instead. */
-function DotReason({ played, isPhone }: { played: PlayedDot; isPhone: boolean }) {
+function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: boolean }) {
   const tools = usePageTools();
   const words = useNumbersWords();
   const { why } = useWords().app;
@@ -143,7 +143,7 @@ function DotReason({ played, isPhone }: { played: PlayedDot; isPhone: boolean })
 }
 
 /** The stretches of the timeline that add up to the dot. */
-function MeasuredSpans({ played }: { played: PlayedDot }) {
+function MeasuredSpans({ played }: { played: ReplayableTrial }) {
   const words = useNumbersWords().run;
   const plan = useAsk((state) => state.plan);
   const picture = useTimelineState((state) => state.picture);

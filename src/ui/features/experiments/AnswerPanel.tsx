@@ -1,7 +1,7 @@
 /** Shows the result of an experiment: the advice, the plot or table, and buttons to export or link to them. */
 import { Copy, Download, Link } from 'lucide-react';
 import { Suspense, useState } from 'react';
-import { advisesTimeout, isPublished } from '../../../experiments/askQuestion.ts';
+import { advisesTimeout, reproducesPublication } from '../../../experiments/askQuestion.ts';
 import { askLink } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
@@ -31,7 +31,7 @@ export function AnswerPanel() {
   const hasCurves = plan.columns.length <= CURVE_DASHES.length;
   const views: readonly AnswerView[] = hasCurves ? ['dots', 'curves', 'table'] : ['dots', 'table'];
   // Publications print cumulative curves, so an experiment that reproduces one opens in the same form.
-  const usual = hasCurves && isPublished(question) ? 'curves' : 'dots';
+  const usual = hasCurves && reproducesPublication(question) ? 'curves' : 'dots';
   const view = chosen?.of === question && views.includes(chosen.view) ? chosen.view : usual;
   const invalid = useAsk((state) => question.fields.find(({ name }) => state.invalid.includes(name)));
   const { headline, detail } = invalid === undefined ? words.status(plan, answer, count) : words.fields.invalid(invalid.label);

@@ -4,8 +4,8 @@
  */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { flagsFor } from '../../../experiments/systemFlags.ts';
-import { FLAG_SYSTEMS, type FlagSystem } from '../../../experiments/systems.ts';
+import { advisedSystemConfig } from '../../../experiments/systemFlags.ts';
+import { MODELLED_SYSTEMS, type ModelledSystem } from '../../../experiments/systems.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -14,7 +14,7 @@ import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
 import { setSystem, useAsk } from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
 
-export function FlagsDialog({ system, onClose }: { system: FlagSystem; onClose: () => void }) {
+export function FlagsDialog({ system, onClose }: { system: ModelledSystem; onClose: () => void }) {
   const words = useNumbersWords();
   const plan = useAsk((state) => state.plan);
   const answer = useAsk((state) => state.answer);
@@ -22,7 +22,7 @@ export function FlagsDialog({ system, onClose }: { system: FlagSystem; onClose: 
   const origins = useAsk(({ asking }) => asking.origins);
   // The advice can change until all trials have finished, so offer nothing to copy while they are running.
   const isBusy = count === 'counting' || count === 'waiting';
-  const flags = isBusy ? null : flagsFor(plan, answer);
+  const flags = isBusy ? null : advisedSystemConfig(plan, answer);
   const text = flags?.text ?? '';
   const { headline, detail } = isBusy ? { headline: words.flags.counting(system), detail: '' } : words.status(plan, answer, count);
   const assumed = Object.entries(origins ?? {}).flatMap(([name, origin]) => (origin === 'assumed' ? [name] : []));
@@ -50,7 +50,7 @@ export function FlagsDialog({ system, onClose }: { system: FlagSystem; onClose: 
         <Segmented
           label={words.flags.system}
           value={system}
-          options={FLAG_SYSTEMS.map((value) => ({ value, label: value }))}
+          options={MODELLED_SYSTEMS.map((value) => ({ value, label: value }))}
           onChange={setSystem}
         />
         <textarea ref={field} value={text} rows={Math.max(2, text.split('\n').length)} readOnly aria-label={words.flags.text} />

@@ -4,10 +4,10 @@
  */
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
-import { builtInQuestion, questionDocuments } from '../../../experiments/askLibrary.ts';
-import { advisesTimeout, type AskField, isPublished, typedInto } from '../../../experiments/askQuestion.ts';
-import type { AskValue } from '../../../experiments/askSettings.ts';
-import { FLAG_SYSTEMS } from '../../../experiments/systems.ts';
+import { builtInExperiment, experimentDocuments } from '../../../experiments/askLibrary.ts';
+import { advisesTimeout, type ExperimentField, reproducesPublication, parseFieldInput } from '../../../experiments/askQuestion.ts';
+import type { SettingValue } from '../../../experiments/askSettings.ts';
+import { MODELLED_SYSTEMS } from '../../../experiments/systems.ts';
 import { present } from '../../../base/assert.ts';
 import { askingAfter } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
@@ -21,10 +21,10 @@ export function QuestionHead({ onFile }: { onFile: () => void }) {
   const words = useNumbersWords().questions;
   const { source, question } = useAsk((state) => state.asking);
   const entries = (): MenuEntry[] => {
-    const all = Object.keys(questionDocuments).flatMap((id) => {
-      const other = present(builtInQuestion(id), id);
+    const all = Object.keys(experimentDocuments).flatMap((id) => {
+      const other = present(builtInExperiment(id), id);
       const run = (): void => ask(askingAfter(askStore.getState().asking, id));
-      return { published: isPublished(other), label: pageTranslation(other.name), checked: id === source, run };
+      return { published: reproducesPublication(other), label: pageTranslation(other.name), checked: id === source, run };
     });
     return [
       ...all.filter(({ published }) => !published),
@@ -62,7 +62,7 @@ export function QuestionFields({ folds }: { folds: boolean }) {
   const values = useAsk((state) => state.plan.values);
   const system = useAsk((state) => state.plan.system);
   if (question.fields.length === 0 && !advisesTimeout(question)) return null;
-  const valueOf = (field: AskField): AskValue => values[field.name] ?? field.value;
+  const valueOf = (field: ExperimentField): SettingValue => values[field.name] ?? field.value;
   const fields = (
     <div className={styles.fields} role="group" aria-label={words.fields.label}>
       {advisesTimeout(question) && <SystemRow />}
@@ -105,10 +105,10 @@ function SystemRow() {
       <select
         id={id}
         value={system ?? ''}
-        onChange={(event) => setSystem(FLAG_SYSTEMS.find((each) => each === event.target.value) ?? null)}
+        onChange={(event) => setSystem(MODELLED_SYSTEMS.find((each) => each === event.target.value) ?? null)}
       >
         <option value="">{words.none}</option>
-        {FLAG_SYSTEMS.map((each) => (
+        {MODELLED_SYSTEMS.map((each) => (
           <option key={each}>{each}</option>
         ))}
       </select>
@@ -119,7 +119,7 @@ function SystemRow() {
 /** Typed text is applied after this long without a key press, or immediately on Enter. */
 const TYPED_MS = 600;
 
-function FieldRow({ field, value }: { field: AskField; value: AskValue }) {
+function FieldRow({ field, value }: { field: ExperimentField; value: SettingValue }) {
   const words = useNumbersWords();
   const id = useId();
   const origin = useAsk(({ asking }) => asking.origins?.[field.name]);
@@ -127,7 +127,7 @@ function FieldRow({ field, value }: { field: AskField; value: AskValue }) {
   const [typed, setTyped] = useState<string | null>(null);
   const [isJudged, setJudged] = useState(false);
   const take = (text: string): boolean => {
-    const meant = typedInto(field, text);
+    const meant = parseFieldInput(field, text);
     if (meant !== null) setField(field.name, meant);
     setJudged(true);
     return meant !== null;
@@ -138,14 +138,14 @@ function FieldRow({ field, value }: { field: AskField; value: AskValue }) {
     // oxlint-disable-next-line react/exhaustive-deps -- only a key starts the wait again
   }, [typed]);
   const finish = (): void => void (typed !== null && take(typed) && setTyped(null));
-  const isWrong = isJudged && typed !== null && typedInto(field, typed) === null;
+  const isWrong = isJudged && typed !== null && parseFieldInput(field, typed) === null;
   useEffect(() => (isWrong ? markInvalid(field.name) : undefined), [isWrong, field.name]);
   const onlyPauses = useAsk(({ plan }) => field.name === 'stallMs' && plan.columns[0]?.settings.timers === 'hashicorp');
   const usualHint = onlyPauses ? words.fields.onlyPauses : words.fields.hints[field.name];
   const meaning = origin === 'logs' && field.name === 'roundTripMs' ? words.fields.loggedRoundTrip : usualHint;
   const hint = isWrong ? words.fields.wrong(words.fieldTakes(field)) : meaning;
   const text = typed ?? words.value(field.name, value);
-  const choices = field.kind === 'switch' ? [true, false] : field.kind === 'choice' ? (field.choices as readonly AskValue[]) : null;
+  const choices = field.kind === 'switch' ? [true, false] : field.kind === 'choice' ? (field.choices as readonly SettingValue[]) : null;
   return (
     <div className={styles.field}>
       <label htmlFor={id}>

@@ -2,7 +2,7 @@
  * Exports an experiment as a file: all trials as CSV, the plot with its advice and assumptions as SVG or PNG, or the experiment's
  * definition as JSON. Images embed a link to the experiment.
  */
-import { questionDocuments } from '../../../experiments/askLibrary.ts';
+import { experimentDocuments } from '../../../experiments/askLibrary.ts';
 import { withRun } from '../../../session/links/runInPicture.ts';
 import { askLink } from '../../../session/experiments/asking.ts';
 import type { Json } from '../../../trace/scenario.ts';
@@ -54,7 +54,7 @@ export async function saveAnswer(format: (typeof answerFormats)[number], form: P
 
 /** Returns the experiment's JSON document with the user's values in its fields. */
 function documentOf({ asking: { source }, plan }: AskState): unknown {
-  const document = (typeof source === 'string' ? questionDocuments[source] : source) as { fields?: Record<string, Record<string, Json>> };
+  const document = (typeof source === 'string' ? experimentDocuments[source] : source) as { fields?: Record<string, Record<string, Json>> };
   const values: Readonly<Record<string, unknown>> = plan.values;
   const fields = Object.entries(document.fields ?? {}).map(([name, field]) => [name, { ...field, value: values[name] }] as const);
   return { ...document, fields: Object.fromEntries(fields) };

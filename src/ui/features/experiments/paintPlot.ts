@@ -1,6 +1,6 @@
 /** Draws the plot of an experiment onto a canvas or into an SVG. Both use this code, so exported images look like the page. */
 import type { ColumnSummary } from '../../../experiments/askAnswer.ts';
-import type { PrintedFigures } from '../../../experiments/askQuestion.ts';
+import type { PublishedStatistics } from '../../../experiments/askQuestion.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/askStore.ts';
 import type { Palette, Pen } from '../../viz/canvasPalette.ts';
@@ -186,13 +186,19 @@ function paintLabels(brush: PlotBrush, geometry: PlotGeometry): void {
   );
 }
 
-function printedOf({ plan, answer }: PlotGeometry, column: number): [keyof PrintedFigures, number][] {
-  const printed = Object.entries(plan.columns[column]?.printed ?? {}) as [keyof PrintedFigures, number][];
+function printedOf({ plan, answer }: PlotGeometry, column: number): [keyof PublishedStatistics, number][] {
+  const printed = Object.entries(plan.columns[column]?.printed ?? {}) as [keyof PublishedStatistics, number][];
   return printed.filter(([, ms]) => ms <= answer.axisMs);
 }
 
 /** Marks a published statistic on the plot with a diamond and a label. */
-function paintPrinted(brush: PlotBrush, { box, isNarrow }: PlotGeometry, key: keyof PrintedFigures, ms: number, { x, y }: Point): void {
+function paintPrinted(
+  brush: PlotBrush,
+  { box, isNarrow }: PlotGeometry,
+  key: keyof PublishedStatistics,
+  ms: number,
+  { x, y }: Point,
+): void {
   const { pen, palette, words } = brush;
   const corners = [0, 1, 2, 3, 4].map((i) => ({ x: x + 5 * Math.cos((i * TURN) / 4), y: y + 5 * Math.sin((i * TURN) / 4) }));
   line(pen, corners, palette.ground, 5);

@@ -3,7 +3,7 @@
  * columns of dots, or as one cumulative distribution curve per column, as papers print them.
  */
 import { scaleLinear, scaleLog } from 'd3';
-import type { AskDot } from '../../../experiments/askDots.ts';
+import type { ExperimentTrial } from '../../../experiments/askDots.ts';
 import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
 import { advisedColumn, type AskState } from '../../state/experiments/askStore.ts';
 import type { Box, Point } from '../../viz/plane.ts';
@@ -32,7 +32,7 @@ export interface PlotGeometry extends Plotted {
    * Returns the position of a trial's dot. `rank` is the trial's index in its sorted column. A trial beyond the end of the axis
    * is placed just outside the plot area.
    */
-  placeOf(dot: AskDot, rank: number): Point;
+  placeOf(dot: ExperimentTrial, rank: number): Point;
 }
 
 const NARROW = 560;
@@ -71,7 +71,7 @@ export function plotGeometry(plotted: Plotted, form: PlotForm, width: number, he
   const pitch = Math.min(box.right - box.left, ...shown.slice(1).map(({ x }, i) => x - (shown[i]?.x ?? 0)));
   const spread = Math.min(isByTimeout(plotted) ? 34 : 96, 0.7 * pitch);
   const middles = new Map(shown.map(({ column, x }) => [column, x]));
-  const placeOf = ({ column, number, ms }: AskDot, rank: number): Point => {
+  const placeOf = ({ column, number, ms }: ExperimentTrial, rank: number): Point => {
     const isBeyond = ms === null || ms > answer.axisMs;
     if (form === 'curves')
       return { x: isBeyond ? box.right + BEYOND : along(ms), y: shareAt(box, (rank + 1) / (columns[column]?.length ?? 1)) };
@@ -132,7 +132,7 @@ function fewer(all: readonly number[], named: readonly (number | null)[]): numbe
 }
 
 export interface PlacedDot extends Point {
-  readonly dot: AskDot;
+  readonly dot: ExperimentTrial;
   readonly rank: number;
 }
 

@@ -4,11 +4,11 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { answerOf, type AskAnswer } from '../../../experiments/askAnswer.ts';
-import type { AskDot, AskPlan, PlayedDot } from '../../../experiments/askDots.ts';
-import { questionJson } from '../../../experiments/askQuestion.ts';
-import type { AskSettingName, AskValue } from '../../../experiments/askSettings.ts';
-import type { FlagSystem } from '../../../experiments/systems.ts';
+import { summarizeTrials, type ExperimentResult } from '../../../experiments/askAnswer.ts';
+import type { ExperimentTrial, ExperimentPlan, ReplayableTrial } from '../../../experiments/askDots.ts';
+import { parseExperimentJson } from '../../../experiments/askQuestion.ts';
+import type { ExperimentSettingName, SettingValue } from '../../../experiments/askSettings.ts';
+import type { ModelledSystem } from '../../../experiments/systems.ts';
 import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
 import type { CardQuestion } from '../../../scenarios/lesson/lessonDocument.ts';
 import { askOfLogs } from '../../../session/experiments/askOfLogs.ts';
@@ -37,11 +37,11 @@ import { showOverRun, uiStore } from '../uiStore.ts';
 
 export interface AskState {
   readonly asking: Asking;
-  readonly plan: AskPlan;
+  readonly plan: ExperimentPlan;
   /** The finished trials of each column, sorted by time. Trials that never ended come last. */
-  readonly columns: readonly (readonly AskDot[])[];
+  readonly columns: readonly (readonly ExperimentTrial[])[];
   /** The statistics and the advice for the trials that have finished so far. */
-  readonly answer: AskAnswer;
+  readonly answer: ExperimentResult;
   /**
    * The status of the trials. `waiting`: they will run once the experiments page is visible. `counting`: they are running.
    * `stopped`: the user stopped them.
@@ -50,9 +50,9 @@ export interface AskState {
   /** The wall-clock time spent running trials so far. */
   readonly tookMs: number;
   /** The trial whose run is open on the page. Null if another run is open. */
-  readonly played: PlayedDot | null;
+  readonly played: ReplayableTrial | null;
   /** The fields whose text is not a valid value. While there are any, the result belongs to values that the user can no longer see. */
-  readonly invalid: readonly AskSettingName[];
+  readonly invalid: readonly ExperimentSettingName[];
 }
 
 function fresh(asking: Asking): Omit<AskState, 'invalid'> {
@@ -60,11 +60,11 @@ function fresh(asking: Asking): Omit<AskState, 'invalid'> {
   return { asking, plan, ...resultOf(plan, []), count: 'waiting', tookMs: 0, played: null };
 }
 
-function resultOf(plan: AskPlan, dots: readonly AskDot[]): Pick<AskState, 'columns' | 'answer'> {
-  const columns = plan.columns.map((): AskDot[] => []);
+function resultOf(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): Pick<AskState, 'columns' | 'answer'> {
+  const columns = plan.columns.map((): ExperimentTrial[] => []);
   for (const dot of dots) columns[dot.column]?.push(dot);
   for (const own of columns) own.sort((a, b) => (a.ms ?? Number.MAX_VALUE) - (b.ms ?? Number.MAX_VALUE) || a.number - b.number);
-  return { columns, answer: answerOf(plan, dots) };
+  return { columns, answer: summarizeTrials(plan, dots) };
 }
 
 export const askStore = createStore<AskState>(() => ({ ...fresh(askingOf(FIRST_QUESTION)), invalid: [] }));
@@ -98,20 +98,20 @@ export function ask(asking: Asking): void {
   else begin(shownOn);
 }
 
-export function setField(name: AskSettingName, value: AskValue): void {
+export function setField(name: ExperimentSettingName, value: SettingValue): void {
   const { asking, plan } = askStore.getState();
   if (JSON.stringify(plan.values[name]) === JSON.stringify(value)) return;
   const origins = asking.origins && Object.fromEntries(Object.entries(asking.origins).filter(([field]) => field !== name));
   ask({ ...asking, values: { ...asking.values, [name]: value }, origins, dot: null });
 }
 
-export function setSystem(system: FlagSystem | null): void {
+export function setSystem(system: ModelledSystem | null): void {
   const { system: before = null, ...asking } = askStore.getState().asking;
   if (system !== before) ask({ ...asking, dot: null, ...(system && { system }) });
 }
 
 /** Marks a field as holding invalid text. Returns a function that removes the mark. */
-export function markInvalid(name: AskSettingName): () => void {
+export function markInvalid(name: ExperimentSettingName): () => void {
   askStore.setState(({ invalid }) => ({ invalid: [...invalid, name] }));
   return () => askStore.setState(({ invalid }) => ({ invalid: invalid.filter((other) => other !== name) }));
 }
@@ -163,7 +163,7 @@ function showDots(count: AskState['count']): void {
 }
 
 /** Returns the index of the column that the advice recommends. Null if it recommends none. */
-export function advisedColumn({ advice }: AskAnswer): number | null {
+export function advisedColumn({ advice }: ExperimentResult): number | null {
   return 'column' in advice ? advice.column : null;
 }
 
@@ -223,13 +223,13 @@ function showDot(page: Page, place: DotPlace, plays: boolean): Promise<void> {
  * Returns the time range for the timeline to show: the measured interval with a small margin on both sides, and at least a few
  * message latencies long.
  */
-function stretchOf({ spans, endTime, run }: PlayedDot): readonly [number, number] {
+function stretchOf({ spans, endTime, run }: ReplayableTrial): readonly [number, number] {
   const [from = 0] = spans[0] ?? [];
   const length = Math.max(endTime - from, 4 * run.network.latencyMs[1]);
   return [Math.max(0, endTime - 1.06 * length), endTime + 0.07 * length];
 }
 
-function keptOf({ run: { version: _version, commands, ...setup }, endTime, endEvents }: PlayedDot, title: string): KeptRun {
+function keptOf({ run: { version: _version, commands, ...setup }, endTime, endEvents }: ReplayableTrial, title: string): KeptRun {
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands };
   return { setup, title, story: null, branches: [branch], branch: 0, time: endTime, events: endEvents };
 }
@@ -317,7 +317,7 @@ export function askFromLesson(card: CardQuestion): void {
 /** Opens the experiment defined in a file, or tells the user what is wrong with the file. */
 export async function openQuestionFile(page: Page, name: string, text: string): Promise<void> {
   try {
-    const document = questionJson(text);
+    const document = parseExperimentJson(text);
     // A file that holds only a JSON string would be taken for the name of a built-in experiment. Wrap it so that it is rejected.
     showQuestion(askingOf(typeof document === 'string' ? [document] : document));
   } catch (error) {
