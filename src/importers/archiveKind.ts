@@ -9,15 +9,15 @@ export type ArchiveLimit = keyof typeof ARCHIVE_LIMITS;
  * Returns the marker that is put in front of an archive that exceeds a limit. The reason has to be stored in the bytes, because
  * only a file's name and bytes are sent to the worker, saved for a reload, and unpacked again when more files are added.
  */
-export function limitMark(limit: ArchiveLimit): string {
+export function archiveLimitMarker(limit: ArchiveLimit): string {
   return `\0archive past the limit of ${limit}\0`;
 }
 
 /** Each row has a kind of archive, a byte offset, and the bytes that are found at that offset. */
-const MARKS = [
-  ['tooManyEntries', 0, limitMark('entries')],
-  ['tooLarge', 0, limitMark('bytes')],
-  ['tooDeep', 0, limitMark('depth')],
+const MAGIC_BYTES = [
+  ['tooManyEntries', 0, archiveLimitMarker('entries')],
+  ['tooLarge', 0, archiveLimitMarker('bytes')],
+  ['tooDeep', 0, archiveLimitMarker('depth')],
   ['gzip', 0, '\u001F\u008B'],
   ['zip', 0, 'PK\u0003\u0004'],
   ['tar', 257, 'ustar\0'],
@@ -32,9 +32,9 @@ const MARKS = [
 ] as const;
 
 /** An archive or compression format, or the limit that an archive exceeded (see `archiveLimitMarker`). */
-export type ArchiveKind = (typeof MARKS)[number][0];
+export type ArchiveKind = (typeof MAGIC_BYTES)[number][0];
 
 /** Returns the kind of archive that `bytes` start with, or null if they aren't an archive. */
-export function archiveKind(bytes: Uint8Array): ArchiveKind | null {
-  return MARKS.find(([, at, mark]) => String.fromCharCode(...bytes.subarray(at, at + mark.length)) === mark)?.[0] ?? null;
+export function detectArchiveKind(bytes: Uint8Array): ArchiveKind | null {
+  return MAGIC_BYTES.find(([, at, mark]) => String.fromCharCode(...bytes.subarray(at, at + mark.length)) === mark)?.[0] ?? null;
 }

@@ -3,30 +3,37 @@ import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
 import { sampleOf, sweep } from '../testing/sweep.ts';
-import { readForeign } from './read.ts';
-import { recognise } from './sniff.ts';
-import { answerOf, decode, excerpts, judged, readNamed, readSamples, readTexts, sample } from './read.testkit.ts';
-import { savedAs, storyAsText } from './wrappers/wrappers.testkit.ts';
+import { importLogs } from './read.ts';
+import { detectFormat } from './sniff.ts';
+import {
+  leadersAndViolations,
+  decode,
+  loadExcerpts,
+  checkResults,
+  importNamedTexts,
+  importSamples,
+  importTexts,
+  sampleBytes,
+} from './read.testkit.ts';
+import { logWrappers, sampleLogLines } from './wrappers/wrappers.testkit.ts';
 
-const etcd = new TextDecoder().decode(sample('etcd-text/n1.log'));
+const etcd = new TextDecoder().decode(sampleBytes('etcd-text/n1.log'));
 
 function troubles(...texts: readonly string[]): unknown[] {
-  return readTexts(...texts).troubles.map(({ kind, file, line, count }) => [kind, file, line, count]);
+  return importTexts(...texts).troubles.map(({ kind, file, line, count }) => [kind, file, line, count]);
 }
 
 describe('a text', () => {
   it('with CR LF, a mark of the byte order, or in UTF-16 tells the same', () => {
-    const same = judged(readTexts(etcd));
+    const same = checkResults(importTexts(etcd));
     const utf16 = Uint8Array.from(etcd, (character) => character.charCodeAt(0)).reduce(
       (bytes, byte, i) => ((bytes[2 * i] = byte), bytes),
       new Uint8Array(2 * etcd.length),
     );
-    const [wide] = [utf16, Uint8Array.from([0xff, 0xfe, ...utf16])].map((bytes) =>
-      finish(readForeign([{ name: 'n1.log', bytes }], decode)),
-    );
-    expect(judged(readTexts(etcd.replaceAll('\n', '\r\n')))).toEqual(same);
-    expect(judged(readTexts(`\uFEFF${etcd}`))).toEqual(same);
-    expect(wide === undefined ? null : judged(wide)).toEqual(same);
+    const [wide] = [utf16, Uint8Array.from([0xff, 0xfe, ...utf16])].map((bytes) => finish(importLogs([{ name: 'n1.log', bytes }], decode)));
+    expect(checkResults(importTexts(etcd.replaceAll('\n', '\r\n')))).toEqual(same);
+    expect(checkResults(importTexts(`\uFEFF${etcd}`))).toEqual(same);
+    expect(wide === undefined ? null : checkResults(wide)).toEqual(same);
     expect(wide?.files[0]?.lineStarts.length).toBe(221);
   });
 
@@ -46,7 +53,7 @@ describe('a text', () => {
   });
 
   it('with a receive before its send says that the clocks differ, and keeps the order of cause', () => {
-    const trace = readTexts(
+    const trace = importTexts(
       '@raft {"n":"S1","t":900,"send":{"type":"RequestVote","to":"S2"}}\n',
       '@raft {"n":"S2","t":100,"recv":{"type":"RequestVote","from":"S1"}}\n',
     );
@@ -55,12 +62,12 @@ describe('a text', () => {
   });
 
   it('is told by what stands in it', () => {
-    const found = recognise(sample('etcd-text/n1.log'), decode);
+    const found = detectFormat(sampleBytes('etcd-text/n1.log'), decode);
     expect(found).toMatchObject({ format: 'etcd', line: 2 });
     expect(found?.text.slice(found.from, found.to)).toBe('I | etcdmain:');
     expect(
       ['etcdTla.ndjson', 'hashicorp/server1.log', 'lab.log', 'jepsen.log', 'etcd-zap/n1.log'].map(
-        (name) => recognise(sample(name), decode)?.format,
+        (name) => detectFormat(sampleBytes(name), decode)?.format,
       ),
     ).toEqual(['etcdTla', 'hashicorp', 'lab', 'jepsen', 'etcd']);
   });
@@ -109,17 +116,17 @@ function mutated(lines: readonly string[], prng: Prng): Uint8Array {
 
 it(`reads and judges ${RUNS} broken texts, and keeps no more than they hold`, () => {
   const prng = createPrng(1, 0x666f72);
-  const samples = names.map((name) => new TextDecoder().decode(sample(name)).split('\n'));
-  for (const files of excerpts().values()) samples.push(files.flatMap(([, text]) => text.split('\n')));
-  for (const save of Object.values(savedAs)) samples.push(save(storyAsText).split('\n'));
+  const samples = names.map((name) => new TextDecoder().decode(sampleBytes(name)).split('\n'));
+  for (const files of loadExcerpts().values()) samples.push(files.flatMap(([, text]) => text.split('\n')));
+  for (const save of Object.values(logWrappers)) samples.push(save(sampleLogLines).split('\n'));
   const read = new Set<string>();
   for (let run = 0; run < RUNS; run += 1) {
     const files = Array.from({ length: 1 + nextBelow(prng, 2) }, (_, i) => ({
       name: `${i}.log`,
       bytes: mutated(samples[nextBelow(prng, samples.length)] ?? [], prng),
     }));
-    const trace = finish(readForeign(files, decode));
-    answerOf(trace);
+    const trace = finish(importLogs(files, decode));
+    leadersAndViolations(trace);
     const size = files.reduce((sum, { bytes }) => sum + bytes.length, 0);
     expect(trace.events.length + trace.messages.length + trace.operations.length).toBeLessThanOrEqual(size);
     for (const { format } of trace.files) if (format !== null) read.add(format);
@@ -143,12 +150,12 @@ const sayNothing = [
 
 it('gives the same answer with lines added that say nothing', () => {
   const prng = createPrng(2, 0x666f72);
-  const whole = Object.entries(savedAs).filter(([name]) => !name.startsWith('broken'));
-  const cases = [...excerpts().values(), ...whole.map(([name, save]) => [[name, save(storyAsText)] as const])];
+  const whole = Object.entries(logWrappers).filter(([name]) => !name.startsWith('broken'));
+  const cases = [...loadExcerpts().values(), ...whole.map(([name, save]) => [[name, save(sampleLogLines)] as const])];
   const told = (files: (typeof cases)[number]): unknown => {
-    const trace = readNamed(files);
+    const trace = importNamedTexts(files);
     return [
-      answerOf(trace),
+      leadersAndViolations(trace),
       trace.lanes.map(({ label }) => label),
       trace.events.map(({ time, says }) => [time, says]),
       trace.operations.length,
@@ -190,14 +197,14 @@ it.each(
   ),
 )('ends with a line of a million times %j', (many, before, after) => {
   const line = `${before}${many.repeat(1_000_000 / many.length)}${after}\n`;
-  const trace = readTexts(`${before}\n${line}`, line + etcd);
+  const trace = importTexts(`${before}\n${line}`, line + etcd);
   expect(trace.files).toHaveLength(2);
 });
 
 it('doesn’t work out entries that nobody has', () => {
   const state = (log: number): string =>
     `{"event":{"name":"Ready","nid":"1","state":{"term":1,"vote":"0","commit":0},"role":"StateLeader","log":${log}}}\n`;
-  const trace = readTexts(Array.from({ length: 500 }, (_, i) => state(i % 2 === 0 ? 2 ** 50 : 1_000_000)).join(''));
+  const trace = importTexts(Array.from({ length: 500 }, (_, i) => state(i % 2 === 0 ? 2 ** 50 : 1_000_000)).join(''));
   expect(trace.events.reduce((sum, { says }) => sum + (says.log?.terms.length ?? 0), 0)).toBeLessThanOrEqual(1_000_000);
-  expect(readSamples('jepsen.log').events).toEqual([]);
+  expect(importSamples('jepsen.log').events).toEqual([]);
 });

@@ -1,6 +1,6 @@
 // Tests each check on imported logs twice: with a log that violates the rule, and with a similar log that doesn't.
 import { describe, expect, it } from 'vitest';
-import { judged, readTexts } from './read.testkit.ts';
+import { checkResults, importTexts } from './read.testkit.ts';
 
 /** `@raft` lines with a break after each. */
 function told(...lines: readonly object[]): string {
@@ -8,7 +8,7 @@ function told(...lines: readonly object[]): string {
 }
 
 function found(check: string, ...texts: readonly string[]): unknown {
-  return judged(readTexts(...texts))[check];
+  return checkResults(importTexts(...texts))[check];
 }
 
 describe('the checks', () => {

@@ -2,13 +2,23 @@
 // similar one from a broken cluster must fail.
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../testing/sweep.ts';
-import { knownAfter } from './known.ts';
-import { answerOf, decode, excerpts, judged, messagesOf, readNamed, readTexts, sample, spansOf } from './read.testkit.ts';
-import type { ForeignTrace } from './foreignTrace.ts';
+import { nodeStatesAfter } from './known.ts';
+import {
+  leadersAndViolations,
+  decode,
+  loadExcerpts,
+  checkResults,
+  describeMessages,
+  importNamedTexts,
+  importTexts,
+  sampleBytes,
+  describeSpans,
+} from './read.testkit.ts';
+import type { ImportedTrace } from './foreignTrace.ts';
 
-const cases = excerpts();
-const read = (name: string): ForeignTrace => readNamed(cases.get(name) ?? []);
-const answer = (...texts: readonly string[]): string[] => answerOf(readTexts(...texts));
+const cases = loadExcerpts();
+const read = (name: string): ImportedTrace => importNamedTexts(cases.get(name) ?? []);
+const answer = (...texts: readonly string[]): string[] => leadersAndViolations(importTexts(...texts));
 
 /** A line a second. */
 function linesOf(line: (second: string, message: string) => string): (...messages: readonly string[]) => string {
@@ -39,30 +49,34 @@ describe('an excerpt', () => {
   ])('%s is read right, in either order of its files', (name, nodes, wanted, notes) => {
     const files = cases.get(name) ?? [];
     expect(files).not.toEqual([]);
-    for (const trace of [readNamed(files), readNamed(files.toReversed())])
-      expect([trace.lanes.length, answerOf(trace).toSorted(), trace.troubles.map(({ kind }) => kind)]).toEqual([nodes, wanted, notes]);
+    for (const trace of [importNamedTexts(files), importNamedTexts(files.toReversed())])
+      expect([trace.lanes.length, leadersAndViolations(trace).toSorted(), trace.troubles.map(({ kind }) => kind)]).toEqual([
+        nodes,
+        wanted,
+        notes,
+      ]);
   });
 
   it('has each line with its node, once, and in order', () => {
-    expect(spansOf(read('consul112-compose'), 'consul-node0-1').slice(2)).toEqual(['candidate 3 @4', 'candidate 4 @6']);
-    expect(spansOf(read('nomad-test-locations'), 'nomad-002').at(-1)).toBe('follower null @2');
-    expect(spansOf(read('nomad-test-locations'), 'nomad-001').at(-1)).toBe('candidate 5 @7');
-    expect(spansOf(read('rotated'), 'a1')).toEqual(['follower 3 @1', 'candidate 4 @1']);
+    expect(describeSpans(read('consul112-compose'), 'consul-node0-1').slice(2)).toEqual(['candidate 3 @4', 'candidate 4 @6']);
+    expect(describeSpans(read('nomad-test-locations'), 'nomad-002').at(-1)).toBe('follower null @2');
+    expect(describeSpans(read('nomad-test-locations'), 'nomad-001').at(-1)).toBe('candidate 5 @7');
+    expect(describeSpans(read('rotated'), 'a1')).toEqual(['follower 3 @1', 'candidate 4 @1']);
     expect(read('twice').events).toHaveLength(5);
     expect(read('restart').events.map(({ kind }) => kind)).toEqual(['role', 'start', 'log']);
-    expect(messagesOf(read('one-file-tie'), 'RequestVote')).toEqual(['compose.log:3 → compose.log:2']);
-    expect(judged(read('jepsen-numbered'))).toEqual({ linearizability: 20 });
+    expect(describeMessages(read('one-file-tie'), 'RequestVote')).toEqual(['compose.log:3 → compose.log:2']);
+    expect(checkResults(read('jepsen-numbered'))).toEqual({ linearizability: 20 });
   });
 
   it.each(['pre-vote', 'vault119-prevote'])('%s has a refused pre-vote, and neither a term nor a vote', (name) => {
     const trace = read(name);
     expect(trace.lanes[0]?.spans[0]).toMatchObject({ role: 'preCandidate', term: null });
     expect(trace.messages.filter(({ type }) => type === 'PreVoteReply')).toMatchObject([{ granted: false }]);
-    expect(judged(trace)).toEqual({});
+    expect(checkResults(trace)).toEqual({});
   });
 
   it.each(['etcd-text/n', 'etcd-zap/n', 'hashicorp/server'])('of %s breaks no rule, however it is cut, doubled or joined', (name) => {
-    const files = [1, 2, 3].map((n) => decode(sample(`${name}${n}.log`), 'utf-8').split(/(?<=\n)/));
+    const files = [1, 2, 3].map((n) => decode(sampleBytes(`${name}${n}.log`), 'utf-8').split(/(?<=\n)/));
     const wrong = (texts: readonly string[]): string[] => answer(...texts).filter((said) => !said.includes(' leads '));
     for (let step = 2; step < sweep(3, 12); step += 1) {
       const thinned = files.map((lines) => lines.filter((_, i) => i % step !== 0).join(''));
@@ -118,7 +132,7 @@ describe('etcd', () => {
   });
 
   it('hands over under load, ignores a request, and changes members', () => {
-    const trace = readTexts(
+    const trace = importTexts(
       log(
         'a1 [term 2] starts to transfer leadership to b1',
         'a1 sent MsgTimeoutNow to b1 after received MsgAppResp',
@@ -132,9 +146,9 @@ describe('etcd', () => {
         'b1 [term 2] received MsgTimeoutNow from a1 and starts an election to get leadership.',
       ),
     );
-    expect(messagesOf(trace, 'TimeoutNow')).toEqual(['n1.log:2 → n2.log:2']);
+    expect(describeMessages(trace, 'TimeoutNow')).toEqual(['n1.log:2 → n2.log:2']);
     expect(trace.messages[0]).toMatchObject({ type: 'RequestVote', term: null });
-    expect(knownAfter(trace, 8)[0]).toMatchObject({ term: 3, voters: ['a1', 'b1', 'c1'], log: { last: 9 } });
+    expect(nodeStatesAfter(trace, 8)[0]).toMatchObject({ term: 3, voters: ['a1', 'b1', 'c1'], log: { last: 9 } });
     expect(trace.files[0]?.told).toBe(6);
   });
 });
@@ -153,15 +167,15 @@ describe('raft-rs', () => {
   });
 
   it('asks all voters in one line', () => {
-    const trace = readTexts(
+    const trace = importTexts(
       log(11)(
         '["broadcasting vote request"] [to="[10, 12]"] [log_index=7] [log_term=5] [type=MsgRequestVote]',
         '["received votes response"] [type=MsgRequestVoteResponse] [approvals=2] [rejections=0] [from=10] [vote=true]',
       ),
       log(10)(casts(11, 'MsgRequestVote')),
     );
-    expect(messagesOf(trace, 'RequestVote')).toEqual(['n1.log:1 → n2.log:1', 'n1.log:1 → –']);
-    expect(messagesOf(trace, 'RequestVoteReply')).toEqual(['n2.log:1 → n1.log:2']);
+    expect(describeMessages(trace, 'RequestVote')).toEqual(['n1.log:1 → n2.log:1', 'n1.log:1 → –']);
+    expect(describeMessages(trace, 'RequestVoteReply')).toEqual(['n2.log:1 → n1.log:2']);
   });
 });
 
@@ -174,7 +188,7 @@ it.each([
   'I240502 09:00:00.123456 123 vendor/go.etcd.io/etcd/raft/raft.go:785  [n1,s1,r7/1:/Table] 1 became leader at term 2',
 ])('finds leader and time in %s', (line) => {
   expect(answer(line)).toEqual(['1 leads 2']);
-  expect(readTexts(line).events[0]?.time).toBeGreaterThan(1e11);
+  expect(importTexts(line).events[0]?.time).toBeGreaterThan(1e11);
 });
 
 describe('hashicorp/raft', () => {
@@ -198,7 +212,7 @@ describe('hashicorp/raft', () => {
   });
 
   it('names the node behind a server ID', () => {
-    const trace = readTexts(
+    const trace = importTexts(
       log(
         stands('a:1'),
         'asking for vote: term=2 from=id-b address=b:1',
@@ -211,8 +225,8 @@ describe('hashicorp/raft', () => {
   });
 
   it('is in a term only once the pre-vote is won', () => {
-    const trace = readTexts(log(stands('a:1', 7), stands('a:1', 7), 'pre-vote successful, starting election: term=7 tally=2'));
-    expect(spansOf(trace, 'a:1')).toEqual(['preCandidate null @1', 'candidate 7 @3']);
+    const trace = importTexts(log(stands('a:1', 7), stands('a:1', 7), 'pre-vote successful, starting election: term=7 tally=2'));
+    expect(describeSpans(trace, 'a:1')).toEqual(['preCandidate null @1', 'candidate 7 @3']);
   });
 
   it('has no address in its JSON', () => {
@@ -249,5 +263,5 @@ describe.each(
 it('reads a line of TiKV whose source file an editor has made a link', () => {
   const source = '[[raft.rs:12](http://raft.rs:12/)]';
   const line = `[2024/05/02 09:00:00.000 +00:00] [INFO] ${source} ["became leader at term 7"] [term=7] [raft_id=5] [region_id=2]\n`;
-  expect(answerOf(readTexts(line))).toEqual(['5 leads 7']);
+  expect(leadersAndViolations(importTexts(line))).toEqual(['5 leads 7']);
 });

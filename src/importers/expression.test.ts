@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
-import { faultIn, LineExpression } from './formats/expression.ts';
-import { readForeign } from './read.ts';
-import { decode, judged, messagesOf, spansOf } from './read.testkit.ts';
-import type { ForeignTrace } from './foreignTrace.ts';
+import { validateExpression, LogLineRegex } from './formats/expression.ts';
+import { importLogs } from './read.ts';
+import { decode, checkResults, describeMessages, describeSpans } from './read.testkit.ts';
+import type { ImportedTrace } from './foreignTrace.ts';
 
 /** Each text is a file, called a.log, b.log and so on. */
-function readWith(source: string, ...texts: readonly string[]): ForeignTrace {
+function readWith(source: string, ...texts: readonly string[]): ImportedTrace {
   const sources = texts.map((text, i) => ({
     name: `${'abc'[i]}.log`,
     bytes: new TextEncoder().encode(text),
-    expression: new LineExpression(source),
+    expression: new LogLineRegex(source),
   }));
-  return finish(readForeign(sources, decode));
+  return finish(importLogs(sources, decode));
 }
 
 const LINES = `17:44:19.100 [node-1] starting
@@ -28,20 +28,20 @@ describe('an expression of the user’s own', () => {
   it('finds its groups in any order, and what they tell is shown and judged as of any format', () => {
     const trace = readWith(SOURCE, LINES);
     expect(trace.files).toMatchObject([{ format: 'expression', told: 5, clock: 'day', resolution: 1 }]);
-    expect(spansOf(trace, 'node-1')).toEqual(['candidate 2 @2', 'leader 2 @5']);
-    expect(messagesOf(trace, 'RequestVote')).toEqual(['a.log:3 → a.log:4']);
-    expect(judged(trace)['electionSafety']).toMatchObject([{ kind: 'twoLeaders', term: 2 }]);
+    expect(describeSpans(trace, 'node-1')).toEqual(['candidate 2 @2', 'leader 2 @5']);
+    expect(describeMessages(trace, 'RequestVote')).toEqual(['a.log:3 → a.log:4']);
+    expect(checkResults(trace)['electionSafety']).toMatchObject([{ kind: 'twoLeaders', term: 2 }]);
   });
 
   it('may leave the node out where each file is of one, and be written for Python', () => {
     const trace = readWith(String.raw`(?P<role>leader|follower) (?P<term>\d+)`, 'leader 1\n', 'follower 1\nleader 2\n');
     expect(trace.lanes.map(({ label }) => label)).toEqual(['a', 'b']);
-    expect(judged(trace)['electionSafety']).toBe(2);
+    expect(checkResults(trace)['electionSafety']).toBe(2);
   });
 
   it('doesn’t make anybody lead a term of which only its number is told', () => {
     const trace = readWith(String.raw`(?<node>S\d)|(?<role>leader)|term (?<term>\d+)`, 'S1 leader, term 1\nS1 term 2\n');
-    expect(spansOf(trace, 'S1')).toEqual(['leader 1 @1', 'null 2 @2']);
+    expect(describeSpans(trace, 'S1')).toEqual(['leader 1 @1', 'null 2 @2']);
   });
 
   it('that finds nothing leaves the file out, and says so', () => {
@@ -51,9 +51,9 @@ describe('an expression of the user’s own', () => {
   });
 
   it('is told what is wrong with it', () => {
-    expect(faultIn(SOURCE)).toBeNull();
-    expect(faultIn('(?<term>')).toEqual({ fault: 'invalid', why: 'Unterminated group' });
-    expect(faultIn('(?<trem>.)')).toEqual({ fault: 'unknownGroup', group: 'trem', meant: 'term' });
-    expect([faultIn('term (.)'), faultIn('(?<node>.)')]).toEqual([{ fault: 'noGroup' }, { fault: 'noGroup' }]);
+    expect(validateExpression(SOURCE)).toBeNull();
+    expect(validateExpression('(?<term>')).toEqual({ fault: 'invalid', why: 'Unterminated group' });
+    expect(validateExpression('(?<trem>.)')).toEqual({ fault: 'unknownGroup', group: 'trem', meant: 'term' });
+    expect([validateExpression('term (.)'), validateExpression('(?<node>.)')]).toEqual([{ fault: 'noGroup' }, { fault: 'noGroup' }]);
   });
 });

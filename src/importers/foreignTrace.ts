@@ -9,22 +9,22 @@
 import type { CallAnswer, DictCall, RegisterCall } from '../checking/linearizability/objectModel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { StateFindings } from './checks/traceStates.ts';
-import type { Clock, FormatId, LineRef, LogMs } from './stamps.ts';
+import type { StateCheckFindings } from './checks/traceStates.ts';
+import type { LogClockKind, LogFormatId, LineRef, LogTimeMs } from './stamps.ts';
 import type { TermRun } from './termRuns.ts';
-import type { Trouble } from './trouble.ts';
+import type { ImportWarning } from './trouble.ts';
 import type { LeaderReport } from './why/leaderReport.ts';
 
 /** Describes one input file of an import: its format, its line offsets and the time span that it covers. */
-export interface ForeignFile {
+export interface ImportedFile {
   readonly name: string;
   /** Null if the file was skipped. `ImportedTrace.troubles` then has a warning with the reason. */
-  readonly format: FormatId | null;
+  readonly format: LogFormatId | null;
   /** The byte offset of each line that was read, plus one offset for the end. Use `lineText` to get a line's text. */
   readonly lineStarts: Uint32Array;
   /** The number of the first line that was read. This is 1 unless only a part of the file was read. */
   readonly firstLine: number;
-  readonly encoding: Encoding;
+  readonly encoding: TextEncoding;
   /** Copied from the file's format; see `LineFormat.isServerLog`. */
   readonly isServerLog: boolean;
   /** For a client history: whether the file starts with the history's first operation. */
@@ -32,20 +32,20 @@ export interface ForeignFile {
   /** The number of lines that yielded an event or a client operation. The name is part of the JSON that `judge` prints. */
   readonly told: number;
   /** The kind of clock that the timestamps use. Null if no line has a timestamp. */
-  readonly clock: Clock | null;
+  readonly clock: LogClockKind | null;
   /** The precision of the timestamps in ms, such as 1,000 for whole seconds. Times that are closer than this can't be ordered. */
   readonly resolution: number;
   /** The earliest timestamp among the parsed lines (`last` is the latest). Null if they have none. */
-  readonly first: LogMs | null;
-  readonly last: LogMs | null;
+  readonly first: LogTimeMs | null;
+  readonly last: LogTimeMs | null;
   /** True if the last line may be truncated, because it ends with neither a line break nor a closing bracket. */
   readonly isOpen: boolean;
 }
 
-export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';
+export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';
 
 /** The kind of event that a log line reports. It selects the symbol that the page draws for the line. */
-export type ForeignEventKind =
+export type ImportedEventKind =
   /** The process starts. Its data on disk is assumed to be intact unless the line says otherwise. */
   | 'start'
   | 'stop'
@@ -77,7 +77,7 @@ export interface ReportedState {
   /** The candidate that the node voted for in `term`. Null if it hasn't voted yet. */
   readonly vote?: NodeId | null;
   readonly commit?: LogIndex;
-  readonly log?: LogSaid;
+  readonly log?: ReportedLog;
   readonly leader?: NodeId | null;
   readonly voters?: readonly NodeId[];
   readonly tally?: { readonly granted: number; readonly refused: number };
@@ -87,7 +87,7 @@ export interface ReportedState {
  * The part of a node's Raft log that one line reports. The log ends at index `last`, and `terms` lists the terms of the entries
  * from index `from` on. A null in `terms` is an entry whose term is unknown.
  */
-export interface LogSaid {
+export interface ReportedLog {
   readonly last: LogIndex;
   readonly from: LogIndex;
   readonly terms: readonly (Term | null)[];
@@ -96,11 +96,11 @@ export interface LogSaid {
 }
 
 /** One event at one node, parsed from a log line. */
-export interface ForeignEvent extends LineRef {
+export interface ImportedEvent extends LineRef {
   /** Null if neither this line nor any earlier one has a timestamp. */
-  readonly time: LogMs | null;
+  readonly time: LogTimeMs | null;
   readonly lane: number;
-  readonly kind: ForeignEventKind;
+  readonly kind: ImportedEventKind;
   /** The node's state as this line reports it. */
   readonly says: ReportedState;
   /** The messages that the node sent, as indexes into `ImportedTrace.messages`. `receives` is such an index too. */
@@ -109,8 +109,8 @@ export interface ForeignEvent extends LineRef {
 }
 
 /** A message between two nodes, reconstructed from the log lines about its send and its receipt. Either line may be missing. */
-export interface ForeignMessage {
-  readonly type: ForeignMessageType;
+export interface ImportedMessage {
+  readonly type: ImportedMessageType;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly term: Term | null;
@@ -123,7 +123,7 @@ export interface ForeignMessage {
   readonly isTraced: boolean;
 }
 
-export type ForeignMessageType = Message['type'] | 'other';
+export type ImportedMessageType = Message['type'] | 'other';
 
 /** A period in which a node kept the same role and term. */
 export interface LaneSpan {
@@ -139,15 +139,15 @@ export interface LaneSpan {
  * One lifetime of a node's process, from its first event to the last line that it logged. Nothing is known about the time between
  * two lifetimes.
  */
-export interface Life {
+export interface ProcessLifetime {
   readonly from: number;
-  readonly until: LineRef & { readonly time: LogMs | null };
+  readonly until: LineRef & { readonly time: LogTimeMs | null };
   /** How the lifetime ended: another start follows (`restart`), a line reports the stop (`stop`), or the file just ends (`file`). */
   readonly end: 'restart' | 'stop' | 'file';
 }
 
 /** The timeline of one node in one cluster: its process lifetimes, and the roles and terms that it had. */
-export interface Lane {
+export interface NodeLane {
   readonly cluster: number;
   readonly node: NodeId;
   /** The name to display: the host or container in front of the node's lines, else the name of its file, else `node`. */
@@ -155,11 +155,11 @@ export interface Lane {
   /** True if no line identifies the node, so that it is named after its file. Such a file may mix the lines of several nodes. */
   readonly isOnlyFile: boolean;
   readonly spans: readonly LaneSpan[];
-  readonly lives: readonly Life[];
+  readonly lives: readonly ProcessLifetime[];
 }
 
 /** One cluster in the imported logs. A file can hold several, such as the successive tests of an MIT lab or the regions of TiKV. */
-export interface ForeignCluster extends LineRef {
+export interface ImportedCluster extends LineRef {
   /** Null if the logs don't distinguish between clusters. */
   readonly title: string | null;
   /** For a cluster that is a test: whether the test passed. Null otherwise. */
@@ -167,23 +167,23 @@ export interface ForeignCluster extends LineRef {
 }
 
 /** Everything that was parsed from a set of log files. `importLogs` produces it. */
-export interface ForeignTrace {
-  readonly files: readonly ForeignFile[];
-  readonly clusters: readonly ForeignCluster[];
-  readonly lanes: readonly Lane[];
+export interface ImportedTrace {
+  readonly files: readonly ImportedFile[];
+  readonly clusters: readonly ImportedCluster[];
+  readonly lanes: readonly NodeLane[];
   /**
    * All events, merged so that each node's events keep their order, each receive follows its send, and the rest is sorted by
    * time. For events from different files whose times are closer than `resolution`, the order proves nothing beyond the first two
    * rules.
    */
-  readonly events: readonly ForeignEvent[];
-  readonly messages: readonly ForeignMessage[];
+  readonly events: readonly ImportedEvent[];
+  readonly messages: readonly ImportedMessage[];
   /** The client operations, in the order in which they were invoked. */
-  readonly operations: readonly ForeignOperation[];
+  readonly operations: readonly ImportedOperation[];
   /** The warnings about problems in the input, such as malformed lines or skipped files. */
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly ImportWarning[];
   /** The results of the checks that run while the playground's own trace files are parsed. */
-  readonly stateFindings: readonly StateFindings[];
+  readonly stateFindings: readonly StateCheckFindings[];
   /** For each cluster, the report on its leader changes and their causes. */
   readonly why: readonly LeaderReport[];
 }
@@ -191,33 +191,33 @@ export interface ForeignTrace {
 // Client operations, as client histories report them.
 
 /** A call on a register. `version` is the register's version after the call, if the response includes it. */
-export type VersionedCall = RegisterCall & { readonly version?: number };
+export type VersionedRegisterCall = RegisterCall & { readonly version?: number };
 
 /** The request of a client operation, tagged with the kind of object that it acts on. */
 export type ClientCall =
-  | { readonly of: 'register'; readonly call: VersionedCall }
+  | { readonly of: 'register'; readonly call: VersionedRegisterCall }
   | { readonly of: 'dict'; readonly call: DictCall }
   /** An operation that none of our models supports. It is displayed as `words`, but not checked. */
   | { readonly of: 'unread'; readonly words: string };
 
 /** The position of an invocation or a response in a client history. */
-export interface Instant extends LineRef {
+export interface HistoryPosition extends LineRef {
   /** The number of invocations and responses that precede this one on the same line. */
   readonly nth?: number;
-  readonly time: LogMs | null;
+  readonly time: LogTimeMs | null;
 }
 
 /** One client operation from an imported history, with its invocation and its response. */
-export interface ForeignOperation {
+export interface ImportedOperation {
   /** The client that made the call (a "process" in Jepsen). A client has at most one operation in progress. */
   readonly client: string;
   /** The key that the operation acts on. Empty if the history has a single register. */
   readonly key: string;
   readonly what: ClientCall;
   /** The position of the invocation. */
-  readonly asked: Instant;
+  readonly asked: HistoryPosition;
   /** The position of the response. Null if none was logged. */
-  readonly answered: Instant | null;
+  readonly answered: HistoryPosition | null;
   /** `refused` means that the operation had no effect. `unknown` means that it may have taken effect at any time after `asked`. */
   readonly outcome: 'ok' | 'refused' | 'unknown';
   /** The value that the client received, if `outcome` is `ok`. */

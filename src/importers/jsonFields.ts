@@ -4,41 +4,41 @@
 export type JsonFields = Readonly<Record<string, unknown>>;
 
 /** Parses `text` as a JSON object. Returns null if it is invalid JSON or not an object. */
-export function parseFields(text: string): JsonFields | null {
+export function parseJsonObject(text: string): JsonFields | null {
   try {
-    return fieldsOf(JSON.parse(text)) ?? null;
+    return asObject(JSON.parse(text)) ?? null;
   } catch {
     return null;
   }
 }
 
 /** Returns `value` if it is an object and not an array, else undefined. */
-export function fieldsOf(value: unknown): JsonFields | undefined {
+export function asObject(value: unknown): JsonFields | undefined {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonFields) : undefined;
 }
 
 /** Returns `value` if it is an array, else an empty array. */
-export function listOf(value: unknown): readonly unknown[] {
+export function asArray(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
 /** Returns a non-empty string as it is, and a number as a string. Returns undefined for anything else. */
-export function nameOf(value: unknown): string | undefined {
+export function asName(value: unknown): string | undefined {
   if (typeof value === 'string') return value === '' ? undefined : value;
   return typeof value === 'number' ? String(value) : undefined;
 }
 
 /** Returns `value` if it is a safe integer of 0 or more, as terms and log indexes are, else undefined. */
-export function countOf(value: unknown): number | undefined {
+export function asWholeNumber(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 ? value : undefined;
 }
 
 /** Returns `value` if it is a finite number, else undefined. */
-export function numberOf(value: unknown): number | undefined {
+export function asNumber(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
 }
 
 /** Returns a copy of `value` without the properties that are undefined. */
-export function known<T extends object>(value: { readonly [K in keyof T]: T[K] | undefined }): Partial<T> {
+export function omitUndefined<T extends object>(value: { readonly [K in keyof T]: T[K] | undefined }): Partial<T> {
   return Object.fromEntries(Object.entries(value).filter(([, each]) => each !== undefined)) as Partial<T>;
 }

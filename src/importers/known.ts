@@ -1,11 +1,11 @@
 // Accumulates the partial state that each log line reports into everything that is known about a node at a given line.
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { ForeignTrace, LogSaid, ReportedState } from './foreignTrace.ts';
-import { runsOf, type TermRun } from './termRuns.ts';
+import type { ImportedTrace, ReportedLog, ReportedState } from './foreignTrace.ts';
+import { encodeTermRuns, type TermRun } from './termRuns.ts';
 
 /** Everything that the logs have revealed about a node's state up to some line. A null field is unknown, except for `vote`. */
-export interface Known {
+export interface KnownNodeState {
   readonly role: Role | null;
   readonly term: Term | null;
   /** The node's vote in `term`. Null if it hasn't voted, and undefined if that is unknown. */
@@ -26,10 +26,10 @@ export interface KnownLog {
   readonly terms: ReadonlyMap<LogIndex, Term>;
 }
 
-type LineContent = Pick<ForeignTrace['events'][number], 'kind' | 'says'>;
+type LineContent = Pick<ImportedTrace['events'][number], 'kind' | 'says'>;
 
 /** Tracks the known state of one node. Pass the node's events to `add` in order. */
-export class KnownNode implements Known {
+export class NodeStateTracker implements KnownNodeState {
   role: Role | null = null;
   term: Term | null = null;
   vote: NodeId | null | undefined = undefined;
@@ -64,7 +64,7 @@ export class KnownNode implements Known {
   }
 }
 
-function addToLog(log: KnownNode['log'], { last, from, terms }: LogSaid): void {
+function addToLog(log: NodeStateTracker['log'], { last, from, terms }: ReportedLog): void {
   // The log has become shorter, so forget the entries beyond its new end.
   if (log.last !== null && last < log.last) for (const index of log.terms.keys()) if (index > last) log.terms.delete(index);
   log.last = last;
@@ -79,8 +79,8 @@ function addToLog(log: KnownNode['log'], { last, from, terms }: LogSaid): void {
 }
 
 /** Returns the known state of each lane's node after the first `count` events. */
-export function knownAfter({ lanes, events }: Pick<ForeignTrace, 'lanes' | 'events'>, count: number): readonly Known[] {
-  const nodes = lanes.map(() => new KnownNode());
+export function nodeStatesAfter({ lanes, events }: Pick<ImportedTrace, 'lanes' | 'events'>, count: number): readonly KnownNodeState[] {
+  const nodes = lanes.map(() => new NodeStateTracker());
   for (let i = 0; i < Math.min(count, events.length); i += 1) {
     const event = events[i];
     if (event !== undefined) nodes[event.lane]?.add(event);
@@ -89,22 +89,22 @@ export function knownAfter({ lanes, events }: Pick<ForeignTrace, 'lanes' | 'even
 }
 
 /** A node's complete Raft log, as a line last printed it. */
-interface WrittenLog {
+interface PrintedLog {
   readonly first: LogIndex;
   readonly terms: readonly (Term | null)[];
   readonly runs: readonly TermRun[];
 }
 
 /** Saves memory for formats that print a node's complete Raft log on every line, by reducing each log to the part that changed. */
-export class WholeLogs {
-  readonly #written = new Map<NodeId, WrittenLog>();
+export class RaftLogDiffer {
+  readonly #previous = new Map<NodeId, PrintedLog>();
 
   /** Returns the part of `node`'s log that changed since the previous call. `terms` lists the log's terms from index `first` to its end. */
-  changed(node: NodeId, terms: readonly (Term | null)[], first: LogIndex = 1): LogSaid {
-    const before = this.#written.get(node);
+  diff(node: NodeId, terms: readonly (Term | null)[], first: LogIndex = 1): ReportedLog {
+    const before = this.#previous.get(node);
     const last = first + terms.length - 1;
-    const runs = runsOf(terms, first, before?.runs);
-    this.#written.set(node, { first, terms, runs });
+    const runs = encodeTermRuns(terms, first, before?.runs);
+    this.#previous.set(node, { first, terms, runs });
     if (before === undefined || before.first > first) return { last, from: first, terms, runs };
     const skipped = first - before.first;
     let same = 0;

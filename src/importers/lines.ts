@@ -3,34 +3,34 @@
  * reading a large file can be paused or cancelled between blocks.
  */
 import type { Pieces } from '../base/pieces.ts';
-import type { Encoding, ForeignFile } from './foreignTrace.ts';
+import type { TextEncoding, ImportedFile } from './foreignTrace.ts';
 
 /**
  * Decodes bytes to text, replacing invalid bytes with U+FFFD and dropping a byte order mark. The caller supplies this function,
  * because plain ECMAScript has no decoder. In browsers and Node it can be
  * `(bytes, encoding) => new TextDecoder(encoding).decode(bytes)`.
  */
-export type Decode = (bytes: Uint8Array, encoding: Encoding) => string;
+export type DecodeBytes = (bytes: Uint8Array, encoding: TextEncoding) => string;
 
-const BLOCK = 1 << 20;
+const BLOCK_BYTES = 1 << 20;
 /** Longer lines can't be log lines, and are skipped. */
-const LINE_MAX = 1 << 23;
+const MAX_LINE_BYTES = 1 << 23;
 /** The maximum number of lines to read. The rest of the input is skipped with a warning. */
-export const LINES_MAX = 5_000_000;
+export const MAX_LINES = 5_000_000;
 
 const LF = 10;
 const CR = 13;
 
 /** Receives the lines of a file from `scanLines`. Line numbers start at 1. */
-export interface LineEater {
+export interface LineHandler {
   /** Called for each line. `text` doesn't include the line break (LF or CR LF). */
   line(text: string, number: number): void;
   /** Called when a line has a problem. `tooMuch` means that this line and all later ones are skipped. */
-  complain(kind: 'notText' | 'longLine' | 'tooMuch', number: number): void;
+  warn(kind: 'notText' | 'longLine' | 'tooMuch', number: number): void;
 }
 
 /** The result of `scanLines`. `starts` has the byte offset of each line, plus one offset for the end. */
-export interface ReadLines {
+export interface LineOffsets {
   readonly starts: Uint32Array;
   /** True if the last line has no line break, and so may be truncated. */
   readonly isOpen: boolean;
@@ -41,86 +41,91 @@ export interface ReadLines {
  * else is UTF-8 if it is mostly valid as such, and otherwise Windows-1252.
  * @param sampleSize the number of bytes to examine for UTF-8
  */
-export function encodingOf(bytes: Uint8Array, within = 1 << 16): Encoding {
+export function detectEncoding(bytes: Uint8Array, sampleSize = 1 << 16): TextEncoding {
   const [a, b] = bytes;
   if (a === 0xff && b === 0xfe) return 'utf-16le';
   if (a === 0xfe && b === 0xff) return 'utf-16be';
   const head = bytes.subarray(0, 64);
   const zeros = [0, 1].map((side) => head.filter((byte, i) => i % 2 === side && byte === 0).length);
   const enough = head.length / 2 - 4;
-  if (head.length < 16 || Math.max(...zeros) < enough) return isUtf8(bytes.subarray(0, within)) ? 'utf-8' : 'windows-1252';
+  if (head.length < 16 || Math.max(...zeros) < enough) return isUtf8(bytes.subarray(0, sampleSize)) ? 'utf-8' : 'windows-1252';
   return (zeros[1] ?? 0) >= enough ? 'utf-16le' : 'utf-16be';
 }
 
 /** Returns whether at least half of the non-ASCII sequences are valid UTF-8. This tolerates local damage and a truncated last character. */
 function isUtf8(bytes: Uint8Array): boolean {
-  let lead = 0;
+  let validSurplus = 0;
   for (let at = 0; at < bytes.length; at += 1) {
     const byte = bytes[at] ?? 0;
     if (byte < 0x80) continue;
     const more = byte < 0xc2 || byte > 0xf4 ? 0 : byte < 0xe0 ? 1 : byte < 0xf0 ? 2 : 3;
     const isWhole = more > 0 && bytes.subarray(at + 1, at + 1 + more).every((next) => next >> 6 === 2);
     if (isWhole) at += more;
-    if (at < bytes.length) lead += isWhole ? 1 : -1;
+    if (at < bytes.length) validSurplus += isWhole ? 1 : -1;
   }
-  return lead >= 0;
+  return validSurplus >= 0;
 }
 
 /** Passes each line of `bytes` to `handler`, and returns the line offsets. Yields the number of bytes processed after each block. */
-export function* eatLines(bytes: Uint8Array, encoding: Encoding, decode: Decode, eater: LineEater): Pieces<number, ReadLines> {
-  const starts = new Starts();
+export function* scanLines(
+  bytes: Uint8Array,
+  encoding: TextEncoding,
+  decode: DecodeBytes,
+  handler: LineHandler,
+): Pieces<number, LineOffsets> {
+  const starts = new OffsetList();
   let from = 0;
   while (from < bytes.length) {
     const end = endOfBlock(bytes, from, encoding);
-    if (end - from > LINE_MAX) {
+    if (end - from > MAX_LINE_BYTES) {
       starts.add(from);
-      eater.complain('longLine', starts.count);
-    } else eatBlock(bytes.subarray(from, end), from, encoding, decode, eater, starts);
+      handler.warn('longLine', starts.count);
+    } else scanBlock(bytes.subarray(from, end), from, encoding, decode, handler, starts);
     from = end;
-    if (starts.count >= LINES_MAX && from < bytes.length) {
-      eater.complain('tooMuch', starts.count + 1);
+    if (starts.count >= MAX_LINES && from < bytes.length) {
+      handler.warn('tooMuch', starts.count + 1);
       break;
     }
     yield from;
   }
-  const last = decode(bytes.subarray(Math.max(0, from - widthOf(encoding)), from), encoding);
-  return { starts: starts.closed(from), isOpen: from > 0 && last !== '\n' };
+  const last = decode(bytes.subarray(Math.max(0, from - bytesPerCodeUnit(encoding)), from), encoding);
+  return { starts: starts.finish(from), isOpen: from > 0 && last !== '\n' };
 }
 
 /** Returns the raw text of a line without its line break, or an empty string if there is no such line. */
-export function textOf(
-  { lineStarts, firstLine, encoding }: Pick<ForeignFile, 'lineStarts' | 'firstLine' | 'encoding'>,
+export function lineText(
+  { lineStarts, firstLine, encoding }: Pick<ImportedFile, 'lineStarts' | 'firstLine' | 'encoding'>,
   bytes: Uint8Array,
   line: number,
-  decode: Decode,
+  decode: DecodeBytes,
 ): string {
   const from = lineStarts[line - firstLine];
   const to = lineStarts[line - firstLine + 1];
   if (from === undefined || to === undefined) return '';
-  return decode(bytes.subarray(from, Math.min(to, from + LINE_MAX)), encoding).replace(/\r?\n$/, '');
+  return decode(bytes.subarray(from, Math.min(to, from + MAX_LINE_BYTES)), encoding).replace(/\r?\n$/, '');
 }
 
 /** Returns the number of the last line that was read from the file, or `firstLine - 1` if none was. */
-export function lastLineOf({ lineStarts, firstLine }: Pick<ForeignFile, 'lineStarts' | 'firstLine'>): number {
+export function lastLineNumber({ lineStarts, firstLine }: Pick<ImportedFile, 'lineStarts' | 'firstLine'>): number {
   return firstLine + lineStarts.length - 2;
 }
 
 /** Returns the end of the last complete line in the block at `from`, or the end of the first line if that is longer than a block. */
-function endOfBlock(bytes: Uint8Array, from: number, encoding: Encoding): number {
-  if (from + BLOCK >= bytes.length) return bytes.length;
-  const step = widthOf(encoding);
-  for (let at = from + BLOCK; at > from; at -= step) {
+function endOfBlock(bytes: Uint8Array, from: number, encoding: TextEncoding): number {
+  if (from + BLOCK_BYTES >= bytes.length) return bytes.length;
+  const step = bytesPerCodeUnit(encoding);
+  for (let at = from + BLOCK_BYTES; at > from; at -= step) {
     const lf = bytes.lastIndexOf(LF, at - 1);
     if (lf < from) break;
     at = lf - ((lf - from) % step) + step;
     if (lineEnd(bytes, at - step, encoding) === at) return at;
   }
-  return lineEnd(bytes, from + BLOCK - (BLOCK % step), encoding);
+  return lineEnd(bytes, from + BLOCK_BYTES - (BLOCK_BYTES % step), encoding);
 }
 
 /** Returns the offset just after the line that contains `from`, including its line break. `from` must be on a character boundary. */
-function lineEnd(bytes: Uint8Array, from: number, encoding: Encoding): number {
-  if (widthOf(encoding) === 1) {
+function lineEnd(bytes: Uint8Array, from: number, encoding: TextEncoding): number {
+  if (bytesPerCodeUnit(encoding) === 1) {
     const lf = bytes.indexOf(LF, from);
     return lf < 0 ? bytes.length : lf + 1;
   }
@@ -133,11 +138,18 @@ function lineEnd(bytes: Uint8Array, from: number, encoding: Encoding): number {
 }
 
 /** Returns the size of one code unit in bytes, which is also the size of a line feed. */
-export function widthOf(encoding: Encoding): 1 | 2 {
+export function bytesPerCodeUnit(encoding: TextEncoding): 1 | 2 {
   return encoding === 'utf-16le' || encoding === 'utf-16be' ? 2 : 1;
 }
 
-function eatBlock(block: Uint8Array, offset: number, encoding: Encoding, decode: Decode, eater: LineEater, starts: Starts): void {
+function scanBlock(
+  block: Uint8Array,
+  offset: number,
+  encoding: TextEncoding,
+  decode: DecodeBytes,
+  handler: LineHandler,
+  starts: OffsetList,
+): void {
   const text = decode(block, encoding);
   // If every character is one byte, offsets in the text equal offsets in the block.
   const isPlain = text.length === block.length;
@@ -148,8 +160,8 @@ function eatBlock(block: Uint8Array, offset: number, encoding: Encoding, decode:
     const end = lf < 0 ? text.length : lf;
     starts.add(offset + (isPlain ? from : byte));
     const line = text.slice(from, end > from && text.charCodeAt(end - 1) === CR ? end - 1 : end);
-    if (!isClean && (line.includes('\uFFFD') || line.includes('\0'))) eater.complain('notText', starts.count);
-    eater.line(line, starts.count);
+    if (!isClean && (line.includes('\uFFFD') || line.includes('\0'))) handler.warn('notText', starts.count);
+    handler.line(line, starts.count);
     // Fast path: most lines are pure ASCII even in such a block, so their end needs no search.
     if (!isPlain) byte = encoding === 'utf-8' && block[byte + end - from] === LF ? byte + end - from + 1 : lineEnd(block, byte, encoding);
     from = end + 1;
@@ -157,22 +169,22 @@ function eatBlock(block: Uint8Array, offset: number, encoding: Encoding, decode:
 }
 
 /** A growable list of byte offsets, backed by a typed array that doubles when it is full. */
-class Starts {
+class OffsetList {
   count = 0;
-  #places = new Uint32Array(1024);
+  #offsets = new Uint32Array(1024);
 
-  add(place: number): void {
-    if (this.count === this.#places.length) {
+  add(offset: number): void {
+    if (this.count === this.#offsets.length) {
       const larger = new Uint32Array(2 * this.count);
-      larger.set(this.#places);
-      this.#places = larger;
+      larger.set(this.#offsets);
+      this.#offsets = larger;
     }
-    this.#places[this.count] = place;
+    this.#offsets[this.count] = offset;
     this.count += 1;
   }
 
-  closed(end: number): Uint32Array {
+  finish(end: number): Uint32Array {
     this.add(end);
-    return this.#places.slice(0, this.count);
+    return this.#offsets.slice(0, this.count);
   }
 }

@@ -3,26 +3,26 @@
  * passes the lines to the format's reader from oldest to newest.
  */
 import type { Pieces } from '../base/pieces.ts';
-import { archiveKind } from './archiveKind.ts';
-import type { LineFormat, LineReader, Recorder } from './recorder.ts';
-import type { LineExpression } from './formats/expression.ts';
-import { formats, headOf, recognise, tellingFormat } from './sniff.ts';
-import { clockOf, type FormatId, type Stamp } from './stamps.ts';
-import { type Decode, eatLines, encodingOf, lastLineOf, textOf } from './lines.ts';
-import type { ForeignEvent, ForeignFile, Life } from './foreignTrace.ts';
-import type { ZonedFile } from './timeZones.ts';
-import type { Troubles } from './trouble.ts';
-import type { Unwrapped } from './wrappers/envelopes.ts';
-import { LogLayout } from './wrappers/unwrap.ts';
+import { detectArchiveKind } from './archiveKind.ts';
+import type { LineFormat, LineReader, LogRecorder } from './recorder.ts';
+import type { LogLineRegex } from './formats/expression.ts';
+import { logFormats, firstLinesOf, detectFormat, formatOfSignificantLine } from './sniff.ts';
+import { clockKindOf, type LogFormatId, type Timestamp } from './stamps.ts';
+import { type DecodeBytes, scanLines, detectEncoding, lastLineNumber, lineText } from './lines.ts';
+import type { ImportedEvent, ImportedFile, ProcessLifetime } from './foreignTrace.ts';
+import type { FileTimeZoneInfo } from './timeZones.ts';
+import type { WarningCollector } from './trouble.ts';
+import type { UnwrappedLine } from './wrappers/envelopes.ts';
+import { LogFileLayout } from './wrappers/unwrap.ts';
 
 /** One input file for `importLogs`, with options for reading it. */
-export interface ForeignSource {
+export interface LogSource {
   readonly name: string;
   readonly bytes: Uint8Array;
   /** The format that the user chose. If absent, the format is detected. */
-  readonly format?: FormatId | undefined;
+  readonly format?: LogFormatId | undefined;
   /** The user's regular expression, which is used instead of a format. */
-  readonly expression?: LineExpression | undefined;
+  readonly expression?: LogLineRegex | undefined;
   /** If `bytes` are only a part of the file: the number of the part's first line. */
   readonly firstLine?: number | undefined;
   /** If `bytes` are only a part of the file: the first lines of the whole file. */
@@ -30,42 +30,42 @@ export interface ForeignSource {
 }
 
 /** The number of lines per writer to search for a timestamp or a startup message. */
-const LOOKED_AT = 100;
+const SEARCHED_LINES = 100;
 /** The number of lines between two yields, for files that can't be read block by block. */
-const PIECE = 10_000;
+const LINES_PER_YIELD = 10_000;
 /** The number of bytes at each end of a file that are searched for a time zone. */
-const OUTER_BYTES = 8192;
+const ZONE_SEARCH_BYTES = 8192;
 
 /** Matches the heading that `tail` and `head` print above each file's lines. */
 const FILE_HEADING = /^==> (?:.*[/\\])?([^/\\]+) <==$/;
 
 /** Reads one file into a `LogRecorder`. Call `read` on every file first, and then `end` on each. */
-export class LogFile {
-  readonly record: Recorder;
+export class LogFileReader {
+  readonly record: LogRecorder;
   /** Undefined if the file can't be read in any format. */
   readonly format: LineFormat | undefined;
-  readonly #source: ForeignSource;
-  readonly #troubles: Troubles;
-  readonly #decode: Decode;
-  readonly #layout: LogLayout | undefined;
+  readonly #source: LogSource;
+  readonly #warnings: WarningCollector;
+  readonly #decode: DecodeBytes;
+  readonly #layout: LogFileLayout | undefined;
   readonly #reader: LineReader | undefined;
-  #lines: Pick<ForeignFile, 'lineStarts' | 'firstLine' | 'encoding' | 'isOpen'>;
+  #lines: Pick<ImportedFile, 'lineStarts' | 'firstLine' | 'encoding' | 'isOpen'>;
   /** The number of the newest line of each writer (host, pod or container). */
-  readonly #lastOf = new Map<string, number>();
+  readonly #lastLineByWriter = new Map<string, number>();
   /** The `tail` headings in this file, in ascending line order. */
   readonly #headings: { readonly line: number; readonly writer: string }[] = [];
-  #seeksOtherFormat = false;
+  #checksForOtherFormat = false;
 
-  constructor(source: ForeignSource, record: Recorder, troubles: Troubles, decode: Decode) {
+  constructor(source: LogSource, record: LogRecorder, warnings: WarningCollector, decode: DecodeBytes) {
     const { bytes, firstLine = 1 } = source;
     this.record = record;
     this.#source = source;
-    this.#troubles = troubles;
+    this.#warnings = warnings;
     this.#decode = decode;
-    this.#lines = { lineStarts: new Uint32Array(1), firstLine, encoding: encodingOf(bytes), isOpen: false };
+    this.#lines = { lineStarts: new Uint32Array(1), firstLine, encoding: detectEncoding(bytes), isOpen: false };
     this.format = this.#chooseFormat();
     if (this.format === undefined) return;
-    this.#layout = new LogLayout(source.head ?? headOf(bytes, decode), this.format);
+    this.#layout = new LogFileLayout(source.head ?? firstLinesOf(bytes, decode), this.format);
     this.#reader = this.format.reader(record);
   }
 
@@ -75,13 +75,13 @@ export class LogFile {
   }
 
   /** The file's input to `shareTimeZones`, which must run before `read`. Undefined unless the file is a server log. */
-  get zoned(): ZonedFile | undefined {
+  get timeZoneInfo(): FileTimeZoneInfo | undefined {
     const [layout, format, { bytes }] = [this.#layout, this.format, this.#source];
     if (layout === undefined || format?.isServerLog !== true) return undefined;
     // An even offset keeps the two bytes of a UTF-16 character together.
-    const tailFrom = 2 * Math.floor((bytes.length - OUTER_BYTES) / 2);
-    const parts = tailFrom > 0 ? [bytes.subarray(0, OUTER_BYTES), bytes.subarray(tailFrom)] : [bytes];
-    const outerStamps = (): Stamp[] => {
+    const tailFrom = 2 * Math.floor((bytes.length - ZONE_SEARCH_BYTES) / 2);
+    const parts = tailFrom > 0 ? [bytes.subarray(0, ZONE_SEARCH_BYTES), bytes.subarray(tailFrom)] : [bytes];
+    const outerStamps = (): Timestamp[] => {
       const lines = parts.flatMap((part) => this.#decode(part, this.#lines.encoding).split('\n'));
       // Skip lines with a wrapper's timestamp. The layout has already aligned those with the program's clock, so such a file
       // keeps that clock.
@@ -100,64 +100,65 @@ export class LogFile {
     const isServerLog = this.format?.isServerLog === true;
     // The readers of the other formats extract the timestamp themselves.
     const needsStamp = isServerLog || this.format?.id === 'jepsen';
-    const take = (text: string, line: number): void => {
+    const handleLine = (text: string, line: number): void => {
       const heading = isServerLog && !layout.isNewestFirst && text.startsWith('==> ') ? FILE_HEADING.exec(text.trimEnd())?.[1] : undefined;
-      if (heading !== undefined) return void this.#headings.push({ line, writer: rotationOf(heading).path });
+      if (heading !== undefined) return void this.#headings.push({ line, writer: parseRotatedName(heading).path });
       const current = this.#withHeading(layout.unwrap(text), line);
-      if (current.writer !== record.writer) this.#lastOf.set(record.writer, record.line);
+      if (current.writer !== record.writer) this.#lastLineByWriter.set(record.writer, record.line);
       record.line = line;
       record.writer = current.writer;
       if (needsStamp) record.stamp = layout.stampOf(current);
-      if (isServerLog) record.witness.line(current.text, line, current.writer || null, record.stamp);
+      if (isServerLog) record.collector.line(current.text, line, current.writer || null, record.stamp);
       reader.line(current.text);
-      if (this.#seeksOtherFormat) this.#noteOtherFormat(current.text);
+      if (this.#checksForOtherFormat) this.#noteOtherFormat(current.text);
     };
-    const isPlain = !layout.isNewestFirst && !layout.hasBrokenLines;
-    const { starts, isOpen } = yield* eatLines(bytes, encoding, this.#decode, {
-      line: isPlain ? (text, number) => take(text, firstLine - 1 + number) : () => undefined,
-      complain: (kind, number) => this.#troubles.add(kind, { file: record.file, line: firstLine - 1 + number }),
+    const isPlain = !layout.isNewestFirst && !layout.isHardWrapped;
+    const { starts, isOpen } = yield* scanLines(bytes, encoding, this.#decode, {
+      line: isPlain ? (text, number) => handleLine(text, firstLine - 1 + number) : () => undefined,
+      warn: (kind, number) => this.#warnings.add(kind, { file: record.file, line: firstLine - 1 + number }),
     });
     this.#lines = { lineStarts: starts, firstLine, encoding, isOpen };
-    if (layout.isNewestFirst) this.#troubles.add('newestFirst', { file: record.file, line: firstLine });
+    if (layout.isNewestFirst) this.#warnings.add('newestFirst', { file: record.file, line: firstLine });
     for (let i = 0; !isPlain && i < starts.length - 1; i += 1) {
-      const line = layout.isNewestFirst ? lastLineOf(this.#lines) - i : firstLine + i;
-      if (!layout.hasBrokenLines || layout.joint(this.#raw(line - 1), this.#raw(line)) === null) take(this.#whole(line), line);
-      if (i % PIECE === 0) yield bytes.length;
+      const line = layout.isNewestFirst ? lastLineNumber(this.#lines) - i : firstLine + i;
+      if (!layout.isHardWrapped || layout.joiner(this.#rawLine(line - 1), this.#rawLine(line)) === null)
+        handleLine(this.#joinedLine(line), line);
+      if (i % LINES_PER_YIELD === 0) yield bytes.length;
     }
-    this.#lastOf.set(record.writer, record.line);
+    this.#lastLineByWriter.set(record.writer, record.line);
   }
 
   /** Attributes a line that names no writer to the file in the nearest `tail` heading above it. */
-  #withHeading(found: Unwrapped, line: number): Unwrapped {
+  #withHeading(found: UnwrappedLine, line: number): UnwrappedLine {
     if (found.writer !== '' || this.#headings.length === 0) return found;
     return { ...found, writer: this.#headings.findLast((heading) => heading.line < line)?.writer ?? '' };
   }
 
   /** Warns once if a line belongs to another format. Detection looks only at the start of a file, so it can miss such lines. */
   #noteOtherFormat(text: string): void {
-    const format = tellingFormat(text);
+    const format = formatOfSignificantLine(text);
     if (format === undefined || format === this.format?.id) return;
-    this.#troubles.add('mixed', this.record, { format });
-    this.#seeksOtherFormat = false;
+    this.#warnings.add('mixed', this.record, { format });
+    this.#checksForOtherFormat = false;
   }
 
   /** Finishes the file and returns its description. Call this only after all files have been read. */
-  end(): ForeignFile {
+  end(): ImportedFile {
     this.#reader?.end?.();
-    if (this.format?.isServerLog === true && this.step > 0) this.record.dropCutTerm((line) => this.textAt(line));
-    const { file, first, latest: last, told, resolution, beginning } = this.record;
-    if (this.format !== undefined && told === 0 && !this.record.witness.hasSigns)
-      this.#troubles.add('nothingTold', { file, line: this.#lines.firstLine });
-    if (beginning === 'missing') this.#troubles.add('noBeginning', { file, line: this.#lines.firstLine });
+    if (this.format?.isServerLog === true && this.step > 0) this.record.dropTruncatedTerm((line) => this.textAt(line));
+    const { file, first, latest: last, parsedLines, resolution, beginning } = this.record;
+    if (this.format !== undefined && parsedLines === 0 && !this.record.collector.hasEvidence)
+      this.#warnings.add('nothingTold', { file, line: this.#lines.firstLine });
+    if (beginning === 'missing') this.#warnings.add('noBeginning', { file, line: this.#lines.firstLine });
     return {
       ...this.#lines,
-      isOpen: this.#lines.isOpen && !/[}\]]\s*$/.test(this.#raw(lastLineOf(this.#lines)).slice(-10)),
+      isOpen: this.#lines.isOpen && !/[}\]]\s*$/.test(this.#rawLine(lastLineNumber(this.#lines)).slice(-10)),
       name: this.#source.name,
       format: this.format?.id ?? null,
       isServerLog: this.format?.isServerLog === true,
       beginning,
-      told,
-      clock: first === null ? null : clockOf(first),
+      told: parsedLines,
+      clock: first === null ? null : clockKindOf(first),
       resolution: first === null ? 0 : resolution,
       first,
       last,
@@ -165,14 +166,14 @@ export class LogFile {
   }
 
   /** Returns whether both files have exactly the same bytes. */
-  isCopy(other: LogFile | undefined): boolean {
+  isCopyOf(other: LogFileReader | undefined): boolean {
     const [own, theirs] = [this.#source.bytes, other === undefined ? undefined : other.#source.bytes];
     return own.length === theirs?.length && own.every((byte, i) => byte === theirs[i]);
   }
 
   /** Returns a line as the program logged it, without any wrapper. */
   textAt(line: number): string {
-    return this.#layout?.unwrap(this.#whole(line)).text ?? '';
+    return this.#layout?.unwrap(this.#joinedLine(line)).text ?? '';
   }
 
   /**
@@ -180,22 +181,22 @@ export class LogFile {
    * @param last the last event of the process
    * @param start the line at which the next process starts, or null if none does
    */
-  endOfLife(last: ForeignEvent, start: number | null): Life['until'] {
+  endOfLifetime(last: ImportedEvent, start: number | null): ProcessLifetime['until'] {
     const { step, format } = this;
     const layout = this.#layout;
     const { file } = last;
     const lastEvent = { file, line: last.line, time: last.time };
     if (layout === undefined || format === undefined) return lastEvent;
-    const own = this.#withHeading(layout.unwrap(this.#whole(last.line)), last.line);
-    const unwrapped = (line: number): Unwrapped => this.#withHeading(layout.unwrap(this.#raw(line)), line);
+    const own = this.#withHeading(layout.unwrap(this.#joinedLine(last.line)), last.line);
+    const unwrapped = (line: number): UnwrappedLine => this.#withHeading(layout.unwrap(this.#rawLine(line)), line);
     // If the program writes timestamps, a line without one comes from systemd or the shell.
     const hasOwnTimes = format.stampOf(own.text) !== null;
-    const reach = LOOKED_AT * Math.min(10, this.#lastOf.size);
+    const reach = SEARCHED_LINES * Math.min(10, this.#lastLineByWriter.size);
     const linesUpTo = (line: number): number => Math.min(reach, (line - last.line) * step);
-    let end = start === null ? (this.#lastOf.get(own.writer) ?? last.line) : start - step;
-    for (let back = start === null || format.boots === undefined ? 0 : linesUpTo(end); back > 0; back -= 1) {
+    let end = start === null ? (this.#lastLineByWriter.get(own.writer) ?? last.line) : start - step;
+    for (let back = start === null || format.startupPattern === undefined ? 0 : linesUpTo(end); back > 0; back -= 1) {
       const { text, writer } = unwrapped(end - (back - 1) * step);
-      if (writer !== own.writer || format.boots?.test(text) !== true) continue;
+      if (writer !== own.writer || format.startupPattern?.test(text) !== true) continue;
       end -= back * step;
       break;
     }
@@ -208,17 +209,17 @@ export class LogFile {
     return lastEvent;
   }
 
-  #raw(line: number): string {
-    return textOf(this.#lines, this.#source.bytes, line, this.#decode);
+  #rawLine(line: number): string {
+    return lineText(this.#lines, this.#source.bytes, line, this.#decode);
   }
 
   /** Returns a line joined with the continuation lines that a terminal or mail program wrapped it into. */
-  #whole(line: number): string {
-    let whole = this.#raw(line);
-    if (this.#layout?.hasBrokenLines !== true) return whole;
+  #joinedLine(line: number): string {
+    let whole = this.#rawLine(line);
+    if (this.#layout?.isHardWrapped !== true) return whole;
     for (let [above, at] = [whole, line + 1]; ; at += 1) {
-      const below = this.#raw(at);
-      const joint = this.#layout.joint(above, below);
+      const below = this.#rawLine(at);
+      const joint = this.#layout.joiner(above, below);
       if (joint === null) return whole;
       whole += joint + below;
       above = below;
@@ -228,16 +229,16 @@ export class LogFile {
   #chooseFormat(): LineFormat | undefined {
     const { name, bytes, format, expression, firstLine } = this.#source;
     const place = { file: this.record.file, line: firstLine ?? 1 };
-    const archive = archiveKind(bytes);
-    if (archive !== null) return void this.#troubles.add('archive', place, { archive });
-    if (bytes.length === 0) return void this.#troubles.add(firstLine === undefined ? 'empty' : 'outside', place);
+    const archive = detectArchiveKind(bytes);
+    if (archive !== null) return void this.#warnings.add('archive', place, { archive });
+    if (bytes.length === 0) return void this.#warnings.add(firstLine === undefined ? 'empty' : 'outside', place);
     if (expression !== undefined) return expression.format(name);
-    const recognised = format === undefined ? recognise(bytes, this.#decode) : { format, also: null };
-    if (recognised === null) return void this.#troubles.add('unknownFormat', place);
-    const { also } = recognised;
-    this.#seeksOtherFormat = also === null;
-    if (also !== null) this.#troubles.add('mixed', { ...place, line: also.line }, { format: also.format });
-    return formats.find(({ id }) => id === recognised.format);
+    const detected = format === undefined ? detectFormat(bytes, this.#decode) : { format, also: null };
+    if (detected === null) return void this.#warnings.add('unknownFormat', place);
+    const { also } = detected;
+    this.#checksForOtherFormat = also === null;
+    if (also !== null) this.#warnings.add('mixed', { ...place, line: also.line }, { format: also.format });
+    return logFormats.find(({ id }) => id === detected.format);
   }
 }
 
@@ -246,7 +247,7 @@ export class LogFile {
  * `logs/n1.log.2` and `logs/n1-2024-05-02T09-00-00.000.log` all have the path `logs/n1`. The second has age 2, and the others
  * have age 0.
  */
-export function rotationOf(name: string): { readonly path: string; readonly age: number } {
+export function parseRotatedName(name: string): { readonly path: string; readonly age: number } {
   const plain = name.replace(/\.gz$| \(records\)$/, '');
   const [, current = plain, age = '0'] = /^(.*[a-z])(?:\.(\d{1,3})|[.-]\d{4}-?\d\d-?\d\d[\d:.T-]*)$/i.exec(plain) ?? [];
   return { path: current.replace(/(?:-\d{4}-\d\d-\d\dT[\d.-]+|-\d{19})?\.[a-z]\w*$/i, ''), age: Number(age) };

@@ -21,12 +21,12 @@
 // Only the order changes: timestamps are never corrected. If streams wait for each other in a cycle, some line must be wrong, and
 // the receive that closes the cycle is emitted before its send.
 
-import type { ForeignEvent, Lane, LaneSpan, Life } from './foreignTrace.ts';
-import { KnownNode } from './known.ts';
-import type { ForeignEventDraft, KeptLetter } from './recorder.ts';
+import type { ImportedEvent, NodeLane, LaneSpan, ProcessLifetime } from './foreignTrace.ts';
+import { NodeStateTracker } from './known.ts';
+import type { ImportedEventDraft, KeyedMessageEndpoint } from './recorder.ts';
 
 /** A sequence of events whose order is known to be correct, and which merging never reorders. */
-export type Strand = readonly ForeignEventDraft[];
+export type EventStream = readonly ImportedEventDraft[];
 
 /**
  * Combines one node's events into a single stream in the order in which the node logged them. The events may be spread over
@@ -36,40 +36,40 @@ export type Strand = readonly ForeignEventDraft[];
  * @param ageOf returns a file's rotation number; higher is older
  * @param onDuplicate is called for each event that is dropped as a duplicate
  */
-export function strandOf(
-  events: Strand,
-  textOf: (event: ForeignEventDraft) => string,
+export function buildNodeStream(
+  events: EventStream,
+  textOf: (event: ImportedEventDraft) => string,
   ageOf: (file: number) => number,
-  repeated: (event: ForeignEventDraft) => void,
-): Strand {
-  const runs = cutWhere(events, (above, event) => above.file !== event.file || (event.time ?? 0) < (above.time ?? 0));
+  onDuplicate: (event: ImportedEventDraft) => void,
+): EventStream {
+  const runs = splitWhere(events, (previous, event) => previous.file !== event.file || (event.time ?? 0) < (previous.time ?? 0));
   if (runs.length < 2) return events;
-  const copies = copiesIn(runs, textOf);
-  for (const event of events) if (copies.has(event)) repeated(event);
-  const files = cutWhere(
-    events.filter((event) => !copies.has(event)),
-    (above, event) => above.file !== event.file,
+  const duplicates = findDuplicates(runs, textOf);
+  for (const event of events) if (duplicates.has(event)) onDuplicate(event);
+  const files = splitWhere(
+    events.filter((event) => !duplicates.has(event)),
+    (previous, event) => previous.file !== event.file,
   );
-  const ranked = files.map((strand) => ({
-    strand,
-    first: strand[0]?.time ?? 0,
-    last: strand.at(-1)?.time ?? 0,
-    age: ageOf(strand[0]?.file ?? 0),
-    term: strand.find(({ says }) => typeof says.term === 'number')?.says.term ?? 0,
+  const ranked = files.map((stream) => ({
+    strand: stream,
+    first: stream[0]?.time ?? 0,
+    last: stream.at(-1)?.time ?? 0,
+    age: ageOf(stream[0]?.file ?? 0),
+    term: stream.find(({ says }) => typeof says.term === 'number')?.says.term ?? 0,
   }));
   ranked.sort((a, b) => a.first - b.first || a.last - b.last || b.age - a.age || a.term - b.term);
-  return byTime(
+  return sortByTime(
     ranked.map(({ strand }) => strand),
     () => 0,
   ).map(({ event }) => event);
 }
 
 /** Splits `events` into runs, starting a new run wherever `isCut` is true for two neighbours. */
-function cutWhere(events: Strand, isCut: (above: ForeignEventDraft, event: ForeignEventDraft) => boolean): Strand[] {
-  const runs: ForeignEventDraft[][] = [];
+function splitWhere(events: EventStream, isCut: (previous: ImportedEventDraft, event: ImportedEventDraft) => boolean): EventStream[] {
+  const runs: ImportedEventDraft[][] = [];
   events.forEach((event, i) => {
-    const above = events[i - 1];
-    if (above === undefined || isCut(above, event)) runs.push([event]);
+    const previous = events[i - 1];
+    if (previous === undefined || isCut(previous, event)) runs.push([event]);
     else runs.at(-1)?.push(event);
   });
   return runs;
@@ -79,12 +79,12 @@ function cutWhere(events: Strand, isCut: (above: ForeignEventDraft, event: Forei
  * Returns the events that duplicate a line of another run, that is, have the same time and text. A node can really log the same
  * line twice within a second, so a line is kept as many times as any single run has it. The longest run loses no events.
  */
-function copiesIn(runs: readonly Strand[], textOf: (event: ForeignEventDraft) => string): ReadonlySet<ForeignEventDraft> {
+function findDuplicates(runs: readonly EventStream[], textOf: (event: ImportedEventDraft) => string): ReadonlySet<ImportedEventDraft> {
   // Compare the text only of lines whose time occurs in several runs, because fetching the text means decoding the line again.
-  const onlyRun = new Map<number | null, Strand | null>();
+  const onlyRun = new Map<number | null, EventStream | null>();
   for (const run of runs) for (const { time } of run) onlyRun.set(time, onlyRun.has(time) && onlyRun.get(time) !== run ? null : run);
-  const copies = new Set<ForeignEventDraft>();
-  const kept = new Map<string, number>();
+  const duplicates = new Set<ImportedEventDraft>();
+  const keptCounts = new Map<string, number>();
   for (const run of runs.toSorted((a, b) => b.length - a.length)) {
     const seen = new Map<string, number>();
     for (const event of run) {
@@ -92,16 +92,16 @@ function copiesIn(runs: readonly Strand[], textOf: (event: ForeignEventDraft) =>
       const key = `${event.time} ${textOf(event)}`;
       const count = (seen.get(key) ?? 0) + 1;
       seen.set(key, count);
-      if (count > (kept.get(key) ?? 0)) kept.set(key, count);
-      else copies.add(event);
+      if (count > (keptCounts.get(key) ?? 0)) keptCounts.set(key, count);
+      else duplicates.add(event);
     }
   }
-  return copies;
+  return duplicates;
 }
 
 interface PlacedEvent {
-  readonly event: ForeignEventDraft;
-  readonly strand: number;
+  readonly event: ImportedEventDraft;
+  readonly stream: number;
   readonly at: number;
   readonly time: number;
 }
@@ -110,13 +110,13 @@ interface PlacedEvent {
  * Sorts the events of all streams by time. Each event counts with the highest time so far in its stream, so a clock that steps
  * backwards can't move a line in front of earlier lines.
  */
-function byTime(strands: readonly Strand[], tie: (a: ForeignEventDraft, b: ForeignEventDraft) => number): PlacedEvent[] {
+function sortByTime(streams: readonly EventStream[], tie: (a: ImportedEventDraft, b: ImportedEventDraft) => number): PlacedEvent[] {
   const placed: PlacedEvent[] = [];
-  strands.forEach((events, strand) => {
+  streams.forEach((events, stream) => {
     let time = -Number.MAX_VALUE;
     events.forEach((event, at) => {
       time = Math.max(time, event.time ?? time);
-      placed.push({ event, strand, at, time });
+      placed.push({ event, stream, at, time });
     });
   });
   return placed.sort((a, b) => a.time - b.time || tie(a.event, b.event));
@@ -127,36 +127,36 @@ function byTime(strands: readonly Strand[], tie: (a: ForeignEventDraft, b: Forei
  * @param messageOf the result of `pairMessageEndpoints`
  * @param tie orders events that have equal times
  */
-export function mergeEvents(
-  strands: readonly Strand[],
+export function mergeStreams(
+  streams: readonly EventStream[],
   messageOf: Int32Array,
-  tie: (a: ForeignEventDraft, b: ForeignEventDraft) => number,
-): ForeignEventDraft[] {
-  if (strands.length < 2) return [...(strands[0] ?? [])];
-  const placed = byTime(strands, tie);
+  tie: (a: ImportedEventDraft, b: ImportedEventDraft) => number,
+): ImportedEventDraft[] {
+  if (streams.length < 2) return [...(streams[0] ?? [])];
+  const placed = sortByTime(streams, tie);
   const sendings = new Map<number, PlacedEvent>();
-  for (const each of placed) for (const letter of each.event.sends) sendings.set(letter, each);
-  const merged: ForeignEventDraft[] = [];
-  const next = new Int32Array(strands.length);
-  const isWaiting = new Uint8Array(strands.length);
-  const isDone = ({ strand, at }: PlacedEvent): boolean => at < (next[strand] ?? 0);
-  const wanted: PlacedEvent[] = [];
+  for (const each of placed) for (const endpoint of each.event.sends) sendings.set(endpoint, each);
+  const merged: ImportedEventDraft[] = [];
+  const next = new Int32Array(streams.length);
+  const isWaiting = new Uint8Array(streams.length);
+  const isDone = ({ stream, at }: PlacedEvent): boolean => at < (next[stream] ?? 0);
+  const pending: PlacedEvent[] = [];
   for (const each of placed) {
-    wanted.push(each);
-    for (let goal = wanted.at(-1); goal !== undefined; goal = wanted.at(-1)) {
-      const { strand } = goal;
-      const event = isDone(goal) ? undefined : strands[strand]?.[next[strand] ?? 0];
-      isWaiting[strand] = event === undefined ? 0 : 1;
+    pending.push(each);
+    for (let goal = pending.at(-1); goal !== undefined; goal = pending.at(-1)) {
+      const { stream } = goal;
+      const event = isDone(goal) ? undefined : streams[stream]?.[next[stream] ?? 0];
+      isWaiting[stream] = event === undefined ? 0 : 1;
       if (event === undefined) {
-        wanted.pop();
+        pending.pop();
         continue;
       }
       const sending = event.receives === null ? undefined : sendings.get(messageOf[event.receives] ?? -1);
       // Emit the send first, unless its stream is already waiting. That would be a cycle, which only a wrong line can cause.
-      if (sending !== undefined && !isDone(sending) && isWaiting[sending.strand] === 0) wanted.push(sending);
+      if (sending !== undefined && !isDone(sending) && isWaiting[sending.stream] === 0) pending.push(sending);
       else {
         merged.push(event);
-        next[strand] = (next[strand] ?? 0) + 1;
+        next[stream] = (next[stream] ?? 0) + 1;
       }
     }
   }
@@ -167,30 +167,30 @@ export function mergeEvents(
  * Matches each receive with its send. Endpoints with equal keys are paired in order, the oldest first. Returns an array that maps
  * each endpoint's index to the endpoint that represents its message: the matching send if there is one, else the endpoint itself.
  */
-export function pairLetters(strands: readonly Strand[], letters: readonly KeptLetter[]): Int32Array {
-  const messageOf = new Int32Array(letters.length).map((_, i) => i);
-  const strandAt = new Int32Array(letters.length);
-  const alike = new Map<string, { readonly sent: number[]; readonly arrived: number[] }>();
-  const add = (letter: number, strand: number, end: 'sent' | 'arrived'): void => {
-    const key = letters[letter]?.key ?? '';
-    let ends = alike.get(key);
-    if (ends === undefined) alike.set(key, (ends = { sent: [], arrived: [] }));
-    ends[end].push(letter);
-    strandAt[letter] = strand;
+export function pairMessageEndpoints(streams: readonly EventStream[], endpoints: readonly KeyedMessageEndpoint[]): Int32Array {
+  const messageOf = new Int32Array(endpoints.length).map((_, i) => i);
+  const streamAt = new Int32Array(endpoints.length);
+  const byKey = new Map<string, { readonly sent: number[]; readonly arrived: number[] }>();
+  const add = (endpoint: number, stream: number, end: 'sent' | 'arrived'): void => {
+    const key = endpoints[endpoint]?.key ?? '';
+    let ends = byKey.get(key);
+    if (ends === undefined) byKey.set(key, (ends = { sent: [], arrived: [] }));
+    ends[end].push(endpoint);
+    streamAt[endpoint] = stream;
   };
-  strands.forEach((events, strand) => {
+  streams.forEach((events, stream) => {
     for (const { sends, receives } of events) {
-      for (const letter of sends) add(letter, strand, 'sent');
-      if (receives !== null) add(receives, strand, 'arrived');
+      for (const endpoint of sends) add(endpoint, stream, 'sent');
+      if (receives !== null) add(receives, stream, 'arrived');
     }
   });
-  for (const { sent, arrived } of alike.values()) {
-    if (letters[sent[0] ?? arrived[0] ?? 0]?.isVague === true && (sent.length !== 1 || arrived.length !== 1)) continue;
+  for (const { sent, arrived } of byKey.values()) {
+    if (endpoints[sent[0] ?? arrived[0] ?? 0]?.isAmbiguous === true && (sent.length !== 1 || arrived.length !== 1)) continue;
     let next = 0;
     for (const arrival of arrived) {
       const first = sent[next];
       // A send that is logged later in the same stream can't have caused this receive.
-      if (first !== undefined && (strandAt[first] !== strandAt[arrival] || first < arrival)) next += 1;
+      if (first !== undefined && (streamAt[first] !== streamAt[arrival] || first < arrival)) next += 1;
       // Surplus receives share the last send, since a network may deliver a message twice.
       const sending = sent[next - 1];
       if (sending !== undefined) messageOf[arrival] = sending;
@@ -201,12 +201,12 @@ export function pairLetters(strands: readonly Strand[], letters: readonly KeptLe
 
 /** The working state of a lane while `buildLanes` divides it into process lifetimes, and those into spans of one role and term. */
 interface OpenLane {
-  readonly node: KnownNode;
+  readonly node: NodeStateTracker;
   readonly spans: LaneSpan[];
-  readonly lives: Life[];
+  readonly lives: ProcessLifetime[];
   life: number | null;
   span: { readonly from: number; readonly role: LaneSpan['role']; readonly term: LaneSpan['term'] } | null;
-  last: ForeignEvent | null;
+  last: ImportedEvent | null;
 }
 
 /**
@@ -215,24 +215,24 @@ interface OpenLane {
  * @param endOf returns the last line that a process logged after its event `last`, and before the next process started at line
  * `start` (null if none did)
  */
-export function makeLanes(
-  named: readonly Omit<Lane, 'spans' | 'lives'>[],
-  events: readonly ForeignEvent[],
-  endOf: (last: ForeignEvent, start: number | null) => Life['until'],
-): Lane[] {
-  const lanes = named.map((): OpenLane => ({ node: new KnownNode(), spans: [], lives: [], life: null, span: null, last: null }));
+export function buildLanes(
+  named: readonly Omit<NodeLane, 'spans' | 'lives'>[],
+  events: readonly ImportedEvent[],
+  endOf: (last: ImportedEvent, start: number | null) => ProcessLifetime['until'],
+): NodeLane[] {
+  const lanes = named.map((): OpenLane => ({ node: new NodeStateTracker(), spans: [], lives: [], life: null, span: null, last: null }));
   events.forEach((event, i) => {
     const lane = lanes[event.lane];
     if (lane === undefined) return;
     if (event.kind === 'start' && lane.last !== null) {
       const isSameFile = lane.last.file === event.file;
-      endLife(lane, 'restart', endOf(lane.last, isSameFile ? event.line : null));
+      endLifetime(lane, 'restart', endOf(lane.last, isSameFile ? event.line : null));
     }
     lane.node.add(event);
     lane.last = event;
     if (event.kind === 'stop') {
       endSpan(lane, i);
-      endLife(lane, 'stop', { file: event.file, line: event.line, time: event.time });
+      endLifetime(lane, 'stop', { file: event.file, line: event.line, time: event.time });
       return;
     }
     lane.life ??= i;
@@ -241,7 +241,7 @@ export function makeLanes(
     endSpan(lane, i);
     lane.span = { from: i, role, term };
   });
-  for (const lane of lanes) if (lane.last !== null) endLife(lane, 'file', endOf(lane.last, null));
+  for (const lane of lanes) if (lane.last !== null) endLifetime(lane, 'file', endOf(lane.last, null));
   return named.map((name, i) => ({ ...name, spans: lanes[i]?.spans ?? [], lives: lanes[i]?.lives ?? [] }));
 }
 
@@ -250,7 +250,7 @@ function endSpan(lane: OpenLane, to: number | null): void {
   lane.span = null;
 }
 
-function endLife(lane: OpenLane, end: Life['end'], until: Life['until']): void {
+function endLifetime(lane: OpenLane, end: ProcessLifetime['end'], until: ProcessLifetime['until']): void {
   endSpan(lane, null);
   if (lane.life !== null) lane.lives.push({ from: lane.life, until, end });
   lane.life = null;

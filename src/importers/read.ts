@@ -3,22 +3,22 @@
 
 import type { Pieces } from '../base/pieces.ts';
 import type { NodeId, Term } from '../raft/types.ts';
-import type { ForeignEvent, ForeignFile, ForeignMessage, ForeignTrace, Lane, Life } from './foreignTrace.ts';
-import { KnownNode } from './known.ts';
-import type { Decode } from './lines.ts';
-import { type ForeignSource, LogFile, rotationOf } from './logFile.ts';
-import { makeLanes, mergeEvents, pairLetters, type Strand, strandOf } from './merge.ts';
-import { type ForeignEventDraft, Gathered, type KeptLetter, Recorder } from './recorder.ts';
-import type { LogMs } from './stamps.ts';
-import { shareZones } from './timeZones.ts';
-import { Troubles } from './trouble.ts';
-import { explainLeaders } from './why/explainLeaders.ts';
+import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedTrace, NodeLane, ProcessLifetime } from './foreignTrace.ts';
+import { NodeStateTracker } from './known.ts';
+import type { DecodeBytes } from './lines.ts';
+import { type LogSource, LogFileReader, parseRotatedName } from './logFile.ts';
+import { buildLanes, mergeStreams, pairMessageEndpoints, type EventStream, buildNodeStream } from './merge.ts';
+import { type ImportedEventDraft, SharedImportState, type KeyedMessageEndpoint, LogRecorder } from './recorder.ts';
+import type { LogTimeMs } from './stamps.ts';
+import { shareTimeZones } from './timeZones.ts';
+import { WarningCollector } from './trouble.ts';
+import { explainLeaderChanges } from './why/explainLeaders.ts';
 
 /**
  * The progress of an import: `bytes` of the `of` bytes in file number `file` have been read. After the last file, while the
  * results are being merged, `file` equals the number of files.
  */
-export interface ReadProgress {
+export interface ImportProgress {
   readonly file: number;
   readonly bytes: number;
   readonly of: number;
@@ -30,85 +30,90 @@ export interface ReadProgress {
  * Parses log files into one trace, and yields its progress on the way. Never throws: input that can't be read is skipped, with a
  * warning in the trace's `troubles`.
  */
-export function* readForeign(sources: readonly ForeignSource[], decode: Decode): Pieces<ReadProgress, ForeignTrace> {
-  const troubles = new Troubles();
-  const gathered = new Gathered();
+export function* importLogs(sources: readonly LogSource[], decode: DecodeBytes): Pieces<ImportProgress, ImportedTrace> {
+  const warnings = new WarningCollector();
+  const shared = new SharedImportState();
   const logs = sources.map((source, file) => {
     // Files with the same name come from different folders, so they get distinct paths.
-    const namesakes = sources.slice(0, file).filter(({ name }) => name === source.name).length;
-    const path = rotationOf(source.name).path + (namesakes > 0 ? ` (${namesakes + 1})` : '');
-    return new LogFile(source, new Recorder(file, path, gathered, troubles), troubles, decode);
+    const sameNameCount = sources.slice(0, file).filter(({ name }) => name === source.name).length;
+    const path = parseRotatedName(source.name).path + (sameNameCount > 0 ? ` (${sameNameCount + 1})` : '');
+    return new LogFileReader(source, new LogRecorder(file, path, shared, warnings), warnings, decode);
   });
-  shareZones(logs.flatMap(({ zoned }) => zoned ?? []));
+  shareTimeZones(logs.flatMap(({ timeZoneInfo }) => timeZoneInfo ?? []));
   for (const [file, log] of logs.entries())
     for (const bytes of log.read()) yield { file, bytes, of: sources[file]?.bytes.length ?? 0, line: log.record.line };
   const files = logs.map((log) => log.end());
-  if (new Set(files.flatMap(({ clock }) => clock ?? [])).size > 1) troubles.add('clocksUnlike', { file: 0, line: 1 });
-  const done: ReadProgress = { file: files.length, bytes: 0, of: 0, line: 0 };
+  if (new Set(files.flatMap(({ clock }) => clock ?? [])).size > 1) warnings.add('clocksUnlike', { file: 0, line: 1 });
+  const done: ImportProgress = { file: files.length, bytes: 0, of: 0, line: 0 };
   yield done;
-  const strands = strandsOf(logs, files, troubles);
-  const messageOf = pairLetters(strands, gathered.letters);
+  const streams = buildStreams(logs, files, warnings);
+  const messageOf = pairMessageEndpoints(streams, shared.endpoints);
   yield done;
-  const merged = mergeEvents(strands, messageOf, (a, b) => a.file - b.file || (a.line - b.line) * (logs[a.file]?.step ?? 1));
+  const merged = mergeStreams(streams, messageOf, (a, b) => a.file - b.file || (a.line - b.line) * (logs[a.file]?.step ?? 1));
   const clusters = splitClusters(
-    gathered,
+    shared,
     merged.filter(({ file }) => files[file]?.isServerLog === true),
   );
-  for (let i = 1; i < clusters; i += 1) troubles.add('otherCluster', gathered.clusters.at(-i) ?? done);
+  for (let i = 1; i < clusters; i += 1) warnings.add('otherCluster', shared.clusters.at(-i) ?? done);
   yield done;
-  const messages = numberMessages(merged, gathered.letters, messageOf);
-  compareClocks(messages, merged, files, troubles);
-  const endOf = (last: ForeignEvent, start: number | null): Life['until'] => logs[last.file]?.endOfLife(last, start) ?? last;
+  const messages = numberMessages(merged, shared.endpoints, messageOf);
+  warnOfClockSkew(messages, merged, files, warnings);
+  const endOf = (last: ImportedEvent, start: number | null): ProcessLifetime['until'] =>
+    logs[last.file]?.endOfLifetime(last, start) ?? last;
   const trace = {
     files,
-    clusters: gathered.clusters,
-    lanes: makeLanes(labelled(gathered, merged, logs), merged, endOf),
+    clusters: shared.clusters,
+    lanes: buildLanes(labelLanes(shared, merged, logs), merged, endOf),
     events: merged,
     messages,
-    operations: gathered.operations.toSorted(
+    operations: shared.operations.toSorted(
       (a, b) => a.asked.file - b.asked.file || a.asked.line - b.asked.line || (a.asked.nth ?? 0) - (b.asked.nth ?? 0),
     ),
-    troubles: troubles.all,
-    stateFindings: gathered.stateFindings,
+    troubles: warnings.all,
+    stateFindings: shared.stateFindings,
   };
   yield done;
   const records = logs.map(({ record }) => record);
-  return { ...trace, why: explainLeaders(trace, records) };
+  return { ...trace, why: explainLeaderChanges(trace, records) };
 }
 
 /**
  * Divides the events into streams for merging. A file that a single process wrote, such as a test's output, is one stream. Lines
  * from several processes are split by node, because the tool that collected them may have interleaved them in any order.
  */
-function strandsOf(logs: readonly LogFile[], files: readonly ForeignFile[], troubles: Troubles): Strand[] {
-  const strands: Strand[] = [];
-  const ofNodes = new Map<number, ForeignEventDraft[]>();
+function buildStreams(logs: readonly LogFileReader[], files: readonly ImportedFile[], warnings: WarningCollector): EventStream[] {
+  const streams: EventStream[] = [];
+  const ofNodes = new Map<number, ImportedEventDraft[]>();
   for (const { format, record } of logs) {
     const lanes = groupBy(record.events, ({ lane }) => lane);
-    const isByNode = format?.isServerLog === true || record.lanesOf.size > 1 || (logs.length > 1 && lanes.size === 1);
+    const isByNode = format?.isServerLog === true || record.lanesByWriter.size > 1 || (logs.length > 1 && lanes.size === 1);
     if (isByNode) for (const [lane, events] of lanes) ofNodes.set(lane, ofNodes.get(lane)?.concat(events) ?? events);
     else if (lanes.size === 0) continue;
-    else if (logs.slice(0, record.file).some((other) => other.isCopy(logs[record.file])))
-      for (const event of record.events) troubles.add('repeated', event);
-    else strands.push(record.events);
+    else if (logs.slice(0, record.file).some((other) => other.isCopyOf(logs[record.file])))
+      for (const event of record.events) warnings.add('repeated', event);
+    else streams.push(record.events);
   }
-  const textOf = ({ file, line }: ForeignEventDraft): string => logs[file]?.textAt(line) ?? '';
-  const ageOf = (file: number): number => rotationOf(files[file]?.name ?? '').age;
-  for (const events of ofNodes.values()) strands.push(strandOf(events, textOf, ageOf, (event) => troubles.add('repeated', event)));
-  return strands;
+  const textOf = ({ file, line }: ImportedEventDraft): string => logs[file]?.textAt(line) ?? '';
+  const ageOf = (file: number): number => parseRotatedName(files[file]?.name ?? '').age;
+  for (const events of ofNodes.values()) streams.push(buildNodeStream(events, textOf, ageOf, (event) => warnings.add('repeated', event)));
+  return streams;
 }
 
 /** Builds the list of messages in the order of their first mention, and replaces the endpoint indexes in `events` with message indexes. */
-function numberMessages(events: ForeignEventDraft[], letters: readonly KeptLetter[], messageOf: Int32Array): ForeignMessage[] {
-  const messages: { -readonly [K in keyof ForeignMessage]: ForeignMessage[K] }[] = [];
-  const numbers = new Int32Array(letters.length).fill(-1);
-  const number = (letter: number): number => {
-    const own = messageOf[letter] ?? letter;
+function numberMessages(
+  events: ImportedEventDraft[],
+  endpoints: readonly KeyedMessageEndpoint[],
+  messageOf: Int32Array,
+): ImportedMessage[] {
+  const messages: { -readonly [K in keyof ImportedMessage]: ImportedMessage[K] }[] = [];
+  const numbers = new Int32Array(endpoints.length).fill(-1);
+  const number = (endpoint: number): number => {
+    const own = messageOf[endpoint] ?? endpoint;
     const known = numbers[own] ?? -1;
     if (known >= 0) return known;
-    const { type, from, to, term, granted = null, hasSend = false } = letters[own] as KeptLetter;
+    const { type, from, to, term, granted = null, isSendLogged = false } = endpoints[own] as KeyedMessageEndpoint;
     numbers[own] = messages.length;
-    return messages.push({ type, from, to, term, granted, sent: null, received: null, isTraced: hasSend }) - 1;
+    return messages.push({ type, from, to, term, granted, sent: null, received: null, isTraced: isSendLogged }) - 1;
   };
   events.forEach((event, i) => {
     if (event.sends.length > 0) event.sends = event.sends.map(number);
@@ -121,18 +126,18 @@ function numberMessages(events: ForeignEventDraft[], letters: readonly KeptLette
 }
 
 /** Warns if a message was received before it was sent, by more than the precision of the timestamps can explain. */
-function compareClocks(
-  messages: readonly ForeignMessage[],
-  events: readonly ForeignEvent[],
-  files: readonly ForeignFile[],
-  troubles: Troubles,
+function warnOfClockSkew(
+  messages: readonly ImportedMessage[],
+  events: readonly ImportedEvent[],
+  files: readonly ImportedFile[],
+  warnings: WarningCollector,
 ): void {
   for (const { sent, received } of messages) {
     if (sent === null || received === null) continue;
     const [from, to] = [events[sent], events[received]];
     if (from === undefined || to === undefined || from.time === null || to.time === null || from.file === to.file) continue;
     const apart = Math.max(files[from.file]?.resolution ?? 0, files[to.file]?.resolution ?? 0);
-    if (from.time - to.time > apart) troubles.add('clocksDiffer', to, { ms: from.time - to.time });
+    if (from.time - to.time > apart) warnings.add('clocksDiffer', to, { ms: from.time - to.time });
   }
 }
 
@@ -140,12 +145,16 @@ function compareClocks(
  * Chooses each lane's label: the writer in front of its lines, else the name of its file, else that of an enclosing folder. A
  * name is used only if no other node has it.
  */
-function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs: readonly LogFile[]): Omit<Lane, 'spans' | 'lives'>[] {
-  const { lanes } = gathered;
+function labelLanes(
+  shared: SharedImportState,
+  events: readonly ImportedEventDraft[],
+  logs: readonly LogFileReader[],
+): Omit<NodeLane, 'spans' | 'lives'>[] {
+  const { lanes } = shared;
   const filesOf = lanes.map(() => new Set<number>());
   for (const { file, lane } of events) filesOf[lane]?.add(file);
   const writersOf = lanes.map(() => new Set<string>());
-  for (const { record } of logs) for (const [writer, own] of record.lanesOf) for (const lane of own) writersOf[lane]?.add(writer);
+  for (const { record } of logs) for (const [writer, own] of record.lanesByWriter) for (const lane of own) writersOf[lane]?.add(writer);
   const isSeveral = new Set(logs.map(({ record }) => record.path)).size > 1;
   const partOfPath = (at: number): Set<string>[] =>
     filesOf.map(
@@ -164,14 +173,14 @@ function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs
   const labels = lanes.map((): string | undefined => undefined);
   const taken = new Set<string>();
   for (const namesOf of [writersOf, ...[-1, -2, -3, -4].map(partOfPath)]) {
-    const bearers = groupBy(
+    const usesByName = groupBy(
       namesOf.flatMap((names) => [...names]),
       (name) => name,
     );
     namesOf.forEach((names, lane) => {
       const [name, other] = [...names].filter((each) => each !== '');
-      const isItsOwn = name !== undefined && other === undefined && bearers.get(name)?.length === 1 && !taken.has(name);
-      if (!isItsOwn || labels[lane] !== undefined) return;
+      const isUnique = name !== undefined && other === undefined && usesByName.get(name)?.length === 1 && !taken.has(name);
+      if (!isUnique || labels[lane] !== undefined) return;
       labels[lane] = name;
       taken.add(name);
     });
@@ -182,7 +191,7 @@ function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs
     cluster,
     node,
     label: labels[i] ?? node,
-    isOnlyFile: gathered.about(node).isOnlyFile === true,
+    isOnlyFile: shared.nodeInfo(node).isOnlyFile === true,
   }));
 }
 
@@ -190,9 +199,9 @@ function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs
 // same hosts.
 
 /** A group of nodes that are connected because their lines mention each other. */
-interface Circle {
+interface NodeGroup {
   /** The first event of each node in the group. */
-  readonly firsts: ForeignEventDraft[];
+  readonly firstEvents: ImportedEventDraft[];
   product: string | undefined;
   clusterId: string | undefined;
   /** True if some line lists the group's members. */
@@ -207,66 +216,69 @@ interface Circle {
  * @param events the events from server logs
  * @returns the number of clusters that the default cluster has become
  */
-function splitClusters(gathered: Gathered, events: readonly ForeignEventDraft[]): number {
-  const only = gathered.clusters.findIndex(({ title }) => title === null);
-  const circles = circlesOf(
-    gathered,
-    events.filter(({ lane }) => gathered.lanes[lane]?.cluster === only),
+function splitClusters(shared: SharedImportState, events: readonly ImportedEventDraft[]): number {
+  const only = shared.clusters.findIndex(({ title }) => title === null);
+  const nodeGroups = findNodeGroups(
+    shared,
+    events.filter(({ lane }) => shared.lanes[lane]?.cluster === only),
   );
-  const sole = circles.find(({ product }) => product !== undefined && product !== 'etcd')?.product;
+  const sole = nodeGroups.find(({ product }) => product !== undefined && product !== 'etcd')?.product;
   // Nodes on one machine each have their own port, so a port identifies a cluster only if several nodes share it.
-  const portOf = (first: ForeignEventDraft | undefined): string => /:\d+$/.exec(gathered.lanes[first?.lane ?? -1]?.node ?? '')?.[0] ?? '';
+  const portOf = (first: ImportedEventDraft | undefined): string => /:\d+$/.exec(shared.lanes[first?.lane ?? -1]?.node ?? '')?.[0] ?? '';
   const ports = [
     ...groupBy(
-      circles.flatMap(({ firsts }) => firsts),
+      nodeGroups.flatMap(({ firstEvents }) => firstEvents),
       portOf,
     ),
   ];
   const isByPort = ports.length > 1 && ports.every(([port, nodes]) => port !== '' && nodes.length > 1);
-  const products = groupBy(circles, ({ product, firsts }) => (product ?? sole ?? 'hashicorp/raft') + (isByPort ? portOf(firsts[0]) : ''));
+  const products = groupBy(
+    nodeGroups,
+    ({ product, firstEvents }) => (product ?? sole ?? 'hashicorp/raft') + (isByPort ? portOf(firstEvents[0]) : ''),
+  );
   const clusters = [...products].flatMap(([product, all]) => {
     const known = all.filter(({ isListed, clusterId }) => isListed || clusterId !== undefined);
     // An etcd member has the same id in every line, so an unlisted node belongs to another cluster. In other products, a node may
     // have two names.
     const isSplit = known.length > 1 || (product === 'etcd' && known[0]?.isListed === true);
-    const parts = isSplit ? [...groupBy(all, (circle) => (known.includes(circle) ? circle : null)).values()] : [all];
+    const parts = isSplit ? [...groupBy(all, (nodeGroup) => (known.includes(nodeGroup) ? nodeGroup : null)).values()] : [all];
     return parts.map((part) => {
-      const firsts = part.flatMap((circle) => circle.firsts);
-      const name = part[0]?.clusterId ?? gathered.lanes[firsts[0]?.lane ?? -1]?.node;
+      const firsts = part.flatMap((nodeGroup) => nodeGroup.firstEvents);
+      const name = part[0]?.clusterId ?? shared.lanes[firsts[0]?.lane ?? -1]?.node;
       return { firsts, title: parts.length > 1 ? `${product} ${name}` : product };
     });
   });
   if (clusters.length < 2) return clusters.length;
   clusters.forEach(({ firsts, title }, i) => {
-    const cluster = i === 0 ? only : gathered.clusters.length;
-    gathered.clusters[cluster] = { title, passed: null, file: firsts[0]?.file ?? 0, line: firsts[0]?.line ?? 1 };
-    for (const { lane } of firsts) gathered.lanes[lane] = { cluster, node: gathered.lanes[lane]?.node ?? '' };
+    const cluster = i === 0 ? only : shared.clusters.length;
+    shared.clusters[cluster] = { title, passed: null, file: firsts[0]?.file ?? 0, line: firsts[0]?.line ?? 1 };
+    for (const { lane } of firsts) shared.lanes[lane] = { cluster, node: shared.lanes[lane]?.node ?? '' };
   });
   return clusters.length;
 }
 
 /** Groups the nodes that mention each other or share a cluster id, using union-find. */
-function circlesOf(gathered: Gathered, events: readonly ForeignEventDraft[]): Circle[] {
-  const above = new Map<string, string>();
-  const top = (name: string): string => {
+function findNodeGroups(shared: SharedImportState, events: readonly ImportedEventDraft[]): NodeGroup[] {
+  const parents = new Map<string, string>();
+  const rootOf = (name: string): string => {
     let found = name;
-    for (let next = above.get(found); next !== undefined; next = above.get(found)) found = next;
-    if (found !== name) above.set(name, found);
+    for (let next = parents.get(found); next !== undefined; next = parents.get(found)) found = next;
+    if (found !== name) parents.set(name, found);
     return found;
   };
   const join = (node: NodeId, other: string | null | undefined): void => {
-    if (typeof other === 'string' && top(node) !== top(other)) above.set(top(other), top(node));
+    if (typeof other === 'string' && rootOf(node) !== rootOf(other)) parents.set(rootOf(other), rootOf(node));
   };
-  const firsts = new Map<NodeId, ForeignEventDraft>();
+  const firsts = new Map<NodeId, ImportedEventDraft>();
   const listed = new Set<NodeId>();
   const lists = new Map<readonly NodeId[], NodeId>();
-  const asked = new Map<NodeId, NodeId>();
+  const lastVoteTarget = new Map<NodeId, NodeId>();
   for (const event of events) {
     const { says, sends, receives } = event;
-    const node = gathered.lanes[event.lane]?.node ?? '';
+    const node = shared.lanes[event.lane]?.node ?? '';
     if (!firsts.has(node)) firsts.set(node, event);
     join(node, says.leader);
-    if (receives !== null) join(node, gathered.letters[receives]?.from);
+    if (receives !== null) join(node, shared.endpoints[receives]?.from);
     // Skip a member list that was already handled for this node, since logs repeat it often.
     const voters = says.voters === undefined || lists.get(says.voters) === node ? [] : says.voters;
     if (voters.length > 0) lists.set(voters, node);
@@ -274,20 +286,20 @@ function circlesOf(gathered: Gathered, events: readonly ForeignEventDraft[]): Ci
       join(node, voter);
       listed.add(node);
     }
-    for (const letter of sends) {
-      const { to = node, type } = gathered.letters[letter] ?? {};
+    for (const endpoint of sends) {
+      const { to = node, type } = shared.endpoints[endpoint] ?? {};
       join(node, to);
       if (type !== 'RequestVote' && type !== 'PreVote') continue;
       // A candidate sends its request to every voter, so requests to several nodes count as a member list.
-      if ((asked.get(node) ?? to) !== to) listed.add(node);
-      asked.set(node, to);
+      if ((lastVoteTarget.get(node) ?? to) !== to) listed.add(node);
+      lastVoteTarget.set(node, to);
     }
   }
-  for (const node of firsts.keys()) join(node, gathered.about(node).clusterId?.concat(' as a whole'));
-  return Array.from(groupBy([...firsts], ([node]) => top(node)).values(), (members) => {
-    const facts = members.map(([node]) => gathered.about(node));
+  for (const node of firsts.keys()) join(node, shared.nodeInfo(node).clusterId?.concat(' as a whole'));
+  return Array.from(groupBy([...firsts], ([node]) => rootOf(node)).values(), (members) => {
+    const facts = members.map(([node]) => shared.nodeInfo(node));
     return {
-      firsts: members.map(([, first]) => first),
+      firstEvents: members.map(([, first]) => first),
       product: facts.find(({ product }) => product !== undefined)?.product,
       clusterId: facts.find(({ clusterId }) => clusterId !== undefined)?.clusterId,
       isListed: members.some(([node]) => listed.has(node)),
@@ -312,11 +324,7 @@ export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K,
  * a server log are proof: a follower names a leader only after hearing from it, and only a leader sends AppendEntries.
  * @param term the term of the event's node after the event
  */
-export function leaderProved(
-  trace: ForeignTrace,
-  event: ForeignEvent,
-  term: Term | null,
-): Pick<LoggedLeadership, 'leader' | 'term'> | null {
+export function leaderProvenBy(trace: ImportedTrace, event: ImportedEvent, term: Term | null): Pick<LeaderTerm, 'leader' | 'term'> | null {
   const { says, lane, receives, file } = event;
   if (says.role === 'leader') return { leader: trace.lanes[lane]?.node ?? '', term };
   if (trace.files[file]?.isServerLog !== true) return null;
@@ -326,27 +334,27 @@ export function leaderProved(
 }
 
 /** One term of one leader, with the times at which the logs show it starting and ending. */
-export interface LoggedLeadership {
+export interface LeaderTerm {
   readonly cluster: number;
   /** Null if the term isn't logged. */
   readonly term: Term | null;
   readonly leader: NodeId;
   /** The time of the first line that shows this leadership. */
-  readonly from: LogMs | null;
+  readonly from: LogTimeMs | null;
   /** The time at which the leader stepped down, its process ended, or a later term got a leader. Null if the logs show no end. */
-  until: LogMs | null;
+  until: LogTimeMs | null;
 }
 
 /** Lists each leader and term that the trace proves, in the order of their first evidence. */
-export function ledTerms(trace: ForeignTrace): readonly LoggedLeadership[] {
-  const nodes = trace.lanes.map(() => ({ known: new KnownNode(), lives: 0, led: undefined as LoggedLeadership | undefined }));
-  const terms = new Map<string, LoggedLeadership>();
-  const open = trace.clusters.map(() => new Map<NodeId, LoggedLeadership>());
+export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
+  const nodes = trace.lanes.map(() => ({ known: new NodeStateTracker(), lives: 0, led: undefined as LeaderTerm | undefined }));
+  const terms = new Map<string, LeaderTerm>();
+  const open = trace.clusters.map(() => new Map<NodeId, LeaderTerm>());
   trace.events.forEach((event, at) => {
     const [lane, node] = [trace.lanes[event.lane], nodes[event.lane]];
     const leading = open[lane?.cluster ?? -1];
     if (lane === undefined || node === undefined || leading === undefined) return;
-    const end = (led: LoggedLeadership | undefined, time: LogMs | null): void => {
+    const end = (led: LeaderTerm | undefined, time: LogTimeMs | null): void => {
       if (led !== undefined && leading.delete(led.leader)) led.until = time;
     };
     const wasLeader = node.known.role === 'leader';
@@ -362,7 +370,7 @@ export function ledTerms(trace: ForeignTrace): readonly LoggedLeadership[] {
       wasLeader ? node.known.role !== 'leader' : event.says.role === 'follower' && (node.known.term ?? Infinity) >= (own?.term ?? 0)
     )
       end(own, event.time);
-    const proved = leaderProved(trace, event, node.known.term);
+    const proved = leaderProvenBy(trace, event, node.known.term);
     if (proved === null || (proved.term === null && wasLeader)) return;
     const key = `${lane.cluster} ${proved.term ?? `at ${at}`} ${proved.leader}`;
     const led = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };

@@ -2,15 +2,22 @@
 // client operations and problems that it finds in a file to that file's `LogRecorder`.
 
 import type { NodeId, Term } from '../raft/types.ts';
-import type { StateFindings } from './checks/traceStates.ts';
-import type { ForeignCluster, ForeignEventKind, ForeignFile, ForeignMessageType, ForeignOperation, ReportedState } from './foreignTrace.ts';
-import type { FormatId, LogMs, Stamp } from './stamps.ts';
-import type { Troubles } from './trouble.ts';
-import { Witness } from './why/witness.ts';
+import type { StateCheckFindings } from './checks/traceStates.ts';
+import type {
+  ImportedCluster,
+  ImportedEventKind,
+  ImportedFile,
+  ImportedMessageType,
+  ImportedOperation,
+  ReportedState,
+} from './foreignTrace.ts';
+import type { LogFormatId, LogTimeMs, Timestamp } from './stamps.ts';
+import type { WarningCollector } from './trouble.ts';
+import { EvidenceCollector } from './why/witness.ts';
 
 /** The send or the receipt of a message, as one log line reports it. `pairMessageEndpoints` later joins the two into a message. */
-export interface Letter {
-  readonly type: ForeignMessageType;
+export interface MessageEndpoint {
+  readonly type: ImportedMessageType;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly term: Term | null;
@@ -21,30 +28,30 @@ export interface Letter {
    */
   readonly key?: string;
   /** True if different messages may share this key. Such endpoints are paired only if the key has exactly one send and one receive. */
-  readonly isVague?: boolean;
+  readonly isAmbiguous?: boolean;
   /** For a receive: true if the format always logs the sending of such a message, so that a missing send is significant. */
-  readonly hasSend?: boolean;
+  readonly isSendLogged?: boolean;
 }
 
 /** An event before merging. Unlike in an `ImportedEvent`, `sends` and `receives` are indexes into `SharedImportState.endpoints`. */
-export interface ForeignEventDraft {
+export interface ImportedEventDraft {
   readonly file: number;
   readonly line: number;
-  readonly time: LogMs | null;
+  readonly time: LogTimeMs | null;
   readonly lane: number;
-  kind: ForeignEventKind;
+  kind: ImportedEventKind;
   readonly says: ReportedState;
   sends: readonly number[];
   receives: number | null;
 }
 
 /** A message endpoint whose pairing key has been filled in. */
-export interface KeptLetter extends Letter {
+export interface KeyedMessageEndpoint extends MessageEndpoint {
   readonly key: string;
 }
 
 /** Facts about a node that don't change from line to line. */
-interface NodeOrigin {
+interface NodeInfo {
   /** The name of the program, such as etcd or Consul. */
   product?: string | undefined;
   clusterId?: string;
@@ -55,14 +62,14 @@ interface NodeOrigin {
 }
 
 /** The state that the recorders of all files share during one import: clusters, lanes, message endpoints and client operations. */
-export class Gathered {
-  readonly clusters: ForeignCluster[] = [];
+export class SharedImportState {
+  readonly clusters: ImportedCluster[] = [];
   readonly lanes: { readonly cluster: number; readonly node: NodeId }[] = [];
-  readonly letters: KeptLetter[] = [];
-  readonly operations: ForeignOperation[] = [];
-  readonly stateFindings: StateFindings[] = [];
+  readonly endpoints: KeyedMessageEndpoint[] = [];
+  readonly operations: ImportedOperation[] = [];
+  readonly stateFindings: StateCheckFindings[] = [];
   readonly #laneOf: Map<NodeId, number>[] = [];
-  readonly #origins = new Map<NodeId, NodeOrigin>();
+  readonly #nodeInfos = new Map<NodeId, NodeInfo>();
   readonly #clusterOf = new Map<string, number>();
   readonly #names = new Map<string, string>();
 
@@ -70,7 +77,7 @@ export class Gathered {
    * Returns the single shared copy of a name. A substring of a line would keep the whole decoded block in memory, and is slow to
    * compare.
    */
-  shared(name: string): string {
+  intern(name: string): string {
     const known = this.#names.get(name);
     if (known !== undefined) return known;
     const copy = name.split('').join('');
@@ -79,9 +86,9 @@ export class Gathered {
   }
 
   /** Returns the mutable facts about a node, creating them on first use. */
-  about(node: NodeId): NodeOrigin {
-    const known = this.#origins.get(node) ?? {};
-    this.#origins.set(node, known);
+  nodeInfo(node: NodeId): NodeInfo {
+    const known = this.#nodeInfos.get(node) ?? {};
+    this.#nodeInfos.set(node, known);
     return known;
   }
 
@@ -107,56 +114,56 @@ export class Gathered {
 }
 
 /** A node's next term is assumed to be less than this far above its previous one. */
-const TERMS_AHEAD = 10;
+const MAX_TERM_JUMP = 10;
 
-const NONE: readonly number[] = [];
-const NOTHING: ReportedState = {};
+const NO_SENDS: readonly number[] = [];
+const NO_STATE: ReportedState = {};
 
 /** Collects the events, client operations and warnings that a format's reader finds in one file, in the order of reading. */
-export class Recorder {
-  readonly events: ForeignEventDraft[] = [];
-  readonly gathered: Gathered;
+export class LogRecorder {
+  readonly events: ImportedEventDraft[] = [];
+  readonly shared: SharedImportState;
   readonly file: number;
   /** The file's path without its extension and its rotation number. */
   readonly path: string;
   /** The lanes that have events under each `writer`. */
-  readonly lanesOf = new Map<string, Set<number>>();
+  readonly lanesByWriter = new Map<string, Set<number>>();
   /** Collects evidence about lost leaders. It receives every line of a server log, including those that aren't about Raft. */
-  readonly witness: Witness;
+  readonly collector: EvidenceCollector;
   /** The number of the current line. */
   line = 0;
   /** The host, pod or container that the current line's wrapper names. Empty if there is none. */
   writer = '';
   /** The current line's timestamp: the program's own if it has one, else the wrapper's. */
-  stamp: Stamp | null = null;
-  beginning: ForeignFile['beginning'] = 'there';
-  latest: LogMs | null = null;
-  time: LogMs | null = null;
+  stamp: Timestamp | null = null;
+  beginning: ImportedFile['beginning'] = 'there';
+  latest: LogTimeMs | null = null;
+  time: LogTimeMs | null = null;
   resolution = Infinity;
-  first: LogMs | null = null;
-  told = 0;
-  readonly #troubles: Troubles;
+  first: LogTimeMs | null = null;
+  parsedLines = 0;
+  readonly #warnings: WarningCollector;
   #cluster: number | null = null;
-  #toldLine = 0;
-  readonly #clocks = new Map<string, LogMs>();
+  #lastParsedLine = 0;
+  readonly #clocks = new Map<string, LogTimeMs>();
 
-  constructor(file: number, path: string, gathered: Gathered, troubles: Troubles) {
+  constructor(file: number, path: string, shared: SharedImportState, warnings: WarningCollector) {
     this.file = file;
     this.path = path;
-    this.witness = new Witness(file, (name) => gathered.shared(name));
-    this.gathered = gathered;
-    this.#troubles = troubles;
+    this.collector = new EvidenceCollector(file, (name) => shared.intern(name));
+    this.shared = shared;
+    this.#warnings = warnings;
   }
 
   /**
    * Sets the time of the current line, and of later lines that have no timestamp. Warns if the clock has stepped backwards.
    * @param clockOwner identifies the clock, since one file can mix lines from several machines
    */
-  at(stamp: Stamp | null, whose = this.writer): void {
+  setTime(stamp: Timestamp | null, clockOwner = this.writer): void {
     if (stamp === null) return;
-    const before = this.#clocks.get(whose) ?? stamp.ms;
-    if (stamp.ms < before) this.#troubles.add('clockBack', this, { ms: before - stamp.ms });
-    this.#clocks.set(whose, stamp.ms);
+    const before = this.#clocks.get(clockOwner) ?? stamp.ms;
+    if (stamp.ms < before) this.#warnings.add('clockBack', this, { ms: before - stamp.ms });
+    this.#clocks.set(clockOwner, stamp.ms);
     this.time = stamp.ms;
     this.first = Math.min(this.first ?? Infinity, stamp.ms);
     this.latest = Math.max(this.latest ?? -Infinity, stamp.ms);
@@ -170,56 +177,56 @@ export class Recorder {
   }
 
   /** Assigns the following events to the cluster with this title, or to the default cluster if `title` is null. */
-  group(title: string | null): void {
-    this.#cluster = this.gathered.cluster(title, this);
+  setCluster(title: string | null): void {
+    this.#cluster = this.shared.cluster(title, this);
   }
 
   /** Records the result of the test that the current cluster represents. */
-  passed(passed: boolean): void {
-    const cluster = this.#cluster === null ? undefined : this.gathered.clusters[this.#cluster];
-    if (this.#cluster !== null && cluster !== undefined) this.gathered.clusters[this.#cluster] = { ...cluster, passed };
+  setTestResult(passed: boolean): void {
+    const cluster = this.#cluster === null ? undefined : this.shared.clusters[this.#cluster];
+    if (this.#cluster !== null && cluster !== undefined) this.shared.clusters[this.#cluster] = { ...cluster, passed };
   }
 
   /** Records an event at `node` for the current line, with the state that the line reports and the messages that it sends or receives. */
-  tell(
+  addEvent(
     node: NodeId,
-    kind: ForeignEventKind,
-    says: ReportedState = NOTHING,
-    mail?: { readonly sends?: readonly Letter[]; readonly receives?: Letter },
-  ): ForeignEventDraft {
-    const cluster = (this.#cluster ??= this.gathered.cluster(null, this));
-    const draft: ForeignEventDraft = {
+    kind: ImportedEventKind,
+    says: ReportedState = NO_STATE,
+    messages?: { readonly sends?: readonly MessageEndpoint[]; readonly receives?: MessageEndpoint },
+  ): ImportedEventDraft {
+    const cluster = (this.#cluster ??= this.shared.cluster(null, this));
+    const draft: ImportedEventDraft = {
       file: this.file,
       line: this.line,
       time: this.time,
-      lane: this.gathered.lane(cluster, node),
+      lane: this.shared.lane(cluster, node),
       kind,
       says,
-      sends: mail?.sends === undefined ? NONE : mail.sends.map((letter) => this.#keep(letter, cluster)),
-      receives: mail?.receives === undefined ? null : this.#keep(mail.receives, cluster),
+      sends: messages?.sends === undefined ? NO_SENDS : messages.sends.map((endpoint) => this.#addEndpoint(endpoint, cluster)),
+      receives: messages?.receives === undefined ? null : this.#addEndpoint(messages.receives, cluster),
     };
     this.events.push(draft);
-    if (this.lanesOf.get(this.writer)?.add(draft.lane) === undefined) this.lanesOf.set(this.writer, new Set([draft.lane]));
-    this.tellsSomething();
+    if (this.lanesByWriter.get(this.writer)?.add(draft.lane) === undefined) this.lanesByWriter.set(this.writer, new Set([draft.lane]));
+    this.markLineParsed();
     return draft;
   }
 
   /** Counts the current line as parsed. A line is counted once, however many events it has. */
-  tellsSomething(): void {
-    if (this.line !== this.#toldLine) this.told += 1;
-    this.#toldLine = this.line;
+  markLineParsed(): void {
+    if (this.line !== this.#lastParsedLine) this.parsedLines += 1;
+    this.#lastParsedLine = this.line;
   }
 
-  operation(operation: ForeignOperation): void {
-    this.gathered.operations.push(operation);
+  addOperation(operation: ImportedOperation): void {
+    this.shared.operations.push(operation);
   }
 
   /**
    * Drops the file's last event if its term looks truncated, such as "term 1" after "term 12". A pasted log can be cut anywhere,
    * and an editor then adds a line break, which hides the cut.
    */
-  dropCutTerm(textAt: (line: number) => string): void {
-    const last = this.events.reduce<ForeignEventDraft | undefined>(
+  dropTruncatedTerm(textAt: (line: number) => string): void {
+    const last = this.events.reduce<ImportedEventDraft | undefined>(
       (found, event) => (event.line >= (found?.line ?? 0) ? event : found),
       undefined,
     );
@@ -228,29 +235,29 @@ export class Recorder {
     const before =
       this.events.findLast(({ lane, line, says }) => lane === last.lane && line < last.line && typeof says.term === 'number')?.says.term ??
       0;
-    const couldFollow = Array.from({ length: TERMS_AHEAD }, (_, i) => String(before + i)).some((term) => term.startsWith(digits));
+    const couldFollow = Array.from({ length: MAX_TERM_JUMP }, (_, i) => String(before + i)).some((term) => term.startsWith(digits));
     if (digits.length >= String(before).length || !couldFollow || !textAt(last.line).endsWith(digits)) return;
     this.events.splice(this.events.lastIndexOf(last), 1);
-    this.told -= 1;
-    this.#troubles.add('halfLine', last);
+    this.parsedLines -= 1;
+    this.#warnings.add('halfLine', last);
   }
 
   /** Warns that a line is truncated or malformed. */
-  half(line = this.line): void {
-    this.#troubles.add('halfLine', { file: this.file, line });
+  warnMalformed(line = this.line): void {
+    this.#warnings.add('halfLine', { file: this.file, line });
   }
 
   /** Warns that information in or before the current line is missing or unusable. */
-  lacks(kind: 'badField' | 'eventsMissing' | 'onlyMessages' | 'writerUnknown', field?: string): void {
-    this.#troubles.add(kind, this, field === undefined ? {} : { field });
+  warnMissing(kind: 'badField' | 'eventsMissing' | 'onlyMessages' | 'writerUnknown', field?: string): void {
+    this.#warnings.add(kind, this, field === undefined ? {} : { field });
   }
 
-  #keep(letter: Letter, cluster: number): number {
-    const [from, to] = [this.gathered.shared(letter.from), this.gathered.shared(letter.to)];
-    const { type, term, granted = null, isVague = false, hasSend = false } = letter;
+  #addEndpoint(endpoint: MessageEndpoint, cluster: number): number {
+    const [from, to] = [this.shared.intern(endpoint.from), this.shared.intern(endpoint.to)];
+    const { type, term, granted = null, isAmbiguous = false, isSendLogged = false } = endpoint;
     // `join` creates one flat string, whereas a template literal creates a rope that keeps all its parts in memory.
-    const key = [cluster, letter.key ?? `${type} ${from} ${to} ${term} ${granted}`].join(' ');
-    return this.gathered.letters.push({ type, from, to, term, granted, isVague, hasSend, key }) - 1;
+    const key = [cluster, endpoint.key ?? `${type} ${from} ${to} ${term} ${granted}`].join(' ');
+    return this.shared.endpoints.push({ type, from, to, term, granted, isAmbiguous, isSendLogged, key }) - 1;
   }
 }
 
@@ -258,12 +265,12 @@ export class Recorder {
 
 /** A log format: creates a reader for each file, and extracts the timestamp of a line. */
 export interface LineFormat {
-  readonly id: FormatId;
-  readonly reader: (record: Recorder) => LineReader;
+  readonly id: LogFormatId;
+  readonly reader: (record: LogRecorder) => LineReader;
   /** Returns the timestamp of any line in this format, including lines that yield no event. */
-  readonly stampOf: (line: string) => Stamp | null;
+  readonly stampOf: (line: string) => Timestamp | null;
   /** Matches the lines that a new process logs before its first Raft line. The previous lifetime ends before the first match. */
-  readonly boots?: RegExp;
+  readonly startupPattern?: RegExp;
   /**
    * True for the logs of production servers. These pass through journals, log stores and pastes, which preserve neither the order
    * between nodes nor the order of lines with equal times.
@@ -272,9 +279,9 @@ export interface LineFormat {
 }
 
 /** A log format that can be detected from a file's contents. */
-export interface LogFormat extends LineFormat {
+export interface DetectableFormat extends LineFormat {
   /** Matches lines that identify this format, and that no other format has. */
-  readonly sign: RegExp;
+  readonly signature: RegExp;
 }
 
 /** Parses the lines of one file, and reports what it finds to a `LogRecorder`. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { knownAfter } from './known.ts';
-import { judged, messagesOf, readSamples, spansOf, verdictOf } from './read.testkit.ts';
+import { nodeStatesAfter } from './known.ts';
+import { checkResults, describeMessages, importSamples, describeSpans, verdictOf } from './read.testkit.ts';
 
-const etcdText = readSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log');
+const etcdText = importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log');
 
 describe('three members of an etcd cluster, as text', () => {
   it('has lanes with roles and terms, and a life that ends where its process last wrote', () => {
@@ -11,7 +11,7 @@ describe('three members of an etcd cluster, as text', () => {
       ['etcd', 129, 24],
       ['etcd', 156, 31],
     ]);
-    expect(spansOf(etcdText, 'n1')).toEqual([
+    expect(describeSpans(etcdText, 'n1')).toEqual([
       'null null @16',
       'follower 0 @17',
       'follower 1 @19',
@@ -36,7 +36,7 @@ describe('three members of an etcd cluster, as text', () => {
   });
 
   it('knows which line answers which, and leaves open what nobody wrote', () => {
-    expect(messagesOf(etcdText, 'RequestVoteReply')).toEqual([
+    expect(describeMessages(etcdText, 'RequestVoteReply')).toEqual([
       'n3.log:64 → n1.log:67',
       'n2.log:64 → –',
       'n2.log:80 → n3.log:84',
@@ -48,7 +48,7 @@ describe('three members of an etcd cluster, as text', () => {
   });
 
   it('is asked what it can tell', () => {
-    expect(judged(etcdText)).toEqual({
+    expect(checkResults(etcdText)).toEqual({
       electionSafety: 3,
       oneVote: 11,
       monotoneTerm: 82,
@@ -59,7 +59,7 @@ describe('three members of an etcd cluster, as text', () => {
 
   it('knows of a log only what lines name', () => {
     const at = etcdText.events.findIndex(({ file, line }) => file === 0 && line === 163);
-    const n1 = knownAfter(etcdText, at + 1)[etcdText.events[at]?.lane ?? -1];
+    const n1 = nodeStatesAfter(etcdText, at + 1)[etcdText.events[at]?.lane ?? -1];
     expect([n1?.role, n1?.term, n1?.vote, n1?.commit, n1?.log.last]).toEqual(['candidate', 4, 'bdae9bbc11dd390d', 8, 12]);
     expect([...(n1?.log.terms ?? [])]).toEqual([
       [3, 1],
@@ -70,9 +70,9 @@ describe('three members of an etcd cluster, as text', () => {
 });
 
 it('reads zap’s JSON alike', () => {
-  const trace = readSamples('etcd-zap/n1.log', 'etcd-zap/n2.log', 'etcd-zap/n3.log');
+  const trace = importSamples('etcd-zap/n1.log', 'etcd-zap/n2.log', 'etcd-zap/n3.log');
   expect(trace.lanes.map(({ label }) => label).toSorted()).toEqual(['n1', 'n2', 'n3']);
-  expect(judged(trace)).toEqual({
+  expect(checkResults(trace)).toEqual({
     electionSafety: 3,
     oneVote: 14,
     monotoneTerm: 95,
@@ -83,35 +83,35 @@ it('reads zap’s JSON alike', () => {
 });
 
 it('reads etcd’s trace for TLA+, logs and all', () => {
-  const trace = readSamples('etcdTla.ndjson');
-  expect(spansOf(trace, '2')).toEqual(['follower 0 @10', 'follower 1 @13', 'candidate 2 @76', 'leader 2 @102']);
-  const known = knownAfter(trace, trace.events.length);
+  const trace = importSamples('etcdTla.ndjson');
+  expect(describeSpans(trace, '2')).toEqual(['follower 0 @10', 'follower 1 @13', 'candidate 2 @76', 'leader 2 @102']);
+  const known = nodeStatesAfter(trace, trace.events.length);
   const leader = known[trace.lanes.findIndex(({ node }) => node === '2')]?.log;
   const follower = known[trace.lanes.findIndex(({ node }) => node === '3')]?.log;
   expect([leader?.terms.get(6), follower?.terms.get(6), follower?.terms.get(1)]).toEqual([2, 2, undefined]);
-  expect(judged(trace)).toMatchObject({ electionSafety: 1, oneVote: 5, commitWithinLog: 300 });
+  expect(checkResults(trace)).toMatchObject({ electionSafety: 1, oneVote: 5, commitWithinLog: 300 });
   expect(trace.messages.filter(({ sent }) => sent === null)).toEqual([]);
 });
 
 it('reads hashicorp/raft, one node a file', () => {
-  const trace = readSamples('hashicorp/server1.log', 'hashicorp/server2.log', 'hashicorp/server3.log');
-  expect(spansOf(trace, 'server3')).toEqual(['null null @1', 'follower null @2', 'candidate 3 @6', 'follower null @11']);
-  expect(spansOf(trace, 'server1').slice(2, 5)).toEqual(['candidate 2 @4', 'leader 2 @9', 'follower null @38']);
-  expect(judged(trace)).toEqual({ electionSafety: 3, oneVote: 13, monotoneTerm: 27 });
+  const trace = importSamples('hashicorp/server1.log', 'hashicorp/server2.log', 'hashicorp/server3.log');
+  expect(describeSpans(trace, 'server3')).toEqual(['null null @1', 'follower null @2', 'candidate 3 @6', 'follower null @11']);
+  expect(describeSpans(trace, 'server1').slice(2, 5)).toEqual(['candidate 2 @4', 'leader 2 @9', 'follower null @38']);
+  expect(checkResults(trace)).toEqual({ electionSafety: 3, oneVote: 13, monotoneTerm: 27 });
 });
 
 it('reads the lab’s pretty print, each test a cluster of its own', () => {
-  const trace = readSamples('lab.log');
+  const trace = importSamples('lab.log');
   expect(trace.clusters.map(({ title, passed }) => [title, passed])).toEqual([
     ['1. election after network failure', true],
     ['2. basic agreement', false],
   ]);
-  expect(spansOf(trace, 'S0').slice(0, 4)).toEqual(['null null @2', 'candidate 1 @5', 'leader 1 @12', 'follower 2 @19']);
-  expect(judged(trace)).toEqual({ electionSafety: 3, oneVote: 4, monotoneTerm: 12 });
+  expect(describeSpans(trace, 'S0').slice(0, 4)).toEqual(['null null @2', 'candidate 1 @5', 'leader 1 @12', 'follower 2 @19']);
+  expect(checkResults(trace)).toEqual({ electionSafety: 3, oneVote: 4, monotoneTerm: 12 });
 });
 
 it('finds the smallest part of a Jepsen history that can’t be explained', () => {
-  const trace = readSamples('jepsen.log');
+  const trace = importSamples('jepsen.log');
   expect(trace.operations).toHaveLength(79);
   const verdict = verdictOf(trace, 'linearizability');
   const found = verdict?.result === 'violated' ? verdict.found[0] : undefined;

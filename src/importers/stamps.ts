@@ -1,8 +1,8 @@
 // Parses the timestamps that logs and their wrappers use, and defines the basic types for times, line references and format ids.
 
 /** A parsed timestamp, with its precision and its time zone. */
-export interface Stamp {
-  readonly ms: LogMs;
+export interface Timestamp {
+  readonly ms: LogTimeMs;
   /** The precision in ms. Timestamps that are closer than this can't be ordered. */
   readonly resolution: number;
   /**
@@ -16,29 +16,29 @@ export interface Stamp {
  * The kind of time that a log has: a full date (`date`), a date without a year (`year`), only a time of day (`day`), or the time
  * since the start of a run (`run`).
  */
-export type Clock = 'date' | 'year' | 'day' | 'run';
+export type LogClockKind = 'date' | 'year' | 'day' | 'run';
 
-const STAMP = /\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?/y;
+const DATE_TIME = /\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?/y;
 const ZONE = / ?[+-]\d\d:?\d\d/y;
 
 /**
  * Parses the date and time that start at offset `at`, such as `2026-11-27 17:44:19.074589` or `2026/11/27T17:44:19+08:00`.
  * Returns null if there are none.
  */
-export function stampAt(text: string, at = 0): Stamp | null {
-  STAMP.lastIndex = at;
-  if (!STAMP.test(text)) return null;
-  const end = STAMP.lastIndex;
+export function parseDateTimeAt(text: string, at = 0): Timestamp | null {
+  DATE_TIME.lastIndex = at;
+  if (!DATE_TIME.test(text)) return null;
+  const end = DATE_TIME.lastIndex;
   const days = daysSince1970(digitsAt(text, at, 4), digitsAt(text, at + 5, 2), digitsAt(text, at + 8, 2));
   const zone = zoneMinutes(text, end);
   const minutes = (days * 24 + digitsAt(text, at + 11, 2)) * 60 + digitsAt(text, at + 14, 2) - (zone ?? 0);
   const ms = minutes * 60_000 + digitsAt(text, at + 17, 2) * 1000;
   const places = Math.min(9, end - at - 20);
   if (places < 1) return { ms, resolution: 1000, zone };
-  return { ms: ms + (digitsAt(text, at + 20, places) * 1000) / (TENS[places] ?? 1), resolution: 1, zone };
+  return { ms: ms + (digitsAt(text, at + 20, places) * 1000) / (POWERS_OF_TEN[places] ?? 1), resolution: 1, zone };
 }
 
-const TENS = [1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
+const POWERS_OF_TEN = [1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
 
 /** Parses `count` digits without allocating a substring, because this runs for every line. */
 function digitsAt(text: string, at: number, count: number): number {
@@ -48,48 +48,48 @@ function digitsAt(text: string, at: number, count: number): number {
 }
 
 /** The placeholder date for times that have no date. No real log is from this day. */
-const SOME_DAY = '2000-01-01';
+const PLACEHOLDER_DATE = '2000-01-01';
 /** The placeholder year for dates that have no year, as in syslog. It is a leap year, and no real log is from it. */
-const SOME_YEAR = 1996;
+const PLACEHOLDER_YEAR = 1996;
 const DAY_MS = 86_400_000;
 
 /** Returns the kind of clock that a time comes from, by testing for the placeholder date and year. */
-export function clockOf(ms: LogMs): Clock {
+export function clockKindOf(ms: LogTimeMs): LogClockKind {
   // A run starts at 0, and no real log is from the early 1970s.
   if (ms < 1e11) return 'run';
-  if (ms < daysSince1970(SOME_YEAR + 1, 1, 1) * DAY_MS) return 'year';
+  if (ms < daysSince1970(PLACEHOLDER_YEAR + 1, 1, 1) * DAY_MS) return 'year';
   const begin = daysSince1970(2000, 1, 1) * DAY_MS;
   return ms >= begin && ms < begin + DAY_MS ? 'day' : 'date';
 }
 
 /** Moves `ms`, a date in the placeholder year, to the year that brings it closest to `near`. */
-export function inYearOf(near: LogMs, ms: LogMs): LogMs {
+export function moveToNearestYear(near: LogTimeMs, ms: LogTimeMs): LogTimeMs {
   // Counting from 1 March keeps the dates after a leap day correct.
-  const month = ms < daysSince1970(SOME_YEAR, 3, 1) * DAY_MS ? 1 : 3;
-  const inYear = (year: number): LogMs => ms + (daysSince1970(year, month, 1) - daysSince1970(SOME_YEAR, month, 1)) * DAY_MS;
-  return inYear(SOME_YEAR + Math.round((near - ms) / (365.2425 * DAY_MS)));
+  const month = ms < daysSince1970(PLACEHOLDER_YEAR, 3, 1) * DAY_MS ? 1 : 3;
+  const inYear = (year: number): LogTimeMs => ms + (daysSince1970(year, month, 1) - daysSince1970(PLACEHOLDER_YEAR, month, 1)) * DAY_MS;
+  return inYear(PLACEHOLDER_YEAR + Math.round((near - ms) / (365.2425 * DAY_MS)));
 }
 
 /**
  * Parses a time in any supported form: a date and time, a time of day (`17:44:19.074`), or a number of milliseconds. Returns null
  * if `text` is none of these.
  */
-export function timeIn(text: string): Stamp | null {
+export function parseTimestamp(text: string): Timestamp | null {
   const trimmed = text.trim();
   if (/^\d+(?:\.\d+)?$/.test(trimmed)) return { ms: Number(trimmed), resolution: 1 };
-  return stampAt(trimmed) ?? namedMonth(trimmed) ?? stampAt(`${SOME_DAY} ${trimmed.replace(/^\d:/, '0$&')}`);
+  return parseDateTimeAt(trimmed) ?? parseNamedMonth(trimmed) ?? parseDateTimeAt(`${PLACEHOLDER_DATE} ${trimmed.replace(/^\d:/, '0$&')}`);
 }
 
 /** Parses the timestamp that journald or a log store has added to a line. Returns null if `text` isn't one. */
-export function wrapperStamp(text: string): Stamp | null {
+export function parseWrapperTimestamp(text: string): Timestamp | null {
   if (text === '') return null;
   const sinceBoot = /^\[ *(\d+\.\d+)/.exec(text)?.[1];
   if (sinceBoot !== undefined) return { ms: Number(sinceBoot) * 1000, resolution: 1 };
-  return /^[\d.]+$/.test(text) ? epochStamp(text) : timeIn(text);
+  return /^[\d.]+$/.test(text) ? parseUnixTimestamp(text) : parseTimestamp(text);
 }
 
 /** Parses a Unix time. Its magnitude decides whether the unit is seconds, milliseconds, microseconds or nanoseconds. */
-export function epochStamp(digits: string): Stamp | null {
+export function parseUnixTimestamp(digits: string): Timestamp | null {
   const count = Number(digits);
   if (!(count < 1e20)) return null;
   const ms = count < 1e11 ? count * 1000 : count < 1e14 ? count : (count < 1e17 ? count : Math.round(count / 1e3)) / 1e3;
@@ -97,8 +97,8 @@ export function epochStamp(digits: string): Stamp | null {
 }
 
 /** Builds a timestamp from a month (1 to 12), a day and a time of day. Without `year`, it uses the placeholder year. */
-export function monthStamp(month: number, day: number, clock: string, year = SOME_YEAR): Stamp | null {
-  return stampAt(`${year}-${String(month).padStart(2, '0')}-${String(day).padStart(2, '0')} ${clock}`);
+export function timestampFromParts(month: number, day: number, clock: string, year = PLACEHOLDER_YEAR): Timestamp | null {
+  return parseDateTimeAt(`${year}-${String(month).padStart(2, '0')}-${String(day).padStart(2, '0')} ${clock}`);
 }
 
 /** Patterns for the month names in several languages, since journald prints them in the machine's locale. */
@@ -107,10 +107,10 @@ const MONTHS = 'jan|ene|gen f[eé][bv] m[aä]r a[pbv]r ma[yig] jun|juin|giu jul|
   .map((names) => new RegExp(`^(?:${names})`, 'i'));
 
 /** Parses a date with a month name, as syslog (`May 12 10:17:50`) and Kibana (`Nov 27, 2026 @ 17:44:46.328`) write it. */
-function namedMonth(text: string): Stamp | null {
-  const [, day, year = SOME_YEAR, clock] = /^\S{3,6} +(\d\d?)(?:, (\d{4}) @)? (\S+)$/.exec(text) ?? [];
+function parseNamedMonth(text: string): Timestamp | null {
+  const [, day, year = PLACEHOLDER_YEAR, clock] = /^\S{3,6} +(\d\d?)(?:, (\d{4}) @)? (\S+)$/.exec(text) ?? [];
   const month = MONTHS.findIndex((name) => name.test(text)) + 1;
-  return clock === undefined || month === 0 ? null : monthStamp(month, Number(day), clock, Number(year));
+  return clock === undefined || month === 0 ? null : timestampFromParts(month, Number(day), clock, Number(year));
 }
 
 function zoneMinutes(text: string, at: number): number | null {
@@ -130,13 +130,13 @@ function daysSince1970(year: number, month: number, day: number): number {
 }
 
 /** Identifies a log format. `expression` stands for the user's own regular expression. */
-export type FormatId = 'playground' | 'raftLine' | 'etcd' | 'etcdTla' | 'hashicorp' | 'lab' | 'jepsen' | 'expression';
+export type LogFormatId = 'playground' | 'raftLine' | 'etcd' | 'etcdTla' | 'hashicorp' | 'lab' | 'jepsen' | 'expression';
 
 /**
  * A time in an imported log, in milliseconds. It counts from 1970 if the log has dates, and otherwise from the start of the log's
  * clock. See timeZones.ts for dates without a time zone.
  */
-export type LogMs = number;
+export type LogTimeMs = number;
 
 /** Refers to one line of one imported file. `file` is an index into the list of files. */
 export interface LineRef {

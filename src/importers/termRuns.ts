@@ -16,13 +16,13 @@ export interface TermRun {
  * A Raft log whose terms are run-length encoded. Entries before the first run have unknown terms. Appending to the last run only
  * raises `last`, so `runs` stays the same array.
  */
-export interface RunLog {
+export interface RunLengthLog {
   readonly runs: readonly TermRun[];
   readonly last: LogIndex;
 }
 
 /** Run-length encodes `terms`, whose first element is at log index `first`. Returns `before` itself if the result equals it. */
-export function runsOf(terms: readonly (Term | null)[], first: LogIndex, before: readonly TermRun[] = []): readonly TermRun[] {
+export function encodeTermRuns(terms: readonly (Term | null)[], first: LogIndex, before: readonly TermRun[] = []): readonly TermRun[] {
   const runs: TermRun[] = [];
   terms.forEach((term, i) => {
     if (term !== (runs.at(-1)?.term ?? null)) runs.push({ from: first + i, term });
@@ -43,7 +43,7 @@ function runAt(runs: readonly TermRun[], index: LogIndex): number {
 }
 
 /** Returns the term of the entry at `index`, or null if the term is unknown or the log has no such entry. */
-export function termOfEntry({ runs, last }: RunLog, index: LogIndex): Term | null {
+export function termOfEntry({ runs, last }: RunLengthLog, index: LogIndex): Term | null {
   return index > last ? null : (runs[runAt(runs, index)]?.term ?? null);
 }
 
@@ -55,7 +55,7 @@ export interface TermSpan {
 }
 
 /** Returns the spans of entries from `from` to `to` whose terms are known, in ascending order. */
-export function knownSpans({ runs, last }: RunLog, from: LogIndex, to: LogIndex): TermSpan[] {
+export function knownTermSpans({ runs, last }: RunLengthLog, from: LogIndex, to: LogIndex): TermSpan[] {
   const spans: TermSpan[] = [];
   const end = Math.min(to, last);
   for (let i = Math.max(0, runAt(runs, from)); from <= end; i += 1) {
@@ -68,7 +68,7 @@ export function knownSpans({ runs, last }: RunLog, from: LogIndex, to: LogIndex)
 }
 
 /** Returns the highest index up to `index` whose term is known, or 0 if there is none. */
-export function lastKnown({ runs, last }: RunLog, index: LogIndex): LogIndex {
+export function lastIndexWithKnownTerm({ runs, last }: RunLengthLog, index: LogIndex): LogIndex {
   const end = Math.min(index, last);
   const run = runs[runAt(runs, end)];
   if (run === undefined) return 0;
@@ -77,7 +77,7 @@ export function lastKnown({ runs, last }: RunLog, index: LogIndex): LogIndex {
 }
 
 /** Returns the lowest index up to `to` at which both logs have an entry and `differ` is true of the two terms, or null if there is none. */
-function firstWhere(a: RunLog, b: RunLog, to: LogIndex, differ: (a: Term | null, b: Term | null) => boolean): LogIndex | null {
+function firstWhere(a: RunLengthLog, b: RunLengthLog, to: LogIndex, differ: (a: Term | null, b: Term | null) => boolean): LogIndex | null {
   if (a.runs === b.runs) return null;
   const end = Math.min(to, a.last, b.last);
   for (let [i, j] = [0, 0]; ;) {
@@ -91,22 +91,22 @@ function firstWhere(a: RunLog, b: RunLog, to: LogIndex, differ: (a: Term | null,
 }
 
 /** Returns the lowest index up to `to` at which both logs have a known term and the terms differ, or null if there is none. */
-export function firstConflict(a: RunLog, b: RunLog, to: LogIndex = Infinity): LogIndex | null {
+export function firstConflictIndex(a: RunLengthLog, b: RunLengthLog, to: LogIndex = Infinity): LogIndex | null {
   return firstWhere(a, b, to, (one, other) => one !== null && other !== null && one !== other);
 }
 
 /** Returns the lowest index from which `log` may have a known term that `before` didn't have. */
-export function firstNew(before: RunLog, log: RunLog): LogIndex {
+export function firstNewTermIndex(before: RunLengthLog, log: RunLengthLog): LogIndex {
   return firstWhere(before, log, Infinity, (was, is) => is !== null && was !== is) ?? Math.min(before.last, log.last) + 1;
 }
 
 /** Returns the lowest index at which the two logs differ. Here an unknown term differs from a known one. */
-export function firstChange(before: RunLog, log: RunLog): LogIndex {
+export function firstChangedIndex(before: RunLengthLog, log: RunLengthLog): LogIndex {
   return firstWhere(before, log, Infinity, (was, is) => was !== is) ?? Math.min(before.last, log.last) + 1;
 }
 
 /** Returns `log` with the entries from `from` to `to` set to `term`. The log is extended if it ends before `to`. */
-export function withTerms(log: RunLog, from: LogIndex, to: LogIndex, term: Term | null): RunLog {
+export function withTermInRange(log: RunLengthLog, from: LogIndex, to: LogIndex, term: Term | null): RunLengthLog {
   if (to < from) return log;
   const last = Math.max(log.last, to);
   const tail = log.runs.at(-1) ?? { from: 1, term: null };
@@ -122,13 +122,13 @@ export function withTerms(log: RunLog, from: LogIndex, to: LogIndex, term: Term 
 }
 
 /** Returns `log` without the entries after index `last`. */
-export function upTo(log: RunLog, last: LogIndex): RunLog {
+export function truncateLogAfter(log: RunLengthLog, last: LogIndex): RunLengthLog {
   if (last >= log.last) return log;
   return { runs: (log.runs.at(-1)?.from ?? 0) > last ? log.runs.filter(({ from }) => from <= last) : log.runs, last };
 }
 
 /** A node's whole Raft log, as reported by the event with index `at`. */
-export interface ImportedLog extends RunLog {
+export interface ObservedRaftLog extends RunLengthLog {
   readonly lane: number;
   readonly at: number;
   /** The node's current term at that event. Null if it is unknown. */

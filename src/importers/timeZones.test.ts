@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readTexts } from './read.testkit.ts';
+import { importTexts } from './read.testkit.ts';
 
 const won = (stamp: string): string => `{"level":"info","ts":"${stamp}","msg":"a1a1a1a1a1a1a1a1 became leader at term 2"}\n`;
 const plain = (stamp: string): string => `${stamp}.000000 I | raft: b2b2b2b2b2b2b2b2 became follower at term 2\n`;
@@ -7,7 +7,7 @@ const WON = won('2026-06-01T12:00:00.000+0200');
 
 /** From the first line to the last, in UTC. */
 function span(...texts: readonly string[]): string[] {
-  const [report] = readTexts(...texts).why;
+  const [report] = importTexts(...texts).why;
   return [report?.from, report?.until].map((ms) => new Date(ms ?? NaN).toJSON().slice(0, 19));
 }
 

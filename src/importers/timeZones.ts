@@ -1,7 +1,7 @@
 // Infers the time zone and year of timestamps that lack them, from nearby lines or from the other files. This is needed because a
 // Raft library and the program that embeds it often use different timestamp formats.
 
-import { clockOf, inYearOf, type LogMs, type Stamp } from './stamps.ts';
+import { clockKindOf, moveToNearestYear, type LogTimeMs, type Timestamp } from './stamps.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -11,16 +11,16 @@ const MINUTE_MS = 60_000;
  * Some programs write UTC without saying so, next to a library that writes local time. This is detected when a timestamp, read as
  * UTC, is within a minute of its neighbour, and it is remembered for the following lines.
  */
-export class NeighbourZone {
-  #neighbour: Stamp | undefined;
+export class TimeZoneResolver {
+  #neighbour: Timestamp | undefined;
   #writesUtc = false;
   /** The zone to use, in minutes east of UTC, while no timestamp in this file has named one. */
-  #adopted = 0;
+  #fallbackZone = 0;
 
   /** @param head the file's first timestamps, so that lines before the first one with a zone get that zone too */
-  constructor(head: readonly Stamp[]) {
+  constructor(head: readonly Timestamp[]) {
     this.#neighbour = head.find(hasZone);
-    for (const stamp of head) this.completed(stamp);
+    for (const stamp of head) this.resolve(stamp);
   }
 
   /** The file's time zone in minutes east of UTC. Undefined if no timestamp has named one. */
@@ -28,19 +28,21 @@ export class NeighbourZone {
     return this.#neighbour?.zone ?? undefined;
   }
 
-  adopt(minutes: number): void {
-    this.#adopted = minutes;
+  setFallbackZone(minutes: number): void {
+    this.#fallbackZone = minutes;
   }
 
   /** Returns `stamp` with its zone and year filled in. Call it on the file's timestamps in order. */
-  completed(stamp: Stamp | null): Stamp | null {
+  resolve(stamp: Timestamp | null): Timestamp | null {
     if (stamp === null) return null;
     if (hasZone(stamp)) return (this.#neighbour = stamp);
     if (stamp.zone === undefined) return stamp;
     if (this.#neighbour === undefined)
-      return this.#adopted === 0 ? stamp : { ms: stamp.ms - this.#adopted * MINUTE_MS, resolution: stamp.resolution, zone: this.#adopted };
+      return this.#fallbackZone === 0
+        ? stamp
+        : { ms: stamp.ms - this.#fallbackZone * MINUTE_MS, resolution: stamp.resolution, zone: this.#fallbackZone };
     const { ms: near, zone } = this.#neighbour;
-    const asUtc = clockOf(stamp.ms) === 'year' ? inYearOf(near, stamp.ms) : stamp.ms;
+    const asUtc = clockKindOf(stamp.ms) === 'year' ? moveToNearestYear(near, stamp.ms) : stamp.ms;
     const asLocal = asUtc - (zone ?? 0) * MINUTE_MS;
     if (Math.abs(asLocal - near) < MINUTE_MS) this.#writesUtc = false;
     else if (Math.abs(asUtc - near) < MINUTE_MS) this.#writesUtc = true;
@@ -48,13 +50,13 @@ export class NeighbourZone {
   }
 }
 
-const hasZone = ({ zone, ms }: Stamp): boolean => typeof zone === 'number' && clockOf(ms) === 'date';
+const hasZone = ({ zone, ms }: Timestamp): boolean => typeof zone === 'number' && clockKindOf(ms) === 'date';
 
 /** The information about one file that `shareTimeZones` needs. */
-export interface ZonedFile {
-  readonly zone: NeighbourZone;
+export interface FileTimeZoneInfo {
+  readonly zone: TimeZoneResolver;
   /** Returns the timestamps of the file's first and last lines, without any inferred zone. */
-  readonly outerStamps: () => readonly Stamp[];
+  readonly outerStamps: () => readonly Timestamp[];
 }
 
 /**
@@ -62,22 +64,22 @@ export interface ZonedFile {
  * they all agree. The file stays in UTC if that puts it closer in time to the others, because containers often log UTC on hosts
  * that don't.
  */
-export function shareZones(files: readonly ZonedFile[]): void {
+export function shareTimeZones(files: readonly FileTimeZoneInfo[]): void {
   if (files.every(({ zone }) => zone.minutes !== undefined)) return;
   const stamps = files.map((file) => file.outerStamps());
   const zoned = stamps.flat().filter(hasZone);
   const [common, another] = new Set(zoned.map(({ zone }) => zone));
-  const [from, to] = spanOf(zoned);
+  const [from, to] = timeSpanOf(zoned);
   files.forEach(({ zone }, i) => {
     const own = stamps[i] ?? [];
     const minutes = own.find(hasZone)?.zone ?? (another === undefined ? common : undefined) ?? 0;
-    const [first, last] = spanOf(own.filter((stamp) => stamp.zone === null && clockOf(stamp.ms) === 'date'));
+    const [first, last] = timeSpanOf(own.filter((stamp) => stamp.zone === null && clockKindOf(stamp.ms) === 'date'));
     const apart = (shift: number): number => Math.max(0, from - (last - shift), first - shift - to);
-    if (first <= last && apart(minutes * MINUTE_MS) <= apart(0)) zone.adopt(minutes);
+    if (first <= last && apart(minutes * MINUTE_MS) <= apart(0)) zone.setFallbackZone(minutes);
   });
 }
 
-function spanOf(stamps: readonly Stamp[]): [LogMs, LogMs] {
+function timeSpanOf(stamps: readonly Timestamp[]): [LogTimeMs, LogTimeMs] {
   const times = stamps.map(({ ms }) => ms);
   return [times.reduce((a, b) => Math.min(a, b), Infinity), times.reduce((a, b) => Math.max(a, b), -Infinity)];
 }

@@ -1,9 +1,9 @@
 /** Defines the warnings about problems in imported files. Each kind is reported once per file, with its first line and a count. */
 import type { ArchiveKind } from './archiveKind.ts';
-import type { FormatId, LineRef } from './stamps.ts';
+import type { LogFormatId, LineRef } from './stamps.ts';
 
 /** The kinds of problem that an imported file can have. */
-export type TroubleKind =
+export type ImportWarningKind =
   /** No line matches a known format, so the file was skipped. */
   | 'unknownFormat'
   /** The file is a damaged or unsupported archive, and was skipped. */
@@ -47,33 +47,33 @@ export type TroubleKind =
   | 'tooMuch';
 
 /** One kind of problem in one imported file. `line` is its first occurrence, and `count` is the number of occurrences. */
-export interface Trouble extends LineRef {
-  readonly kind: TroubleKind;
+export interface ImportWarning extends LineRef {
+  readonly kind: ImportWarningKind;
   readonly count: number;
   readonly archive?: ArchiveKind;
   /** For `badField`: the name of the first invalid field. */
   readonly field?: string;
   /** For `mixed`: the format of the other lines. */
-  readonly format?: FormatId;
+  readonly format?: LogFormatId;
   /** For `clockBack` and `clocksDiffer`: the largest difference, in ms. */
   readonly ms?: number;
 }
 
 /** Collects import warnings and merges those of the same kind and file, so that a million bad lines produce one warning. */
-export class Troubles {
-  readonly #kept = new Map<string, { -readonly [K in keyof Trouble]: Trouble[K] }>();
+export class WarningCollector {
+  readonly #warnings = new Map<string, { -readonly [K in keyof ImportWarning]: ImportWarning[K] }>();
 
-  add(kind: TroubleKind, place: LineRef, more: Pick<Trouble, 'format' | 'ms' | 'archive' | 'field'> = {}): void {
-    const key = `${place.file} ${kind} ${more.format ?? ''}`;
-    const known = this.#kept.get(key);
-    if (known === undefined) this.#kept.set(key, { kind, file: place.file, line: place.line, count: 1, ...more });
+  add(kind: ImportWarningKind, place: LineRef, details: Pick<ImportWarning, 'format' | 'ms' | 'archive' | 'field'> = {}): void {
+    const key = `${place.file} ${kind} ${details.format ?? ''}`;
+    const known = this.#warnings.get(key);
+    if (known === undefined) this.#warnings.set(key, { kind, file: place.file, line: place.line, count: 1, ...details });
     else {
       known.count += 1;
-      if (more.ms !== undefined) known.ms = Math.max(more.ms, known.ms ?? 0);
+      if (details.ms !== undefined) known.ms = Math.max(details.ms, known.ms ?? 0);
     }
   }
 
-  get all(): readonly Trouble[] {
-    return [...this.#kept.values()].toSorted((a, b) => a.file - b.file || a.line - b.line);
+  get all(): readonly ImportWarning[] {
+    return [...this.#warnings.values()].toSorted((a, b) => a.file - b.file || a.line - b.line);
   }
 }

@@ -8,7 +8,7 @@ import { afterAll, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
-import { readForeign } from '../importers/read.ts';
+import { importLogs } from '../importers/read.ts';
 import { type NamedFile, unpack } from '../session/importedLogs/archives.ts';
 import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
 import { lookAt, take } from '../session/importedLogs/sources.ts';
@@ -101,7 +101,7 @@ it('a size that is no number is damage, not a limit', async () => {
 async function troublesOf(files: readonly NamedFile[], mostBytes: number): Promise<string[]> {
   const unpacked = await unpack(await unpack(files, mostBytes), mostBytes);
   const taken = await take(await Promise.all(unpacked.map(({ name, blob }) => lookAt(name, blob, {}))), null);
-  const trace = finish(readForeign('sources' in taken ? taken.sources : [], decodeBytes));
+  const trace = finish(importLogs('sources' in taken ? taken.sources : [], decodeBytes));
   return trace.troubles.map((trouble) => importers.trouble(trace, trouble));
 }
 

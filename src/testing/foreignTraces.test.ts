@@ -7,11 +7,11 @@ import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
-import { judgeForeign } from '../importers/checks/checkForeign.ts';
+import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
 import type { CheckVerdict } from '../importers/checks/checkVerdict.ts';
-import { knownAfter } from '../importers/known.ts';
-import { readForeign } from '../importers/read.ts';
-import type { ForeignTrace } from '../importers/foreignTrace.ts';
+import { nodeStatesAfter } from '../importers/known.ts';
+import { importLogs } from '../importers/read.ts';
+import type { ImportedTrace } from '../importers/foreignTrace.ts';
 import { requireProgram } from './installed.ts';
 import { etcdHistories } from './linearizability/etcdHistories.ts';
 import { fullOnly, sampleOf, sweep } from './sweep.ts';
@@ -20,12 +20,12 @@ import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 const decoder = new TextDecoder();
 const library = join(import.meta.dirname, '..', 'scenarios');
 
-function read(text: string): ForeignTrace {
-  return finish(readForeign([{ name: 'a.log', bytes: new TextEncoder().encode(text) }], (bytes) => decoder.decode(bytes)));
+function read(text: string): ImportedTrace {
+  return finish(importLogs([{ name: 'a.log', bytes: new TextEncoder().encode(text) }], (bytes) => decoder.decode(bytes)));
 }
 
-function wrong(trace: ForeignTrace): CheckVerdict['check'][] {
-  return finish(judgeForeign(trace)).flatMap(({ check, result }) => (result === 'violated' ? [check] : []));
+function wrong(trace: ImportedTrace): CheckVerdict['check'][] {
+  return finish(checkImportedTrace(trace)).flatMap(({ check, result }) => (result === 'violated' ? [check] : []));
 }
 
 interface Node {
@@ -42,7 +42,7 @@ describe('a full trace of ours', () => {
     const text = randomTrace({ seed, events: 600 });
     const trace = read(text);
     const last = JSON.parse(text.trimEnd().split('\n').at(-1) ?? '') as { nodes: Record<string, Node> };
-    const known = knownAfter(trace, trace.events.length);
+    const known = nodeStatesAfter(trace, trace.events.length);
     for (const [id, node] of Object.entries(last.nodes)) {
       if (!node.up) continue;
       const told = known[trace.lanes.findIndex((lane) => lane.node === id)];
@@ -96,7 +96,7 @@ fullOnly(it)('reads what the documented Python prints', () => {
   const trace = read(spawnSync('python3', ['-c', /```python\n(.*?)```/s.exec(doc)?.[1] ?? ''], { encoding: 'utf8' }).stderr);
   expect(trace.files[0]?.format).toBe('raftLine');
   expect(trace.messages).toMatchObject([{ type: 'RequestVote', from: 'S1', to: 'S2', term: 1, sent: 1, received: 2 }]);
-  expect(knownAfter(trace, 4).map(({ role, term, vote }) => [role, term, vote])).toEqual([
+  expect(nodeStatesAfter(trace, 4).map(({ role, term, vote }) => [role, term, vote])).toEqual([
     ['leader', 1, 'S1'],
     [null, 1, 'S1'],
   ]);

@@ -2,20 +2,20 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { bugZoo } from '../bugs/zoo.ts';
-import { judgeForeign } from '../importers/checks/checkForeign.ts';
-import type { CheckId } from '../importers/checks/checkVerdict.ts';
-import { type LogOutcome, outcomeOfLogs } from '../importers/checks/coverage.ts';
-import { readTexts } from '../importers/read.testkit.ts';
+import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
+import type { LogCheckId } from '../importers/checks/checkVerdict.ts';
+import { type LogCheckOutcome, overallLogOutcome } from '../importers/checks/coverage.ts';
+import { importTexts } from '../importers/read.testkit.ts';
 import { library } from '../scenarios/library.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { sampleOf, sweep } from './sweep.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 
-function judged(...texts: readonly string[]): { outcome: LogOutcome; violated: CheckId[] } {
-  const trace = readTexts(...texts);
-  const verdicts = finish(judgeForeign(trace));
+function judged(...texts: readonly string[]): { outcome: LogCheckOutcome; violated: LogCheckId[] } {
+  const trace = importTexts(...texts);
+  const verdicts = finish(checkImportedTrace(trace));
   return {
-    outcome: outcomeOfLogs(trace, verdicts),
+    outcome: overallLogOutcome(trace, verdicts),
     violated: verdicts.flatMap(({ check, result }) => (result === 'violated' ? check : [])),
   };
 }
@@ -25,7 +25,7 @@ function unrecorded(trace: string): string {
   return trace.replaceAll(/,"violations":\[.*\]\}$/gm, '}');
 }
 
-const checkOf: Readonly<Record<string, CheckId>> = {
+const checkOf: Readonly<Record<string, LogCheckId>> = {
   'Election Safety': 'electionSafety',
   'One Vote': 'oneVote',
   'Log Matching': 'logMatching',

@@ -1,20 +1,20 @@
 // Recordings of real clusters, to which one known thing was done. etcd-faults is etcd 3.4.23 with PreVote, three members on loopback.
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { decode, excerpts, type NamedText, readNamed, sample } from '../importers/read.testkit.ts';
-import type { LossCause } from '../importers/why/leaderReport.ts';
+import { decode, loadExcerpts, type NamedText, importNamedTexts, sampleBytes } from '../importers/read.testkit.ts';
+import type { LeaderLossCause } from '../importers/why/leaderReport.ts';
 import { contradictions, falseClaims, type KnownFault, memberChoices, reductions } from './lessEvidence.ts';
 import { sampleOf } from './sweep.ts';
 
 const filesOf = (folder: string): NamedText[] =>
   readdirSync(new URL(`../importers/samples/${folder}`, import.meta.url))
     .toSorted()
-    .map((name) => [name, decode(sample(`${folder}/${name}`), 'utf-8')]);
+    .map((name) => [name, decode(sampleBytes(`${folder}/${name}`), 'utf-8')]);
 
-const STOP: readonly LossCause[] = ['stopped', 'moved', 'ended'];
+const STOP: readonly LeaderLossCause[] = ['stopped', 'moved', 'ended'];
 
 /** The folder, the answer for its whole logs (`?`: not certain), and the causes that are true of it. */
-const recordings: readonly (readonly [string, string, readonly LossCause[]])[] = [
+const recordings: readonly (readonly [string, string, readonly LeaderLossCause[]])[] = [
   ['etcd-faults/killed', 'ended', ['ended']],
   ['etcd-faults/stopped', 'stopped', STOP],
   ['etcd-faults/frozen', 'stalled', ['stalled']],
@@ -41,7 +41,7 @@ const recordings: readonly (readonly [string, string, readonly LossCause[]])[] =
 
 describe.each(recordings)('%s', (folder, expected, causes) => {
   const files = filesOf(folder);
-  const changesOf = (given: readonly NamedText[]) => readNamed(given).why.flatMap(({ changes }) => changes);
+  const changesOf = (given: readonly NamedText[]) => importNamedTexts(given).why.flatMap(({ changes }) => changes);
 
   it(`says ${expected || 'that no line shows a change'} of the whole logs, in any order`, () => {
     for (const given of [files, files.toReversed()])
@@ -68,14 +68,14 @@ describe.each(recordings)('%s', (folder, expected, causes) => {
 
 const others = [
   ...['etcd-text', 'etcd-zap', 'hashicorp'].map((folder) => [folder, filesOf(folder)] as const),
-  ...excerpts('partial.txt'),
-  ...excerpts(),
+  ...loadExcerpts('partial.txt'),
+  ...loadExcerpts(),
 ].filter(([, files]) => files.length > 1);
 
 it.each(sampleOf(others, 4))('bounds the time without a leader from some members of %s as from all', (_, files) => {
-  const whole = readNamed(files).why.flatMap(({ changes }) => changes);
+  const whole = importNamedTexts(files).why.flatMap(({ changes }) => changes);
   const found = memberChoices(files).flatMap((chosen) =>
-    readNamed(chosen)
+    importNamedTexts(chosen)
       .why.flatMap((report) => contradictions(report, whole))
       .map((claim) => `${chosen.map(([name]) => name).join(' ')}: ${claim}`),
   );

@@ -1,6 +1,6 @@
 /** With less evidence, the answer to "Why did we lose our leader?" may get vaguer, never wrong. This takes evidence away, and checks that. */
-import { type NamedText, readNamed } from '../importers/read.testkit.ts';
-import type { LeaderChange, LeaderReport, LossCause, StatementKind } from '../importers/why/leaderReport.ts';
+import { type NamedText, importNamedTexts } from '../importers/read.testkit.ts';
+import type { LeaderChange, LeaderReport, LeaderLossCause, StatementKind } from '../importers/why/leaderReport.ts';
 
 export interface ReducedLogs {
   /** What was taken away. */
@@ -11,7 +11,7 @@ export interface ReducedLogs {
 /** What was really done to a cluster. */
 export interface KnownFault {
   /** The causes that are true of it. A stop is also a hand-over, and a process that ends. */
-  readonly causes: readonly LossCause[];
+  readonly causes: readonly LeaderLossCause[];
   /** A bound on the time without a leader, from the whole logs. */
   readonly leaderlessMs: number;
   readonly isWanted: boolean;
@@ -81,7 +81,7 @@ export function reductions(files: readonly NamedText[]): ReducedLogs[] {
 
 /** Everything that the answer for these logs claims against the truth. @param whole the changes that the whole logs show */
 export function falseClaims({ how, files }: ReducedLogs, truth: KnownFault, whole: readonly LeaderChange[] = []): string[] {
-  const claims = readNamed(files).why.flatMap((report) => [
+  const claims = importNamedTexts(files).why.flatMap((report) => [
     ...contradictions(report, whole),
     ...(report.twoLeaders.length > 0 ? ['two leaders'] : []),
     ...(report.isSingleServer ? ['a single server'] : []),
@@ -96,7 +96,7 @@ function falseOfChange({ electionTimeout }: LeaderReport, change: LeaderChange, 
   const isTrue = cause === 'unknown' || named.some((each) => truth.causes.includes(each));
   const [least = 0] = withoutLeaderMs ?? [];
   const rulesOut = (kind: StatementKind): boolean => change.wasnt.some((each) => each.kind === kind);
-  const suspects = (other: LossCause): boolean => [cause, ...rivals].includes(other) && change.who.includes(from ?? '');
+  const suspects = (other: LeaderLossCause): boolean => [cause, ...rivals].includes(other) && change.who.includes(from ?? '');
   // Recordings begin with a first election, before which there is no leader either.
   const claims = {
     [`${certain ? 'certainly' : 'probably'} ${named.join(' or ')}`]: !isTrue,

@@ -1,9 +1,9 @@
 // Things are done to three members of the etcd that is installed here, and their logs have to say what it was.
 import { describe, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
-import { judgeForeign } from '../importers/checks/checkForeign.ts';
-import { readTexts } from '../importers/read.testkit.ts';
-import type { ForeignTrace } from '../importers/foreignTrace.ts';
+import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
+import { importTexts } from '../importers/read.testkit.ts';
+import type { ImportedTrace } from '../importers/foreignTrace.ts';
 import { EtcdCluster, type EtcdMember } from '../cli/bench/etcdCluster.ts';
 import { requireProgram } from './installed.ts';
 
@@ -61,7 +61,7 @@ const ATTEMPT_MS = 90_000;
 async function attempt(
   fault: (scene: EtcdScene) => Promise<unknown>,
   timeout: number,
-): Promise<{ trace: ForeignTrace; term: number } | null> {
+): Promise<{ trace: ImportedTrace; term: number } | null> {
   const signal = AbortSignal.timeout(ATTEMPT_MS);
   const cluster = new EtcdCluster([...FLAGS, `--election-timeout=${timeout}`], signal);
   try {
@@ -72,7 +72,7 @@ async function attempt(
     const written: EtcdScene['written'] = async (member, line) =>
       cluster.until(() => line.test(cluster.log(member).slice(before.get(member))));
     await fault({ cluster, leader, id, others, written });
-    return { trace: readTexts(...cluster.members.map((member) => cluster.log(member))), term };
+    return { trace: importTexts(...cluster.members.map((member) => cluster.log(member))), term };
   } catch (error) {
     if (signal.aborted) return null;
     throw error;
@@ -89,7 +89,7 @@ describe.concurrent('a real etcd', { timeout: (ELECTION_TIMEOUTS.length + 1) * A
       const { trace, term } = (await attempt(fault, timeout)) ?? {};
       if (trace === undefined) continue;
       expect(trace.lanes.map(({ label }) => label).toSorted()).toEqual(['n1', 'n2', 'n3']);
-      expect(finish(judgeForeign(trace)).filter(({ result }) => result === 'violated')).toEqual([]);
+      expect(finish(checkImportedTrace(trace)).filter(({ result }) => result === 'violated')).toEqual([]);
       const change = trace.why[0]?.changes.find(({ went }) => went[0]?.term === term);
       if (change?.certain === true) expect([expected, ...OF_BUSY_MACHINE]).toContain(change.cause);
       answers.push(change?.cause ?? trace.why[0]?.remarks[0]?.kind);

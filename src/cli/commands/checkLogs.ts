@@ -1,18 +1,18 @@
 /** `raft-playground check-logs`: checks other systems' logs against Raft's rules. docs/foreign-traces.md */
-import type { ReadProgress } from '../../importers/read.ts';
+import type { ImportProgress } from '../../importers/read.ts';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { createContext, Script } from 'node:vm';
 import { printable } from '../../base/quote.ts';
 import { importers, reading } from '../../i18n/en/importerWords.ts';
-import { judgeForeign } from '../../importers/checks/checkForeign.ts';
-import { outcomeOfLogs } from '../../importers/checks/coverage.ts';
-import type { ForeignTrace } from '../../importers/foreignTrace.ts';
-import { faultIn } from '../../importers/formats/expression.ts';
-import type { ForeignSource } from '../../importers/logFile.ts';
-import { readForeign } from '../../importers/read.ts';
-import { formats } from '../../importers/sniff.ts';
+import { checkImportedTrace } from '../../importers/checks/checkForeign.ts';
+import { overallLogOutcome } from '../../importers/checks/coverage.ts';
+import type { ImportedTrace } from '../../importers/foreignTrace.ts';
+import { validateExpression } from '../../importers/formats/expression.ts';
+import type { LogSource } from '../../importers/logFile.ts';
+import { importLogs } from '../../importers/read.ts';
+import { logFormats } from '../../importers/sniff.ts';
 import { type NamedFile, unpack } from '../../session/importedLogs/archives.ts';
 import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
 import { type LogRange, rangeIn, readable, textOfTime, type TooMuch, wholeOf } from '../../session/importedLogs/fileRanges.ts';
@@ -27,7 +27,7 @@ import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { oneOf } from '../parser/values.ts';
 import { logDocument, logFindings, logSummary } from '../reports/logReport.ts';
 
-const FORMAT_IDS = formats.map(({ id }) => id);
+const FORMAT_IDS = logFormats.map(({ id }) => id);
 
 const OPTIONS = {
   json: { help: 'Print the result as JSON, as in a pipe' },
@@ -63,12 +63,12 @@ export const checkLogsCommand = defineCommand(
     const trace = readTrace(sources, terminal);
     for (const warning of trace.troubles) printError(`note: ${importers.trouble(trace, warning)}`);
     if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT.usage;
-    const verdicts = runWithProgress(judgeForeign(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
+    const verdicts = runWithProgress(checkImportedTrace(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
     if (options.json || !terminal.isInteractive) {
       print(`${JSON.stringify(logDocument(trace, verdicts), null, 2)}\n`);
       for (const line of logFindings(trace, verdicts)) printError(line);
     } else print(logSummary(trace, verdicts, terminal.style));
-    const outcome = outcomeOfLogs(trace, verdicts);
+    const outcome = overallLogOutcome(trace, verdicts);
     return outcome === 'violated' ? EXIT.failed : outcome === 'undecided' ? EXIT.usage : EXIT.ok;
   },
 );
@@ -77,8 +77,8 @@ async function openSources(
   names: readonly string[],
   { format, expression, from, to }: OptionValues<typeof OPTIONS>,
   terminal: Terminal,
-): Promise<readonly ForeignSource[]> {
-  const fault = expression === undefined ? null : faultIn(expression);
+): Promise<readonly LogSource[]> {
+  const fault = expression === undefined ? null : validateExpression(expression);
   if (fault !== null) throw new ArgumentError(importers.expressionFault(fault));
   if (format !== undefined && expression !== undefined) throw new ArgumentError('Choose either --format or --expression.');
   const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
@@ -135,9 +135,9 @@ function endsOf({ of, from, to }: LogRange): [from: string, to: string] {
 /** How long a user's regular expression may take for one chunk of a file. */
 const EXPRESSION_TIMEOUT_MS = 2000;
 
-function readTrace(sources: readonly ForeignSource[], terminal: Terminal): ForeignTrace {
-  const work = readForeign(sources, decodeBytes);
-  const describe = ({ file, bytes, of }: ReadProgress): string =>
+function readTrace(sources: readonly LogSource[], terminal: Terminal): ImportedTrace {
+  const work = importLogs(sources, decodeBytes);
+  const describe = ({ file, bytes, of }: ImportProgress): string =>
     file < sources.length
       ? `Reading file ${file + 1} of ${sources.length}: ${Math.floor((100 * bytes) / Math.max(1, of))} %`
       : 'Merging the logs';
@@ -154,10 +154,10 @@ function readTrace(sources: readonly ForeignSource[], terminal: Terminal): Forei
       terminal.progress(describe(next.value));
     }
   } catch (error) {
-    const source = sources.findLast(({ expression }) => (expression?.begun ?? 0) > 0);
+    const source = sources.findLast(({ expression }) => (expression?.linesStarted ?? 0) > 0);
     // The error belongs to the script's realm, so `instanceof Error` is false.
     const { code } = error as { readonly code?: string };
     if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT' || source === undefined) throw error;
-    throw new UsageError(importers.slowExpression(`${importers.fileName(source.name)}:${source.expression?.begun}`));
+    throw new UsageError(importers.slowExpression(`${importers.fileName(source.name)}:${source.expression?.linesStarted}`));
   }
 }

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { excerpts } from '../../importers/read.testkit.ts';
+import { loadExcerpts } from '../../importers/read.testkit.ts';
 import { checkLogsCommand } from './checkLogs.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
@@ -35,7 +35,7 @@ const history = (...calls: readonly (readonly [f: string, value: string])[]): st
   `[${calls.flatMap(([f, value]) => [operation('invoke', f, f === 'read' ? 'nil' : value), operation('ok', f, value)]).join(' ')}]`;
 
 it.each([
-  ['two leaders in etcd’s logs', (excerpts().get('belief') ?? []).map(([, text]) => text), /^Election Safety .*n1\.log:1.*n2\.log:1/],
+  ['two leaders in etcd’s logs', (loadExcerpts().get('belief') ?? []).map(([, text]) => text), /^Election Safety .*n1\.log:1.*n2\.log:1/],
   ['two leaders in @raft lines', [leads('S1', 3) + leads('S2', 3).trimEnd()], /^Election Safety .*n1\.log:1.*n1\.log:2/],
   [
     'a lost entry',
@@ -102,7 +102,7 @@ it('says what was checked, what wasn’t, and what was assumed', async () => {
   expect((await judge(history(['read', '0']))).said.at(-1)).toContain('began as 0');
 });
 
-const textsOf = (name: string): string[] => (excerpts().get(name) ?? []).map(([, text]) => text);
+const textsOf = (name: string): string[] => (loadExcerpts().get(name) ?? []).map(([, text]) => text);
 const commits = (n: string, term: number): string => `@raft ${JSON.stringify({ n, log: [term], commit: 1 })}\n`;
 
 it.each([

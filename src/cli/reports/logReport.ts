@@ -3,19 +3,25 @@ import { counted } from '../../i18n/en/nouns.ts';
 import { printable } from '../../base/quote.ts';
 import { importers } from '../../i18n/en/importerWords.ts';
 import { lostLeader as leaderWords } from '../../i18n/en/lostLeader.ts';
-import { type CheckVerdict, linesOf } from '../../importers/checks/checkVerdict.ts';
-import { outcomeOfLogs, unreadOf } from '../../importers/checks/coverage.ts';
-import type { ForeignTrace } from '../../importers/foreignTrace.ts';
-import { ledTerms } from '../../importers/read.ts';
-import { clockOf } from '../../importers/stamps.ts';
-import { changesByCause, type LeaderChange, type LeaderReport, type LogStatement, mainReport } from '../../importers/why/leaderReport.ts';
+import { type CheckVerdict, linesOfViolation } from '../../importers/checks/checkVerdict.ts';
+import { overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
+import type { ImportedTrace } from '../../importers/foreignTrace.ts';
+import { findLeaderTerms } from '../../importers/read.ts';
+import { clockKindOf } from '../../importers/stamps.ts';
+import {
+  groupChangesByCause,
+  type LeaderChange,
+  type LeaderReport,
+  type LogStatement,
+  mostSevereReport,
+} from '../../importers/why/leaderReport.ts';
 import { textOfTime } from '../../session/importedLogs/fileRanges.ts';
 import { statusLine, type Style } from '../io/style.ts';
 import { asText } from '../io/terminal.ts';
 
 /** The sentences that accompany the JSON, on standard error. The last line stays in sight, so it has what matters most. */
-export function logFindings(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): string[] {
-  const outcome = outcomeOfLogs(trace, verdicts);
+export function logFindings(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): string[] {
+  const outcome = overallLogOutcome(trace, verdicts);
   const [summary, changes] = [importers.summary(trace, verdicts), leaderChangeLines(trace)];
   return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
 }
@@ -23,7 +29,7 @@ export function logFindings(trace: ForeignTrace, verdicts: readonly CheckVerdict
 const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', undecided: 'undecided', violated: 'failed' } as const;
 
 /** What a terminal gets in place of the JSON: what was read, why leaders changed, and the verdict last. */
-export function logSummary(trace: ForeignTrace, verdicts: readonly CheckVerdict[], style: Style): string {
+export function logSummary(trace: ImportedTrace, verdicts: readonly CheckVerdict[], style: Style): string {
   const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
   const sizes = [
     counted(trace.files.length, 'file'),
@@ -39,11 +45,11 @@ export function logSummary(trace: ForeignTrace, verdicts: readonly CheckVerdict[
     '',
     ...(answer === undefined ? [] : [...changes, style.bold(answer), '']),
     ...summary,
-    statusLine(STATUS[outcomeOfLogs(trace, verdicts)], verdict, style),
+    statusLine(STATUS[overallLogOutcome(trace, verdicts)], verdict, style),
   ]);
 }
 
-export function logDocument(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): object {
+export function logDocument(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): object {
   return {
     files: trace.files.map(({ name, format, firstLine, lineStarts, told }) => ({
       name,
@@ -55,8 +61,8 @@ export function logDocument(trace: ForeignTrace, verdicts: readonly CheckVerdict
     nodes: trace.lanes.map(({ label, node, cluster }) => ({ name: label, node, cluster: trace.clusters[cluster]?.title ?? null })),
     why: whyJson(trace),
     terms: termsOf(trace),
-    outcome: outcomeOfLogs(trace, verdicts),
-    unread: unreadOf(trace).map((trouble) => ({
+    outcome: overallLogOutcome(trace, verdicts),
+    unread: unreadInputWarnings(trace).map((trouble) => ({
       says: importers.trouble(trace, trouble),
       line: importers.place(trace, trouble),
       count: trouble.count,
@@ -72,7 +78,7 @@ export function logDocument(trace: ForeignTrace, verdicts: readonly CheckVerdict
         ? {
             violations: verdict.found.map((found) => ({
               says: importers.violation(trace, found),
-              lines: linesOf(trace, found).map((line) => importers.place(trace, line)),
+              lines: linesOfViolation(trace, found).map((line) => importers.place(trace, line)),
             })),
           }
         : {}),
@@ -80,10 +86,11 @@ export function logDocument(trace: ForeignTrace, verdicts: readonly CheckVerdict
   };
 }
 
-function termsOf(trace: ForeignTrace): object[] {
+function termsOf(trace: ImportedTrace): object[] {
   const labels = new Map(trace.lanes.map(({ cluster, node, label }) => [`${cluster} ${node}`, label]));
-  const when = (ms: number | null): string | null => (ms === null ? null : clockOf(ms) === 'date' ? new Date(ms).toJSON() : textOfTime(ms));
-  return ledTerms(trace).map(({ cluster, term, leader, from, until }) => ({
+  const when = (ms: number | null): string | null =>
+    ms === null ? null : clockKindOf(ms) === 'date' ? new Date(ms).toJSON() : textOfTime(ms);
+  return findLeaderTerms(trace).map(({ cluster, term, leader, from, until }) => ({
     term,
     leader,
     name: labels.get(`${cluster} ${leader}`) ?? leader,
@@ -98,8 +105,8 @@ function termsOf(trace: ForeignTrace): object[] {
 /** More changes than this are grouped by cause. */
 const LISTED_MAX = 8;
 
-function whyJson(trace: ForeignTrace): object {
-  const main = mainReport(trace.why);
+function whyJson(trace: ImportedTrace): object {
+  const main = mostSevereReport(trace.why);
   return {
     cause: main?.changes[main.main]?.cause ?? 'none',
     ...(main === undefined
@@ -116,7 +123,7 @@ function whyJson(trace: ForeignTrace): object {
 const labelOf = ({ members }: LeaderReport, member: string | null): string | null =>
   members.find(({ name }) => name === member)?.label ?? member;
 
-function changeJson(trace: ForeignTrace, report: LeaderReport, change: LeaderChange): object {
+function changeJson(trace: ImportedTrace, report: LeaderReport, change: LeaderChange): object {
   const { from, to, withoutLeaderMs, cause, certain, wanted, went, wasnt } = change;
   return {
     ...(trace.clusters.length > 1 ? { cluster: trace.clusters[report.cluster]?.title ?? null } : {}),
@@ -134,23 +141,23 @@ function changeJson(trace: ForeignTrace, report: LeaderReport, change: LeaderCha
 
 function timeOf({ isTimed }: LeaderReport, { at }: LeaderChange): string | number | null {
   if (!isTimed) return null;
-  return clockOf(at) === 'date' ? new Date(at).toJSON() : clockOf(at) === 'day' ? new Date(at).toJSON().slice(11, -1) : at;
+  return clockKindOf(at) === 'date' ? new Date(at).toJSON() : clockKindOf(at) === 'day' ? new Date(at).toJSON().slice(11, -1) : at;
 }
 
 /** The JSON has a number for stamps without a year or a clock. People get the stamp as the log has it, or the number with its unit. */
 function timeText(report: LeaderReport, change: LeaderChange): string {
   const time = timeOf(report, change) ?? '';
   if (typeof time === 'string') return time;
-  return clockOf(time) === 'run' ? `${Number(time.toFixed(3))} ms` : textOfTime(time);
+  return clockKindOf(time) === 'run' ? `${Number(time.toFixed(3))} ms` : textOfTime(time);
 }
 
-function placesOf(trace: ForeignTrace, statements: readonly LogStatement[]): string[] {
+function placesOf(trace: ImportedTrace, statements: readonly LogStatement[]): string[] {
   return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importers.place(trace, line))))];
 }
 
 /** The proof comes first and the answer last, where a terminal leaves it in sight. */
-function leaderChangeLines(trace: ForeignTrace): string[] {
-  const report = mainReport(trace.why);
+function leaderChangeLines(trace: ImportedTrace): string[] {
+  const report = mostSevereReport(trace.why);
   if (report === undefined) return [];
   const change = report.changes[report.main];
   const section = (title: string, lines: readonly string[]): string[] =>
@@ -183,5 +190,5 @@ function changeRows(report: LeaderReport): string[] {
     return changes.map(
       (change) => `${timeText(report, change)}  ${leaderWords.fromTo(change)}  ${leaderWords.why(change)} (${leaderWords.gap(change)})`,
     );
-  return changesByCause(changes).map(leaderWords.group);
+  return groupChangesByCause(changes).map(leaderWords.group);
 }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { readSamples, readTexts } from '../../importers/read.testkit.ts';
-import type { ForeignTrace } from '../../importers/foreignTrace.ts';
+import { importSamples, importTexts } from '../../importers/read.testkit.ts';
+import type { ImportedTrace } from '../../importers/foreignTrace.ts';
 import { axisOf } from '../../session/importedLogs/axis.ts';
 import { followed } from '../../session/importedLogs/played/follow.ts';
 import { toldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
 import { termsOf } from '../../session/importedLogs/logs.ts';
 import { played as words } from './foreignPlayed.ts';
 
-function chapters(trace: ForeignTrace): string[] {
+function chapters(trace: ImportedTrace): string[] {
   const story = toldStory({ trace, terms: termsOf(trace), axis: axisOf(trace) }, 0, Infinity);
   if (story === null) return [];
   const result = followed(story);
@@ -15,7 +15,7 @@ function chapters(trace: ForeignTrace): string[] {
 }
 
 it('says what the logs tell, and what was guessed or made up', () => {
-  expect(chapters(readSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log')).slice(0, 5)).toEqual([
+  expect(chapters(importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log')).slice(0, 5)).toEqual([
     'Term 2: n1 wins. n1 campaigns in term 2 and wins. 5 entries follow, 3 of them here; what they hold is made up.',
     'Term 3: n3 wins. n1 is down. n3 campaigns in term 3 and wins. 2 entries follow; what they hold is made up. n1 starts again.',
     'Term 4: n1 wins. n1 is handed the leadership, and wins term 4.',
@@ -26,7 +26,7 @@ it('says what the logs tell, and what was guessed or made up', () => {
   const late = lines
     .map((line) => line.replace(/(\d+) (\w) (\w+) (\d)/, '@raft {"t": $1, "n": "$2", "role": "$3", "term": $4}\n'))
     .join('');
-  expect(chapters(readTexts(late))[1]).toBe(
+  expect(chapters(importTexts(late))[1]).toBe(
     'Term 4: B wins. A hears of this term late, so this run assumes a cut. No line names a candidate in the 2 terms before. B campaigns in term 4 and wins. A is in reach again.',
   );
 });

@@ -5,9 +5,9 @@ import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
 import type { DictCall } from '../../checking/linearizability/objectModel.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
-import type { LogOutcome } from '../../importers/checks/coverage.ts';
-import type { ForeignEvent, ForeignFile, ForeignMessage, ForeignMessageType, ForeignOperation } from '../../importers/foreignTrace.ts';
-import type { Known } from '../../importers/known.ts';
+import type { LogCheckOutcome } from '../../importers/checks/coverage.ts';
+import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedMessageType, ImportedOperation } from '../../importers/foreignTrace.ts';
+import type { KnownNodeState } from '../../importers/known.ts';
 import type { Role } from '../../raft/types.ts';
 import { played } from './foreignPlayed.ts';
 import { importers, reading } from './importerWords.ts';
@@ -31,7 +31,7 @@ function client(name: string): string {
  * Formats a client operation: `write 3`, `read 4`, `cas 1→2 ×`. The suffix `×` means that it failed, and `?` that its outcome is
  * unknown.
  */
-function operation({ what, answer, outcome }: ForeignOperation): string {
+function operation({ what, answer, outcome }: ImportedOperation): string {
   const end = outcome === 'refused' || answer === false ? ' ×' : outcome === 'unknown' ? ' ?' : '';
   const heard = outcome === 'ok' ? ` ${value(answer === null ? null : String(answer))}` : '';
   if (what.of === 'unread') return `${printable(what.words, SHOWN)}${end}`;
@@ -65,7 +65,7 @@ const history = {
   client,
   operation,
   value,
-  spoken: (told: ForeignOperation) =>
+  spoken: (told: ImportedOperation) =>
     `${client(told.client)}: ${operation(told)}, asked in line ${told.asked.line}, ${told.answered === null ? 'never answered' : `answered in line ${told.answered.line}`}`,
   register: 'Could hold',
   line: (line: number) => `line ${line}`,
@@ -91,10 +91,10 @@ const history = {
 
 /** An imported event with the context needed to describe it. `label` maps a node's id to its display name. */
 export interface SpokenEvent {
-  readonly event: ForeignEvent;
-  readonly message: ForeignMessage | null;
+  readonly event: ImportedEvent;
+  readonly message: ImportedMessage | null;
   readonly node: string;
-  readonly known: Known | null;
+  readonly known: KnownNodeState | null;
   readonly label: (node: string) => string;
 }
 
@@ -150,7 +150,7 @@ function told({ event, message, node, known, label }: SpokenEvent): string {
 }
 
 /** Describes a message from the receiver's point of view if `isReceived`, or else from the sender's. */
-function letter({ type, from, to, term, granted }: ForeignMessage, hasCome: boolean, label: (node: string) => string): string {
+function letter({ type, from, to, term, granted }: ImportedMessage, hasCome: boolean, label: (node: string) => string): string {
   const [a, b] = [label(from), label(to)];
   const inTerm = term === null ? '' : ` in term ${term}`;
   switch (type) {
@@ -188,7 +188,7 @@ const roles: Readonly<Record<Role, string>> = {
   learner: 'learner',
 };
 
-const types: Readonly<Record<ForeignMessageType, string>> = {
+const types: Readonly<Record<ImportedMessageType, string>> = {
   RequestVote: 'request for a vote',
   RequestVoteReply: 'answer to a request for a vote',
   PreVote: 'request for a pre-vote',
@@ -202,7 +202,7 @@ const types: Readonly<Record<ForeignMessageType, string>> = {
 };
 
 /** Returns a title for the imported files: `3 logs of etcd Raft`, or the file's name and format if there is only one. */
-function title(files: readonly ForeignFile[]): string {
+function title(files: readonly ImportedFile[]): string {
   const read = files.filter(({ told, isServerLog }) => told > 0 || isServerLog);
   const [first] = read;
   if (first === undefined) return 'Nothing';
@@ -214,7 +214,7 @@ function title(files: readonly ForeignFile[]): string {
 }
 
 /** Summarises the verdicts of all checks for the status badge. */
-function pill(verdicts: readonly CheckVerdict[], outcome: LogOutcome, short: boolean): string {
+function pill(verdicts: readonly CheckVerdict[], outcome: LogCheckOutcome, short: boolean): string {
   const asked = verdicts.filter(({ result }) => result !== 'unasked').length;
   const violated = verdicts.filter(({ result }) => result === 'violated');
   const held = `${asked} of ${asked}${short ? '' : ' checked rules'} hold`;
@@ -249,7 +249,7 @@ export const foreign = {
   term: (term: number | null) => (term === null ? 'term unknown' : `term ${term}`),
   unknownTerm: '?',
   /** Describes a node on the stage for screen readers. */
-  node: (label: string, { role, term }: Pick<Known, 'role' | 'term'>) =>
+  node: (label: string, { role, term }: Pick<KnownNodeState, 'role' | 'term'>) =>
     `${label}, ${role === null ? 'role unknown' : roles[role]}, ${term === null ? 'term unknown' : `term ${term}`}`,
   noEvent: 'Nothing has happened yet.',
   votedFor: (label: string) => `voted for ${label}`,
@@ -279,10 +279,10 @@ export const foreign = {
     told: 'Raft only',
     toldOf: (told: number, lines: number) => `${grouped(told)} of ${grouped(lines)} lines are Raft’s`,
     nothing: 'This line says nothing about Raft.',
-    sentAt: (type: ForeignMessageType) => `The ${types[type]} was sent at`,
-    arrivedAt: (type: ForeignMessageType) => `The ${types[type]} arrived at`,
-    notArrived: ({ type }: ForeignMessage, to: string) => `No line says that ${to} got the ${types[type]}.`,
-    notSent: ({ type }: ForeignMessage, from: string) => `No line says when ${from} sent the ${types[type]}.`,
+    sentAt: (type: ImportedMessageType) => `The ${types[type]} was sent at`,
+    arrivedAt: (type: ImportedMessageType) => `The ${types[type]} arrived at`,
+    notArrived: ({ type }: ImportedMessage, to: string) => `No line says that ${to} got the ${types[type]}.`,
+    notSent: ({ type }: ImportedMessage, from: string) => `No line says when ${from} sent the ${types[type]}.`,
   },
   asked: {
     title: 'Rules checked in these logs',

@@ -4,25 +4,25 @@ import { grouped } from '../../base/numberText.ts';
 import { printable, quote, quoteList } from '../../base/quote.ts';
 import { ARCHIVE_LIMITS } from '../../importers/archiveKind.ts';
 import type {
-  CheckId,
+  LogCheckId,
   CheckVerdict,
-  FalseHistory,
-  InitialValue,
+  NonLinearizableHistory,
+  InitialRegisterValue,
   LogViolation,
   StateViolation,
-  WhyUnchecked,
-  WhyUndecided,
+  UncheckedReason,
+  UndecidedReason,
 } from '../../importers/checks/checkVerdict.ts';
-import { mainViolation, outcomeOfLogs, unreadOf } from '../../importers/checks/coverage.ts';
-import type { ForeignOperation, ForeignTrace } from '../../importers/foreignTrace.ts';
-import { type ExpressionFault, type ExpressionGroup, expressionGroups } from '../../importers/formats/expression.ts';
-import type { FormatId, LineRef } from '../../importers/stamps.ts';
-import type { Trouble } from '../../importers/trouble.ts';
+import { firstLogViolation, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
+import type { ImportedOperation, ImportedTrace } from '../../importers/foreignTrace.ts';
+import { type ExpressionError, type ExpressionGroupName, EXPRESSION_GROUP_NAMES } from '../../importers/formats/expression.ts';
+import type { LogFormatId, LineRef } from '../../importers/stamps.ts';
+import type { ImportWarning } from '../../importers/trouble.ts';
 import { counted } from './nouns.ts';
 
 // Names of formats and checks, import warnings, and verdicts.
 
-const formats: Readonly<Record<FormatId, string>> = {
+const formats: Readonly<Record<LogFormatId, string>> = {
   playground: 'Raft Playground, trace',
   raftLine: '@raft lines',
   etcd: 'etcd Raft',
@@ -33,7 +33,7 @@ const formats: Readonly<Record<FormatId, string>> = {
   expression: 'own expression',
 };
 
-const checks: Readonly<Record<CheckId, string>> = {
+const checks: Readonly<Record<LogCheckId, string>> = {
   electionSafety: 'Election Safety',
   oneVote: 'One Vote',
   monotoneTerm: 'Monotone term',
@@ -52,7 +52,7 @@ const checks: Readonly<Record<CheckId, string>> = {
   runInvariants: 'The run’s own checks',
 };
 
-const unasked: Readonly<Record<WhyUnchecked, string>> = {
+const unasked: Readonly<Record<UncheckedReason, string>> = {
   notSaid: 'No line says anything of the kind.',
   noPair: 'It compares two values, and the lines give no two that belong together.',
   needsEntries: 'It needs the terms of log entries, and no line gives them.',
@@ -63,7 +63,7 @@ const unasked: Readonly<Record<WhyUnchecked, string>> = {
   needsBeginning: 'Only a part of the history was read: what came before it may explain any answer.',
 };
 
-const briefly: Readonly<Record<WhyUnchecked, string>> = {
+const briefly: Readonly<Record<UncheckedReason, string>> = {
   notSaid: 'no line says it',
   noPair: 'nothing to compare',
   needsEntries: 'needs terms of entries',
@@ -74,7 +74,7 @@ const briefly: Readonly<Record<WhyUnchecked, string>> = {
   needsBeginning: 'needs the beginning',
 };
 
-const undecided: Readonly<Record<WhyUndecided, (compared: string) => string>> = {
+const undecided: Readonly<Record<UndecidedReason, (compared: string) => string>> = {
   searchLimit: (compared) => `Not decided: ${compared} are more than could be put in order.`,
   inputUnread: (compared) => `Not decided: a part of the input couldn’t be checked. No violation is certain in the rest (${compared}).`,
   lastLineOpen: () =>
@@ -82,7 +82,7 @@ const undecided: Readonly<Record<WhyUndecided, (compared: string) => string>> = 
 };
 
 /** The unit, in singular and plural, of the evidence that each check examined, as in `3 votes`. */
-const restsOn: Readonly<Record<CheckId, readonly [one: string, many: string]>> = {
+const restsOn: Readonly<Record<LogCheckId, readonly [one: string, many: string]>> = {
   electionSafety: ['term with a leader', 'terms with a leader'],
   oneVote: ['vote', 'votes'],
   monotoneTerm: ['line with a term', 'lines with a term'],
@@ -101,7 +101,7 @@ const restsOn: Readonly<Record<CheckId, readonly [one: string, many: string]>> =
   runInvariants: ['line of the trace', 'lines of the trace'],
 };
 
-type Files = Pick<ForeignTrace, 'files'>;
+type Files = Pick<ImportedTrace, 'files'>;
 
 const PATH_SHOWN = 60;
 
@@ -116,7 +116,7 @@ function place({ files }: Files, { file, line }: LineRef): string {
   return `${fileName(files[file]?.name ?? '')}:${line}`;
 }
 
-function trouble(trace: Files, { kind, count, format, ms, archive, field, ...at }: Trouble): string {
+function trouble(trace: Files, { kind, count, format, ms, archive, field, ...at }: ImportWarning): string {
   const where = place(trace, at);
   const file = fileName(trace.files[at.file]?.name ?? '');
   const more = count > 1 ? `, and ${grouped(count - 1)} more like it` : '';
@@ -180,12 +180,12 @@ function duration(ms = 0): string {
   return ms >= 1000 ? `${Number((ms / 1000).toFixed(3))} s` : `${Number(ms.toFixed(3))} ms`;
 }
 
-function expressionFault(found: ExpressionFault): string {
+function expressionFault(found: ExpressionError): string {
   switch (found.fault) {
     case 'invalid':
       return `This is no regular expression: ${printable(found.why, 100)}.`;
     case 'unknownGroup':
-      return `There is no group ${quote(found.group)}. ${found.meant === null ? `There are ${quoteList(expressionGroups)}.` : `Did you mean ${quote(found.meant)}?`}`;
+      return `There is no group ${quote(found.group)}. ${found.meant === null ? `There are ${quoteList(EXPRESSION_GROUP_NAMES)}.` : `Did you mean ${quote(found.meant)}?`}`;
     case 'noGroup':
       return 'It needs a named group that tells something of a node, such as (?<role>leader|follower).';
   }
@@ -210,7 +210,7 @@ function verdict(verdict: CheckVerdict): string {
 
 const INITIAL_SHOWN = 3;
 
-function assumed(initial: readonly InitialValue[] = []): string {
+function assumed(initial: readonly InitialRegisterValue[] = []): string {
   if (initial.length === 0) return '';
   const shown = initial
     .slice(0, INITIAL_SHOWN)
@@ -224,7 +224,7 @@ function basis(verdict: CheckVerdict): string {
   return verdict.result === 'unasked' ? briefly[verdict.why] : counted(verdict.asked, ...restsOn[verdict.check]);
 }
 
-function violation(trace: ForeignTrace, found: LogViolation): string {
+function violation(trace: ImportedTrace, found: LogViolation): string {
   const at = (event: number): string => {
     const told = trace.events[event];
     return told === undefined ? '' : place(trace, told);
@@ -311,12 +311,12 @@ function listed(items: readonly string[], type: 'conjunction' | 'disjunction' = 
 }
 
 /** Returns the heading for a failed check: `Election Safety is violated`. */
-function broken(check: CheckId): string {
+function broken(check: LogCheckId): string {
   return check === 'runInvariants' ? 'An invariant is violated' : `${checks[check]} is violated`;
 }
 
 /** The checks that fail when a committed entry is lost. */
-const OF_LOST_ENTRIES: ReadonlySet<CheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
+const OF_LOST_ENTRIES: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
 
 /** Answers the question "Was any data lost?" in one sentence. */
 function lostEntries(verdicts: readonly CheckVerdict[]): string {
@@ -332,12 +332,12 @@ function lostEntries(verdicts: readonly CheckVerdict[]): string {
 }
 
 /** Summarises all verdicts as lines for a terminal. The last line is the overall result, which is the first violation if there is one. */
-function summary(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): string[] {
+function summary(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): string[] {
   const named = (result: CheckVerdict['result']): string[] =>
     verdicts.flatMap((each) => (each.result === result ? checks[each.check] : []));
-  const main = mainViolation(verdicts);
+  const main = firstLogViolation(verdicts);
   if (main !== null) {
-    const sentence = (check: CheckId, found: LogViolation): string =>
+    const sentence = (check: LogCheckId, found: LogViolation): string =>
       `${broken(check)}: ${violation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
     const others = verdicts.flatMap((each) =>
       each.result === 'violated' && each.check !== main.check ? each.found.slice(0, 1).map((found) => sentence(each.check, found)) : [],
@@ -348,7 +348,7 @@ function summary(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): string
   const open = verdicts.filter(
     (each) => each.result === 'undecided' || (each.check === 'linearizability' && each.result === 'unasked' && trace.operations.length > 0),
   );
-  const [lost] = unreadOf(trace);
+  const [lost] = unreadInputWarnings(trace);
   const cause = lost !== undefined ? trouble(trace, lost) : open[0] === undefined ? '' : `${checks[open[0].check]}: ${verdict(open[0])}`;
   const answers = {
     violated: '',
@@ -366,15 +366,15 @@ function summary(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): string
     ...list('Not decided', named('undecided')),
     ...list('Not checked', named('unasked')),
     lostEntries(verdicts),
-    answers[outcomeOfLogs(trace, verdicts)] + held.map(({ initial }) => assumed(initial)).join(''),
+    answers[overallLogOutcome(trace, verdicts)] + held.map(({ initial }) => assumed(initial)).join(''),
   ];
 }
 
-function answerPlace(trace: ForeignTrace, { operation, line }: FalseHistory): string {
+function answerPlace(trace: ImportedTrace, { operation, line }: NonLinearizableHistory): string {
   return place(trace, { file: trace.operations[operation]?.asked.file ?? 0, line });
 }
 
-function falseHistory({ operations }: ForeignTrace, { key, operation, line, held }: FalseHistory): string {
+function falseHistory({ operations }: ImportedTrace, { key, operation, line, held }: NonLinearizableHistory): string {
   const wrong = operations[operation];
   if (wrong === undefined) return '';
   const where = key === '' ? 'the register' : name(key);
@@ -390,7 +390,7 @@ function falseHistory({ operations }: ForeignTrace, { key, operation, line, held
 }
 
 /** Formats a client operation: `write 3`, `compare-and-set 1 → 2`. */
-function call({ what }: ForeignOperation): string {
+function call({ what }: ImportedOperation): string {
   if (what.of === 'unread') return name(what.words);
   if (what.of === 'dict') return name(JSON.stringify(what.call));
   if (what.call.op === 'read') return 'a read';
@@ -399,7 +399,7 @@ function call({ what }: ForeignOperation): string {
     : `compare-and-set ${name(what.call.expected)} → ${name(what.call.next)}`;
 }
 
-function answer({ answer, what }: ForeignOperation): string {
+function answer({ answer, what }: ImportedOperation): string {
   if (what.of === 'register' && what.call.op === 'cas') return answer === true ? '“swapped”' : '“not swapped”';
   if (what.of === 'register' && what.call.op === 'write') return '“written”';
   return answer === null ? 'nil' : String(answer);
@@ -429,7 +429,7 @@ export const importers = {
 
 // Labels of the import dialog: progress, the choice of format, custom regular expressions, and the range to read.
 
-const groups: Readonly<Record<ExpressionGroup, string>> = {
+const groups: Readonly<Record<ExpressionGroupName, string>> = {
   time: 'when: with a date or without one, or in ms',
   node: 'whose line it is; without this group each file is one node’s',
   role: 'what the node is now: leader, candidate or follower',

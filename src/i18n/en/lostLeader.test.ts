@@ -2,12 +2,20 @@
 // expected answers are model-labelled.
 import { describe, expect, it } from 'vitest';
 import { present } from '../../base/assert.ts';
-import { decode, excerpts, type NamedText, readNamed, readSamples, readTexts, sample } from '../../importers/read.testkit.ts';
+import {
+  decode,
+  loadExcerpts,
+  type NamedText,
+  importNamedTexts,
+  importSamples,
+  importTexts,
+  sampleBytes,
+} from '../../importers/read.testkit.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import { lostLeader as words } from './lostLeader.ts';
 
-const cases = excerpts('partial.txt');
-const traceOf = (name: string) => readNamed(present(cases.get(name), name));
+const cases = loadExcerpts('partial.txt');
+const traceOf = (name: string) => importNamedTexts(present(cases.get(name), name));
 const reportOf = (name: string): LeaderReport => present(traceOf(name).why[0], 'a report');
 const answer = (report: LeaderReport): string => `${words.headline(report)} ${words.summary(report)}`;
 const kindsOf = ({ changes }: LeaderReport): string[] => changes.flatMap(({ went, wasnt }) => [...went, ...wasnt].map(({ kind }) => kind));
@@ -90,7 +98,7 @@ describe('the facts', () => {
     const stood = ['pre-candidate at term 4', 'candidate at term 5'].map(
       (role) => `2026-06-01 10:00:00.000000 I | raft: a1 became ${role}\n`,
     );
-    expect(readTexts(stood.join('')).why[0]?.changes[0]?.went).toEqual(containing({ kind: 'stood', count: 1 }));
+    expect(importTexts(stood.join('')).why[0]?.changes[0]?.went).toEqual(containing({ kind: 'stood', count: 1 }));
   });
 
   it('have no note that a file tells nothing if it has a finding', () => {
@@ -101,18 +109,18 @@ describe('the facts', () => {
     const line = (second: number, text: string): string => `2026-06-01 10:00:${second}.000000 I | raft: ${text}\n`;
     const wiped =
       line(10, 'b2 became follower at term 2') + line(30, 'b2 became follower at term 0') + line(31, 'b2 became leader at term 2');
-    expect(readTexts(line(10, 'a1 became leader at term 2'), wiped).why[0]?.twoLeaders).toEqual([]);
+    expect(importTexts(line(10, 'a1 became leader at term 2'), wiped).why[0]?.twoLeaders).toEqual([]);
   });
 });
 
 describe('a log that grep -v has thinned out', () => {
   const etcd = (time: string, text: string): string =>
     `2026-06-01 10:${time}000 I | ${text.replace(/\b(?:a1|b2|d4)\b/g, (id) => id.repeat(8))}\n`;
-  const changeOf = (...files: readonly NamedText[]) => readNamed(files).why[0]?.changes.at(-1);
+  const changeOf = (...files: readonly NamedText[]) => importNamedTexts(files).why[0]?.changes.at(-1);
   const without = (pattern: RegExp, files: readonly NamedText[]): NamedText[] =>
     files.map(([name, text]) => [name, text.replace(/.*\n/g, (line) => (pattern.test(line) ? '' : line))]);
   const recording = (folder: string): NamedText[] =>
-    [1, 2, 3].map((n) => [`n${n}.log`, decode(sample(`etcd-faults/${folder}/n${n}.log`), 'utf-8')]);
+    [1, 2, 3].map((n) => [`n${n}.log`, decode(sampleBytes(`etcd-faults/${folder}/n${n}.log`), 'utf-8')]);
 
   // A firewall rejects connections to a1, which runs on.
   const rejected = [
@@ -161,7 +169,7 @@ describe('a log that grep -v has thinned out', () => {
 it('reads the output of tail for several files as it reads the files', () => {
   const files = present(cases.get('tail-of-three'), 'the files').map(([name, text]): NamedText => [name.replace(/.*\//, ''), text]);
   const stream = files.map(([name, text]) => `==> /var/log/${name} <==\n${text}`).join('\n');
-  const [apart, together] = [readNamed(files), readTexts(stream)].map(({ why }) => present(why[0], 'a report'));
+  const [apart, together] = [importNamedTexts(files), importTexts(stream)].map(({ why }) => present(why[0], 'a report'));
   expect(together).toMatchObject({ changes: [{ from: 'n1', to: 'n2', cause: 'stalled' }] });
   expect(together && answer(together)).toBe(apart && answer(apart));
 });
@@ -192,14 +200,14 @@ describe('the answer', () => {
 
   it('never says that nothing was lost, also where the leader stayed or was asked to go', () => {
     const quiet = ['etcd-hiccups', 'etcd-moved', 'etcd-stopped'].flatMap(
-      (name) => readSamples(...[1, 2, 3].map((n) => `incidents/${name}/n${n}.log`)).why,
+      (name) => importSamples(...[1, 2, 3].map((n) => `incidents/${name}/n${n}.log`)).why,
     );
     for (const report of [...quiet, ...Array.from(cases.keys(), reportOf)])
       expect(answer(report)).not.toMatch(/nothing was lost|undefined|NaN/i);
   });
 
   it('names the terms between two excerpts, and neither counts nor times what happened in them', () => {
-    const report = present(readNamed(present(excerpts().get('etcd33-systemd-no-prefix'), 'the logs')).why[0], 'a report');
+    const report = present(importNamedTexts(present(loadExcerpts().get('etcd33-systemd-no-prefix'), 'the logs')).why[0], 'a report');
     const change = present(report.changes[1], 'a change');
     expect(change).toMatchObject({ isDated: false, withoutLeaderMs: [0, 16_499_000], wasnt: [] });
     expect(change.went.map(({ kind }) => kind)).toEqual(['led', 'termsSkipped', 'elected']);
@@ -216,14 +224,14 @@ describe('the answer', () => {
   it('mentions an election whose outcome the log doesn’t have', () => {
     const lines = ['raft.node: b2 elected leader a1 at term 2', 'b2 became follower at term 3'];
     const text = lines.map((line, i) => `2026-06-01 10:0${i}:00.000000 I | raft: ${line}\n`).join('');
-    expect(answer(present(readTexts(text).why[0], 'a report'))).toContain('saw an election in term 3');
+    expect(answer(present(importTexts(text).why[0], 'a report'))).toContain('saw an election in term 3');
   });
 
   it('names the missing and the filtered logs, and what they leave open', () => {
     expect(words.absent(reportOf('cut-off-leader-alone'))).toMatch(/b2b2… and c3c3… are missing.*can be a majority/);
     expect(words.absent(reportOf('won-line-only'))).toMatch(/Only n1’s own log/);
     expect(words.absent(reportOf('grep-leader'))).toMatch(/n1 and n2 have no ordinary lines/);
-    expect(words.absent(present(readSamples(...[1, 2, 3].map((n) => `etcd-faults/killed/n${n}.log`)).why[0], 'a report'))).toBe('');
+    expect(words.absent(present(importSamples(...[1, 2, 3].map((n) => `etcd-faults/killed/n${n}.log`)).why[0], 'a report'))).toBe('');
   });
 
   it('guesses no cause and gives no advice for two leaders, or for a single server', () => {
@@ -237,6 +245,6 @@ describe('the answer', () => {
 
   it('says that no line reports a slow write only of logs that would have one', () => {
     expect(reportOf('killed-leader-alone').remarks).toEqual([]);
-    expect(readSamples('incidents/etcd-hiccups/n1.log').why[0]?.remarks).toEqual(containing({ kind: 'noSlowSync' }));
+    expect(importSamples('incidents/etcd-hiccups/n1.log').why[0]?.remarks).toEqual(containing({ kind: 'noSlowSync' }));
   });
 });

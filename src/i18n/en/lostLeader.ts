@@ -7,13 +7,13 @@
  */
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
-import { clockOf } from '../../importers/stamps.ts';
+import { clockKindOf } from '../../importers/stamps.ts';
 import {
-  isOpeningElection,
+  isInitialElection,
   type LeaderChange,
   type LeaderReport,
-  type LoggedProgram,
-  type LossCause,
+  type ServerProduct,
+  type LeaderLossCause,
 } from '../../importers/why/leaderReport.ts';
 import { causes, either, has, length, names, range, statement, times, why } from './lostLeaderClauses.ts';
 import { agree, capital, counted, inWords } from './nouns.ts';
@@ -39,7 +39,7 @@ const joined = (...parts: readonly string[]): string =>
 
 /** Formats a time of day: `10:00:00 UTC`. Empty if the logs have no wall-clock times. */
 function clock({ isTimed, isUtc }: LeaderReport, ms: number): string {
-  const time = isTimed && clockOf(ms) !== 'run' ? new Date(ms).toJSON() : null;
+  const time = isTimed && clockKindOf(ms) !== 'run' ? new Date(ms).toJSON() : null;
   return time === null ? '' : `${time.slice(11, 19)}${isUtc ? ' UTC' : ''}`;
 }
 
@@ -157,7 +157,7 @@ function wantedChanges(changes: readonly LeaderChange[], lost: number): string {
 function summary(report: LeaderReport): string {
   const { changes, remarks, twoLeaders } = report;
   if (twoLeaders.length > 0 && changes.length === 0) return '';
-  if (changes.every(isOpeningElection)) return joined(quietSummary(report), twoLeadersOf(report));
+  if (changes.every(isInitialElection)) return joined(quietSummary(report), twoLeadersOf(report));
   const overlong = changes.filter(({ isOverlong }) => isOverlong).length;
   const lost = changes.filter(({ from, loss, wanted, isOverlong }) => from !== null && loss === 'shown' && !wanted && !isOverlong).length;
   const planned = overlong === 1 ? 'A planned change' : `${capital(inWords(overlong))} planned changes`;
@@ -178,7 +178,7 @@ interface OpenQuestion {
   readonly command?: string;
 }
 
-const PEER_PORTS: Readonly<Record<LoggedProgram, string>> = {
+const PEER_PORTS: Readonly<Record<ServerProduct, string>> = {
   etcd: '2380',
   consul: '8300',
   vault: '8201',
@@ -186,16 +186,16 @@ const PEER_PORTS: Readonly<Record<LoggedProgram, string>> = {
   tikv: '20160',
   other: 'PORT',
 };
-const journal = (program: LoggedProgram): string => `journalctl -u ${program === 'other' ? 'UNIT' : program}`;
-const syncTimes = (program: LoggedProgram): string =>
+const journal = (program: ServerProduct): string => `journalctl -u ${program === 'other' ? 'UNIT' : program}`;
+const syncTimes = (program: ServerProduct): string =>
   program === 'etcd' ? 'curl -s localhost:2379/metrics | grep wal_fsync' : 'iostat -x 1';
 
-function memberList(program: LoggedProgram): Pick<OpenQuestion, 'command'> {
+function memberList(program: ServerProduct): Pick<OpenQuestion, 'command'> {
   if (program === 'other' || program === 'tikv') return {};
   return { command: program === 'etcd' ? 'etcdctl member list' : `${program} operator raft list-peers` };
 }
 
-const questions: Readonly<Record<LossCause, (who: string, program: LoggedProgram, change: LeaderChange) => OpenQuestion>> = {
+const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerProduct, change: LeaderChange) => OpenQuestion>> = {
   disk: (_, program) => ({
     text: `How slow the disks usually are. Ask all members${program === 'etcd' ? ' (under kubeadm and k3s, on port 2381)' : ''}.`,
     command: syncTimes(program),
@@ -248,7 +248,7 @@ const questions: Readonly<Record<LossCause, (who: string, program: LoggedProgram
 };
 
 function open({ program, closeCalls: [call] }: LeaderReport, change: LeaderChange | undefined): OpenQuestion | null {
-  if (change === undefined || isOpeningElection(change)) {
+  if (change === undefined || isInitialElection(change)) {
     if (call === undefined) return null;
     return {
       text: `Why ${names(call.who)} was silent. etcd blames the disk or the load, but it also does that when the machine stands still.`,

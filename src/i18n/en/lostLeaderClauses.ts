@@ -4,7 +4,7 @@
  */
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
-import type { LeaderChange, LogStatement, LossCause, StatementKind } from '../../importers/why/leaderReport.ts';
+import type { LeaderChange, LogStatement, LeaderLossCause, StatementKind } from '../../importers/why/leaderReport.ts';
 import { plain } from '../text.ts';
 import { agree, inWords, listed } from './nouns.ts';
 
@@ -139,7 +139,7 @@ export function statement({ kind, who, whom, ms, term, lastTerm, count }: LogSta
 export const has = ({ went }: LeaderChange, kind: StatementKind): boolean => went.some((each) => each.kind === kind);
 
 /** A clause for each cause of a lost leader. */
-const clauses: Readonly<Record<LossCause, (who: string, change: LeaderChange) => string>> = {
+const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChange) => string>> = {
   disk: (who, change) =>
     change.who.length > 1 || (!change.certain && has(change, 'quorumLost')) ? 'the disks were slow' : `${who}’s disk was slow`,
   cpu: (who, change) => `${who} ${agree(change.who.length, 'was', 'were')} overloaded`,
@@ -179,7 +179,7 @@ function handOver(change: LeaderChange): string {
 }
 
 /** A noun phrase for each cause of a lost leader, such as `a slow disk`. */
-export const causes: Readonly<Record<LossCause, string>> = {
+export const causes: Readonly<Record<LeaderLossCause, string>> = {
   disk: 'a slow disk',
   cpu: 'an overloaded machine',
   stalled: 'a machine that stood still',
@@ -198,13 +198,13 @@ export const causes: Readonly<Record<LossCause, string>> = {
 };
 
 /** Lists causes as alternatives: `a slow disk or an overloaded machine`. */
-export const either = (all: readonly LossCause[]): string => {
+export const either = (all: readonly LeaderLossCause[]): string => {
   const nouns = all.map((cause) => causes[cause]);
   return nouns.length < 2 ? nouns.join('') : `${nouns.slice(0, -1).join(', ')} or ${nouns.at(-1)}`;
 };
 
 /** Neutral descriptions of what the logs show, used when several causes fit equally well. */
-const observed: Partial<Record<LossCause, string>> = { network: ' didn’t answer', disturbed: ' had a later term' };
+const observed: Partial<Record<LeaderLossCause, string>> = { network: ' didn’t answer', disturbed: ' had a later term' };
 
 /** Describes the cause of a leader change as a clause, starting with "probably" if the logs don't prove it. */
 export function why(change: LeaderChange): string {

@@ -7,16 +7,16 @@
 
 import type { Pieces } from '../../base/pieces.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../foreignTrace.ts';
-import { KnownNode } from '../known.ts';
-import { leaderProved } from '../read.ts';
+import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../foreignTrace.ts';
+import { NodeStateTracker } from '../known.ts';
+import { leaderProvenBy } from '../read.ts';
 import type { CheckVerdict } from './checkVerdict.ts';
-import { firstUnreadLines, withCoverage } from './coverage.ts';
+import { firstUnreadLines, downgradeForUnreadInput } from './coverage.ts';
 import { CheckFindings } from './findings.ts';
-import { judgeHistories } from './histories.ts';
-import { type LogFindings, logFindings, LogRules } from './logRules.ts';
-import { NodeLogs } from './nodeLogs.ts';
-import type { StateFindings } from './traceStates.ts';
+import { checkClientHistories } from './histories.ts';
+import { type LogRuleFindings, createLogRuleFindings, LogRuleChecker } from './logRules.ts';
+import { NodeLogTracker } from './nodeLogs.ts';
+import type { StateCheckFindings } from './traceStates.ts';
 
 /** A vote, as logged either by the voter or by the candidate that received it. */
 export interface ReportedVote {
@@ -33,7 +33,7 @@ export interface ReportedVote {
  * A vote is written to disk before it is sent, but it is logged as soon as it is decided, so a crash in between can undo it. Two
  * votes therefore conflict only if the voter logged both in the same process lifetime, or if candidates received both.
  */
-class ReportedVotes {
+class VoteRegistry {
   readonly #votes = new Map<string, ReportedVote[]>();
 
   isNew(key: string): boolean {
@@ -51,28 +51,28 @@ class ReportedVotes {
 }
 
 /** The number of events between two yields. */
-const PIECE = 20_000;
+const EVENTS_PER_YIELD = 20_000;
 /** The clock difference between two servers that is tolerated. etcd warns about anything larger. */
-const CLOCKS_MS = 1000;
+const MAX_CLOCK_SKEW_MS = 1000;
 
 /** Runs all checks on the trace and returns their verdicts. Yields the fraction of the work that is done. */
-export function* judgeForeign(trace: ForeignTrace): Pieces<number, readonly CheckVerdict[]> {
-  const judge = new Judge(trace);
+export function* checkImportedTrace(trace: ImportedTrace): Pieces<number, readonly CheckVerdict[]> {
+  const checker = new EventChecker(trace);
   for (let i = 0; i < trace.events.length; i += 1) {
     const event = trace.events[i];
-    if (event !== undefined) judge.add(event, i);
-    if (i % PIECE === 0) yield i / trace.events.length;
+    if (event !== undefined) checker.add(event, i);
+    if (i % EVENTS_PER_YIELD === 0) yield i / trace.events.length;
   }
-  const histories = yield* judgeHistories(trace);
-  const verdicts = [...judge.verdicts, histories, ...judge.logVerdicts()];
-  return withCoverage(trace, trace.stateFindings.reduce(withStateFindings, verdicts));
+  const histories = yield* checkClientHistories(trace);
+  const verdicts = [...checker.verdicts, histories, ...checker.logVerdicts()];
+  return downgradeForUnreadInput(trace, trace.stateFindings.reduce(withStateFindings, verdicts));
 }
 
 /**
  * Merges in a result that was found while one of the playground's own traces was parsed. A check that is already violated keeps
  * its violations.
  */
-function withStateFindings(verdicts: readonly CheckVerdict[], { check, asked, count, found }: StateFindings): readonly CheckVerdict[] {
+function withStateFindings(verdicts: readonly CheckVerdict[], { check, asked, count, found }: StateCheckFindings): readonly CheckVerdict[] {
   const known = verdicts.find((verdict) => verdict.check === check);
   if (known?.result === 'violated' || (count === 0 && (asked === 0 || known?.result === 'undecided'))) return verdicts;
   const all = asked + (known === undefined || known.result === 'unasked' ? 0 : known.asked);
@@ -82,7 +82,7 @@ function withStateFindings(verdicts: readonly CheckVerdict[], { check, asked, co
 }
 
 interface CheckedLane {
-  readonly node: KnownNode;
+  readonly node: NodeStateTracker;
   /**
    * The term that the node last logged in this process lifetime, and the event that first logged it. `commit` is the same for the
    * commit index.
@@ -90,30 +90,30 @@ interface CheckedLane {
   term: { readonly is: Term; readonly at: number } | null;
   commit: { readonly is: LogIndex; readonly at: number } | null;
   /** The highest term that is known to have been on the node's disk: another node received it, or the node won it or loaded it. */
-  promised: { readonly is: Term; readonly at: number } | null;
+  durableTerm: { readonly is: Term; readonly at: number } | null;
   /** The event that started the current process. */
   start: number | null;
   /** True if the process has started but hasn't logged its term yet. */
-  isBack: boolean;
+  awaitsTerm: boolean;
   /** The number of process starts so far. */
   life: number;
 }
 
 /** Runs the checks that look at one event at a time. Pass all events to `add` in order. */
-class Judge {
-  readonly #trace: ForeignTrace;
+class EventChecker {
+  readonly #trace: ImportedTrace;
   readonly #lanes: readonly CheckedLane[];
   readonly #laneOf: ReadonlyMap<string, number>;
   readonly #leaders = new Map<string, { readonly leader: NodeId; readonly lane: number; readonly at: number }>();
   /** By cluster: how often it has restarted with empty disks, as test clusters do. Terms from different generations are unrelated. */
-  readonly #ages: number[] = [];
+  readonly #generations: number[] = [];
   /** By lane: the last event with the node's highest term. */
-  readonly #lastTerms = new Map<number, ForeignEvent>();
+  readonly #lastTerms = new Map<number, ImportedEvent>();
   /** By lane and term: true if the node learned of the term from a message, and false if it was a candidate in it. */
-  readonly #learned = new Map<string, boolean>();
-  readonly #votes = new ReportedVotes();
+  readonly #learnedTerms = new Map<string, boolean>();
+  readonly #votes = new VoteRegistry();
   /** The clusters in which some line has named a leader. */
-  readonly #led = new Set<number>();
+  readonly #clustersWithLeader = new Set<number>();
   /** By cluster: the number of nodes that log their role. */
   readonly #nodesWithRole: number[] = [];
   /** By cluster and voter: the event of the voter's first vote. */
@@ -127,30 +127,31 @@ class Judge {
   readonly #commitWithinLog: CheckFindings;
   readonly #receiveHasSend: CheckFindings;
   readonly #hasUnreadLines: boolean;
-  readonly #nodeLogs: NodeLogs;
-  readonly #logFindings: LogFindings;
+  readonly #nodeLogs: NodeLogTracker;
+  readonly #logFindings: LogRuleFindings;
   /** By cluster. A cluster that restarts with empty disks gets a new checker. */
-  readonly #logRules: (LogRules | undefined)[] = [];
+  readonly #logRules: (LogRuleChecker | undefined)[] = [];
 
-  constructor(trace: ForeignTrace) {
+  constructor(trace: ImportedTrace) {
     this.#trace = trace;
     for (const event of trace.events) {
       const { lane, says, receives, file } = event;
       if (typeof says.term !== 'number' || trace.files[file]?.isServerLog !== true) continue;
       if (says.term >= (this.#lastTerms.get(lane)?.says.term ?? 0)) this.#lastTerms.set(lane, event);
-      const heard = receives === null ? 0 : (trace.messages[receives]?.term ?? 0);
-      if (says.role === 'candidate') this.#learned.set(`${lane} ${says.term}`, false);
-      else if (heard > says.term && !this.#learned.has(`${lane} ${heard}`)) this.#learned.set(`${lane} ${heard}`, true);
+      const receivedTerm = receives === null ? 0 : (trace.messages[receives]?.term ?? 0);
+      if (says.role === 'candidate') this.#learnedTerms.set(`${lane} ${says.term}`, false);
+      else if (receivedTerm > says.term && !this.#learnedTerms.has(`${lane} ${receivedTerm}`))
+        this.#learnedTerms.set(`${lane} ${receivedTerm}`, true);
     }
     for (const { cluster, spans } of trace.lanes)
       if (spans.some(({ role }) => role !== null)) this.#nodesWithRole[cluster] = (this.#nodesWithRole[cluster] ?? 0) + 1;
     this.#lanes = trace.lanes.map(() => ({
-      node: new KnownNode(),
+      node: new NodeStateTracker(),
       term: null,
       commit: null,
-      promised: null,
+      durableTerm: null,
       start: null,
-      isBack: false,
+      awaitsTerm: false,
       life: 0,
     }));
     this.#laneOf = new Map(trace.lanes.map(({ cluster, node }, i) => [`${cluster} ${node}`, i]));
@@ -161,8 +162,8 @@ class Judge {
     this.#commitWithinLog = new CheckFindings('commitWithinLog', trace);
     this.#receiveHasSend = new CheckFindings('receiveHasSend', trace);
     this.#hasUnreadLines = firstUnreadLines(trace).some((line) => line < Infinity);
-    this.#nodeLogs = new NodeLogs(trace);
-    this.#logFindings = logFindings(trace);
+    this.#nodeLogs = new NodeLogTracker(trace);
+    this.#logFindings = createLogRuleFindings(trace);
   }
 
   get verdicts(): CheckVerdict[] {
@@ -177,7 +178,7 @@ class Judge {
     return Object.values(this.#logFindings).map(({ verdict }) => verdict);
   }
 
-  add(event: ForeignEvent, at: number): void {
+  add(event: ImportedEvent, at: number): void {
     const lane = this.#lanes[event.lane];
     const cluster = this.#trace.lanes[event.lane]?.cluster ?? 0;
     if (lane === undefined) return;
@@ -188,53 +189,53 @@ class Judge {
       lane.term = null;
       lane.commit = null;
       lane.start = at;
-      lane.isBack = true;
+      lane.awaitsTerm = true;
       lane.life += 1;
     }
-    if (lane.isBack && !isFirst) this.#comesBack(event, lane, cluster, at, termBefore);
-    if (typeof event.says.term === 'number') lane.isBack = false;
-    this.#leads(event, lane, cluster, at);
-    this.#votesIn(event, lane, cluster, at);
-    this.#rises(event, lane, at);
-    this.#promises(event, lane, cluster, at);
-    this.#arrives(event, cluster, at);
-    this.#nodeLogs.add(event, at, (this.#logRules[cluster] ??= new LogRules(this.#trace, this.#logFindings)));
+    if (lane.awaitsTerm && !isFirst) this.#checkRestart(event, lane, cluster, at, termBefore);
+    if (typeof event.says.term === 'number') lane.awaitsTerm = false;
+    this.#checkElectionSafety(event, lane, cluster, at);
+    this.#checkVotes(event, lane, cluster, at);
+    this.#checkMonotonicity(event, lane, at);
+    this.#trackDurableTerms(event, lane, cluster, at);
+    this.#checkReceiveHasSend(event, cluster, at);
+    this.#nodeLogs.add(event, at, (this.#logRules[cluster] ??= new LogRuleChecker(this.#trace, this.#logFindings)));
   }
 
   /**
    * Checks that the term survives a restart (Figure 2). Only a node that has lost its data or was restored from a backup may
    * start again.
    */
-  #comesBack({ says, lane, file, kind }: ForeignEvent, known: CheckedLane, cluster: number, at: number, termBefore: Term | null): void {
+  #checkRestart({ says, lane, file, kind }: ImportedEvent, known: CheckedLane, cluster: number, at: number, termBefore: Term | null): void {
     const { term } = says;
-    const { promised } = known;
-    this.#monotoneTerm.hasPair ||= typeof term === 'number' && promised !== null && this.#isLater(at, promised.at);
+    const { durableTerm } = known;
+    this.#monotoneTerm.hasPair ||= typeof term === 'number' && durableTerm !== null && this.#isLater(at, durableTerm.at);
     const isEmpty = typeof term === 'number' ? term <= 1 && term < (termBefore ?? 0) : kind === 'start' && says.log?.last === 0;
     if (isEmpty && this.#trace.files[file]?.isServerLog === true) {
-      this.#ages[cluster] = (this.#ages[cluster] ?? 0) + 1;
+      this.#generations[cluster] = (this.#generations[cluster] ?? 0) + 1;
       this.#logRules[cluster]?.end();
       this.#logRules[cluster] = undefined;
-      known.promised = null;
-    } else if (typeof term === 'number' && promised !== null && term < promised.is) {
-      known.promised = null;
-      if (term > 0 && this.#isLater(at, promised.at))
-        this.#monotoneTerm.add(String(at), { kind: 'termForgotten', lane, from: promised.is, to: term, events: [promised.at, at] });
+      known.durableTerm = null;
+    } else if (typeof term === 'number' && durableTerm !== null && term < durableTerm.is) {
+      known.durableTerm = null;
+      if (term > 0 && this.#isLater(at, durableTerm.at))
+        this.#monotoneTerm.add(String(at), { kind: 'termForgotten', lane, from: durableTerm.is, to: term, events: [durableTerm.at, at] });
     }
   }
 
   /** Records the terms that this event proves to have been on a node's disk. */
-  #promises(event: ForeignEvent, own: CheckedLane, cluster: number, at: number): void {
+  #trackDurableTerms(event: ImportedEvent, own: CheckedLane, cluster: number, at: number): void {
     // Require a line from the node itself in that term. By another node's clock, a message from after its restart may appear to be earlier.
-    const promise = (lane: CheckedLane | undefined, term: Term | null | undefined): void => {
-      if (typeof term === 'number' && lane?.term?.is === term && term > (lane.promised?.is ?? 0)) lane.promised = lane.term;
+    const markDurable = (lane: CheckedLane | undefined, term: Term | null | undefined): void => {
+      if (typeof term === 'number' && lane?.term?.is === term && term > (lane.durableTerm?.is ?? 0)) lane.durableTerm = lane.term;
     };
     const { says, kind, receives } = event;
     const isLoaded = (kind === 'log' && says.commit !== undefined && this.#trace.files[event.file]?.format === 'etcd') || own.start === at;
     if (isLoaded || (says.role === 'leader' && own.node.voters?.length !== 1 && this.#trace.files[event.file]?.isServerLog === true))
-      promise(own, says.term);
+      markDurable(own, says.term);
     const message = receives === null ? undefined : this.#trace.messages[receives];
     if (message?.type === 'AppendEntries' || (message?.type === 'RequestVoteReply' && message.granted === true))
-      promise(this.#lanes[this.#laneOf.get(`${cluster} ${message.from}`) ?? -1], message.term);
+      markDurable(this.#lanes[this.#laneOf.get(`${cluster} ${message.from}`) ?? -1], message.term);
   }
 
   /** Returns whether event `at` certainly happened after event `before` of the same node. */
@@ -251,14 +252,14 @@ class Judge {
   }
 
   /** Checks Election Safety: a term has at most one leader (paper §5.2). */
-  #leads(event: ForeignEvent, { node }: CheckedLane, cluster: number, at: number): void {
-    const { leader, term = null } = leaderProved(this.#trace, event, node.term) ?? {};
+  #checkElectionSafety(event: ImportedEvent, { node }: CheckedLane, cluster: number, at: number): void {
+    const { leader, term = null } = leaderProvenBy(this.#trace, event, node.term) ?? {};
     if (leader === undefined || term === null) return;
-    const key = `${cluster} ${this.#ages[cluster]} ${term}`;
+    const key = `${cluster} ${this.#generations[cluster]} ${term}`;
     const known = this.#leaders.get(key);
     // The check is meaningful only with a second line that names a leader, or with a second node that logs its role.
-    this.#electionSafety.hasPair ||= this.#led.has(cluster) || (this.#nodesWithRole[cluster] ?? 0) > 1;
-    this.#led.add(cluster);
+    this.#electionSafety.hasPair ||= this.#clustersWithLeader.has(cluster) || (this.#nodesWithRole[cluster] ?? 0) > 1;
+    this.#clustersWithLeader.add(cluster);
     if (known === undefined) {
       this.#leaders.set(key, { leader, lane: event.lane, at });
       this.#electionSafety.asked += 1;
@@ -273,16 +274,16 @@ class Judge {
   }
 
   /** Checks that a node votes once per term, using its own lines and those of the candidates that received its vote (paper §5.2). */
-  #votesIn({ says, lane, receives }: ForeignEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
+  #checkVotes({ says, lane, receives }: ImportedEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
     const voter = this.#trace.lanes[lane]?.node ?? '';
-    if (typeof says.vote === 'string' && node.term !== null) this.#vote(cluster, voter, node.term, { candidate: says.vote, life, at });
+    if (typeof says.vote === 'string' && node.term !== null) this.#addVote(cluster, voter, node.term, { candidate: says.vote, life, at });
     const message = receives === null ? undefined : this.#trace.messages[receives];
     if (message?.type !== 'RequestVoteReply' || message.granted !== true || message.term === null) return;
-    this.#vote(cluster, message.from, message.term, { candidate: message.to, life: null, at });
+    this.#addVote(cluster, message.from, message.term, { candidate: message.to, life: null, at });
   }
 
-  #vote(cluster: number, voter: NodeId, term: Term, vote: ReportedVote): void {
-    const key = `${cluster} ${this.#ages[cluster]} ${term} ${voter}`;
+  #addVote(cluster: number, voter: NodeId, term: Term, vote: ReportedVote): void {
+    const key = `${cluster} ${this.#generations[cluster]} ${term} ${voter}`;
     if (this.#votes.isNew(key)) this.#oneVote.asked += 1;
     const first = this.#firstVotes.get(`${cluster} ${voter}`);
     if (first === undefined) this.#firstVotes.set(`${cluster} ${voter}`, vote.at);
@@ -302,7 +303,7 @@ class Judge {
    * Checks that the term and the commit index never decrease within a process lifetime, and that the commit index never exceeds
    * the log (paper §5.1, Figure 2).
    */
-  #rises({ says: { term, commit, log }, lane }: ForeignEvent, known: CheckedLane, at: number): void {
+  #checkMonotonicity({ says: { term, commit, log }, lane }: ImportedEvent, known: CheckedLane, at: number): void {
     if (typeof term === 'number') {
       this.#monotoneTerm.asked += 1;
       const before = known.term;
@@ -325,7 +326,7 @@ class Judge {
   }
 
   /** Checks that each received message was sent. A missing send counts only if the sender's log covers the time before and after it. */
-  #arrives({ receives, file, time }: ForeignEvent, cluster: number, at: number): void {
+  #checkReceiveHasSend({ receives, file, time }: ImportedEvent, cluster: number, at: number): void {
     const message = receives === null ? undefined : this.#trace.messages[receives];
     if (receives === null || message === undefined || message.received !== at) return;
     const link = `${cluster} ${message.from} ${message.to}`;
@@ -336,13 +337,13 @@ class Judge {
     }
     const sender = this.#laneOf.get(`${cluster} ${message.from}`);
     if (!message.isTraced || sender === undefined) return;
-    const reachesBack = this.#lanes[sender]?.start !== null || this.#links.has(link);
+    const coversBefore = this.#lanes[sender]?.start !== null || this.#links.has(link);
     const last = this.#trace.lanes[sender]?.lives.at(-1)?.until;
     const isServerLog = this.#trace.files[file]?.isServerLog === true;
-    const reachesOn = (last?.file === file && !isServerLog) || (last?.time ?? -Infinity) > (time ?? Infinity);
+    const coversAfter = (last?.file === file && !isServerLog) || (last?.time ?? -Infinity) > (time ?? Infinity);
     // The send may be in a line that wasn't read.
     if (!isServerLog && this.#hasUnreadLines) return;
-    if (!reachesBack || !reachesOn || (isServerLog && !this.#contradicts(sender, message, cluster))) return;
+    if (!coversBefore || !coversAfter || (isServerLog && !this.#isSendImpossible(sender, message, cluster))) return;
     this.#receiveHasSend.asked += 1;
     this.#receiveHasSend.add(String(at), { kind: 'noSend', message: receives, events: [at] });
   }
@@ -352,11 +353,11 @@ class Judge {
    * truncated, so a missing line alone proves little. There are two proofs: the sender still logs an earlier term after the
    * message arrived, or the message is a RequestVote for a term that the sender learned of from another node.
    */
-  #contradicts(sender: number, { type, term, received }: ForeignMessage, cluster: number): boolean {
+  #isSendImpossible(sender: number, { type, term, received }: ImportedMessage, cluster: number): boolean {
     const last = this.#lastTerms.get(sender);
     const arrival = this.#trace.events[received ?? -1]?.time ?? Infinity;
-    if (this.#ages[cluster] !== undefined) return false;
-    if (type === 'RequestVote' && this.#learned.get(`${sender} ${term}`) === true) return true;
-    return (last?.says.term ?? Infinity) < (term ?? 0) && (last?.time ?? 0) > arrival + CLOCKS_MS;
+    if (this.#generations[cluster] !== undefined) return false;
+    if (type === 'RequestVote' && this.#learnedTerms.get(`${sender} ${term}`) === true) return true;
+    return (last?.says.term ?? Infinity) < (term ?? 0) && (last?.time ?? 0) > arrival + MAX_CLOCK_SKEW_MS;
   }
 }

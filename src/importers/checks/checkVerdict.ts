@@ -3,7 +3,7 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { LineRef } from '../stamps.ts';
 
 /** Identifies one of the safety checks on imported logs. */
-export type CheckId =
+export type LogCheckId =
   | 'electionSafety'
   | 'oneVote'
   | 'monotoneTerm'
@@ -23,39 +23,39 @@ export type CheckId =
   | 'runInvariants';
 
 /** The maximum number of violations that are stored for one check. Further ones are only counted. */
-export const KEPT_VIOLATIONS = 20;
+export const MAX_STORED_VIOLATIONS = 20;
 
 /** The result of one check on imported logs. `unasked` means that the logs don't have the information to run it. */
 export type CheckVerdict =
   /** `asked` is the number of items (leaders, votes, terms, …) that the check compared. */
   | {
-      readonly check: CheckId;
+      readonly check: LogCheckId;
       readonly result: 'holds';
       readonly asked: number;
       /** Set if some input was skipped, but that input may be unrelated to these logs. */
       readonly isPartial?: true;
       /** The values that registers must have held before the history started, since no operation wrote them. */
-      readonly initial?: readonly InitialValue[];
+      readonly initial?: readonly InitialRegisterValue[];
     }
   /** `found` has the first violations, and `count` is their total number. */
   | {
-      readonly check: CheckId;
+      readonly check: LogCheckId;
       readonly result: 'violated';
       readonly asked: number;
       readonly count: number;
       readonly found: readonly LogViolation[];
     }
-  | { readonly check: CheckId; readonly result: 'undecided'; readonly asked: number; readonly why: WhyUndecided }
-  | { readonly check: CheckId; readonly result: 'unasked'; readonly why: WhyUnchecked };
+  | { readonly check: LogCheckId; readonly result: 'undecided'; readonly asked: number; readonly why: UndecidedReason }
+  | { readonly check: LogCheckId; readonly result: 'unasked'; readonly why: UncheckedReason };
 
 /** The value that a register held before a client history started. */
-export interface InitialValue {
+export interface InitialRegisterValue {
   readonly key: string;
   readonly value: string;
 }
 
 /** The reason why a check ran but couldn't reach a result. */
-export type WhyUndecided =
+export type UndecidedReason =
   /** The search for a linearization reached its limit. */
   | 'searchLimit'
   /** A part of the logs couldn't be read. */
@@ -64,7 +64,7 @@ export type WhyUndecided =
   | 'lastLineOpen';
 
 /** The reason why the logs don't allow a check to run. */
-export type WhyUnchecked =
+export type UncheckedReason =
   /** No line has the kind of information that the check needs. */
   | 'notSaid'
   /** The check compares two values, such as two commit indexes of one process, and the logs have only single values. */
@@ -177,18 +177,18 @@ export type LogViolation =
       readonly events: readonly number[];
     }
   | StateViolation
-  | { readonly kind: 'notLinearizable'; readonly history: FalseHistory };
+  | { readonly kind: 'notLinearizable'; readonly history: NonLinearizableHistory };
 
 /** A violation that was found in the node states of one of the playground's own traces, while the trace was parsed. */
 export interface StateViolation {
   readonly kind: 'state';
   /** The details of the violation. */
-  readonly breach: StateBreach;
+  readonly breach: StateViolationDetail;
   readonly lines: readonly LineRef[];
 }
 
 /** Describes a `StateViolation`: the rule that was broken and the nodes involved. */
-export type StateBreach = { readonly nodes: readonly NodeId[] } &
+export type StateViolationDetail = { readonly nodes: readonly NodeId[] } &
   /** `recorded` means that the run that wrote the trace had itself reported a violation of this invariant. */
   (
     | { readonly is: 'recorded'; readonly property: string }
@@ -205,7 +205,7 @@ interface TraceLineRefs {
 }
 
 /** Returns the log lines that prove a violation, in the order in which they happened. */
-export function linesOf({ events, operations }: TraceLineRefs, found: LogViolation): LineRef[] {
+export function linesOfViolation({ events, operations }: TraceLineRefs, found: LogViolation): LineRef[] {
   if (found.kind === 'state') return [...found.lines];
   if (found.kind !== 'notLinearizable') return found.events.flatMap((event) => events[event] ?? []);
   return found.history.part
@@ -214,7 +214,7 @@ export function linesOf({ events, operations }: TraceLineRefs, found: LogViolati
 }
 
 /** The evidence that the history of one key isn't linearizable. Operations are given as indexes into the trace's `operations`. */
-export interface FalseHistory {
+export interface NonLinearizableHistory {
   readonly key: string;
   /** The first operation whose response no linearization can explain. */
   readonly operation: number;

@@ -14,7 +14,7 @@ interface CommittedSpan extends TermSpan {
 }
 
 /** Remembers the term with which each log index was first committed, and reports a commit of the same index with another term. */
-export class CommittedEntries {
+export class CommittedEntriesChecker {
   readonly #findings: CheckFindings;
   /** Sorted and disjoint. New spans are nearly always appended, so inserting is cheap. */
   readonly #spans: CommittedSpan[] = [];

@@ -1,25 +1,25 @@
 // Accumulates the result of one check on imported logs: it counts the comparisons, stores the first violations and derives the verdict.
 
-import type { ForeignTrace } from '../foreignTrace.ts';
-import { lastLineOf } from '../lines.ts';
-import { type CheckId, type CheckVerdict, KEPT_VIOLATIONS, type LogViolation, type WhyUnchecked } from './checkVerdict.ts';
+import type { ImportedTrace } from '../foreignTrace.ts';
+import { lastLineNumber } from '../lines.ts';
+import { type LogCheckId, type CheckVerdict, MAX_STORED_VIOLATIONS, type LogViolation, type UncheckedReason } from './checkVerdict.ts';
 
 /** The running result of one check. A checker adds to `asked` and calls `add`, and reads `verdict` at the end. */
 export class CheckFindings {
   /** The number of items that the check has compared. */
   asked = 0;
   /** The reason that the verdict gives if `asked` is still 0. */
-  whyUnasked: WhyUnchecked = 'notSaid';
+  uncheckedReason: UncheckedReason = 'notSaid';
   /** False while a check that compares two values hasn't yet seen such a pair. */
   hasPair: boolean;
   #count = 0;
-  #isDoubtful = false;
-  readonly #about = new Set<string>();
+  #dependsOnTruncatedLine = false;
+  readonly #reportedKeys = new Set<string>();
   readonly #found: LogViolation[] = [];
-  readonly #check: CheckId;
-  readonly #trace: ForeignTrace;
+  readonly #check: LogCheckId;
+  readonly #trace: ImportedTrace;
 
-  constructor(check: CheckId, trace: ForeignTrace, { needsPair = false } = {}) {
+  constructor(check: LogCheckId, trace: ImportedTrace, { needsPair = false } = {}) {
     this.hasPair = !needsPair;
     this.#check = check;
     this.#trace = trace;
@@ -29,29 +29,29 @@ export class CheckFindings {
    * Records a violation once per `key`, since a problem such as two leaders shows up on many lines. A violation that depends on a
    * possibly truncated line only makes the check undecided, because a truncated number reads as a different number.
    */
-  add(about: string, violation: Extract<LogViolation, { readonly events: unknown }>): void {
-    if (this.#about.has(about)) return;
-    if (violation.events.some((event) => this.#mayBeCut(event))) {
-      this.#isDoubtful = true;
+  add(key: string, violation: Extract<LogViolation, { readonly events: unknown }>): void {
+    if (this.#reportedKeys.has(key)) return;
+    if (violation.events.some((event) => this.#mayBeTruncated(event))) {
+      this.#dependsOnTruncatedLine = true;
       return;
     }
-    this.#about.add(about);
+    this.#reportedKeys.add(key);
     this.#count += 1;
-    if (this.#found.length < KEPT_VIOLATIONS) this.#found.push(violation);
+    if (this.#found.length < MAX_STORED_VIOLATIONS) this.#found.push(violation);
   }
 
   get verdict(): CheckVerdict {
     const asked = Math.max(this.asked, this.#count);
     const check = this.#check;
     if (this.#count > 0) return { check, result: 'violated', asked, count: this.#count, found: this.#found };
-    if (this.#isDoubtful) return { check, result: 'undecided', asked, why: 'lastLineOpen' };
-    if (asked === 0) return { check, result: 'unasked', why: this.whyUnasked };
+    if (this.#dependsOnTruncatedLine) return { check, result: 'undecided', asked, why: 'lastLineOpen' };
+    if (asked === 0) return { check, result: 'unasked', why: this.uncheckedReason };
     return this.hasPair ? { check, result: 'holds', asked } : { check, result: 'unasked', why: 'noPair' };
   }
 
-  #mayBeCut(event: number): boolean {
+  #mayBeTruncated(event: number): boolean {
     const { file = 0, line = 0 } = this.#trace.events[event] ?? {};
     const read = this.#trace.files[file];
-    return read?.isOpen === true && line === lastLineOf(read);
+    return read?.isOpen === true && line === lastLineNumber(read);
   }
 }

@@ -8,25 +8,28 @@
 import type { Pieces } from '../../base/pieces.ts';
 import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
 import { dictModel, type Model } from '../../checking/linearizability/objectModel.ts';
-import type { ForeignFile, ForeignOperation, ForeignTrace, Instant, VersionedCall } from '../foreignTrace.ts';
-import type { CheckVerdict, FalseHistory, InitialValue, LogViolation, WhyUndecided } from './checkVerdict.ts';
+import type { ImportedFile, ImportedOperation, ImportedTrace, HistoryPosition, VersionedRegisterCall } from '../foreignTrace.ts';
+import type { CheckVerdict, NonLinearizableHistory, InitialRegisterValue, LogViolation, UndecidedReason } from './checkVerdict.ts';
 import { firstUnreadLines } from './coverage.ts';
-import { historyRegister } from './historyRegister.ts';
+import { jepsenRegisterModel } from './historyRegister.ts';
 
 /** The number of invocations and responses between two yields. */
-const PIECE = 200;
+const STEPS_PER_YIELD = 200;
 
 /** Checks the client operations of a trace for linearizability and returns the verdict. Yields its progress. */
-export function* judgeHistories(trace: ForeignTrace): Pieces<number, CheckVerdict> {
+export function* checkClientHistories(trace: ImportedTrace): Pieces<number, CheckVerdict> {
   const { operations, files } = trace;
   const check = 'linearizability';
   if (operations.length === 0) return { check, result: 'unasked', why: 'notSaid' };
-  const lacksBeginning = ({ asked, what }: ForeignOperation): boolean =>
+  const lacksBeginning = ({ asked, what }: ImportedOperation): boolean =>
     (files[asked.file]?.firstLine ?? 1) > 1 || (what.of === 'dict' && files[asked.file]?.beginning === 'missing');
   if (operations.some(lacksBeginning)) return { check, result: 'unasked', why: 'needsBeginning' };
   const histories = new Map<
     string,
-    { readonly register: Numbered<VersionedCall>[]; readonly dict: Numbered<Parameters<typeof dictModel.keyOf>[0]>[] }
+    {
+      readonly register: IndexedOperation<VersionedRegisterCall>[];
+      readonly dict: IndexedOperation<Parameters<typeof dictModel.keyOf>[0]>[];
+    }
   >();
   for (const [id, operation] of operations.entries()) {
     const { what } = operation;
@@ -38,21 +41,21 @@ export function* judgeHistories(trace: ForeignTrace): Pieces<number, CheckVerdic
     else history.dict.push({ id, call: what.call, operation });
   }
   const found: LogViolation[] = [];
-  const initial: InitialValue[] = [];
+  const initial: InitialRegisterValue[] = [];
   const firstUnread = firstUnreadLines(trace);
-  let why: WhyUndecided | null = null;
+  let why: UndecidedReason | null = null;
   for (const { register, dict } of histories.values()) {
     const { key = '', asked } = (register[0] ?? dict[0])?.operation ?? {};
     const beginning = files[asked?.file ?? -1]?.beginning ?? 'there';
     const hasVersions = register.some(({ call }) => call.version !== undefined);
-    const modelOf = (value: string | null): Model<VersionedCall> =>
-      historyRegister(value, hasVersions && value === null && beginning === 'there' ? 0 : null);
-    const start = yield* firstValue(register, beginning, modelOf);
+    const modelOf = (value: string | null): Model<VersionedRegisterCall> =>
+      jepsenRegisterModel(value, hasVersions && value === null && beginning === 'there' ? 0 : null);
+    const start = yield* inferInitialValue(register, beginning, modelOf);
     if (start !== null && beginning !== 'missing') initial.push({ key, value: start });
     const model = modelOf(start);
-    const held = (steps: readonly HistoryStep<VersionedCall>[], from: number): FalseHistory['held'] =>
-      heldBefore(model, start, steps, from);
-    const result = register.length > 0 ? yield* judgeHistory(model, register, held) : yield* judgeHistory(dictModel, dict, () => []);
+    const held = (steps: readonly HistoryStep<VersionedRegisterCall>[], from: number): NonLinearizableHistory['held'] =>
+      possibleValuesByLine(model, start, steps, from);
+    const result = register.length > 0 ? yield* checkHistory(model, register, held) : yield* checkHistory(dictModel, dict, () => []);
     if (result === null) continue;
     if (result === 'undecided') why ??= 'searchLimit';
     // An operation on an unread line could explain any later response.
@@ -69,7 +72,7 @@ export function* judgeHistories(trace: ForeignTrace): Pieces<number, CheckVerdic
   return { check, result: 'holds', asked, ...(initial.length > 0 && { initial }) };
 }
 
-const isPlainWrite = (what: ForeignOperation['what']): boolean =>
+const isPlainWrite = (what: ImportedOperation['what']): boolean =>
   what.of === 'register' && what.call.op === 'write' && what.call.version === undefined;
 
 /**
@@ -81,10 +84,10 @@ const isPlainWrite = (what: ForeignOperation['what']): boolean =>
  * operation may write it later either, or else a read of a future value would pass. The value 0 is exempt from that last rule,
  * because tests start registers at 0 and write small numbers.
  */
-function* firstValue(
-  history: readonly Numbered<VersionedCall>[],
-  beginning: ForeignFile['beginning'],
-  modelOf: (start: string | null) => Model<VersionedCall>,
+function* inferInitialValue(
+  history: readonly IndexedOperation<VersionedRegisterCall>[],
+  beginning: ImportedFile['beginning'],
+  modelOf: (start: string | null) => Model<VersionedRegisterCall>,
 ): Pieces<number, string | null> {
   const steps = stepsOf(history);
   const written = new Set<string>();
@@ -94,7 +97,7 @@ function* firstValue(
   for (const { place, isAnswer, of } of steps) {
     const { call, operation } = of;
     if (!isAnswer && call.op !== 'read') written.add(call.op === 'write' ? call.value : call.next);
-    if (placeOf(operation.asked) > settled) continue;
+    if (sortKeyOf(operation.asked) > settled) continue;
     const isDone = isAnswer && operation.outcome === 'ok' && operation.answer !== false;
     if (isDone) settled = Math.min(settled, place);
     const seen = call.op === 'cas' ? call.expected : operation.answer;
@@ -105,7 +108,7 @@ function* firstValue(
   for (const start of values.size > 1 ? values : []) {
     yield 0;
     const check = createLinearizability(modelOf(start));
-    const explained = steps.findIndex((step) => take(check, step));
+    const explained = steps.findIndex((step) => feedStep(check, step));
     if (explained < 0) return start;
     if (explained > best.explained) best = { start, explained };
   }
@@ -113,19 +116,19 @@ function* firstValue(
 }
 
 /** Checks the history of one key. Returns null if it is linearizable. */
-function* judgeHistory<Call>(
+function* checkHistory<Call>(
   model: Model<Call>,
-  numbered: readonly Numbered<Call>[],
-  held: (steps: readonly HistoryStep<Call>[], fromLine: number) => FalseHistory['held'],
-): Pieces<number, FalseHistory | 'undecided' | null> {
+  numbered: readonly IndexedOperation<Call>[],
+  held: (steps: readonly HistoryStep<Call>[], fromLine: number) => NonLinearizableHistory['held'],
+): Pieces<number, NonLinearizableHistory | 'undecided' | null> {
   const steps = stepsOf(numbered);
   const check = createLinearizability(model);
   for (const [i, step] of steps.entries()) {
-    if (i % PIECE === 0) yield i / steps.length;
-    if (!take(check, step)) continue;
+    if (i % STEPS_PER_YIELD === 0) yield i / steps.length;
+    if (!feedStep(check, step)) continue;
     const { id, operation } = step.of;
-    const before = numbered.filter(({ operation: { asked } }) => placeOf(asked) <= step.place);
-    const { part, isSmallest } = yield* smallestPart(model, before, step.of);
+    const before = numbered.filter(({ operation: { asked } }) => sortKeyOf(asked) <= step.place);
+    const { part, isSmallest } = yield* shrinkHistory(model, before, step.of);
     return {
       key: operation.key,
       operation: id,
@@ -140,32 +143,32 @@ function* judgeHistory<Call>(
 }
 
 /** Limits on the number of lines and values that `possibleValuesByLine` works out. */
-const HELD_LINES = 64;
-const HELD_VALUES = 24;
+const MAX_VALUE_LINES = 64;
+const MAX_POSSIBLE_VALUES = 24;
 
 /** Returns, for each line from `from` on, the values that an instantaneous read could have returned just after that line. */
-function heldBefore(
-  model: Model<VersionedCall>,
+function possibleValuesByLine(
+  model: Model<VersionedRegisterCall>,
   start: string | null,
-  steps: readonly HistoryStep<VersionedCall>[],
+  steps: readonly HistoryStep<VersionedRegisterCall>[],
   from: number,
-): FalseHistory['held'] {
+): NonLinearizableHistory['held'] {
   const check = createLinearizability(model);
   const values = new Set<string | null>([null, start]);
   const first = Math.max(
     steps.findIndex(({ line }) => line >= from),
-    steps.length - HELD_LINES,
+    steps.length - MAX_VALUE_LINES,
   );
   return steps.flatMap((step, i) => {
-    take(check, step);
+    feedStep(check, step);
     const { call } = step.of;
-    if (call.op !== 'read' && values.size < HELD_VALUES) values.add(call.op === 'write' ? call.value : call.next);
+    if (call.op !== 'read' && values.size < MAX_POSSIBLE_VALUES) values.add(call.op === 'write' ? call.value : call.next);
     if (i < first) return [];
     return { line: step.line, values: [...values].filter((value) => couldRead(check, value)) };
   });
 }
 
-function couldRead(check: Linearizability<VersionedCall>, answer: string | null): boolean {
+function couldRead(check: Linearizability<VersionedRegisterCall>, answer: string | null): boolean {
   const probe = check.clone();
   probe.invoke(-1, 'it', { op: 'read' });
   return probe.return(-1, { status: 'ok', answer }) === null;
@@ -174,39 +177,39 @@ function couldRead(check: Linearizability<VersionedCall>, answer: string | null)
 // Converting a history to the sequence of invocations and responses that the linearizability checker takes.
 
 /** A client operation together with `id`, its index in the trace's `operations`. */
-export interface Numbered<Call> {
+export interface IndexedOperation<Call> {
   readonly id: number;
   readonly call: Call;
-  readonly operation: ForeignOperation;
+  readonly operation: ImportedOperation;
 }
 
 /** One step of a client history: the invocation of an operation, or its response. */
 export interface HistoryStep<Call> {
   readonly line: number;
   readonly place: number;
-  readonly of: Numbered<Call>;
+  readonly of: IndexedOperation<Call>;
   readonly isAnswer: boolean;
 }
 
 /** Returns a sort key for an invocation or a response. It also orders those that share a line. */
-function placeOf({ line, nth = 0 }: Instant): number {
+function sortKeyOf({ line, nth = 0 }: HistoryPosition): number {
   return line + nth / 2 ** 24;
 }
 
 /** Returns the invocations and responses of the operations in file order. */
-function stepsOf<Call>(numbered: readonly Numbered<Call>[]): HistoryStep<Call>[] {
+function stepsOf<Call>(numbered: readonly IndexedOperation<Call>[]): HistoryStep<Call>[] {
   const steps = numbered.flatMap((of): HistoryStep<Call>[] => {
     const { asked, answered } = of.operation;
-    const begins = { line: asked.line, place: placeOf(asked), of, isAnswer: false };
-    return answered === null ? [begins] : [begins, { line: answered.line, place: placeOf(answered), of, isAnswer: true }];
+    const begins = { line: asked.line, place: sortKeyOf(asked), of, isAnswer: false };
+    return answered === null ? [begins] : [begins, { line: answered.line, place: sortKeyOf(answered), of, isAnswer: true }];
   });
   // In the playground's own traces, one event can both invoke and answer an operation. The invocation comes first.
-  const isAtOnce = ({ isAnswer, of, place }: HistoryStep<Call>): number => Number(isAnswer && placeOf(of.operation.asked) === place);
+  const isAtOnce = ({ isAnswer, of, place }: HistoryStep<Call>): number => Number(isAnswer && sortKeyOf(of.operation.asked) === place);
   return steps.toSorted((a, b) => a.place - b.place || isAtOnce(a) - isAtOnce(b));
 }
 
 /** Feeds one step to the checker. Returns true if the step is a response that no linearization explains. */
-function take<Call>(check: Linearizability<Call>, { of: { id, call, operation }, isAnswer }: HistoryStep<Call>): boolean {
+function feedStep<Call>(check: Linearizability<Call>, { of: { id, call, operation }, isAnswer }: HistoryStep<Call>): boolean {
   if (!isAnswer) {
     check.invoke(id, 'it', call);
     return false;
@@ -218,11 +221,11 @@ function take<Call>(check: Linearizability<Call>, { of: { id, call, operation },
 // Shrinking a non-linearizable history.
 
 /** Shrinking stops after it has examined this many operations in total. */
-const LOOKED_AT = 400_000;
+const MAX_SHRINK_WORK = 400_000;
 
 /** A shrunk history that still isn't linearizable. `isSmallest` is false if shrinking stopped at its work limit. */
-export interface HistoryPart<Call> {
-  readonly part: readonly Numbered<Call>[];
+export interface ShrunkHistory<Call> {
+  readonly part: readonly IndexedOperation<Call>[];
   readonly isSmallest: boolean;
 }
 
@@ -233,23 +236,23 @@ export interface HistoryPart<Call> {
  * Operations that could explain `failing` are always kept. Without them the result would be trivial: a read of 3 with no write of
  * 3 is a violation too, but doesn't show what went wrong.
  */
-function* smallestPart<Call>(
+function* shrinkHistory<Call>(
   model: Model<Call>,
-  history: readonly Numbered<Call>[],
-  misfit: Numbered<Call>,
-): Pieces<number, HistoryPart<Call>> {
-  const kept = new Set<Numbered<Call>>([misfit, ...explainers(model, history, misfit)]);
+  history: readonly IndexedOperation<Call>[],
+  failing: IndexedOperation<Call>,
+): Pieces<number, ShrunkHistory<Call>> {
+  const kept = new Set<IndexedOperation<Call>>([failing, ...findExplainingOperations(model, history, failing)]);
   let part = history;
-  let looked = 0;
+  let work = 0;
   for (let size = Math.ceil(history.length / 2); ; size = Math.ceil(size / 2)) {
     let isShorter = false;
     // Start with the oldest operations, which are the least likely to matter.
     for (let from = 0; from < part.length;) {
       const without = part.filter((each, i) => i < from || i >= from + size || kept.has(each));
-      looked += without.length;
-      if (looked > LOOKED_AT) return { part, isSmallest: false };
+      work += without.length;
+      if (work > MAX_SHRINK_WORK) return { part, isSmallest: false };
       yield 0;
-      if (without.length < part.length && isFalse(model, without, misfit)) {
+      if (without.length < part.length && stillFails(model, without, failing)) {
         part = without;
         isShorter = true;
       } else from += size;
@@ -258,33 +261,37 @@ function* smallestPart<Call>(
   }
 }
 
-function isFalse<Call>(model: Model<Call>, part: readonly Numbered<Call>[], misfit: Numbered<Call>): boolean {
+function stillFails<Call>(model: Model<Call>, part: readonly IndexedOperation<Call>[], failing: IndexedOperation<Call>): boolean {
   const check = createLinearizability(model);
-  const wrong = stepsOf(part).find((step) => take(check, step));
-  return wrong?.of === misfit;
+  const wrong = stepsOf(part).find((step) => feedStep(check, step));
+  return wrong?.of === failing;
 }
 
 /** Returns the operations whose effect would give `failing` its response, except those that another of them has certainly overwritten. */
-function explainers<Call>(model: Model<Call>, history: readonly Numbered<Call>[], misfit: Numbered<Call>): Numbered<Call>[] {
-  const { answer, outcome, asked } = misfit.operation;
+function findExplainingOperations<Call>(
+  model: Model<Call>,
+  history: readonly IndexedOperation<Call>[],
+  failing: IndexedOperation<Call>,
+): IndexedOperation<Call>[] {
+  const { answer, outcome, asked } = failing.operation;
   if (outcome !== 'ok') return [];
-  const able = history.filter(({ call, operation }) => {
-    if (operation === misfit.operation || operation.outcome === 'refused' || operation.answer === false || model.readsOnly(call))
+  const candidates = history.filter(({ call, operation }) => {
+    if (operation === failing.operation || operation.outcome === 'refused' || operation.answer === false || model.readsOnly(call))
       return false;
     const { next } = model.apply(stateBefore(model, call), call);
-    return model.apply(next, misfit.call).answer === answer;
+    return model.apply(next, failing.call).answer === answer;
   });
-  const certain = able.filter(
-    ({ operation }) => operation.outcome === 'ok' && operation.answered !== null && placeOf(operation.answered) < placeOf(asked),
+  const certain = candidates.filter(
+    ({ operation }) => operation.outcome === 'ok' && operation.answered !== null && sortKeyOf(operation.answered) < sortKeyOf(asked),
   );
-  const latest = certain.reduce((place, { operation }) => Math.max(place, placeOf(operation.asked)), 0);
-  return able.filter(
-    ({ operation }) => operation.answered === null || operation.outcome === 'unknown' || placeOf(operation.answered) >= latest,
+  const latest = certain.reduce((place, { operation }) => Math.max(place, sortKeyOf(operation.asked)), 0);
+  return candidates.filter(
+    ({ operation }) => operation.answered === null || operation.outcome === 'unknown' || sortKeyOf(operation.answered) >= latest,
   );
 }
 
 /** Returns a state in which the call succeeds. For a compare-and-set, that is a register with the expected value. */
 function stateBefore<Call>(model: Model<Call>, call: Call): string | null {
   if (typeof call !== 'object' || call === null || !('op' in call)) return model.start;
-  return historyRegister('expected' in call ? String(call.expected) : null, null).start;
+  return jepsenRegisterModel('expected' in call ? String(call.expected) : null, null).start;
 }

@@ -2,7 +2,7 @@
 // also count versions as etcd does, where each write and each successful compare-and-set adds one.
 
 import { type Model, registerModel } from '../../checking/linearizability/objectModel.ts';
-import type { VersionedCall } from '../foreignTrace.ts';
+import type { VersionedRegisterCall } from '../foreignTrace.ts';
 
 const NIL = 'nil';
 /** A response that no client ever receives, so that a call with the wrong version fits no linearization. */
@@ -13,7 +13,7 @@ const WRONG_VERSION = -1;
  * version is `?` until the first response that includes one.
  * @param version the version before the first operation, or null if it is unknown or the history has no versions
  */
-export function historyRegister(value: string | null, version: number | null): Model<VersionedCall> {
+export function jepsenRegisterModel(value: string | null, version: number | null): Model<VersionedRegisterCall> {
   return {
     ...registerModel,
     start: `${version ?? '?'} ${value ?? NIL}`,

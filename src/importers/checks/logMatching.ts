@@ -9,11 +9,11 @@
 // For example, the logs 1 1 3 and 1 2 3 both have term 3 at index 3. They are compared at index 2, where they differ.
 
 import type { LogIndex, Term } from '../../raft/types.ts';
-import { type ImportedLog, knownSpans, lastKnown, type RunLog, termOfEntry } from '../termRuns.ts';
+import { type ObservedRaftLog, knownTermSpans, lastIndexWithKnownTerm, type RunLengthLog, termOfEntry } from '../termRuns.ts';
 import type { CheckFindings } from './findings.ts';
 
 interface SeenRun {
-  readonly log: ImportedLog;
+  readonly log: ObservedRaftLog;
   readonly from: LogIndex;
   readonly to: LogIndex;
   /** True if no earlier term is known, as after a snapshot, so that the term may really start before `from`. */
@@ -21,10 +21,10 @@ interface SeenRun {
 }
 
 /** A term has more start indexes than this only in logs with many unknown terms or many violations. */
-const RUNS_KEPT = 16;
+const MAX_RUNS_PER_TERM = 16;
 
 /** Checks the Log Matching property across all Raft logs that are passed to `add`. */
-export class LogMatching {
+export class LogMatchingChecker {
   readonly #findings: CheckFindings;
   readonly #terms = new Map<Term, { readonly seen: SeenRun[]; comparedTo: LogIndex }>();
 
@@ -33,10 +33,10 @@ export class LogMatching {
   }
 
   /** Compares those runs of `log` that have an entry at or after index `changed` with the logs seen so far. */
-  add(log: ImportedLog, changed: LogIndex): void {
+  add(log: ObservedRaftLog, changed: LogIndex): void {
     const first = log.runs.findLast(({ from }) => from <= changed)?.from ?? changed;
-    for (const { from, to, term } of changed > log.last ? [] : knownSpans(log, first, log.last)) {
-      const run = { log, from, to, isOpen: from > 1 && lastKnown(log, from - 1) === 0 };
+    for (const { from, to, term } of changed > log.last ? [] : knownTermSpans(log, first, log.last)) {
+      const run = { log, from, to, isOpen: from > 1 && lastIndexWithKnownTerm(log, from - 1) === 0 };
       const known = this.#terms.get(term) ?? { seen: [], comparedTo: 0 };
       this.#terms.set(term, known);
       for (const other of known.seen) {
@@ -53,7 +53,7 @@ export class LogMatching {
     }
   }
 
-  #compare(first: ImportedLog, second: ImportedLog, index: LogIndex, term: Term, earlier: LogIndex): void {
+  #compare(first: ObservedRaftLog, second: ObservedRaftLog, index: LogIndex, term: Term, earlier: LogIndex): void {
     const terms = [termOfEntry(first, earlier) ?? 0, termOfEntry(second, earlier) ?? 0] as const;
     if (terms[0] === terms[1]) return;
     this.#findings.add(`${term} ${earlier} ${Math.min(...terms)} ${Math.max(...terms)}`, {
@@ -70,13 +70,13 @@ export class LogMatching {
 
 function remember(seen: SeenRun[], run: SeenRun): void {
   const at = seen.findIndex(({ from, isOpen }) => (run.isOpen ? isOpen : !isOpen && from === run.from));
-  if (at < 0 && seen.length < RUNS_KEPT) seen.push(run);
+  if (at < 0 && seen.length < MAX_RUNS_PER_TERM) seen.push(run);
   else if (run.to > (seen[at]?.to ?? Infinity)) seen[at] = run;
 }
 
-function lastKnownInBoth(a: RunLog, b: RunLog, upTo: LogIndex): LogIndex {
+function lastKnownInBoth(a: RunLengthLog, b: RunLengthLog, upTo: LogIndex): LogIndex {
   for (let index = upTo; ;) {
-    const lower = lastKnown(b, lastKnown(a, index));
+    const lower = lastIndexWithKnownTerm(b, lastIndexWithKnownTerm(a, index));
     if (lower === index) return index;
     index = lower;
   }

@@ -1,17 +1,17 @@
 // Tests each check on Raft logs with lines that violate it, and with similar lines that a correct cluster could write.
 import { describe, expect, it } from 'vitest';
-import { judged, readTexts, verdictOf } from '../read.testkit.ts';
+import { checkResults, importTexts, verdictOf } from '../read.testkit.ts';
 
 function lines(...states: readonly object[]): string {
   return states.map((state) => `@raft ${JSON.stringify(state)}\n`).join('');
 }
 
 function found(check: string, ...texts: readonly string[]): unknown {
-  return judged(readTexts(...texts))[check];
+  return checkResults(importTexts(...texts))[check];
 }
 
 function violated(...texts: readonly string[]): string[] {
-  return Object.entries(judged(readTexts(...texts))).flatMap(([check, result]) => (Array.isArray(result) ? check : []));
+  return Object.entries(checkResults(importTexts(...texts))).flatMap(([check, result]) => (Array.isArray(result) ? check : []));
 }
 
 const first = { n: 'S1', role: 'leader', term: 1, log: [1, 1], commit: 2 };
@@ -32,7 +32,10 @@ describe('State Machine Safety', () => {
   it('holds only for entries that two nodes commit with known terms', () => {
     expect(found('stateMachineSafety', lines(first, { n: 'S2', log: [1, 2], commit: 1 }))).toBe(1);
     for (const other of [{ n: 'S2', log: [null, null], commit: 2 }, { n: 'S2', log: [1, 1] }, first])
-      expect(verdictOf(readTexts(lines(first, other)), 'stateMachineSafety')).toMatchObject({ result: 'unasked', why: 'nothingToCompare' });
+      expect(verdictOf(importTexts(lines(first, other)), 'stateMachineSafety')).toMatchObject({
+        result: 'unasked',
+        why: 'nothingToCompare',
+      });
   });
 
   it('uses no log that may be out of date', () => {

@@ -7,25 +7,33 @@
 // never proves a violation.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ForeignTrace } from '../foreignTrace.ts';
-import { firstConflict, firstNew, type ImportedLog, knownSpans, lastKnown, type RunLog, termOfEntry } from '../termRuns.ts';
-import { CommittedEntries } from './committedEntries.ts';
+import type { ImportedTrace } from '../foreignTrace.ts';
+import {
+  firstConflictIndex,
+  firstNewTermIndex,
+  type ObservedRaftLog,
+  knownTermSpans,
+  lastIndexWithKnownTerm,
+  type RunLengthLog,
+  termOfEntry,
+} from '../termRuns.ts';
+import { CommittedEntriesChecker } from './committedEntries.ts';
 import { CheckFindings } from './findings.ts';
-import { LogMatching } from './logMatching.ts';
+import { LogMatchingChecker } from './logMatching.ts';
 
 /** A report by a node in `term` that its log is committed up to `index`. */
 interface SeenCommit {
   readonly lane: number;
   readonly index: LogIndex;
   readonly term: Term | null;
-  readonly log: ImportedLog | null;
+  readonly log: ObservedRaftLog | null;
   readonly at: number;
 }
 
 /** Two successive logs of one process. */
 interface LogChange {
-  readonly was: ImportedLog;
-  readonly log: ImportedLog;
+  readonly was: ObservedRaftLog;
+  readonly log: ObservedRaftLog;
   /** The index of the first entry that was removed or overwritten. Null if none was. */
   readonly cut: LogIndex | null;
   /** The earliest term in which the node could have made the change. */
@@ -35,7 +43,7 @@ interface LogChange {
 
 interface SeenLeader {
   readonly term: Term;
-  readonly log: ImportedLog;
+  readonly log: ObservedRaftLog;
   readonly at: number;
   /** For a server log: the nodes that are certainly in the leader's cluster. Null if all nodes are. */
   readonly members: ReadonlySet<NodeId> | null;
@@ -58,29 +66,29 @@ const LOG_CHECKS = [
 ] as const;
 
 /** The running results of the checks on Raft logs, by check. All clusters of a trace share them. */
-export type LogFindings = Readonly<Record<(typeof LOG_CHECKS)[number], CheckFindings>>;
+export type LogRuleFindings = Readonly<Record<(typeof LOG_CHECKS)[number], CheckFindings>>;
 
-export function logFindings(trace: ForeignTrace): LogFindings {
+export function createLogRuleFindings(trace: ImportedTrace): LogRuleFindings {
   const hasTerms = trace.events.some(({ says }) => says.log?.terms.some((term) => term !== null));
   const entries = LOG_CHECKS.map((check) => {
     const findings = new CheckFindings(check, trace);
-    findings.whyUnasked = hasTerms ? 'nothingToCompare' : 'needsEntries';
+    findings.uncheckedReason = hasTerms ? 'nothingToCompare' : 'needsEntries';
     return [check, findings];
   });
-  return Object.fromEntries(entries) as LogFindings;
+  return Object.fromEntries(entries) as LogRuleFindings;
 }
 
 /** Checks the rules about Raft logs for one cluster. Report what the lines show through the `on…` methods, then call `end`. */
-export class LogRules {
-  readonly #trace: ForeignTrace;
-  readonly #findings: LogFindings;
-  readonly #matching: LogMatching;
-  readonly #committed: CommittedEntries;
+export class LogRuleChecker {
+  readonly #trace: ImportedTrace;
+  readonly #findings: LogRuleFindings;
+  readonly #matching: LogMatchingChecker;
+  readonly #committed: CommittedEntriesChecker;
   /** By lane: the node's latest log, and the index up to which its committed entries have been compared. */
-  readonly #lanes = new Map<number, { log: ImportedLog; commitsTo: LogIndex }>();
+  readonly #lanes = new Map<number, { log: ObservedRaftLog; commitsTo: LogIndex }>();
   readonly #commitsByTerm = new Map<Term, HighestCommits>();
   readonly #leaders = new Map<string, SeenLeader[]>();
-  readonly #cuts: LogChange[] = [];
+  readonly #truncations: LogChange[] = [];
   /**
    * For each change of a log, the first known entry that it kept or lost. The change counts as a test of Truncation Safety only
    * if that entry turns out to be committed.
@@ -88,39 +96,39 @@ export class LogRules {
   readonly #changesAt: LogIndex[] = [];
   readonly #oldTermCommits: SeenCommit[] = [];
 
-  constructor(trace: ForeignTrace, findings: LogFindings) {
+  constructor(trace: ImportedTrace, findings: LogRuleFindings) {
     this.#trace = trace;
     this.#findings = findings;
-    this.#matching = new LogMatching(findings.logMatching);
-    this.#committed = new CommittedEntries(findings.stateMachineSafety);
+    this.#matching = new LogMatchingChecker(findings.logMatching);
+    this.#committed = new CommittedEntriesChecker(findings.stateMachineSafety);
   }
 
   /** Records that a node has this log. */
-  holds(log: ImportedLog): void {
+  onLog(log: ObservedRaftLog): void {
     const before = this.#lanes.get(log.lane);
-    const changed = before === undefined ? 1 : firstNew(before.log, log);
+    const changed = before === undefined ? 1 : firstNewTermIndex(before.log, log);
     this.#lanes.set(log.lane, { log, commitsTo: Math.min(before?.commitsTo ?? 0, changed - 1) });
     this.#matching.add(log, changed);
   }
 
   /** Records a node's commit index. */
-  commits(commit: SeenCommit): void {
+  onCommit(commit: SeenCommit): void {
     const { lane, index, log, at } = commit;
     const own = this.#lanes.get(lane);
     // A commit index beyond the log is reported by another check, and proves nothing about the entries.
     if (index === 0 || (log !== null && index > log.last)) return;
     if (log !== null && own !== undefined && index > own.commitsTo) {
-      for (const span of knownSpans(log, own.commitsTo + 1, index)) this.#committed.add(span, lane, at);
+      for (const span of knownTermSpans(log, own.commitsTo + 1, index)) this.#committed.add(span, lane, at);
       own.commitsTo = index;
     }
     if (commit.term === null) return;
     // A program may print its new log before its new term.
-    const term = Math.max(commit.term, log === null ? 0 : (termOfEntry(log, lastKnown(log, log.last)) ?? 0));
-    this.#commitsByTerm.set(term, higher(this.#commitsByTerm.get(term), { term, highest: commit, known: commit }));
+    const term = Math.max(commit.term, log === null ? 0 : (termOfEntry(log, lastIndexWithKnownTerm(log, log.last)) ?? 0));
+    this.#commitsByTerm.set(term, mergeHighest(this.#commitsByTerm.get(term), { term, highest: commit, known: commit }));
   }
 
   /** Records that the owner of `log` leads `term` with that log, as event `at` reports. */
-  leads(term: Term, log: ImportedLog, at: number, members: SeenLeader['members']): void {
+  onLeader(term: Term, log: ObservedRaftLog, at: number, members: SeenLeader['members']): void {
     const key = `${term} ${log.lane}`;
     const logs = this.#leaders.get(key) ?? [];
     this.#leaders.set(key, logs);
@@ -128,11 +136,12 @@ export class LogRules {
   }
 
   /** Records a change of a node's log. Checks Leader Append-Only at once (paper §5.3), and leaves Truncation Safety to `end`. */
-  changes(change: LogChange): void {
+  onLogChange(change: LogChange): void {
     const { was, log, cut } = change;
     const first = was.runs[0]?.from;
-    if (first !== undefined && (cut !== null || termOfEntry(log, lastKnown(was, was.last)) !== null)) this.#changesAt.push(first);
-    if (cut !== null) this.#cuts.push(change);
+    if (first !== undefined && (cut !== null || termOfEntry(log, lastIndexWithKnownTerm(was, was.last)) !== null))
+      this.#changesAt.push(first);
+    if (cut !== null) this.#truncations.push(change);
     if (!was.leads || !log.leads || was.nodeTerm !== log.nodeTerm || log.nodeTerm === null) return;
     const { leaderAppendOnly } = this.#findings;
     if (cut !== null || (first !== undefined && log.runs.length > 0)) leaderAppendOnly.asked += 1;
@@ -142,7 +151,7 @@ export class LogRules {
   }
 
   /** Records that a leader raised its commit index. The entry at the new index must be from the leader's own term (paper §5.4.2). */
-  advances(commit: SeenCommit): void {
+  onCommitAdvance(commit: SeenCommit): void {
     const { log, index, term } = commit;
     const entryTerm = log === null ? null : termOfEntry(log, index);
     // A log that starts with term 0 has a placeholder entry there, so its indexes may be off by one.
@@ -154,10 +163,11 @@ export class LogRules {
   /** Runs the checks that need to know all commits. */
   end(): void {
     const upTo: HighestCommits[] = [];
-    for (const commits of [...this.#commitsByTerm.values()].toSorted((a, b) => a.term - b.term)) upTo.push(higher(upTo.at(-1), commits));
+    for (const commits of [...this.#commitsByTerm.values()].toSorted((a, b) => a.term - b.term))
+      upTo.push(mergeHighest(upTo.at(-1), commits));
     const committedBy = (term: Term): HighestCommits | undefined => lastUpTo(upTo, term);
     for (const logs of this.#leaders.values()) this.#checkLeader(logs, committedBy((logs[0]?.term ?? 0) - 1));
-    for (const change of this.#cuts) this.#checkCut(change, committedBy);
+    for (const change of this.#truncations) this.#checkTruncation(change, committedBy);
     this.#findings.truncationSafety.asked += this.#changesAt.filter((index) => this.#committed.termOf(index) !== null).length;
     for (const { lane, index, term, log, at } of this.#oldTermCommits) {
       // An entry that was already committed in an earlier term wasn't committed by this leader.
@@ -189,7 +199,7 @@ export class LogRules {
    * Checks Truncation Safety. A node may drop an entry for a leader that lacks it, even if the entry is committed later (Figure
    * 8). That leader's term is higher than the entry's, so the truncation is a violation only if the entry was committed by then.
    */
-  #checkCut({ was, log, cut, term, ownCommit }: LogChange, committedBy: (term: Term) => HighestCommits | undefined): void {
+  #checkTruncation({ was, log, cut, term, ownCommit }: LogChange, committedBy: (term: Term) => HighestCommits | undefined): void {
     if (cut === null) return;
     const found = { kind: 'removesCommitted', lane: log.lane, index: cut } as const;
     const findings = this.#findings.truncationSafety;
@@ -205,11 +215,11 @@ export class LogRules {
 
 /** Returns the highest committed index whose term the report includes, or 0 if there is none. */
 function knownIndex({ log, index }: SeenCommit): LogIndex {
-  return log === null ? 0 : lastKnown(log, index);
+  return log === null ? 0 : lastIndexWithKnownTerm(log, index);
 }
 
 /** Combines the best commit reports of `before` and `next`. On a tie, the earlier report wins. */
-function higher(before: HighestCommits | undefined, next: HighestCommits): HighestCommits {
+function mergeHighest(before: HighestCommits | undefined, next: HighestCommits): HighestCommits {
   if (before === undefined) return next;
   return {
     term: next.term,
@@ -229,8 +239,8 @@ function lastUpTo(ascending: readonly HighestCommits[], term: Term): HighestComm
 }
 
 /** Returns the index of a committed entry that `log` certainly lacks, or null if there is none. */
-function firstMissing(log: RunLog, commit: SeenCommit): LogIndex | null {
-  const conflict = commit.log === null ? null : firstConflict(commit.log, log, commit.index);
+function firstMissing(log: RunLengthLog, commit: SeenCommit): LogIndex | null {
+  const conflict = commit.log === null ? null : firstConflictIndex(commit.log, log, commit.index);
   if (conflict !== null) return conflict;
   if (log.last < commit.index) return log.last + 1;
   // Terms never decrease along a log, so a log that ends in an earlier term can't have the entry.
@@ -240,10 +250,10 @@ function firstMissing(log: RunLog, commit: SeenCommit): LogIndex | null {
 }
 
 /** Returns whether `log` has the last committed entry whose term is known, or a later entry from the same leader. */
-function provesPresence(log: RunLog, commit: SeenCommit): boolean {
+function provesPresence(log: RunLengthLog, commit: SeenCommit): boolean {
   const index = knownIndex(commit);
   const term = commit.log === null ? null : termOfEntry(commit.log, index);
-  return term !== null && knownSpans(log, index, log.last)[0]?.term === term;
+  return term !== null && knownTermSpans(log, index, log.last)[0]?.term === term;
 }
 
 function distinct(...events: readonly number[]): number[] {

@@ -10,93 +10,94 @@
 // - Nothing is carried across a restart, which may lose unsynced entries, or from one file to the next.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ForeignEvent, ForeignTrace, LogSaid } from '../foreignTrace.ts';
-import { firstConflict, type ImportedLog, type RunLog, runsOf } from '../termRuns.ts';
+import type { ImportedEvent, ImportedTrace, ReportedLog } from '../foreignTrace.ts';
+import { firstConflictIndex, type ObservedRaftLog, type RunLengthLog, encodeTermRuns } from '../termRuns.ts';
 import { firstUnreadLines } from './coverage.ts';
-import type { LogRules } from './logRules.ts';
+import type { LogRuleChecker } from './logRules.ts';
 
 /** The state that a node certainly has after a line. A null field is unknown. */
-interface NodeKnowledge {
+interface CertainState {
   readonly file: number;
   readonly term: Term | null;
   readonly role: string | null;
   readonly commit: { readonly index: LogIndex; readonly term: Term | null } | null;
-  readonly log: ImportedLog | null;
+  readonly log: ObservedRaftLog | null;
 }
 
 /** The log with which a server last requested votes, and the nodes involved. The log can't change until the election is over. */
 interface Candidacy {
-  readonly log: ImportedLog;
+  readonly log: ObservedRaftLog;
   readonly asked: Set<NodeId>;
 }
 
 /** Derives each node's certain state from its events, and reports it to a `LogRuleChecker`. Pass all events to `add` in order. */
-export class NodeLogs {
-  readonly #trace: ForeignTrace;
+export class NodeLogTracker {
+  readonly #trace: ImportedTrace;
   readonly #firstUnread: readonly number[];
   readonly #skipsChanges: ReadonlySet<number>;
-  readonly #nodes = new Map<number, NodeKnowledge>();
+  readonly #nodes = new Map<number, CertainState>();
   readonly #candidacies = new Map<number, Candidacy>();
 
-  constructor(trace: ForeignTrace) {
+  constructor(trace: ImportedTrace) {
     this.#trace = trace;
     this.#firstUnread = firstUnreadLines(trace);
     this.#skipsChanges = lanesThatSkipChanges(trace);
   }
 
-  add(event: ForeignEvent, at: number, rules: LogRules): void {
+  add(event: ImportedEvent, at: number, rules: LogRuleChecker): void {
     if (this.#trace.files[event.file]?.isServerLog === true) return this.#addServerLine(event, at, rules);
     const { lane, file, says } = event;
-    const before = this.#carriedTo(event);
+    const before = this.#stateBefore(event);
     const term = says.term === undefined ? (before?.term ?? null) : says.term;
     const isSameTerm = before !== undefined && before.term === term;
     const role = says.role ?? (isSameTerm ? before.role : null);
     const isComplete = !this.#skipsChanges.has(lane);
     const commit = says.commit === undefined ? (before?.commit ?? null) : { index: says.commit, term };
-    const said = says.log === undefined ? null : { ...runLogOf(says.log), lane, at, nodeTerm: term, leads: role === 'leader' };
-    const log = said ?? before?.log ?? null;
+    const reported = says.log === undefined ? null : { ...toRunLengthLog(says.log), lane, at, nodeTerm: term, leads: role === 'leader' };
+    const log = reported ?? before?.log ?? null;
     this.#nodes.set(lane, { file, term, role, commit, log });
 
-    if (said !== null) rules.holds(said);
-    if (said !== null && before !== undefined) this.#compare(before, said, rules);
-    const current = said ?? (isComplete ? log : null);
+    if (reported !== null) rules.onLog(reported);
+    if (reported !== null && before !== undefined) this.#compare(before, reported, rules);
+    const current = reported ?? (isComplete ? log : null);
     const hasLed = isSameTerm && before.role === 'leader';
-    if (role === 'leader' && term !== null && current !== null && (said !== null || !hasLed)) rules.leads(term, current, at, null);
-    if (commit === null || (says.commit === undefined && said === null)) return;
-    rules.commits({ lane, index: commit.index, term, log: current, at });
+    if (role === 'leader' && term !== null && current !== null && (reported !== null || !hasLed)) rules.onLeader(term, current, at, null);
+    if (commit === null || (says.commit === undefined && reported === null)) return;
+    rules.onCommit({ lane, index: commit.index, term, log: current, at });
     // A commit index from an earlier term may be out of date, unless the program prints every change.
     const from = isSameTerm && (hasLed || before.role === 'candidate') ? before.commit : null;
     if (role === 'leader' && term !== null && from !== null && commit.index > from.index && (isComplete || from.term === term))
-      rules.advances({ lane, index: commit.index, term, log: current, at });
+      rules.onCommitAdvance({ lane, index: commit.index, term, log: current, at });
   }
 
   /** Returns the state from the node's previous line if it can still be trusted at this event, else undefined. */
-  #carriedTo({ lane, file, line, kind }: ForeignEvent): NodeKnowledge | undefined {
+  #stateBefore({ lane, file, line, kind }: ImportedEvent): CertainState | undefined {
     const before = this.#nodes.get(lane);
     const isFresh = kind === 'start' || kind === 'stop' || before?.file !== file || line > (this.#firstUnread[file] ?? Infinity);
     return isFresh ? undefined : before;
   }
 
-  #compare({ log: was, commit, file }: NodeKnowledge, log: ImportedLog, rules: LogRules): void {
+  #compare({ log: was, commit, file }: CertainState, log: ObservedRaftLog, rules: LogRuleChecker): void {
     if (was === null || (was.runs === log.runs && was.last === log.last)) return;
-    const cut = firstConflict(was, log) ?? (log.last < was.last ? log.last + 1 : null);
+    const cut = firstConflictIndex(was, log) ?? (log.last < was.last ? log.last + 1 : null);
     // The playground's own traces have every step. In other logs, the truncation may have happened in any term since the log was
     // last printed.
     const term = this.#trace.files[file]?.format === 'playground' ? log.nodeTerm : was.nodeTerm;
-    rules.changes({ was, log, cut, term, ownCommit: commit?.index ?? 0 });
+    rules.onLogChange({ was, log, cut, term, ownCommit: commit?.index ?? 0 });
   }
 
-  #addServerLine({ lane, kind, says, sends }: ForeignEvent, at: number, rules: LogRules): void {
+  #addServerLine({ lane, kind, says, sends }: ImportedEvent, at: number, rules: LogRuleChecker): void {
     const term = says.term ?? null;
     const candidacy = this.#candidacies.get(lane);
-    if (says.role === 'leader' && term !== null && candidacy?.log.nodeTerm === term) rules.leads(term, candidacy.log, at, candidacy.asked);
+    if (says.role === 'leader' && term !== null && candidacy?.log.nodeTerm === term)
+      rules.onLeader(term, candidacy.log, at, candidacy.asked);
     if (kind === 'start') this.#candidacies.delete(lane);
     if (says.log === undefined) return;
-    const log = { ...runLogOf(says.log), lane, at, nodeTerm: term, leads: false };
-    rules.holds(log);
+    const log = { ...toRunLengthLog(says.log), lane, at, nodeTerm: term, leads: false };
+    rules.onLog(log);
     // A snapshot contains only committed entries.
     const commit = kind === 'snapshot' ? log.last : says.commit;
-    if (commit !== undefined) rules.commits({ lane, index: commit, term, log, at });
+    if (commit !== undefined) rules.onCommit({ lane, index: commit, term, log, at });
     for (const id of sends) {
       const message = this.#trace.messages[id];
       if (message?.type !== 'RequestVote') continue;
@@ -108,11 +109,11 @@ export class NodeLogs {
   }
 }
 
-function runLogOf({ runs, from, terms, last }: LogSaid): RunLog {
-  return { runs: runs ?? runsOf(terms, from), last };
+function toRunLengthLog({ runs, from, terms, last }: ReportedLog): RunLengthLog {
+  return { runs: runs ?? encodeTermRuns(terms, from), last };
 }
 
-function lanesThatSkipChanges({ events }: ForeignTrace): Set<number> {
+function lanesThatSkipChanges({ events }: ImportedTrace): Set<number> {
   const lanes = new Set<number>();
   const ends = new Map<number, LogIndex>();
   for (const { lane, kind, says } of events) {

@@ -2,16 +2,16 @@
 // leader's `matchIndex`. Each line is checked while it is parsed, so that the node states needn't be stored.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import { countOf, fieldsOf, type JsonFields, listOf, nameOf } from '../jsonFields.ts';
+import { asWholeNumber, asObject, type JsonFields, asArray, asName } from '../jsonFields.ts';
 import type { LineRef } from '../stamps.ts';
-import { type CheckId, KEPT_VIOLATIONS, type StateBreach, type StateViolation } from './checkVerdict.ts';
+import { type LogCheckId, MAX_STORED_VIOLATIONS, type StateViolationDetail, type StateViolation } from './checkVerdict.ts';
 
 /**
  * The result of one check in one trace file: the number of comparisons (`asked`), the number of violations (`count`) and the
  * first violations (`found`).
  */
-export interface StateFindings {
-  readonly check: CheckId;
+export interface StateCheckFindings {
+  readonly check: LogCheckId;
   asked: number;
   count: number;
   readonly found: StateViolation[];
@@ -25,7 +25,7 @@ interface FirstSeen {
 }
 
 /** Maps a run's invariants to the checks of the same name. Other invariants are reported under `runInvariants`. */
-const CHECK_OF: ReadonlyMap<string, CheckId> = new Map([
+const CHECK_BY_INVARIANT: ReadonlyMap<string, LogCheckId> = new Map([
   ['Election Safety', 'electionSafety'],
   ['One Vote', 'oneVote'],
   ['Leader Append-Only', 'leaderAppendOnly'],
@@ -40,8 +40,8 @@ const CHECK_OF: ReadonlyMap<string, CheckId> = new Map([
 ]);
 
 /** Checks the node states in one of the playground's trace files. Pass each parsed line to `add`, then read `findings`. */
-export class TraceStates {
-  readonly #findings = new Map<CheckId, StateFindings>();
+export class TraceStateChecker {
+  readonly #findings = new Map<LogCheckId, StateCheckFindings>();
   readonly #reported = new Set<string>();
   readonly #before = new Map<NodeId, { readonly state: JsonFields; readonly place: LineRef }>();
   readonly #commands = new Map<string, FirstSeen>();
@@ -51,7 +51,7 @@ export class TraceStates {
   #isRecorded = false;
   #hasRecordedViolation = false;
 
-  get findings(): readonly StateFindings[] {
+  get findings(): readonly StateCheckFindings[] {
     // Don't report that the run's invariants held if one of them is reported as violated under its own check.
     return [...this.#findings.values()].filter(({ check, count }) => check !== 'runInvariants' || count > 0 || !this.#hasRecordedViolation);
   }
@@ -63,11 +63,11 @@ export class TraceStates {
 
   add(line: JsonFields, place: LineRef): void {
     this.#addRecorded(line, place);
-    const nodes = fieldsOf(line['nodes']) ?? {};
-    const acting = nameOf(line['node']);
+    const nodes = asObject(line['nodes']) ?? {};
+    const acting = asName(line['node']);
     // An event changes only the node at which it happens.
     for (const node of this.#before.size === 0 || acting === undefined ? Object.keys(nodes) : [acting]) {
-      const state = fieldsOf(nodes[node]);
+      const state = asObject(nodes[node]);
       if (state === undefined) continue;
       const before = this.#before.get(node);
       this.#before.set(node, { state, place });
@@ -77,7 +77,7 @@ export class TraceStates {
       if (before === undefined) continue;
       // Use the role before the event, since a leader that removes itself commits the change and steps down in one event.
       const hasLed = before.state['role'] === 'leader' && before.state['term'] === state['term'];
-      if (hasLed) this.#checkLeader(node, state, before, fieldsOf(line['processes']) ?? {}, place);
+      if (hasLed) this.#checkLeader(node, state, before, asObject(line['processes']) ?? {}, place);
       else if (state['role'] === 'leader') this.#checkElected(node, state, before.state, place);
     }
     if (acting !== undefined) this.#checkCommands(acting, line, place);
@@ -89,12 +89,12 @@ export class TraceStates {
    * (linearizability, thesis §6.3).
    */
   #checkRetries(line: JsonFields, place: LineRef): void {
-    for (const request of listOf(line['requests'])) {
-      const { status, command, result, to } = fieldsOf(request) ?? {};
-      const [client, seq] = [nameOf(fieldsOf(command)?.['client']), countOf(fieldsOf(command)?.['seq']) ?? 0];
+    for (const request of asArray(line['requests'])) {
+      const { status, command, result, to } = asObject(request) ?? {};
+      const [client, seq] = [asName(asObject(command)?.['client']), asWholeNumber(asObject(command)?.['seq']) ?? 0];
       if (status !== 'ok' || client === undefined) continue;
-      const node = nameOf(to) ?? '';
-      const other = differing(this.#results, `${client} ${seq}`, { text: JSON.stringify(result), node, place });
+      const node = asName(to) ?? '';
+      const other = findConflict(this.#results, `${client} ${seq}`, { text: JSON.stringify(result), node, place });
       if (other !== null)
         this.#report('linearizability', { is: 'resultsDiffer', nodes: [other.node, node], client, seq }, [other.place, place]);
     }
@@ -102,21 +102,21 @@ export class TraceStates {
 
   #addRecorded(line: JsonFields, place: LineRef): void {
     this.#isRecorded ||= Array.isArray(line['violations']);
-    if (this.#isRecorded) this.#of('runInvariants').asked += 1;
-    for (const value of listOf(line['violations'])) {
-      const property = nameOf(fieldsOf(value)?.['property']) ?? '';
-      const nodes = listOf(fieldsOf(value)?.['nodes']).flatMap((node) => nameOf(node) ?? []);
+    if (this.#isRecorded) this.#findingsFor('runInvariants').asked += 1;
+    for (const value of asArray(line['violations'])) {
+      const property = asName(asObject(value)?.['property']) ?? '';
+      const nodes = asArray(asObject(value)?.['nodes']).flatMap((node) => asName(node) ?? []);
       this.#hasRecordedViolation = true;
-      this.#report(CHECK_OF.get(property) ?? 'runInvariants', { is: 'recorded', property, nodes }, [place]);
+      this.#report(CHECK_BY_INVARIANT.get(property) ?? 'runInvariants', { is: 'recorded', property, nodes }, [place]);
     }
   }
 
   /** Checks Log Matching: entries with the same index and term have the same command. */
   #checkCommands(node: NodeId, line: JsonFields, place: LineRef): void {
-    for (const entry of listOf(line['persist']).flatMap((write) => listOf(fieldsOf(write)?.['append']))) {
-      const { index, term, command } = fieldsOf(entry) ?? {};
+    for (const entry of asArray(line['persist']).flatMap((write) => asArray(asObject(write)?.['append']))) {
+      const { index, term, command } = asObject(entry) ?? {};
       if (typeof index !== 'number' || typeof term !== 'number') continue;
-      const other = differing(this.#commands, `${index} ${term}`, { text: JSON.stringify(command), node, place });
+      const other = findConflict(this.#commands, `${index} ${term}`, { text: JSON.stringify(command), node, place });
       if (other !== null)
         this.#report('logMatching', { is: 'commandsDiffer', nodes: [other.node, node], index, term }, [other.place, place]);
     }
@@ -124,10 +124,10 @@ export class TraceStates {
 
   /** Checks State Machine Safety: nodes that have applied the same entries have the same dictionary. */
   #checkDict(node: NodeId, state: JsonFields, before: JsonFields | undefined, place: LineRef): void {
-    const index = countOf(state['lastApplied']);
+    const index = asWholeNumber(state['lastApplied']);
     if (index === undefined || index === before?.['lastApplied']) return;
-    const text = JSON.stringify(Object.entries(fieldsOf(state['state']) ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1)));
-    const other = differing(this.#dicts, index, { text, node, place });
+    const text = JSON.stringify(Object.entries(asObject(state['state']) ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+    const other = findConflict(this.#dicts, index, { text, node, place });
     if (other !== null) this.#report('stateMachineSafety', { is: 'dictsDiffer', nodes: [other.node, node], index }, [other.place, place]);
   }
 
@@ -139,16 +139,16 @@ export class TraceStates {
     // A newly added node has no configuration until an entry or a snapshot brings one.
     if (votersOf(state).length === 0 || (isSame && text === JSON.stringify(before['config']))) return;
     const key = `${index} ${termAt(state, index)}`;
-    if (this.#configs.has(key)) this.#of('configurations').asked += 1;
-    const other = differing(this.#configs, key, { text, node, place });
+    if (this.#configs.has(key)) this.#findingsFor('configurations').asked += 1;
+    const other = findConflict(this.#configs, key, { text, node, place });
     if (other !== null) this.#report('configurations', { is: 'configsDiffer', nodes: [other.node, node], index }, [other.place, place]);
   }
 
   /** Checks Election Safety: a majority has voted for the new leader in its term. */
   #checkElected(node: NodeId, state: JsonFields, before: JsonFields, place: LineRef): void {
-    const voters = listOf(state['votesGranted']).flatMap((voter) => nameOf(voter) ?? []);
+    const voters = asArray(state['votesGranted']).flatMap((voter) => asName(voter) ?? []);
     if (voters.length > 0 && !isQuorum(before, voters) && !isQuorum(state, voters))
-      this.#report('electionSafety', { is: 'electedByMinority', nodes: [node], term: countOf(state['term']) ?? 0 }, [place]);
+      this.#report('electionSafety', { is: 'electedByMinority', nodes: [node], term: asWholeNumber(state['term']) ?? 0 }, [place]);
   }
 
   #checkLeader(
@@ -158,50 +158,50 @@ export class TraceStates {
     processes: JsonFields,
     place: LineRef,
   ): void {
-    const diskOf = (id: NodeId): JsonFields => fieldsOf(fieldsOf(processes[id])?.['disk']) ?? {};
+    const diskOf = (id: NodeId): JsonFields => asObject(asObject(processes[id])?.['disk']) ?? {};
     const hasOnDisk = (id: NodeId, index: LogIndex): boolean => {
       const [own, theirs] = [termAt(state, index), termAt(diskOf(id), index)];
       return index <= lastIndexOf(diskOf(id)) && (own === null || theirs === null || own === theirs);
     };
     if (Object.keys(processes).length === 0) return;
-    const commit = countOf(state['commitIndex']) ?? 0;
-    if (commit > (countOf(before.state['commitIndex']) ?? 0)) {
+    const commit = asWholeNumber(state['commitIndex']) ?? 0;
+    if (commit > (asWholeNumber(before.state['commitIndex']) ?? 0)) {
       const holders = Object.keys(processes).filter((id) => hasOnDisk(id, commit));
       // The step that commits may also start the next configuration, so the previous configuration is the one that decided.
       if (!isQuorum(before.state, holders))
         this.#report('commitRule', { is: 'commitsWithoutQuorum', nodes: [node], index: commit }, [place]);
     }
-    for (const [peer, value] of Object.entries(fieldsOf(state['matchIndex']) ?? {})) {
-      const [index, was] = [countOf(value) ?? 0, countOf(fieldsOf(before.state['matchIndex'])?.[peer]) ?? 0];
+    for (const [peer, value] of Object.entries(asObject(state['matchIndex']) ?? {})) {
+      const [index, was] = [asWholeNumber(value) ?? 0, asWholeNumber(asObject(before.state['matchIndex'])?.[peer]) ?? 0];
       if (index === was || peer === node) continue;
-      this.#of('matchIndex').asked += 1;
+      this.#findingsFor('matchIndex').asked += 1;
       // A node that has moved to a later term may have dropped entries that it acknowledged.
-      const isBound = (countOf(diskOf(peer)['term']) ?? Infinity) <= (countOf(state['term']) ?? 0);
+      const isBound = (asWholeNumber(diskOf(peer)['term']) ?? Infinity) <= (asWholeNumber(state['term']) ?? 0);
       if (index < was) this.#report('matchIndex', { is: 'matchFell', nodes: [node, peer], index }, [before.place, place]);
       else if (isBound && !hasOnDisk(peer, index))
         this.#report('matchIndex', { is: 'matchNotOnDisk', nodes: [node, peer], index }, [place]);
     }
   }
 
-  #of(check: CheckId): StateFindings {
+  #findingsFor(check: LogCheckId): StateCheckFindings {
     const findings = this.#findings.get(check) ?? { check, asked: 0, count: 0, found: [] };
     this.#findings.set(check, findings);
     return findings;
   }
 
   /** Records a violation, once for each combination of kind and nodes. */
-  #report(check: CheckId, breach: StateBreach, lines: readonly LineRef[]): void {
-    const about = JSON.stringify([check, breach.is, breach.is === 'recorded' ? breach.property : '', breach.nodes]);
-    if (this.#reported.has(about)) return;
-    this.#reported.add(about);
-    const findings = this.#of(check);
+  #report(check: LogCheckId, detail: StateViolationDetail, lines: readonly LineRef[]): void {
+    const key = JSON.stringify([check, detail.is, detail.is === 'recorded' ? detail.property : '', detail.nodes]);
+    if (this.#reported.has(key)) return;
+    this.#reported.add(key);
+    const findings = this.#findingsFor(check);
     findings.count += 1;
-    if (findings.found.length < KEPT_VIOLATIONS) findings.found.push({ kind: 'state', breach, lines });
+    if (findings.found.length < MAX_STORED_VIOLATIONS) findings.found.push({ kind: 'state', breach: detail, lines });
   }
 }
 
 /** Remembers the first value seen under `key`. Returns that value if `seen` differs from it, else null. */
-function differing<Key>(firsts: Map<Key, FirstSeen>, key: Key, seen: FirstSeen): FirstSeen | null {
+function findConflict<Key>(firsts: Map<Key, FirstSeen>, key: Key, seen: FirstSeen): FirstSeen | null {
   const first = firsts.get(key);
   if (first === undefined) firsts.set(key, seen);
   return first === undefined || first.text === seen.text ? null : first;
@@ -209,17 +209,17 @@ function differing<Key>(firsts: Map<Key, FirstSeen>, key: Key, seen: FirstSeen):
 
 /** Returns the last log index in the state of a node or of its disk. */
 function lastIndexOf(state: JsonFields): LogIndex {
-  return (countOf(state['snapshotIndex']) ?? 0) + listOf(state['logTerms']).length;
+  return (asWholeNumber(state['snapshotIndex']) ?? 0) + asArray(state['logTerms']).length;
 }
 
 /** Returns the term at `index`, or null if the entry is compacted or beyond the end of the log. */
 function termAt(state: JsonFields, index: LogIndex): Term | null {
-  const after = index - (countOf(state['snapshotIndex']) ?? 0);
-  return countOf(after === 0 ? state['snapshotTerm'] : listOf(state['logTerms'])[after - 1]) ?? null;
+  const after = index - (asWholeNumber(state['snapshotIndex']) ?? 0);
+  return asWholeNumber(after === 0 ? state['snapshotTerm'] : asArray(state['logTerms'])[after - 1]) ?? null;
 }
 
 function votersOf(state: JsonFields, half: 'voters' | 'votersOutgoing' = 'voters'): readonly unknown[] {
-  return listOf(fieldsOf(state['config'])?.[half]);
+  return asArray(asObject(state['config'])?.[half]);
 }
 
 /** Returns whether `nodes` are a quorum. A joint configuration needs a majority of both the old and the new voters. */

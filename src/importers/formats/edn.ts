@@ -2,18 +2,18 @@
 // strings, numbers and nil. A colon after a string is skipped, so the parser also accepts JSON.
 
 /** A parsed EDN value. Keywords are strings that start with a colon, and vectors, lists and sets are arrays. */
-export type Edn = null | boolean | number | string | readonly Edn[] | EdnMap;
+export type EdnValue = null | boolean | number | string | readonly EdnValue[] | EdnMap;
 
 /** A parsed EDN map. String keys are stored as keywords, so `"type"` and `:type` both become `:type`. */
 export interface EdnMap {
-  readonly fields: ReadonlyMap<string, Edn>;
+  readonly fields: ReadonlyMap<string, EdnValue>;
 }
 
-export function isList(value: Edn | undefined): value is readonly Edn[] {
+export function isEdnList(value: EdnValue | undefined): value is readonly EdnValue[] {
   return Array.isArray(value);
 }
 
-export function isMap(value: Edn | undefined): value is EdnMap {
+export function isEdnMap(value: EdnValue | undefined): value is EdnMap {
   return typeof value === 'object' && value !== null && 'fields' in value;
 }
 
@@ -22,11 +22,11 @@ const TOKEN = /[\s,]*(?:"([^"\\]*(?:\\.?[^"\\]*)*)(")?(?:\s*:(?![a-z]))?|(#\{|[{
 /** Matches a JSON colon that is directly followed by `null`, `true` or `false`, which would otherwise be read as a keyword. */
 const JSON_WORD = /:(?:null|true|false)\b/y;
 /** No real history is nested more deeply than this. */
-const DEPTH_MAX = 60;
+const MAX_DEPTH = 60;
 
 interface OpenForm {
   readonly bracket: string;
-  readonly items: Edn[];
+  readonly items: EdnValue[];
 }
 
 /** An incremental parser for one EDN value, which may span several lines. */
@@ -38,7 +38,7 @@ export class EdnReader {
   position = 0;
 
   /** The items so far of the outermost unclosed collection. Undefined if none is open. */
-  get outermost(): readonly Edn[] | undefined {
+  get outermost(): readonly EdnValue[] | undefined {
     return this.#open[0]?.items;
   }
 
@@ -57,7 +57,7 @@ export class EdnReader {
    * @param shouldLeave is called at each `[`. If it returns true, the enclosing value is abandoned and `read` returns `left`, so
    * that the caller can read the vector's items one by one.
    */
-  read(text: string, from: number, leaves: () => boolean = () => false): { readonly value: Edn } | 'more' | 'broken' | 'left' {
+  read(text: string, from: number, shouldLeave: () => boolean = () => false): { readonly value: EdnValue } | 'more' | 'broken' | 'left' {
     const resumed = this.#string === null ? 0 : 1;
     const source = resumed === 0 ? text : `"${text.slice(from)}`;
     for (let at = resumed === 0 ? from : 0; ;) {
@@ -67,7 +67,7 @@ export class EdnReader {
       at = JSON_WORD.lastIndex = TOKEN.lastIndex;
       if (token[2] !== undefined && JSON_WORD.test(source)) at += 1;
       this.position = at + resumed * (from - 1);
-      const value = token[3] === '[' && leaves() ? 'left' : this.#take(token);
+      const value = token[3] === '[' && shouldLeave() ? 'left' : this.#consume(token);
       if (value === undefined) continue;
       if (typeof value === 'string') this.reset();
       if (typeof value === 'string' || this.#open.at(-1)?.items.push(value.value) === undefined) return value;
@@ -75,23 +75,23 @@ export class EdnReader {
   }
 
   /** Consumes a token, and returns the value that it completes, if any. */
-  #take([, string, quote, bracket, word]: RegExpExecArray): { readonly value: Edn } | 'broken' | undefined {
+  #consume([, string, quote, bracket, word]: RegExpExecArray): { readonly value: EdnValue } | 'broken' | undefined {
     if (string !== undefined) {
       const whole = (this.#string ?? '') + string.replaceAll(/\\(.)/g, '$1');
       this.#string = quote === undefined ? `${whole}\n` : null;
       return quote === undefined ? undefined : { value: whole };
     }
-    if (word !== undefined) return word === ':' ? undefined : { value: atom(word) };
+    if (word !== undefined) return word === ':' ? undefined : { value: parseAtom(word) };
     if (bracket === undefined) return undefined;
-    if (!'}])'.includes(bracket)) return this.#open.push({ bracket, items: [] }) > DEPTH_MAX ? 'broken' : undefined;
+    if (!'}])'.includes(bracket)) return this.#open.push({ bracket, items: [] }) > MAX_DEPTH ? 'broken' : undefined;
     const form = this.#open.pop();
     if (form === undefined || !['{}', '#{}', '[]', '()'].includes(form.bracket + bracket)) return 'broken';
     if (form.bracket === '{') return form.items.length % 2 === 0 ? { value: mapOf(form.items) } : 'broken';
-    return { value: form.bracket === '#{' ? form.items.toSorted((a, b) => (ednText(a) < ednText(b) ? -1 : 1)) : form.items };
+    return { value: form.bracket === '#{' ? form.items.toSorted((a, b) => (formatEdn(a) < formatEdn(b) ? -1 : 1)) : form.items };
   }
 }
 
-function atom(word: string): Edn {
+function parseAtom(word: string): EdnValue {
   if (word === 'nil' || word === 'null') return null;
   if (word === 'true' || word === 'false') return word === 'true';
   if (!/^[-+]?\d+(?:\.\d+)?N?$/.test(word)) return word;
@@ -101,21 +101,21 @@ function atom(word: string): Edn {
 }
 
 /** Converts a value to a keyword, so that both `:type` and `"type"` give `:type`. */
-export function keywordOf(value: Edn | undefined): string {
-  return typeof value !== 'string' ? ednText(value ?? null) : value.startsWith(':') ? value : `:${value}`;
+export function toEdnKeyword(value: EdnValue | undefined): string {
+  return typeof value !== 'string' ? formatEdn(value ?? null) : value.startsWith(':') ? value : `:${value}`;
 }
 
-function mapOf(items: readonly Edn[]): EdnMap {
-  const fields = new Map<string, Edn>();
-  for (let i = 0; i < items.length; i += 2) fields.set(keywordOf(items[i]), items[i + 1] ?? null);
+function mapOf(items: readonly EdnValue[]): EdnMap {
+  const fields = new Map<string, EdnValue>();
+  for (let i = 0; i < items.length; i += 2) fields.set(toEdnKeyword(items[i]), items[i + 1] ?? null);
   return { fields };
 }
 
 /** Formats a value as canonical text, which the linearizability models use to compare values. */
-export function ednText(value: Edn): string {
+export function formatEdn(value: EdnValue): string {
   if (value === null) return 'nil';
   if (typeof value !== 'object') return String(value);
-  if (isList(value)) return `[${value.map(ednText).join(' ')}]`;
-  const fields = Array.from(value.fields, ([key, each]) => `${key} ${ednText(each)}`);
+  if (isEdnList(value)) return `[${value.map(formatEdn).join(' ')}]`;
+  const fields = Array.from(value.fields, ([key, each]) => `${key} ${formatEdn(each)}`);
   return `{${fields.toSorted().join(', ')}}`;
 }

@@ -2,11 +2,11 @@
  * Extracts the Raft library's message and the timestamp from a log line. Each program that embeds etcd's Raft or its Rust port
  * raft-rs uses a different logger, so this file normalises them all to etcd's wording.
  */
-import { nameOf, parseFields } from '../jsonFields.ts';
-import { epochStamp, monthStamp, type Stamp, stampAt } from '../stamps.ts';
+import { asName, parseJsonObject } from '../jsonFields.ts';
+import { parseUnixTimestamp, timestampFromParts, type Timestamp, parseDateTimeAt } from '../stamps.ts';
 
 /** The text that etcd's Raft library or raft-rs logged in one line, without the logger's additions. */
-export interface EtcdMessage {
+export interface EtcdLogMessage {
   /** The message, in the wording of etcd's Raft. */
   readonly message: string;
   /** The Raft group (a TiKV region or a CockroachDB range) that the line names. Null if it names none. */
@@ -18,15 +18,15 @@ const CAPNSLOG = /^\d{4}-\d\d-\d\d [\d:.]+ [A-Z] \| /;
 /** Matches prefixes such as `raft2023/06/01 10:40:13 INFO: ` and `2015/01/25 04:56:35 raft: `. */
 const GO_LOG = /^(?:raft ?[\d/]{10} [\d:.]+ [A-Z]+|[\d/]{10} [\d:.]+ raft): /;
 /** Matches the start of a Raft message after the prefix of any other logger. */
-const WITHIN =
+const MESSAGE_START =
   /(?<=^|[\s"])(?:(?:newRaft|raft\.node:) [0-9a-f]{1,16} |found conflict at index |[0-9a-f]{1,16} (?:\[(?:term|log_?term|commit|firstindex|q|quorum)\b|became |is starting a|received (?:Msg|vote)|has received |switched to conf|stepped down |no leader at |sen(?:ds|t) Msg))/;
 /** Only this many characters of a line are examined, since both the messages and their prefixes are short. */
-const LOOKED_AT = 2000;
+const MAX_EXAMINED_LENGTH = 2000;
 
 /** Returns the Raft library's message in a log line, or null if another part of the program wrote the line. */
-export function messageIn(whole: string): EtcdMessage | null {
-  const line = whole.length > LOOKED_AT ? whole.slice(0, LOOKED_AT) : whole;
-  if (line.startsWith('{')) return ofJson(line);
+export function extractRaftMessage(whole: string): EtcdLogMessage | null {
+  const line = whole.length > MAX_EXAMINED_LENGTH ? whole.slice(0, MAX_EXAMINED_LENGTH) : whole;
+  if (line.startsWith('{')) return fromJsonLine(line);
   // Most lines aren't from the Raft library, and this is the fastest way to reject them.
   if (CAPNSLOG.test(line)) {
     const at = line.indexOf('|') + 2;
@@ -34,8 +34,8 @@ export function messageIn(whole: string): EtcdMessage | null {
   }
   const before = GO_LOG.exec(line)?.[0];
   if (before !== undefined) return { message: line.slice(before.length), group: null };
-  if (line.includes('raft_id')) return line.startsWith('[') ? ofTikv(line) : ofSlog(line);
-  const at = line.search(WITHIN);
+  if (line.includes('raft_id')) return line.startsWith('[') ? fromTikvLine(line) : fromSlogLine(line);
+  const at = line.search(MESSAGE_START);
   if (at < 0) return null;
   // Older TiKV logs `[region 7]`, and CockroachDB logs `[n1,s1,r7/1:/Table]`.
   const [, region, range] = /\[(region \d+)\]|[[,](r\d+)\//.exec(line.slice(0, at)) ?? [];
@@ -46,52 +46,52 @@ export function messageIn(whole: string): EtcdMessage | null {
  * Extracts the message from a JSON line. Uses a regular expression where possible, because fully parsing a million mostly
  * irrelevant lines would dominate the import time.
  */
-function ofJson(line: string): EtcdMessage | null {
+function fromJsonLine(line: string): EtcdLogMessage | null {
   const message = /"msg": ?"((?:newRaft|raft\.node:|found conflict|[0-9a-f]{1,16}) [^"]*)"/.exec(line)?.[1];
   if (message !== undefined) return { message, group: null };
-  const fields = line.includes('"raft_id"') ? parseFields(line) : null;
+  const fields = line.includes('"raft_id"') ? parseJsonObject(line) : null;
   if (fields === null) return null;
-  const value = (key: string): string => (fields[key] === true ? 'true' : (nameOf(fields[key]) ?? ''));
-  return ofRaftRs(value('message') || value('msg'), value);
+  const value = (key: string): string => (fields[key] === true ? 'true' : (asName(fields[key]) ?? ''));
+  return fromRaftRs(value('message') || value('msg'), value);
 }
 
 /** Parses a TiKV line: `[2021/06/01 10:40:13.123 +08:00] [INFO] [raft.rs:923] ["…"] [key=value] ["two words"="…"]`. */
-function ofTikv(line: string): EtcdMessage | null {
+function fromTikvLine(line: string): EtcdLogMessage | null {
   // Some editors mistake `raft.rs:923` for a host and paste it as a Markdown link.
   const found = /\.(?:rs|go):\d+(?:\/?\))?\] \[(?:"([^"]*)"|(\w+))\]/.exec(line);
   if (found === null) return null;
   const pairs = line.slice(found.index + found[0].length).matchAll(/\["?([\w ]+)"?=(?:"([^"]*)"|([^\]]*))\]/g);
   const values = new Map(Array.from(pairs, ([, key, quoted, plain]) => [key, quoted ?? plain]));
   // Skip a truncated line, since it may have lost the region that it belongs to.
-  return line.endsWith(']') ? ofRaftRs(found[1] ?? found[2] ?? '', (key) => values.get(key) ?? '') : null;
+  return line.endsWith(']') ? fromRaftRs(found[1] ?? found[2] ?? '', (key) => values.get(key) ?? '') : null;
 }
 
 /** Parses a line from slog (`INFO became leader at term 2, term: 2, raft_id: 1`) or tracing (`INFO raft::raft: … term=2 raft_id=1`). */
-function ofSlog(line: string): EtcdMessage | null {
+function fromSlogLine(line: string): EtcdLogMessage | null {
   const [, message, rest = ''] =
     /(?:INFO|WARN|DEBU?G) +(?:raft::\w+[:\]] )?((?:\[[^\]]*\]|[^,[])*?)((?:, [\w ]+: | (?:msg |last )?\w+=).*)$/.exec(line) ?? [];
   if (message === undefined) return null;
   const pairs = rest.matchAll(/ ((?:msg |last )?\w+)(?:: |=)(\[[^\]]*\]|Configuration .*\}|[^\s,]+)/g);
   const values = new Map(Array.from(pairs, ([, key, value]) => [key, value]));
-  return ofRaftRs(message.trim(), (key) => values.get(key) ?? '');
+  return fromRaftRs(message.trim(), (key) => values.get(key) ?? '');
 }
 
 /** Rebuilds etcd's message from a raft-rs line. raft-rs has moved parts of each message into key-value pairs, which `value` looks up. */
-function ofRaftRs(said: string, value: (key: string) => string): EtcdMessage | null {
+function fromRaftRs(logged: string, value: (key: string) => string): EtcdLogMessage | null {
   const [id, region] = [value('raft_id'), value('region_id')];
   if (id === '') return null;
   const state = `term: ${value('term')}, commit: ${value('commit')}, lastindex: ${value('last index')}, lastterm: ${value('last term')}`;
-  const own = said.startsWith(`${id} `) ? said.slice(id.length + 1) : said;
+  const own = logged.startsWith(`${id} `) ? logged.slice(id.length + 1) : logged;
   return {
-    message: said === 'newRaft' ? `newRaft ${id} [${state}]` : `${id} ${inEtcdWords(own.replaceAll('log_term', 'logterm'), value)}`,
+    message: logged === 'newRaft' ? `newRaft ${id} [${state}]` : `${id} ${toEtcdWording(own.replaceAll('log_term', 'logterm'), value)}`,
     group: region === '' ? null : `region ${region}`,
   };
 }
 
-function inEtcdWords(said: string, value: (key: string) => string): string {
+function toEtcdWording(logged: string, value: (key: string) => string): string {
   const term = value('term');
   const type = value('msg type') || value('msg_type') || value('type') || value('msg');
-  switch (said) {
+  switch (logged) {
     case 'starting a new election':
       return `is starting a new election at term ${term}`;
     case 'broadcasting vote request':
@@ -101,32 +101,32 @@ function inEtcdWords(said: string, value: (key: string) => string): string {
     case 'switched to configuration':
       return `has the voters ${Array.from(value('config').matchAll(/voters: \{([\d, ]*)\}/g), ([, ids]) => ids).join(',')}`;
   }
-  const later = /^received a message with higher term from (\d+)$/.exec(said)?.[1];
+  const later = /^received a message with higher term from (\d+)$/.exec(logged)?.[1];
   if (later !== undefined)
     return `[term: ${term}] received a ${type} message with higher term from ${later} [term: ${value('message_term')}]`;
   // raft-rs also says "vote" for a pre-vote, so insert the message type. Without a type, the line counts as neither.
-  return said
+  return logged
     .replace(/\] (cast|rejected|ignored) vote /, (_, how: string) => `] ${how} ${type} `)
     .replace(']: lease', () => `] at term ${term}: lease`)
     .replace(/sent request to (\d+)$/, (_, to: string) => `sent ${type} request to ${to} at term ${term}`);
 }
 
 /** Returns the timestamp of any line in an etcd or raft-rs log, whichever part of the program wrote it. Null if the line has none. */
-export function stampOf(line: string): Stamp | null {
+export function etcdLineTimestamp(line: string): Timestamp | null {
   const first = line.charCodeAt(0);
-  if (first >= 0x30 && first <= 0x39) return stampAt(line);
-  if (first === 0x5b) return stampAt(line, 1);
-  if (first === 0x7b) return stampOfJson(line);
-  if (line.startsWith('raft')) return stampAt(line, line[4] === ' ' ? 5 : 4);
-  if (line.startsWith('time="')) return stampAt(line, 6);
+  if (first >= 0x30 && first <= 0x39) return parseDateTimeAt(line);
+  if (first === 0x5b) return parseDateTimeAt(line, 1);
+  if (first === 0x7b) return jsonLineTimestamp(line);
+  if (line.startsWith('raft')) return parseDateTimeAt(line, line[4] === ' ' ? 5 : 4);
+  if (line.startsWith('time="')) return parseDateTimeAt(line, 6);
   const [, year, month, day, clock = ''] = /^[IWEF](\d\d)?(\d\d)(\d\d) (\S+)/.exec(line) ?? [];
   if (month === undefined) return null;
-  return year === undefined ? monthStamp(Number(month), Number(day), clock) : stampAt(`20${year}-${month}-${day} ${clock}`);
+  return year === undefined ? timestampFromParts(Number(month), Number(day), clock) : parseDateTimeAt(`20${year}-${month}-${day} ${clock}`);
 }
 
 /** Depending on its configuration, the zap logger writes the time as text or as a Unix time. */
-function stampOfJson(line: string): Stamp | null {
+function jsonLineTimestamp(line: string): Timestamp | null {
   const found = /"(?:ts|time|@?timestamp)": ?(?:"|([\d.]+))/.exec(line);
   if (found === null) return null;
-  return found[1] === undefined ? stampAt(line, found.index + found[0].length) : epochStamp(found[1]);
+  return found[1] === undefined ? parseDateTimeAt(line, found.index + found[0].length) : parseUnixTimestamp(found[1]);
 }

@@ -3,17 +3,17 @@
  * line, in event order.
  */
 import type { NodeId, Role } from '../../raft/types.ts';
-import type { Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
-import { countOf, fieldsOf, type JsonFields, known, listOf, nameOf, parseFields } from '../jsonFields.ts';
-import type { ForeignEventKind, ForeignMessageType, ReportedState } from '../foreignTrace.ts';
-import { stampOf } from './etcdMessages.ts';
-import { TlaLogs } from './etcdTlaLogs.ts';
+import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, parseJsonObject } from '../jsonFields.ts';
+import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../foreignTrace.ts';
+import { etcdLineTimestamp } from './etcdMessages.ts';
+import { TlaLogTracker } from './etcdTlaLogs.ts';
 
-export const etcdTla: LogFormat = {
+export const etcdTlaFormat: DetectableFormat = {
   id: 'etcdTla',
-  sign: /"event":\{"name":"\w+","nid":/,
+  signature: /"event":\{"name":"\w+","nid":/,
   reader: (record) => new TlaReader(record),
-  stampOf,
+  stampOf: etcdLineTimestamp,
 };
 
 const roles: Readonly<Record<string, Role>> = {
@@ -23,7 +23,7 @@ const roles: Readonly<Record<string, Role>> = {
   StateLeader: 'leader',
 };
 
-const kinds: Readonly<Record<string, ForeignEventKind>> = {
+const eventKinds: Readonly<Record<string, ImportedEventKind>> = {
   InitState: 'start',
   BecomeFollower: 'role',
   BecomeCandidate: 'role',
@@ -36,7 +36,7 @@ const kinds: Readonly<Record<string, ForeignEventKind>> = {
   ReceiveSnapshot: 'snapshot',
 };
 
-const types: Readonly<Record<string, ForeignMessageType>> = {
+const messageTypes: Readonly<Record<string, ImportedMessageType>> = {
   MsgVote: 'RequestVote',
   MsgVoteResp: 'RequestVoteReply',
   MsgApp: 'AppendEntries',
@@ -47,64 +47,64 @@ const types: Readonly<Record<string, ForeignMessageType>> = {
 };
 
 class TlaReader implements LineReader {
-  readonly #record: Recorder;
-  readonly #logs = new TlaLogs();
+  readonly #record: LogRecorder;
+  readonly #logs = new TlaLogTracker();
 
-  constructor(record: Recorder) {
+  constructor(record: LogRecorder) {
     this.#record = record;
   }
 
   line(text: string): void {
     if (text === '') return;
-    const event = fieldsOf(parseFields(text)?.['event']);
-    const node = nameOf(event?.['nid']);
-    const name = nameOf(event?.['name']);
-    const state = fieldsOf(event?.['state']);
+    const event = asObject(parseJsonObject(text)?.['event']);
+    const node = asName(event?.['nid']);
+    const name = asName(event?.['name']);
+    const state = asObject(event?.['state']);
     if (event === undefined || node === undefined || name === undefined || state === undefined) {
       // Ignore other valid JSON, since other parts of the program may write to the same log.
-      if (event !== undefined || parseFields(text) === null) this.#record.half();
+      if (event !== undefined || parseJsonObject(text) === null) this.#record.warnMalformed();
       return;
     }
-    this.#record.at(stampOf(text));
-    const message = fieldsOf(event['msg']);
-    const last = countOf(event['log']);
-    const role = roles[nameOf(event['role']) ?? ''];
-    const term = countOf(state['term']);
-    const commit = countOf(state['commit']);
-    const log = last === undefined ? undefined : this.#logs.after({ name, node, role, term, commit, last, message });
-    const vote = nameOf(state['vote']);
-    const voters = listOf(listOf(event['conf'])[0]).flatMap((id) => nameOf(id) ?? []);
+    this.#record.setTime(etcdLineTimestamp(text));
+    const message = asObject(event['msg']);
+    const last = asWholeNumber(event['log']);
+    const role = roles[asName(event['role']) ?? ''];
+    const term = asWholeNumber(state['term']);
+    const commit = asWholeNumber(state['commit']);
+    const log = last === undefined ? undefined : this.#logs.update({ name, node, role, term, commit, last, message });
+    const vote = asName(state['vote']);
+    const voters = asArray(asArray(event['conf'])[0]).flatMap((id) => asName(id) ?? []);
     const says: ReportedState = {
-      ...known<ReportedState>({ role, term, commit, log }),
+      ...omitUndefined<ReportedState>({ role, term, commit, log }),
       ...(vote === undefined ? {} : { vote: vote === '0' ? null : vote }),
       voters,
     };
-    this.#tell(name, node, says, message);
+    this.#addEvent(name, node, says, message);
   }
 
-  #tell(name: string, node: NodeId, says: ReportedState, message: JsonFields | undefined): void {
-    const letter = message === undefined ? null : letterOf(message);
+  #addEvent(name: string, node: NodeId, says: ReportedState, message: JsonFields | undefined): void {
+    const endpoint = message === undefined ? null : makeEndpoint(message);
     // A node's reply to itself is a local step, not a network message.
-    const isMail = letter !== null && letter.from !== letter.to;
-    if (name.startsWith('Receive')) this.#record.tell(node, 'receive', says, isMail ? { receives: letter } : {});
-    else if (name.startsWith('Send')) this.#record.tell(node, 'send', says, isMail ? { sends: [letter] } : {});
-    else this.#record.tell(node, kinds[name] ?? 'note', says);
+    const isNetworkMessage = endpoint !== null && endpoint.from !== endpoint.to;
+    if (name.startsWith('Receive')) this.#record.addEvent(node, 'receive', says, isNetworkMessage ? { receives: endpoint } : {});
+    else if (name.startsWith('Send')) this.#record.addEvent(node, 'send', says, isNetworkMessage ? { sends: [endpoint] } : {});
+    else this.#record.addEvent(node, eventKinds[name] ?? 'note', says);
   }
 }
 
-function letterOf(message: JsonFields): Letter | null {
-  const [type = '', from, to] = [message['type'], message['from'], message['to']].map(nameOf);
+function makeEndpoint(message: JsonFields): MessageEndpoint | null {
+  const [type = '', from, to] = [message['type'], message['from'], message['to']].map(asName);
   if (from === undefined || to === undefined) return null;
-  const isAnswer = type.endsWith('Resp');
+  const isReply = type.endsWith('Resp');
   // Put every logged field into the key, to distinguish messages as well as possible.
   const rest = ['term', 'entries', 'logTerm', 'index', 'commit', 'vote', 'reject', 'rejectHint'].map((field) => String(message[field]));
   return {
-    type: types[type] ?? 'other',
+    type: messageTypes[type] ?? 'other',
     from,
     to,
-    term: countOf(message['term']) ?? null,
-    granted: isAnswer ? message['reject'] !== true : null,
+    term: asWholeNumber(message['term']) ?? null,
+    granted: isReply ? message['reject'] !== true : null,
     key: `${type} ${from} ${to} ${rest.join(' ')}`,
-    hasSend: true,
+    isSendLogged: true,
   };
 }

@@ -8,9 +8,9 @@
 // If a log changes in any other way, the terms of its uncommitted entries become unknown.
 
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { LogSaid } from '../foreignTrace.ts';
-import { countOf, type JsonFields } from '../jsonFields.ts';
-import { firstChange, knownSpans, type RunLog, termOfEntry, upTo, withTerms } from '../termRuns.ts';
+import type { ReportedLog } from '../foreignTrace.ts';
+import { asWholeNumber, type JsonFields } from '../jsonFields.ts';
+import { firstChangedIndex, knownTermSpans, type RunLengthLog, termOfEntry, truncateLogAfter, withTermInRange } from '../termRuns.ts';
 
 interface TlaLine {
   readonly name: string;
@@ -23,73 +23,78 @@ interface TlaLine {
 }
 
 interface TlaNode {
-  readonly log: RunLog;
+  readonly log: RunLengthLog;
   readonly term: Term | undefined;
   readonly commit: LogIndex;
   /** The last MsgApp that the node received, until it has replied. */
   readonly offer: JsonFields | undefined;
 }
 
-const EMPTY: RunLog = { runs: [], last: 0 };
+const EMPTY: RunLengthLog = { runs: [], last: 0 };
 
 /** Tracks the entry terms in each node's Raft log while etcd's TLA+ trace is read. */
-export class TlaLogs {
+export class TlaLogTracker {
   readonly #nodes = new Map<NodeId, TlaNode>();
   /** By leader and term: the leader's latest log in that term. */
-  readonly #leaders = new Map<string, RunLog>();
+  readonly #leaders = new Map<string, RunLengthLog>();
   /**
    * The number of entry terms that may still be listed individually for the page, since one line can claim any number of entries.
    * The checks use the runs, and aren't affected.
    */
-  #left = 1_000_000;
+  #listBudget = 1_000_000;
 
   /** Applies one line of the trace, and returns the resulting log of the line's node. */
-  after(line: TlaLine): LogSaid {
+  update(line: TlaLine): ReportedLog {
     const { name, node, role, term, commit = 0, last, message } = line;
     const before = this.#nodes.get(node);
     const isSent = name.startsWith('Send');
     const type = message?.['type'];
-    const isAnswer = isSent && type === 'MsgAppResp';
-    let log = before === undefined ? withTerms(EMPTY, 1, last, null) : this.#changed(before, line, isAnswer);
+    const isReply = isSent && type === 'MsgAppResp';
+    let log = before === undefined ? withTermInRange(EMPTY, 1, last, null) : this.#nextLog(before, line, isReply);
     if (isSent && (type === 'MsgApp' || type === 'MsgVote')) log = withNamedEntry(log, message);
     if (role === 'leader') this.#leaders.set(`${node} ${term}`, log);
-    const offer = name.startsWith('Receive') ? (type === 'MsgApp' ? message : undefined) : isAnswer ? undefined : before?.offer;
+    const offer = name.startsWith('Receive') ? (type === 'MsgApp' ? message : undefined) : isReply ? undefined : before?.offer;
     this.#nodes.set(node, { log, term, commit, offer });
-    const from = firstChange(before?.log ?? EMPTY, log);
-    const count = last + 1 - from > this.#left ? 0 : last + 1 - from;
-    this.#left -= count;
+    const from = firstChangedIndex(before?.log ?? EMPTY, log);
+    const count = last + 1 - from > this.#listBudget ? 0 : last + 1 - from;
+    this.#listBudget -= count;
     return { last, from, terms: Array.from({ length: count }, (_, i) => termOfEntry(log, from + i)), runs: log.runs };
   }
 
-  #changed({ log, term: termBefore, commit, offer }: TlaNode, { name, role, term, last, message }: TlaLine, isAnswer: boolean): RunLog {
-    if (role === 'leader' && term === termBefore) return withTerms(upTo(log, last), log.last + 1, last, term ?? null);
-    const after = countOf(offer?.['index']) ?? 0;
-    const end = after + (countOf(offer?.['entries']) ?? 0);
+  #nextLog(
+    { log, term: termBefore, commit, offer }: TlaNode,
+    { name, role, term, last, message }: TlaLine,
+    isReply: boolean,
+  ): RunLengthLog {
+    if (role === 'leader' && term === termBefore) return withTermInRange(truncateLogAfter(log, last), log.last + 1, last, term ?? null);
+    const after = asWholeNumber(offer?.['index']) ?? 0;
+    const end = after + (asWholeNumber(offer?.['entries']) ?? 0);
     // A MsgApp below the commit index is answered with the commit index, and changes nothing.
-    const isAccepted = isAnswer && offer !== undefined && message?.['reject'] !== true && message?.['index'] === end && after >= commit;
-    if (isAccepted && end <= last && last <= Math.max(end, log.last)) return this.#withOffer(upTo(log, last), offer, after, end);
+    const isAccepted = isReply && offer !== undefined && message?.['reject'] !== true && message?.['index'] === end && after >= commit;
+    if (isAccepted && end <= last && last <= Math.max(end, log.last))
+      return this.#withAppend(truncateLogAfter(log, last), offer, after, end);
     // A snapshot or a restart can replace entries without changing the last index.
-    const isSame = last === log.last && name !== 'InitState' && !(isAnswer && offer === undefined && message?.['reject'] !== true);
+    const isSame = last === log.last && name !== 'InitState' && !(isReply && offer === undefined && message?.['reject'] !== true);
     if (isSame) return log;
-    const kept = upTo(log, Math.min(commit, last));
-    return withTerms(kept, kept.last + 1, last, null);
+    const kept = truncateLogAfter(log, Math.min(commit, last));
+    return withTermInRange(kept, kept.last + 1, last, null);
   }
 
-  #withOffer(before: RunLog, offer: JsonFields, after: LogIndex, end: LogIndex): RunLog {
-    const term = countOf(offer['term']) ?? null;
+  #withAppend(before: RunLengthLog, offer: JsonFields, after: LogIndex, end: LogIndex): RunLengthLog {
+    const term = asWholeNumber(offer['term']) ?? null;
     const log = withNamedEntry(before, offer);
     // All entries after one from the leader's own term have that term too.
-    if (offer['logTerm'] === term) return withTerms(log, after + 1, end, term);
+    if (offer['logTerm'] === term) return withTermInRange(log, after + 1, end, term);
     const theirs = this.#leaders.get(`${String(offer['from'])} ${term}`) ?? EMPTY;
-    return knownSpans(theirs, after + 1, end).reduce(
-      (known, span) => withTerms(known, span.from, span.to, span.term),
-      withTerms(log, after + 1, end, null),
+    return knownTermSpans(theirs, after + 1, end).reduce(
+      (known, span) => withTermInRange(known, span.from, span.to, span.term),
+      withTermInRange(log, after + 1, end, null),
     );
   }
 }
 
 /** Returns `log` with the term that a request states for the entry at its `index`. */
-function withNamedEntry(log: RunLog, request: JsonFields | undefined): RunLog {
-  const [index = 0, term = 0] = [countOf(request?.['index']), countOf(request?.['logTerm'])];
-  return index === 0 || term === 0 || index > log.last || termOfEntry(log, index) === term ? log : withTerms(log, index, index, term);
+function withNamedEntry(log: RunLengthLog, request: JsonFields | undefined): RunLengthLog {
+  const [index = 0, term = 0] = [asWholeNumber(request?.['index']), asWholeNumber(request?.['logTerm'])];
+  return index === 0 || term === 0 || index > log.last || termOfEntry(log, index) === term ? log : withTermInRange(log, index, index, term);
 }

@@ -4,18 +4,18 @@
  * in either order. The first match of each group counts. See docs/foreign-traces.md.
  */
 import { nearest } from '../../base/nearest.ts';
-import type { Letter, LineFormat, LineReader, Recorder } from '../recorder.ts';
-import { countOf, known } from '../jsonFields.ts';
-import { timeIn } from '../stamps.ts';
+import type { MessageEndpoint, LineFormat, LineReader, LogRecorder } from '../recorder.ts';
+import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
+import { parseTimestamp } from '../stamps.ts';
 import type { ReportedState } from '../foreignTrace.ts';
-import { kindOf, roleOf, typeOf } from './raftLine.ts';
+import { chooseEventKind, parseRole, parseMessageType } from './raftLine.ts';
 
 /** The group names that a user's regular expression may use. */
-export const expressionGroups = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;
-export type ExpressionGroup = (typeof expressionGroups)[number];
+export const EXPRESSION_GROUP_NAMES = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;
+export type ExpressionGroupName = (typeof EXPRESSION_GROUP_NAMES)[number];
 
 /** The reason why a user's regular expression can't be used. */
-export type ExpressionFault =
+export type ExpressionError =
   /** The expression has a syntax error. `why` is the JavaScript engine's message. */
   | { readonly fault: 'invalid'; readonly why: string }
   | { readonly fault: 'unknownGroup'; readonly group: string; readonly meant: string | null }
@@ -23,40 +23,40 @@ export type ExpressionFault =
   | { readonly fault: 'noGroup' };
 
 /** The range of characters in a line that one named group matched. */
-export interface ExpressionFind {
-  readonly group: ExpressionGroup;
+export interface ExpressionMatch {
+  readonly group: ExpressionGroupName;
   readonly from: number;
   readonly to: number;
 }
 
-type MatchedGroups = { [K in ExpressionGroup]?: string };
+type MatchedGroups = { [K in ExpressionGroupName]?: string };
 
 /** Returns the problem with a user's regular expression, or null if it can be used. */
-export function faultIn(source: string): ExpressionFault | null {
+export function validateExpression(source: string): ExpressionError | null {
   let groups: string[];
   try {
     // With an empty alternative added, the expression always matches, and the match lists all group names.
-    groups = Object.keys(new RegExp(`${inThisDialect(source)}|`).exec('')?.groups ?? {});
+    groups = Object.keys(new RegExp(`${toJavaScriptSyntax(source)}|`).exec('')?.groups ?? {});
   } catch (error) {
     return { fault: 'invalid', why: error instanceof Error ? error.message.replace(/^.*: /s, '') : '' };
   }
   const unknown = groups.find((group) => !isGroup(group));
-  if (unknown !== undefined) return { fault: 'unknownGroup', group: unknown, meant: nearest(unknown, expressionGroups) };
+  if (unknown !== undefined) return { fault: 'unknownGroup', group: unknown, meant: nearest(unknown, EXPRESSION_GROUP_NAMES) };
   return groups.some((group) => group !== 'time' && group !== 'node') ? null : { fault: 'noGroup' };
 }
 
 /** A user's regular expression, compiled for extracting events from log lines. */
-export class LineExpression {
+export class LogLineRegex {
   /** The number of lines that matching has started on. If the expression hangs, this identifies the line. */
-  begun = 0;
+  linesStarted = 0;
   readonly #pattern: RegExp;
   readonly #groups: number;
   readonly #namesNodes: boolean;
 
   /** @throws SyntaxError if `source` isn't a valid regular expression; call `validateExpression` first */
   constructor(source: string) {
-    this.#pattern = new RegExp(inThisDialect(source), 'dg');
-    this.#groups = expressionGroups.filter((group) => source.includes(`<${group}>`)).length;
+    this.#pattern = new RegExp(toJavaScriptSyntax(source), 'dg');
+    this.#groups = EXPRESSION_GROUP_NAMES.filter((group) => source.includes(`<${group}>`)).length;
     this.#namesNodes = source.includes('<node>');
   }
 
@@ -64,23 +64,23 @@ export class LineExpression {
    * Returns the first match of each group. Returns an empty list if the line lacks the expected node, or has nothing but a node
    * and a time.
    */
-  finds(line: string): readonly ExpressionFind[] {
-    const finds = new Map<string, ExpressionFind>();
+  matchGroups(line: string): readonly ExpressionMatch[] {
+    const matches = new Map<string, ExpressionMatch>();
     this.#pattern.lastIndex = 0;
-    while (finds.size < this.#groups) {
+    while (matches.size < this.#groups) {
       const match = this.#pattern.exec(line);
       if (match === null) break;
       for (const [group, place] of Object.entries(match.indices?.groups ?? {})) {
         // The indices of a group that didn't take part in the match are undefined, despite their type.
         const [from, to] = (place as [number, number] | undefined) ?? [0, 0];
-        if (to > from && !finds.has(group) && isGroup(group)) finds.set(group, { group, from, to });
+        if (to > from && !matches.has(group) && isGroup(group)) matches.set(group, { group, from, to });
       }
       // Advance past an empty match, which would otherwise repeat forever.
       if (match[0] === '') this.#pattern.lastIndex += 1;
     }
-    const hasNode = !this.#namesNodes || finds.has('node');
-    const tells = finds.size > Number(finds.has('node')) + Number(finds.has('time'));
-    return hasNode && tells ? [...finds.values()] : [];
+    const hasNode = !this.#namesNodes || matches.has('node');
+    const hasContent = matches.size > Number(matches.has('node')) + Number(matches.has('time'));
+    return hasNode && hasContent ? [...matches.values()] : [];
   }
 
   /**
@@ -88,50 +88,55 @@ export class LineExpression {
    * @param file the file's name, which is used as the node's name if the expression has no `node` group
    */
   format(file: string): LineFormat {
-    const wordsOf = (line: string): MatchedGroups =>
-      Object.fromEntries(this.finds(line).map(({ group, from, to }) => [group, line.slice(from, to)]));
+    const groupsOf = (line: string): MatchedGroups =>
+      Object.fromEntries(this.matchGroups(line).map(({ group, from, to }) => [group, line.slice(from, to)]));
     return {
       id: 'expression',
       reader: (record): LineReader => ({
         line: (text) => {
-          this.begun += 1;
-          tell(record, wordsOf(text), file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, ''));
+          this.linesStarted += 1;
+          recordMatch(record, groupsOf(text), file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, ''));
         },
       }),
-      stampOf: (line) => timeIn(wordsOf(line).time ?? ''),
+      stampOf: (line) => parseTimestamp(groupsOf(line).time ?? ''),
     };
   }
 }
 
-function tell(record: Recorder, found: MatchedGroups, file: string): void {
+function recordMatch(record: LogRecorder, found: MatchedGroups, file: string): void {
   if (Object.keys(found).length === 0) return;
   const { node = file, from, to, message = '' } = found;
-  if (found.time !== undefined) record.at(timeIn(found.time));
-  const term = numberIn(found.term);
-  const says = known<ReportedState>({ role: roleOf(found.role), term, vote: found.vote, commit: numberIn(found.commit) });
-  const letter = (sender: string, receiver: string): Letter => ({
-    type: typeOf(message),
+  if (found.time !== undefined) record.setTime(parseTimestamp(found.time));
+  const term = parseWholeNumber(found.term);
+  const says = omitUndefined<ReportedState>({
+    role: parseRole(found.role),
+    term,
+    vote: found.vote,
+    commit: parseWholeNumber(found.commit),
+  });
+  const endpoint = (sender: string, receiver: string): MessageEndpoint => ({
+    type: parseMessageType(message),
     from: sender,
     to: receiver,
     term: term ?? null,
     key: `${sender} ${receiver} ${message} ${term}`,
     // All heartbeats of one term have the same key.
-    isVague: true,
+    isAmbiguous: true,
   });
-  const sends = to === undefined || to === node ? [] : [letter(node, to)];
-  const arrived = from === undefined || from === node ? null : letter(from, node);
-  record.tell(node, kindOf(says, sends, arrived), says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
+  const sends = to === undefined || to === node ? [] : [endpoint(node, to)];
+  const arrived = from === undefined || from === node ? null : endpoint(from, node);
+  record.addEvent(node, chooseEventKind(says, sends, arrived), says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
 }
 
-function numberIn(text: string | undefined): number | undefined {
-  return text === undefined || !/^\d+$/.test(text) ? undefined : countOf(Number(text));
+function parseWholeNumber(text: string | undefined): number | undefined {
+  return text === undefined || !/^\d+$/.test(text) ? undefined : asWholeNumber(Number(text));
 }
 
-function isGroup(name: string): name is ExpressionGroup {
-  return expressionGroups.includes(name as ExpressionGroup);
+function isGroup(name: string): name is ExpressionGroupName {
+  return EXPRESSION_GROUP_NAMES.includes(name as ExpressionGroupName);
 }
 
 /** Converts named groups from the syntax of Python, Go and Rust, `(?P<name>`, to that of JavaScript. */
-function inThisDialect(source: string): string {
+function toJavaScriptSyntax(source: string): string {
   return source.replaceAll('(?P<', '(?<');
 }

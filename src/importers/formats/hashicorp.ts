@@ -5,29 +5,29 @@
 // lines reveal. So the reader stores the lines first, and turns them into events after all files have been read.
 
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { ForeignEventKind } from '../foreignTrace.ts';
-import { type JsonFields, nameOf, parseFields } from '../jsonFields.ts';
-import type { Gathered, LineReader, LogFormat, Recorder } from '../recorder.ts';
-import { type LogMs, type Stamp, stampAt } from '../stamps.ts';
+import type { ImportedEventKind } from '../foreignTrace.ts';
+import { type JsonFields, asName, parseJsonObject } from '../jsonFields.ts';
+import type { SharedImportState, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import { type LogTimeMs, type Timestamp, parseDateTimeAt } from '../stamps.ts';
 
 /** The text that hashicorp/raft logged in one line, split into the message and its key-value pairs. */
-export interface HashicorpMessage {
+export interface HashicorpLogMessage {
   readonly message: string;
   /** The line's text or JSON object, in which `valueOfKey` looks up values. */
   readonly keys: string | JsonFields;
 }
 
 /** A stored line of hashicorp/raft, with its position and its source. */
-export interface HashicorpLine extends HashicorpMessage {
+export interface HashicorpLine extends HashicorpLogMessage {
   readonly line: number;
-  readonly time: LogMs | null;
-  readonly origin: LineOrigin;
+  readonly time: LogTimeMs | null;
+  readonly origin: HashicorpLineSource;
   /** The logging node's own address, if the line has one that can identify it. */
   readonly address: string | undefined;
 }
 
 /** The lines that one logger wrote under one writer name in one file. */
-export interface LineOrigin {
+export interface HashicorpLineSource {
   /** The file's path without its rotation number. */
   readonly path: string;
   readonly writer: string;
@@ -36,30 +36,30 @@ export interface LineOrigin {
 }
 
 /** Matches a prefix such as `[INFO] raft/raft.go:152: agent.server.raft: `. */
-const TEXT_SIGN = /\[(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)\] +(?:\S{1,200}\.go:\d+: )?((?:[\w-]+\.){0,8}raft): /;
-const JSON_SIGN = /"@module": ?"(?:[\w-]+\.){0,8}raft"/;
+const TEXT_SIGNATURE = /\[(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)\] +(?:\S{1,200}\.go:\d+: )?((?:[\w-]+\.){0,8}raft): /;
+const JSON_SIGNATURE = /"@module": ?"(?:[\w-]+\.){0,8}raft"/;
 /** Only this many characters of a line are examined. The rest would be a list or an error text that adds nothing. */
-const LOOKED_AT = 4000;
+const MAX_EXAMINED_LENGTH = 4000;
 
 /** Returns the Raft library's message in a log line, `half` if the line is malformed, or null if another part of the program wrote it. */
-function messageIn(text: string): (HashicorpMessage & { readonly logger: string }) | 'half' | null {
+function extractMessage(text: string): (HashicorpLogMessage & { readonly logger: string }) | 'half' | null {
   if (text.startsWith('{')) {
-    if (!JSON_SIGN.test(text)) return null;
-    const fields = parseFields(text);
-    const message = nameOf(fields?.['@message'])?.slice(0, LOOKED_AT);
+    if (!JSON_SIGNATURE.test(text)) return null;
+    const fields = parseJsonObject(text);
+    const message = asName(fields?.['@message'])?.slice(0, MAX_EXAMINED_LENGTH);
     if (fields === null || message === undefined) return 'half';
-    return { logger: nameOf(fields['@module']) ?? '', message, keys: fields };
+    return { logger: asName(fields['@module']) ?? '', message, keys: fields };
   }
-  const found = TEXT_SIGN.exec(text);
+  const found = TEXT_SIGNATURE.exec(text);
   if (found === null) return null;
   // The form is `message: key=value key="quoted"`. Older versions log no keys.
-  const all = text.slice(found.index + found[0].length, found.index + LOOKED_AT);
+  const all = text.slice(found.index + found[0].length, found.index + MAX_EXAMINED_LENGTH);
   const keys = all.search(/: [\w-]+=/);
   return { logger: found[1] ?? '', message: keys < 0 ? all : all.slice(0, keys), keys: all };
 }
 
-function valueIn({ keys: text }: HashicorpMessage, key: string): string | undefined {
-  if (typeof text !== 'string') return nameOf(text[key]);
+function valueOfKey({ keys: text }: HashicorpLogMessage, key: string): string | undefined {
+  if (typeof text !== 'string') return asName(text[key]);
   const at = text.indexOf(` ${key}=`);
   const [, quoted, plain] = (at < 0 ? null : /^(?:"([^"]+)"|([^\s"]+))/.exec(text.slice(at + key.length + 2))) ?? [];
   return quoted ?? plain;
@@ -80,34 +80,35 @@ const NAMES_SERVERS = /^(?:initial|updating|asking|entering f|pipelining|(?:pre-
  * Works out which node wrote which lines, using the lines of all files. Nodes are named by their addresses, so it also maps the
  * server ids in votes to addresses.
  */
-class HashicorpNames {
+class NodeResolver {
   /** The name of each source. Sources that belong to the same process share a name. */
-  readonly #names = new Map<LineOrigin, string>();
+  readonly #names = new Map<HashicorpLineSource, string>();
   readonly #addresses = new Map<string, Set<string>>();
   readonly #nodeOfId = new Map<string, NodeId>();
 
-  constructor(origins: readonly LineOrigin[]) {
-    this.#name(origins);
+  constructor(origins: readonly HashicorpLineSource[]) {
+    this.#assignNames(origins);
     const users = new Map<string, Set<string>>();
     const idsAt = new Map<string, Set<string>>();
-    const ownIds = new Map<LineOrigin, string>();
+    const ownIds = new Map<HashicorpLineSource, string>();
     for (const [origin, name] of this.#names) {
       for (const line of origin.lines) {
         if (line.address !== undefined) addTo(users, line.address, name);
         if (!NAMES_SERVERS.test(line.message)) continue;
         for (const { id, address } of serversIn(line)) addTo(idsAt, address, id);
-        const id = line.message.endsWith('voting for self') ? valueIn(line, 'id') : undefined;
+        const id = line.message.endsWith('voting for self') ? valueOfKey(line, 'id') : undefined;
         if (id !== undefined) ownIds.set(origin, id);
       }
     }
-    const namesNobody = (address: string): boolean =>
+    const isAmbiguousAddress = (address: string): boolean =>
       ANY_ADDRESS.test(address) || (LOOPBACK.test(address) && (users.get(address)?.size ?? 0) > 1);
-    for (const [address, names] of users) if (!namesNobody(address)) for (const name of names) addTo(this.#addresses, name, address);
-    for (const [address, [id = '', other]] of idsAt) if (other === undefined && !namesNobody(address)) this.#nodeOfId.set(id, address);
+    for (const [address, names] of users) if (!isAmbiguousAddress(address)) for (const name of names) addTo(this.#addresses, name, address);
+    for (const [address, [id = '', other]] of idsAt)
+      if (other === undefined && !isAmbiguousAddress(address)) this.#nodeOfId.set(id, address);
     for (const [origin, id] of ownIds) {
       const name = this.#names.get(origin) ?? '';
-      const [said, other] = this.#addresses.get(name) ?? [];
-      const node = said ?? this.#nodeOfId.get(id);
+      const [address, other] = this.#addresses.get(name) ?? [];
+      const node = address ?? this.#nodeOfId.get(id);
       if (other !== undefined) continue;
       if (node !== undefined) addTo(this.#addresses, name, node);
       this.#nodeOfId.set(id, node ?? name);
@@ -115,19 +116,19 @@ class HashicorpNames {
   }
 
   /** Returns the node that wrote a source's lines, or null if several nodes did. */
-  nodeOf(origin: LineOrigin): NodeId | null {
+  nodeOf(origin: HashicorpLineSource): NodeId | null {
     const name = this.#names.get(origin) ?? '';
     const [address = name, other] = this.#addresses.get(name) ?? [];
     return other === undefined ? address : null;
   }
 
   /** Returns whether only the name of its file identifies a source. */
-  isOnlyFile(origin: LineOrigin): boolean {
+  isOnlyFile(origin: HashicorpLineSource): boolean {
     return origin.writer === '' && !this.#addresses.has(this.#names.get(origin) ?? '');
   }
 
   /** Returns the node that has this server id, or the id itself if that is unknown. */
-  server(id: string): NodeId {
+  nodeOfServerId(id: string): NodeId {
     return this.#nodeOfId.get(id) ?? id;
   }
 
@@ -135,20 +136,20 @@ class HashicorpNames {
    * Gives each source the shortest name that is unique. Two sources that become leader at exactly the same time are copies of one
    * log, and share a name.
    */
-  #name(origins: readonly LineOrigin[]): void {
-    const ways = ({ path, writer, logger }: LineOrigin): string[] => {
+  #assignNames(origins: readonly HashicorpLineSource[]): void {
+    const candidateNames = ({ path, writer, logger }: HashicorpLineSource): string[] => {
       const short = writer || path.replace(/^.*[\\/]/, '');
       return [short, `${path} ${writer}`.trim(), `${short} ${logger}`, `${path} ${writer} ${logger}`];
     };
-    const bearers = new Map<string, Set<string>>();
-    for (const all of origins.map(ways)) for (const name of all) addTo(bearers, name, all.join());
-    const first = new Map<string, LineOrigin>();
+    const sourcesByName = new Map<string, Set<string>>();
+    for (const all of origins.map(candidateNames)) for (const name of all) addTo(sourcesByName, name, all.join());
+    const first = new Map<string, HashicorpLineSource>();
     for (const origin of origins) {
       const marks = origin.lines
         .filter(({ message, time }) => time !== null && /entering leader/i.test(message))
         .map(({ time, address }) => `${time} ${address} ${origin.logger}`);
       const original = marks.map((mark) => first.get(mark)).find((other) => other !== undefined && other.path !== origin.path);
-      const own = ways(origin).find((name) => bearers.get(name)?.size === 1) ?? origin.path;
+      const own = candidateNames(origin).find((name) => sourcesByName.get(name)?.size === 1) ?? origin.path;
       this.#names.set(origin, this.#names.get(original ?? origin) ?? own);
       for (const mark of marks) first.set(mark, origin);
     }
@@ -156,10 +157,10 @@ class HashicorpNames {
 }
 
 /** Returns the servers that a line names with both id and address. */
-function serversIn(line: HashicorpMessage): { readonly id: string; readonly address: string; readonly votes: boolean }[] {
+function serversIn(line: HashicorpLogMessage): { readonly id: string; readonly address: string; readonly votes: boolean }[] {
   const { message } = line;
   if (/^(?:initial|updating) configuration/i.test(message)) {
-    const servers = (valueIn(line, 'servers') ?? message).matchAll(/\{Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}/g);
+    const servers = (valueOfKey(line, 'servers') ?? message).matchAll(/\{Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}/g);
     return Array.from(servers, ([, suffrage, id = '', address = '']) => ({ id, address, votes: suffrage === 'Voter' }));
   }
   const keys = message.startsWith('asking for')
@@ -168,8 +169,8 @@ function serversIn(line: HashicorpMessage): { readonly id: string; readonly addr
       ? ['leader-id', 'leader-address']
       : [];
   const [id, address] = message.startsWith('pipelining')
-    ? (/^\{\w+ (\S+) (\S+)\}$/.exec(valueIn(line, 'peer') ?? '')?.slice(1) ?? [])
-    : keys.map((key) => valueIn(line, key));
+    ? (/^\{\w+ (\S+) (\S+)\}$/.exec(valueOfKey(line, 'peer') ?? '')?.slice(1) ?? [])
+    : keys.map((key) => valueOfKey(line, key));
   return id === undefined || address === undefined ? [] : [{ id, address, votes: true }];
 }
 
@@ -177,50 +178,50 @@ function addTo(sets: Map<string, Set<string>>, key: string, value: string): void
   sets.set(key, (sets.get(key) ?? new Set<string>()).add(value));
 }
 
-export const hashicorp: LogFormat = {
+export const hashicorpFormat: DetectableFormat = {
   id: 'hashicorp',
-  sign: new RegExp(`${TEXT_SIGN.source}|${JSON_SIGN.source}`),
+  signature: new RegExp(`${TEXT_SIGNATURE.source}|${JSON_SIGNATURE.source}`),
   reader: (record) => new HashicorpReader(record),
   stampOf,
   isServerLog: true,
 };
 
-function stampOf(line: string): Stamp | null {
+function stampOf(line: string): Timestamp | null {
   const key = line.startsWith('{') ? /"@timestamp": ?"/.exec(line) : null;
-  return stampAt(line, key === null ? 0 : key.index + key[0].length);
+  return parseDateTimeAt(line, key === null ? 0 : key.index + key[0].length);
 }
 
 /** The state that the readers of all files in one import share. */
-interface AllOrigins {
-  readonly origins: LineOrigin[];
-  names?: HashicorpNames;
+interface SharedSources {
+  readonly origins: HashicorpLineSource[];
+  names?: NodeResolver;
 }
-const originsOf = new WeakMap<Gathered, AllOrigins>();
+const sourcesByImport = new WeakMap<SharedImportState, SharedSources>();
 
 const ENTERING = /entering (follower|candidate|leader) state/i;
 /** With default settings, another election can start after this time. A later win may then belong to a term whose line is missing. */
 const ELECTION_MS = 5000;
 
 class HashicorpReader implements LineReader {
-  readonly #record: Recorder;
-  readonly #all: AllOrigins;
-  readonly #origins = new Map<string, LineOrigin>();
-  #last: LineOrigin | undefined;
+  readonly #record: LogRecorder;
+  readonly #all: SharedSources;
+  readonly #origins = new Map<string, HashicorpLineSource>();
+  #last: HashicorpLineSource | undefined;
   /** By node: the election in which it is a candidate. */
-  readonly #standing = new Map<NodeId, { readonly term: Term; readonly time: number; readonly isPreVote: boolean }>();
+  readonly #candidacies = new Map<NodeId, { readonly term: Term; readonly time: number; readonly isPreVote: boolean }>();
 
-  constructor(record: Recorder) {
+  constructor(record: LogRecorder) {
     this.#record = record;
-    this.#all = originsOf.get(record.gathered) ?? { origins: [] };
-    originsOf.set(record.gathered, this.#all);
+    this.#all = sourcesByImport.get(record.shared) ?? { origins: [] };
+    sourcesByImport.set(record.shared, this.#all);
   }
 
   line(text: string): void {
     const record = this.#record;
-    const found = messageIn(text);
+    const found = extractMessage(text);
     if (found === null) return;
-    if (found === 'half') return record.half();
-    record.at(record.stamp);
+    if (found === 'half') return record.warnMalformed();
+    record.setTime(record.stamp);
     const { logger, message, keys } = found;
     const origin = this.#originOf(record.writer, logger);
     origin.lines.push({
@@ -233,7 +234,7 @@ class HashicorpReader implements LineReader {
     });
   }
 
-  #originOf(writer: string, logger: string): LineOrigin {
+  #originOf(writer: string, logger: string): HashicorpLineSource {
     if (this.#last?.writer === writer && this.#last.logger === logger) return this.#last;
     const key = `${writer} ${logger}`;
     this.#last = this.#origins.get(key) ?? { path: this.#record.path, writer, logger, lines: [] };
@@ -242,8 +243,8 @@ class HashicorpReader implements LineReader {
     return this.#last;
   }
 
-  get #names(): HashicorpNames {
-    return (this.#all.names ??= new HashicorpNames(this.#all.origins));
+  get #names(): NodeResolver {
+    return (this.#all.names ??= new NodeResolver(this.#all.origins));
   }
 
   end(): void {
@@ -252,19 +253,19 @@ class HashicorpReader implements LineReader {
       record.writer = origin.writer;
       const only = this.#names.nodeOf(origin);
       for (const [node, lines] of only === null ? byNearestAddress(origin.lines) : [[only, origin.lines] as const]) {
-        const asking = preVoteRounds(lines);
+        const preVoteLines = preVoteRounds(lines);
         const wins = unconfirmedWins(lines);
-        record.gathered.about(node).product ??= productOf(origin.logger, node);
-        if (this.#names.isOnlyFile(origin)) record.gathered.about(node).isOnlyFile = true;
+        record.shared.nodeInfo(node).product ??= productOf(origin.logger, node);
+        if (this.#names.isOnlyFile(origin)) record.shared.nodeInfo(node).isOnlyFile = true;
         for (const line of lines) {
           record.line = line.line;
           record.time = line.time;
           const role = wins.has(line) ? 'leader' : ENTERING.exec(line.message)?.[1]?.toLowerCase();
           if (only === null && line.address === undefined) {
-            record.tell(node, kindOf(line.message));
-            record.lacks('writerUnknown');
-          } else if (role === undefined) this.#tell(node, line);
-          else this.#becomes(node, role, line, asking.has(line));
+            record.addEvent(node, kindOf(line.message));
+            record.warnMissing('writerUnknown');
+          } else if (role === undefined) this.#recordLine(node, line);
+          else this.#recordRoleChange(node, role, line, preVoteLines.has(line));
         }
       }
     }
@@ -274,75 +275,82 @@ class HashicorpReader implements LineReader {
    * Records a role change. A candidate logs its new term. A leader logs none, but has the term of its candidacy. A follower may
    * be in any later term.
    */
-  #becomes(self: NodeId, role: string, line: HashicorpLine, isPreVote: boolean): void {
-    const stood = this.#standing.get(self);
+  #recordRoleChange(self: NodeId, role: string, line: HashicorpLine, isPreVote: boolean): void {
+    const candidacy = this.#candidacies.get(self);
     const [term = null, time] = [termIn(line), line.time ?? 0];
-    this.#standing.delete(self);
+    this.#candidacies.delete(self);
     if (role === 'candidate') {
-      if (term !== null) this.#standing.set(self, { term, time, isPreVote });
-      this.#record.tell(self, 'role', isPreVote ? { role: 'preCandidate', term: null } : { role, term });
+      if (term !== null) this.#candidacies.set(self, { term, time, isPreVote });
+      this.#record.addEvent(self, 'role', isPreVote ? { role: 'preCandidate', term: null } : { role, term });
     } else if (role === 'leader') {
-      const won = stood !== undefined && Math.abs(time - stood.time) <= ELECTION_MS ? stood.term : null;
-      this.#record.tell(self, 'role', { role, term: term ?? won });
+      const won = candidacy !== undefined && Math.abs(time - candidacy.time) <= ELECTION_MS ? candidacy.term : null;
+      this.#record.addEvent(self, 'role', { role, term: term ?? won });
     } else {
-      const leader = valueIn(line, 'leader-id') ?? valueIn(line, 'leader-address') ?? valueIn(line, 'leader');
-      this.#record.tell(self, 'role', { role: 'follower', term, leader: leader === undefined ? null : this.#names.server(leader) });
+      const leader = valueOfKey(line, 'leader-id') ?? valueOfKey(line, 'leader-address') ?? valueOfKey(line, 'leader');
+      this.#record.addEvent(self, 'role', {
+        role: 'follower',
+        term,
+        leader: leader === undefined ? null : this.#names.nodeOfServerId(leader),
+      });
     }
   }
 
-  #tell(self: NodeId, line: HashicorpLine): void {
+  #recordLine(self: NodeId, line: HashicorpLine): void {
     const { message } = line;
     const kind = kindOf(message);
-    if (kind === 'start' || kind === 'timeout') this.#standing.delete(self);
+    if (kind === 'start' || kind === 'timeout') this.#candidacies.delete(self);
     if (kind === 'start' || kind === 'members') {
-      const voters = serversIn(line).flatMap(({ id, votes }) => (votes ? this.#names.server(id) : []));
-      const isEmpty = kind === 'start' && (valueIn(line, 'index') === '0' || message.includes('(index=0)'));
-      this.#record.tell(self, kind, {
+      const voters = serversIn(line).flatMap(({ id, votes }) => (votes ? this.#names.nodeOfServerId(id) : []));
+      const isEmpty = kind === 'start' && (valueOfKey(line, 'index') === '0' || message.includes('(index=0)'));
+      this.#record.addEvent(self, kind, {
         ...(voters.length > 0 ? { voters } : {}),
         ...(isEmpty ? { log: { last: 0, from: 1, terms: [] } } : {}),
       });
-    } else if (kind === 'vote' || kind === 'send' || kind === 'tally' || message === 'pre-vote denied') this.#campaigns(self, kind, line);
+    } else if (kind === 'vote' || kind === 'send' || kind === 'tally' || message === 'pre-vote denied')
+      this.#recordElectionLine(self, kind, line);
     else {
       // The term in any other line may belong to a request or a snapshot.
       const term = /newer term(?: discovered|, falling back)|^duplicate requestvote for same term/i.test(message)
         ? termIn(line)
         : undefined;
-      this.#record.tell(self, kind, term === undefined ? undefined : { term });
+      this.#record.addEvent(self, kind, term === undefined ? undefined : { term });
     }
   }
 
-  #campaigns(self: NodeId, kind: ForeignEventKind, line: HashicorpLine): void {
+  #recordElectionLine(self: NodeId, kind: ImportedEventKind, line: HashicorpLine): void {
     const { message } = line;
-    const stood = this.#standing.get(self);
+    const candidacy = this.#candidacies.get(self);
     const hasBegun = message.startsWith('pre-vote successful');
     const isPreVote = !hasBegun && message.includes('pre-vot');
     const term = termIn(line);
     // A pre-vote line has the term that the node would use for its election, not its current term.
     const isOwn = term !== undefined && !isPreVote;
-    if (isOwn) this.#standing.set(self, { term, time: line.time ?? 0, isPreVote });
-    const says = !isOwn ? {} : hasBegun || stood?.isPreVote === true ? { term, role: 'candidate' as const } : { term };
-    const id = valueIn(line, 'from') ?? /granted from (\S+?)\.? /.exec(message)?.[1];
-    const peer = id === undefined ? self : this.#names.server(id);
+    if (isOwn) this.#candidacies.set(self, { term, time: line.time ?? 0, isPreVote });
+    const says = !isOwn ? {} : hasBegun || candidacy?.isPreVote === true ? { term, role: 'candidate' as const } : { term };
+    const id = valueOfKey(line, 'from') ?? /granted from (\S+?)\.? /.exec(message)?.[1];
+    const peer = id === undefined ? self : this.#names.nodeOfServerId(id);
     if (peer === self) {
       const votes = kind === 'vote' && isOwn && (id !== undefined || message.endsWith('self'));
-      this.#record.tell(
+      this.#record.addEvent(
         self,
         hasBegun && isOwn ? 'role' : kind === 'vote' && isPreVote ? 'note' : kind,
         votes ? { ...says, vote: self } : says,
       );
     } else if (kind === 'send') {
-      this.#record.tell(self, kind, says, {
+      this.#record.addEvent(self, kind, says, {
         sends: [{ type: isPreVote ? 'PreVote' : 'RequestVote', from: self, to: peer, term: term ?? null }],
       });
     } else {
       const type = isPreVote ? 'PreVoteReply' : 'RequestVoteReply';
-      this.#record.tell(self, 'receive', says, { receives: { type, from: peer, to: self, term: term ?? null, granted: kind === 'vote' } });
+      this.#record.addEvent(self, 'receive', says, {
+        receives: { type, from: peer, to: self, term: term ?? null, granted: kind === 'vote' },
+      });
     }
   }
 }
 
 /** Patterns for the kinds of event. The first match wins. */
-const kinds: readonly (readonly [RegExp, ForeignEventKind])[] = [
+const eventKinds: readonly (readonly [RegExp, ImportedEventKind])[] = [
   [/^failed to (?:contact|heartbeat|append|make|pipeline)/i, 'note'],
   [/^initial configuration/i, 'start'],
   [/timeout (?:from \S* )?reached/i, 'timeout'],
@@ -356,12 +364,12 @@ const kinds: readonly (readonly [RegExp, ForeignEventKind])[] = [
   [/leadership transfer/i, 'transfer'],
 ];
 
-function kindOf(message: string): ForeignEventKind {
-  return kinds.find(([sign]) => sign.test(message))?.[1] ?? 'note';
+function kindOf(message: string): ImportedEventKind {
+  return eventKinds.find(([pattern]) => pattern.test(message))?.[1] ?? 'note';
 }
 
 function termIn(line: HashicorpLine): Term | undefined {
-  const text = valueIn(line, 'term') ?? /in term (\d+)/.exec(line.message)?.[1];
+  const text = valueOfKey(line, 'term') ?? /in term (\d+)/.exec(line.message)?.[1];
   return text === undefined || !/^\d{1,15}$/.test(text) ? undefined : Number(text);
 }
 
@@ -370,23 +378,23 @@ function termIn(line: HashicorpLine): Term | undefined {
  * or from the node proposing the same term again.
  */
 function preVoteRounds(lines: readonly HashicorpLine[]): ReadonlySet<HashicorpLine> {
-  const asking = new Set<HashicorpLine>();
+  const preVoteLines = new Set<HashicorpLine>();
   let round: HashicorpLine | undefined;
-  let asksFirst = false;
+  let usesPreVote = false;
   for (const line of lines) {
     if (/^(?:asking for )?pre-vot/.test(line.message)) {
-      asksFirst = true;
-      if (round !== undefined) asking.add(round);
+      usesPreVote = true;
+      if (round !== undefined) preVoteLines.add(round);
     } else if (line.message === 'entering candidate state') {
       if (round !== undefined && (round.time ?? 0) < (line.time ?? 0) && termIn(round) === termIn(line)) {
-        asksFirst = true;
-        asking.add(round);
+        usesPreVote = true;
+        preVoteLines.add(round);
       }
-      if (asksFirst) asking.add(line);
+      if (usesPreVote) preVoteLines.add(line);
       round = line;
-    } else if (line.message === 'initial configuration') [round, asksFirst] = [undefined, false];
+    } else if (line.message === 'initial configuration') [round, usesPreVote] = [undefined, false];
   }
-  return asking;
+  return preVoteLines;
 }
 
 /** Returns the `election won` lines that aren't followed by `entering leader state`, because the log was truncated or filtered. */
@@ -423,7 +431,7 @@ function productOf(logger: string, address: string): string | undefined {
     ['Nomad', /nomad\.raft$/, ':4647'],
     ['Vault', /(?:storage|ha)\.raft$/, ':8201'],
   ] as const;
-  const known = (products.find(([, sign]) => sign.test(logger)) ?? products.find(([, , port]) => address.endsWith(port)))?.[0];
+  const known = (products.find(([, pattern]) => pattern.test(logger)) ?? products.find(([, , port]) => address.endsWith(port)))?.[0];
   // A logger name with a digit identifies a node, as in tests, and not a product.
   return known ?? (/^\D+\.raft$/.test(logger) ? logger : undefined);
 }

@@ -1,8 +1,8 @@
 // Tests that every layout of a Jepsen history gives the same operations and verdicts, and that nothing is skipped without a warning.
 import { describe, expect, it } from 'vitest';
 import type { CheckVerdict } from '../checks/checkVerdict.ts';
-import { readTexts, verdictOf } from '../read.testkit.ts';
-import { historyLines, isHistoryOnOneLine } from './jepsen.ts';
+import { importTexts, verdictOf } from '../read.testkit.ts';
+import { splitHistoryIntoLines, isHistoryOnOneLine } from './jepsen.ts';
 
 type Entry = readonly [process: number, type: string, f: string, value: string];
 
@@ -25,7 +25,7 @@ function objects(entries: readonly Entry[]): object[] {
 }
 
 function verdict(text: string): CheckVerdict | undefined {
-  return verdictOf(readTexts(text), 'linearizability');
+  return verdictOf(importTexts(text), 'linearizability');
 }
 
 function result(...entries: readonly Entry[][]): string | undefined {
@@ -34,7 +34,7 @@ function result(...entries: readonly Entry[][]): string | undefined {
 
 const layouts: Readonly<Record<string, (entries: readonly Entry[]) => string>> = {
   'one vector on one line': (entries) => `[${maps(entries).join(' ')}]`,
-  'one list on one line, put on lines of their own': (entries) => historyLines(`(${maps(entries).join(', ')})`).join('\n'),
+  'one list on one line, put on lines of their own': (entries) => splitHistoryIntoLines(`(${maps(entries).join(', ')})`).join('\n'),
   'two maps a line': (entries) =>
     maps(entries)
       .map((map, i) => map + (i % 2 === 0 ? '\n' : ''))
@@ -63,7 +63,7 @@ const layouts: Readonly<Record<string, (entries: readonly Entry[]) => string>> =
 describe.each(Object.entries(layouts))('a history as %s', (_, write) => {
   it('has all its operations, in their order', () => {
     const history = (read: string): string => write([...done('write', '1'), ...done('write', '2'), ...done('read', 'nil', read, 1)]);
-    expect(readTexts(history('2')).troubles).toEqual([]);
+    expect(importTexts(history('2')).troubles).toEqual([]);
     expect(verdict(history('2'))).toEqual({ check: 'linearizability', result: 'holds', asked: 3 });
     expect(verdict(history('1'))).toMatchObject({ result: 'violated', found: [{ history: { operation: 2 } }] });
   });
@@ -72,7 +72,7 @@ describe.each(Object.entries(layouts))('a history as %s', (_, write) => {
 it('puts only a history that is on one line on lines of their own', () => {
   const all = maps(done('write', '"} {"'));
   expect([all.join(' '), all.join('\n')].map(isHistoryOnOneLine)).toEqual([true, false]);
-  expect(historyLines(all.join(' '))).toEqual(all);
+  expect(splitHistoryIntoLines(all.join(' '))).toEqual(all);
 });
 
 describe('values', () => {

@@ -1,15 +1,15 @@
 // Parses the client histories of Jepsen and Maelstrom, and pairs each invocation with its completion. A history can consist of
 // text lines, or of EDN or JSON maps in any layout.
 
-import type { Instant } from '../foreignTrace.ts';
-import type { LineReader, LogFormat, Recorder } from '../recorder.ts';
-import { type Stamp, stampAt } from '../stamps.ts';
-import { type Edn, type EdnMap, EdnReader, ednText, isList, isMap, keywordOf } from './edn.ts';
-import { type JepsenEntry, type JepsenPair, operationsOf } from './jepsenOperations.ts';
+import type { HistoryPosition } from '../foreignTrace.ts';
+import type { LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import { type Timestamp, parseDateTimeAt } from '../stamps.ts';
+import { type EdnValue, type EdnMap, EdnReader, formatEdn, isEdnList, isEdnMap, toEdnKeyword } from './edn.ts';
+import { type JepsenEntry, type JepsenEntryPair, decodeJepsenOperations } from './jepsenOperations.ts';
 
-export const jepsen: LogFormat = {
+export const jepsenFormat: DetectableFormat = {
   id: 'jepsen',
-  sign: new RegExp(
+  signature: new RegExp(
     [
       /(?<!\S)(?:\d+|:\w+)\s+:(?:invoke|ok|fail|info)\s+:/,
       /^\s*[[(]?(?:#[\w.]+ ?)?\{.*:type :(?:invoke|ok|fail|info)\b/,
@@ -23,9 +23,9 @@ export const jepsen: LogFormat = {
 };
 
 /** Matches a text line such as `4 :invoke :cas [1 2]`. The lookahead excludes maps without commas, which have similar words. */
-const TEXT = /(?<!\S)(\d+|:(?!(?:type|value|f|error)\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s*/;
+const TEXT_OPERATION = /(?<!\S)(\d+|:(?!(?:type|value|f|error)\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s*/;
 /** Matches the fragments of a damaged operation in the text outside a map. */
-const REMAINS = /:(?:invoke|ok|fail|info),?\s+:[a-z]|:type\s+:(?:invoke|ok|fail|info)\b|:process \d|^\d+\s+:(?:i|o|f)/;
+const OPERATION_FRAGMENT = /:(?:invoke|ok|fail|info),?\s+:[a-z]|:type\s+:(?:invoke|ok|fail|info)\b|:process \d|^\d+\s+:(?:i|o|f)/;
 const BEGINS_MAP = /^[[(]?(?:#[\w.]+ ?)?\{/;
 const NEXT_MAP = /\{ {0,8}(?:[:"]|$)/g;
 const HAS_TYPE = /:type\s+:(?:invoke|ok|fail|info)\b|"type": ?"(?:invoke|ok|fail|info)"/;
@@ -34,10 +34,10 @@ const ANALYSIS = /:valid\?|Analy[sz]/;
 const TYPES: ReadonlySet<string> = new Set([':invoke', ':ok', ':fail', ':info']);
 const OPERATION_KEYS: ReadonlySet<string> = new Set([':process', ':type', ':f', ':index', ':time', ':value']);
 
-function stampOf(line: string): Stamp | null {
+function stampOf(line: string): Timestamp | null {
   const ns = /:time (\d+)/.exec(line)?.[1];
   if (ns !== undefined) return { ms: Number(ns) / 1e6, resolution: 1e-6 };
-  return stampAt(line, line.startsWith('INFO [') ? 6 : 0);
+  return parseDateTimeAt(line, line.startsWith('INFO [') ? 6 : 0);
 }
 
 /** Returns whether `head`, the start of a file, is a Jepsen history with several operations on its first line. */
@@ -47,7 +47,7 @@ export function isHistoryOnOneLine(head: string): boolean {
 }
 
 /** Splits a history so that each operation is on its own line, because the page positions operations by line number. */
-export function historyLines(text: string): string[] {
+export function splitHistoryIntoLines(text: string): string[] {
   const stringOrGap = /"[^"\\]*(?:\\.[^"\\]*)*"?|\}[ ,]*(?=(?:#[\w.]+ ?)?\{)/g;
   return text
     .trimEnd()
@@ -56,57 +56,58 @@ export function historyLines(text: string): string[] {
 }
 
 class JepsenReader implements LineReader {
-  readonly #record: Recorder;
-  readonly #pairs: JepsenPair[] = [];
-  readonly #open = new Map<string, JepsenPair>();
+  readonly #record: LogRecorder;
+  readonly #pairs: JepsenEntryPair[] = [];
+  readonly #open = new Map<string, JepsenEntryPair>();
   readonly #seen = new Set<string>();
   readonly #maps = new EdnReader();
   /** The line on which the unclosed map started. */
   #mapLine = 0;
   /** True if a line of the unclosed map looks like part of an operation. */
   #mapHasType = false;
-  #first: Instant | null = null;
-  #last: Instant | null = null;
+  #first: HistoryPosition | null = null;
+  #last: HistoryPosition | null = null;
   #isText = false;
   #isAnalysis = false;
 
-  constructor(record: Recorder) {
+  constructor(record: LogRecorder) {
     this.#record = record;
   }
 
   line(text: string): void {
-    const plain = TEXT.exec(text);
-    if (plain !== null && text.lastIndexOf('{:', plain.index) < 0) return this.#textLine(text, plain);
-    if (!this.#isText) return this.#mapsIn(text);
+    const plain = TEXT_OPERATION.exec(text);
+    if (plain !== null && text.lastIndexOf('{:', plain.index) < 0) return this.#readTextLine(text, plain);
+    if (!this.#isText) return this.#readMaps(text);
     this.#isAnalysis ||= ANALYSIS.test(text);
     // Warnings also quote operations, but not at the start of a line.
-    const isOperation = text.includes('{:') ? BEGINS_MAP.test(text) && HAS_TYPE.test(text) : REMAINS.test(text);
-    if (isOperation && !this.#isAnalysis) this.#record.half();
+    const isOperation = text.includes('{:') ? BEGINS_MAP.test(text) && HAS_TYPE.test(text) : OPERATION_FRAGMENT.test(text);
+    if (isOperation && !this.#isAnalysis) this.#record.warnMalformed();
   }
 
   end(): void {
     this.#dropOpenMap();
-    for (const operation of operationsOf(this.#pairs)) this.#record.operation(operation);
+    for (const operation of decodeJepsenOperations(this.#pairs)) this.#record.addOperation(operation);
   }
 
-  #textLine(text: string, { 0: head, 1: process = '', 2: type = '', 3: f = '', index }: RegExpExecArray): void {
+  #readTextLine(text: string, { 0: head, 1: process = '', 2: type = '', 3: f = '', index }: RegExpExecArray): void {
     this.#dropOpenMap();
     this.#isText = true;
     const reader = new EdnReader();
     const from = index + head.length;
     const read = from === text.length ? { value: null } : reader.read(text, from);
     const rest = from === text.length ? '' : text.slice(reader.position).trim();
-    if (process !== ':nemesis' && (typeof read === 'string' || /\d\s+:(?:invoke|ok|fail|info)\s+:/.test(rest))) return this.#record.half();
+    if (process !== ':nemesis' && (typeof read === 'string' || /\d\s+:(?:invoke|ok|fail|info)\s+:/.test(rest)))
+      return this.#record.warnMalformed();
     const value = typeof read === 'string' ? null : read.value;
     this.#add({ process, type, f, value, hasError: rest !== '' }, this.#record.line, this.#record.stamp, undefined);
   }
 
   /** Parses the maps in a line. Text between maps is skipped, so a history may be a vector, a list or a plain sequence of maps. */
-  #mapsIn(text: string): void {
+  #readMaps(text: string): void {
     const maps = this.#maps;
     // If an operation starts inside another, the earlier one was truncated.
     if (this.#isInOperation && BEGINS_MAP.test(text) && HAS_TYPE.test(text) && text.includes('process')) this.#dropOpenMap();
-    const isHistory = (): boolean => maps.depth === 1 && keywordOf(maps.outermost?.at(-1)) === ':history';
+    const isHistory = (): boolean => maps.depth === 1 && toEdnKeyword(maps.outermost?.at(-1)) === ':history';
     const hasType = HAS_TYPE.test(text);
     for (let at = 0; at <= text.length; at = maps.position) {
       if (maps.depth === 0) {
@@ -114,7 +115,7 @@ class JepsenReader implements LineReader {
         const begin = NEXT_MAP.exec(text)?.index ?? -1;
         const between = text.slice(at, begin < 0 ? text.length : begin);
         if (between.trimStart().startsWith(';')) return;
-        if (REMAINS.test(between)) this.#record.half();
+        if (OPERATION_FRAGMENT.test(between)) this.#record.warnMalformed();
         if (begin < 0) return;
         [at, this.#mapLine, this.#mapHasType] = [begin, this.#record.line, false];
       }
@@ -122,49 +123,49 @@ class JepsenReader implements LineReader {
       const matters = this.#mapHasType || this.#isInOperation;
       const read = maps.read(text, at, isHistory);
       if (read === 'more') return;
-      if (read === 'broken' && matters) return this.#record.half(this.#mapLine);
-      if (typeof read !== 'string' && isMap(read.value)) this.#map(read.value);
+      if (read === 'broken' && matters) return this.#record.warnMalformed(this.#mapLine);
+      if (typeof read !== 'string' && isEdnMap(read.value)) this.#addMap(read.value);
     }
   }
 
   get #isInOperation(): boolean {
-    return this.#maps.depth > 0 && OPERATION_KEYS.has(keywordOf(this.#maps.outermost?.[0]));
+    return this.#maps.depth > 0 && OPERATION_KEYS.has(toEdnKeyword(this.#maps.outermost?.[0]));
   }
 
   #dropOpenMap(): void {
-    if (this.#isInOperation || (this.#maps.depth > 0 && this.#mapHasType)) this.#record.half(this.#mapLine);
+    if (this.#isInOperation || (this.#maps.depth > 0 && this.#mapHasType)) this.#record.warnMalformed(this.#mapLine);
     this.#maps.reset();
   }
 
-  #map(map: EdnMap): void {
+  #addMap(map: EdnMap): void {
     const { fields } = map;
     const [process, type, f, time, index] = [':process', ':type', ':f', ':time', ':index'].map((key) => fields.get(key));
-    if (process === undefined || f === undefined || !TYPES.has(keywordOf(type))) {
-      const isOperation = TYPES.has(keywordOf(type)) || (process !== undefined && f !== undefined);
-      if (isOperation || (!fields.has(':valid?') && holdsInvocation(map))) this.#record.half(this.#mapLine);
+    if (process === undefined || f === undefined || !TYPES.has(toEdnKeyword(type))) {
+      const isOperation = TYPES.has(toEdnKeyword(type)) || (process !== undefined && f !== undefined);
+      if (isOperation || (!fields.has(':valid?') && containsInvocation(map))) this.#record.warnMalformed(this.#mapLine);
       return;
     }
     const entry = {
-      process: process === 'nemesis' ? ':nemesis' : ednText(process),
-      type: keywordOf(type).slice(1),
-      f: keywordOf(f).slice(1),
+      process: process === 'nemesis' ? ':nemesis' : formatEdn(process),
+      type: toEdnKeyword(type).slice(1),
+      f: toEdnKeyword(f).slice(1),
       value: fields.get(':value') ?? null,
       hasError: (fields.get(':error') ?? fields.get(':exception') ?? null) !== null,
     };
     this.#add(entry, this.#mapLine, typeof time === 'number' ? { ms: time / 1e6, resolution: 1e-6 } : this.#record.stamp, index);
   }
 
-  #add(entry: JepsenEntry & { readonly process: string }, line: number, stamp: Stamp | null, index: Edn | undefined): void {
+  #add(entry: JepsenEntry & { readonly process: string }, line: number, stamp: Timestamp | null, index: EdnValue | undefined): void {
     const record = this.#record;
     const { process, type, f } = entry;
     if (this.#seen.size === 0) record.beginning = typeof index !== 'number' ? 'unknown' : index === 0 ? 'there' : 'missing';
     const isNew = !this.#seen.has(process);
     this.#seen.add(process);
-    const asked = this.#open.get(process);
+    const pending = this.#open.get(process);
     // Skip the nemesis (Jepsen's fault injector), and other processes that only report and aren't clients.
-    if (process === ':nemesis' || (process.startsWith(':') && type === 'info' && asked === undefined)) return;
-    record.at(stamp, process);
-    record.tellsSomething();
+    if (process === ':nemesis' || (process.startsWith(':') && type === 'info' && pending === undefined)) return;
+    record.setTime(stamp, process);
+    record.markLineParsed();
     const now = { file: record.file, line, time: record.time, ...(this.#last?.line === line && { nth: (this.#last.nth ?? 0) + 1 }) };
     this.#last = now;
     this.#first ??= { ...now, nth: -1 };
@@ -178,12 +179,12 @@ class JepsenReader implements LineReader {
       // The operation was invoked before the file's first line.
       record.beginning = 'missing';
       this.#pairs.push({ client: process, request: null, asked: this.#first, completion: { entry, at: now } });
-    } else if (asked?.request?.f === f) asked.completion = { entry, at: now };
-    else record.half(line);
+    } else if (pending?.request?.f === f) pending.completion = { entry, at: now };
+    else record.warnMalformed(line);
   }
 }
 
-function holdsInvocation(value: Edn): boolean {
-  if (isList(value)) return value.some(holdsInvocation);
-  return isMap(value) && (keywordOf(value.fields.get(':type')) === ':invoke' || [...value.fields.values()].some(holdsInvocation));
+function containsInvocation(value: EdnValue): boolean {
+  if (isEdnList(value)) return value.some(containsInvocation);
+  return isEdnMap(value) && (toEdnKeyword(value.fields.get(':type')) === ':invoke' || [...value.fields.values()].some(containsInvocation));
 }

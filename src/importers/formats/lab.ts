@@ -4,13 +4,13 @@
  * phrases in the text are interpreted, and other lines become notes. Each test of the lab becomes a separate cluster.
  */
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
-import type { Stamp } from '../stamps.ts';
-import type { ForeignEventKind, ReportedState } from '../foreignTrace.ts';
+import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import type { Timestamp } from '../stamps.ts';
+import type { ImportedEventKind, ReportedState } from '../foreignTrace.ts';
 
-export const lab: LogFormat = {
+export const mitLabFormat: DetectableFormat = {
   id: 'lab',
-  sign: /^\d{5,9} [A-Z][A-Z0-9]{3} (?:\[?S\d+\b|-)/,
+  signature: /^\d{5,9} [A-Z][A-Z0-9]{3} (?:\[?S\d+\b|-)/,
   reader: (record) => new LabReader(record),
   stampOf,
 };
@@ -18,16 +18,16 @@ export const lab: LogFormat = {
 const LINE = /^(\d{5,9}) ([A-Z][A-Z0-9]{3}) \[?(S\d+)\b[\]:,]? ?(.*)$/;
 const TEST = /^(?:=== RUN\s+|Test(?: \(\w+\))?:? ?)(.*?)(?: \.\.\.)?$/;
 
-function stampOf(line: string): Stamp | null {
+function stampOf(line: string): Timestamp | null {
   const digits = /^(\d{5,9}) [A-Z]/.exec(line)?.[1];
   return digits === undefined ? null : { ms: Number(digits) / 10, resolution: 0.1 };
 }
 
 class LabReader implements LineReader {
-  readonly #record: Recorder;
+  readonly #record: LogRecorder;
   #tests = 0;
 
-  constructor(record: Recorder) {
+  constructor(record: LogRecorder) {
     this.#record = record;
   }
 
@@ -35,29 +35,29 @@ class LabReader implements LineReader {
     const found = LINE.exec(text);
     if (found !== null) {
       const [, , topic = '', node = '', rest = ''] = found;
-      this.#record.at(stampOf(text));
-      this.#tell(topic, node, rest);
+      this.#record.setTime(stampOf(text));
+      this.#addEvent(topic, node, rest);
     } else if (/^Test(?: \(\w+\))?:/.test(text)) {
       this.#tests += 1;
       // Each test restarts the clock. The title is numbered because the same test may run many times.
       this.#record.restartClock();
-      this.#record.group(`${this.#tests}. ${TEST.exec(text)?.[1] ?? text}`);
-    } else if (/^\s*\.\.\. Passed/.test(text)) this.#record.passed(true);
-    else if (/^\s*--- FAIL/.test(text)) this.#record.passed(false);
+      this.#record.setCluster(`${this.#tests}. ${TEST.exec(text)?.[1] ?? text}`);
+    } else if (/^\s*\.\.\. Passed/.test(text)) this.#record.setTestResult(true);
+    else if (/^\s*--- FAIL/.test(text)) this.#record.setTestResult(false);
   }
 
-  #tell(topic: string, node: NodeId, rest: string): void {
+  #addEvent(topic: string, node: NodeId, rest: string): void {
     const term = termIn(rest);
     const peer = /(?:<-|->|\bto|\bfrom|\bfor) \[?(S\d+)/.exec(rest)?.[1];
     const at = term === undefined ? {} : { term };
     const role = roleIn(rest);
     if (topic === 'VOTE' && peer !== undefined && peer !== node) {
-      const [kind, says, mail] = voteOf(node, peer, rest, term);
-      this.#record.tell(node, kind, says, mail);
-    } else if (role !== undefined) this.#record.tell(node, 'role', { role, term: term ?? null });
-    else if (/^(?:Saved State|Restored State)/i.test(rest)) this.#record.tell(node, 'note', at);
-    else if (/\b(?:kill|crash)/i.test(rest)) this.#record.tell(node, 'stop');
-    else this.#record.tell(node, kindOf(topic, rest));
+      const [kind, says, messages] = voteOf(node, peer, rest, term);
+      this.#record.addEvent(node, kind, says, messages);
+    } else if (role !== undefined) this.#record.addEvent(node, 'role', { role, term: term ?? null });
+    else if (/^(?:Saved State|Restored State)/i.test(rest)) this.#record.addEvent(node, 'note', at);
+    else if (/\b(?:kill|crash)/i.test(rest)) this.#record.addEvent(node, 'stop');
+    else this.#record.addEvent(node, kindOf(topic, rest));
   }
 }
 
@@ -85,10 +85,10 @@ function voteOf(
   peer: NodeId,
   text: string,
   term: Term | undefined,
-): [ForeignEventKind, ReportedState, { sends?: Letter[]; receives?: Letter }] {
+): [ImportedEventKind, ReportedState, { sends?: MessageEndpoint[]; receives?: MessageEndpoint }] {
   const reply = { type: 'RequestVoteReply', term: term ?? null, granted: true } as const;
   // Either line may have the receiver's term or no term, so the key doesn't reliably identify a message.
-  const key = (from: NodeId, to: NodeId): { key: string; isVague: true } => ({ key: `vote ${from} ${to} ${term}`, isVague: true });
+  const key = (from: NodeId, to: NodeId): { key: string; isAmbiguous: true } => ({ key: `vote ${from} ${to} ${term}`, isAmbiguous: true });
   if (/\bgrant(?:s|ed|ing)?\b/i.test(text) && !/\b(?:not|den(?:y|ies|ied))\b/i.test(text) && !text.startsWith('<-')) {
     return [
       'vote',
@@ -101,7 +101,7 @@ function voteOf(
   return [/->|\b(?:ask|request|send)/i.test(text) ? 'send' : 'note', {}, {}];
 }
 
-function kindOf(topic: string, text: string): ForeignEventKind {
+function kindOf(topic: string, text: string): ImportedEventKind {
   if (/^LOG/.test(topic)) return /->|\bsend/i.test(text) ? 'send' : 'log';
   if (topic === 'CMIT') return 'commit';
   if (topic === 'SNAP') return 'snapshot';

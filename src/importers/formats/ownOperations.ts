@@ -1,25 +1,25 @@
 // Extracts the client operations from one of the playground's own full traces, so that they can be checked for linearizability.
 
 import { type CallAnswer, type DictCall, dictModel, stateOfValue } from '../../checking/linearizability/objectModel.ts';
-import type { ForeignOperation, Instant } from '../foreignTrace.ts';
-import { countOf, fieldsOf, type JsonFields, listOf, nameOf } from '../jsonFields.ts';
-import type { Recorder } from '../recorder.ts';
+import type { ImportedOperation, HistoryPosition } from '../foreignTrace.ts';
+import { asWholeNumber, asObject, type JsonFields, asArray, asName } from '../jsonFields.ts';
+import type { LogRecorder } from '../recorder.ts';
 
-type OpenDictCall = Pick<ForeignOperation, 'client' | 'key' | 'asked'> & { readonly call: DictCall };
+type OpenDictCall = Pick<ImportedOperation, 'client' | 'key' | 'asked'> & { readonly call: DictCall };
 
 /**
  * Collects the client operations of a playground trace. Call `begin` with the first line, `add` with every line in order, and
  * then `end`.
  */
-export class OwnOperations {
-  readonly #record: Recorder;
+export class PlaygroundOperationReader {
+  readonly #record: LogRecorder;
   readonly #open = new Map<string, OpenDictCall>();
   readonly #done = new Set<string>();
-  readonly #closed: ForeignOperation[] = [];
+  readonly #closed: ImportedOperation[] = [];
   /** The keys that clients have accessed. The run's initial entries matter only for these keys. */
   readonly #keys = new Set<string>();
 
-  constructor(record: Recorder) {
+  constructor(record: LogRecorder) {
     this.#record = record;
   }
 
@@ -32,19 +32,19 @@ export class OwnOperations {
       this.#record.beginning = first['nodes'] === undefined ? 'there' : 'missing';
       return;
     }
-    const nodes = Object.values(fieldsOf(first['nodes']) ?? {}).map((node) => fieldsOf(node) ?? {});
-    const commitOf = (node: JsonFields): number => countOf(node['commitIndex']) ?? 0;
+    const nodes = Object.values(asObject(first['nodes']) ?? {}).map((node) => asObject(node) ?? {});
+    const commitOf = (node: JsonFields): number => asWholeNumber(node['commitIndex']) ?? 0;
     const seen = new Set<string>();
     const states = new Map<string, string | null>();
     const committed = Math.max(0, ...nodes.map(commitOf));
     for (const node of nodes.toSorted((a, b) => commitOf(b) - commitOf(a))) {
-      for (const { index, term, command } of listOf(node['log']).map((entry) => fieldsOf(entry) ?? {})) {
-        const at = countOf(index) ?? 0;
-        const id = at <= committed ? `entry ${at}` : `entry ${at} ${countOf(term)}`;
+      for (const { index, term, command } of asArray(node['log']).map((entry) => asObject(entry) ?? {})) {
+        const at = asWholeNumber(index) ?? 0;
+        const id = at <= committed ? `entry ${at}` : `entry ${at} ${asWholeNumber(term)}`;
         const asked = seen.has(id) ? null : callOf({ op: 'propose', command });
         const nth = 2 * seen.add(id).size;
         if (asked === null) continue;
-        const session = sessionOf(fieldsOf(command));
+        const session = sessionOf(asObject(command));
         if (session !== undefined && (this.#done.has(session) || this.#open.has(session))) continue;
         const open = { ...asked, client: id, asked: { ...this.#now, nth } };
         if (at > committed) this.#open.set(session ?? id, open);
@@ -58,8 +58,8 @@ export class OwnOperations {
   }
 
   add(line: JsonFields): void {
-    for (const value of listOf(line['requests'])) {
-      const request = fieldsOf(value);
+    for (const value of asArray(line['requests'])) {
+      const request = asObject(value);
       const call = request === undefined ? null : callOf(request);
       if (request !== undefined && call !== null) this.#add(request, call);
     }
@@ -67,17 +67,17 @@ export class OwnOperations {
 
   end(): void {
     for (const [id, open] of this.#open) this.#close(id, open, null, 'unknown', null);
-    for (const operation of this.#closed) if (this.#keys.has(operation.key)) this.#record.operation(operation);
+    for (const operation of this.#closed) if (this.#keys.has(operation.key)) this.#record.addOperation(operation);
   }
 
   #add(request: JsonFields, { call, key }: { readonly call: DictCall; readonly key: string }): void {
-    const command = fieldsOf(request['command']);
-    const client = nameOf(command?.['client']);
+    const command = asObject(request['command']);
+    const client = asName(command?.['client']);
     // All retries of a session's command are one operation, which ends with the first `ok`.
-    const id = sessionOf(command) ?? `#${countOf(request['id'])}`;
+    const id = sessionOf(command) ?? `#${asWholeNumber(request['id'])}`;
     if (this.#done.has(id)) return;
     this.#keys.add(key);
-    const open = this.#open.get(id) ?? { client: client ?? `request ${countOf(request['id'])}`, key, asked: this.#now, call };
+    const open = this.#open.get(id) ?? { client: client ?? `request ${asWholeNumber(request['id'])}`, key, asked: this.#now, call };
     this.#open.set(id, open);
     const { status } = request;
     if (status === 'ok') this.#close(id, open, this.#now, 'ok', answerOf(call, request['result']));
@@ -86,7 +86,7 @@ export class OwnOperations {
     else if (status === 'unknown' && client === undefined) this.#close(id, open, this.#now, 'unknown', null);
   }
 
-  get #now(): Instant {
+  get #now(): HistoryPosition {
     const { file, line, time } = this.#record;
     return { file, line, time };
   }
@@ -94,8 +94,8 @@ export class OwnOperations {
   #close(
     id: string,
     { client, key, asked, call }: OpenDictCall,
-    answered: Instant | null,
-    outcome: ForeignOperation['outcome'],
+    answered: HistoryPosition | null,
+    outcome: ImportedOperation['outcome'],
     answer: CallAnswer,
   ): void {
     this.#open.delete(id);
@@ -106,17 +106,17 @@ export class OwnOperations {
 
 /** Returns an id made of the command's client and sequence number, or undefined if the command has no session. */
 function sessionOf(command: JsonFields | undefined): string | undefined {
-  const client = nameOf(command?.['client']);
-  return client === undefined ? undefined : `${client} ${countOf(command?.['seq'])}`;
+  const client = asName(command?.['client']);
+  return client === undefined ? undefined : `${client} ${asWholeNumber(command?.['seq'])}`;
 }
 
 /** Converts a request to a dictionary call. Returns null if the request is unknown or needn't be linearizable, like a local read. */
 function callOf(request: JsonFields): { readonly call: DictCall; readonly key: string } | null {
-  const read = nameOf(request['key']);
+  const read = asName(request['key']);
   if (request['op'] === 'read') return read === undefined || request['mode'] === 'local' ? null : { call: { read }, key: read };
-  const command = fieldsOf(request['command']);
+  const command = asObject(request['command']);
   if (request['op'] !== 'propose' || command === undefined) return null;
-  const [key, value, next] = listOf(command['set'] ?? command['cas'] ?? command['append']);
+  const [key, value, next] = asArray(command['set'] ?? command['cas'] ?? command['append']);
   if (typeof command['delete'] === 'string') return { call: { delete: command['delete'] }, key: command['delete'] };
   if (typeof key !== 'string') return null;
   if (typeof next === 'string') return { call: { cas: [key, typeof value === 'string' ? value : null, next] }, key };

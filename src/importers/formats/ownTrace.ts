@@ -2,16 +2,16 @@
 // the complete node states. See docs/trace-format.md.
 
 import type { NodeId, Role } from '../../raft/types.ts';
-import { TraceStates } from '../checks/traceStates.ts';
-import type { ForeignEventKind, ForeignMessageType, ReportedState } from '../foreignTrace.ts';
-import { countOf, fieldsOf, type JsonFields, known, listOf, nameOf, numberOf, parseFields } from '../jsonFields.ts';
-import { WholeLogs } from '../known.ts';
-import type { Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
-import { OwnOperations } from './ownOperations.ts';
+import { TraceStateChecker } from '../checks/traceStates.ts';
+import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../foreignTrace.ts';
+import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, asNumber, parseJsonObject } from '../jsonFields.ts';
+import { RaftLogDiffer } from '../known.ts';
+import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import { PlaygroundOperationReader } from './ownOperations.ts';
 
-export const playground: LogFormat = {
+export const playgroundTraceFormat: DetectableFormat = {
   id: 'playground',
-  sign: /^\{"id":\d+,"time":[\d.]+,"kind":"(?:start|deliver|lost|inbox|timer|disk|command|client)"/,
+  signature: /^\{"id":\d+,"time":[\d.]+,"kind":"(?:start|deliver|lost|inbox|timer|disk|command|client)"/,
   reader: (record) => new PlaygroundReader(record),
   stampOf(line) {
     const ms = /"time":([\d.]+)/.exec(line)?.[1];
@@ -19,7 +19,7 @@ export const playground: LogFormat = {
   },
 };
 
-const types: ReadonlySet<string> = new Set<ForeignMessageType>([
+const messageTypes: ReadonlySet<string> = new Set<ImportedMessageType>([
   'RequestVote',
   'RequestVoteReply',
   'PreVote',
@@ -33,113 +33,113 @@ const types: ReadonlySet<string> = new Set<ForeignMessageType>([
 const roles: ReadonlySet<string> = new Set<Role>(['follower', 'preCandidate', 'candidate', 'leader', 'learner']);
 
 class PlaygroundReader implements LineReader {
-  readonly #record: Recorder;
-  readonly #logs = new WholeLogs();
+  readonly #record: LogRecorder;
+  readonly #logs = new RaftLogDiffer();
   /** By node: its last state as a string, so that only changes produce an event. */
   readonly #last = new Map<NodeId, string>();
   readonly #isUp = new Map<NodeId, boolean>();
   /** Maps the id of a duplicated message to the id of the original. */
   readonly #originals = new Map<number, number>();
-  readonly #operations: OwnOperations;
-  readonly #states = new TraceStates();
+  readonly #operations: PlaygroundOperationReader;
+  readonly #states = new TraceStateChecker();
   #lastId: number | undefined;
 
-  constructor(record: Recorder) {
+  constructor(record: LogRecorder) {
     this.#record = record;
-    this.#operations = new OwnOperations(record);
+    this.#operations = new PlaygroundOperationReader(record);
   }
 
   line(text: string): void {
     if (text === '') return;
-    const line = parseFields(text);
-    const time = numberOf(line?.['time']);
-    if (line === null || time === undefined) return this.#record.half();
-    this.#record.at({ ms: time, resolution: 0.001 });
+    const line = parseJsonObject(text);
+    const time = asNumber(line?.['time']);
+    if (line === null || time === undefined) return this.#record.warnMalformed();
+    this.#record.setTime({ ms: time, resolution: 0.001 });
     const { file, line: number } = this.#record;
     this.#states.add(line, { file, line: number });
-    const id = countOf(line['id']) ?? 0;
-    if (this.#lastId === undefined && line['nodes'] === undefined && !this.#states.isRecorded) this.#record.lacks('onlyMessages');
-    if (id > (this.#lastId ?? Infinity) + 1) this.#record.lacks('eventsMissing');
+    const id = asWholeNumber(line['id']) ?? 0;
+    if (this.#lastId === undefined && line['nodes'] === undefined && !this.#states.isRecorded) this.#record.warnMissing('onlyMessages');
+    if (id > (this.#lastId ?? Infinity) + 1) this.#record.warnMissing('eventsMissing');
     if (this.#lastId === undefined) this.#operations.begin(line);
     this.#lastId = id;
     this.#operations.add(line);
-    const acting = nameOf(line['node']) ?? nameOf(fieldsOf(line['command'])?.['node']);
+    const acting = asName(line['node']) ?? asName(asObject(line['command'])?.['node']);
     // A command that acts on the network belongs to no node, but the duplicates that it creates must be remembered.
-    if (acting === undefined) for (const envelope of listOf(line['sent'])) this.#letterOf(envelope);
-    const nodes = Object.entries(fieldsOf(line['nodes']) ?? {});
-    if (acting !== undefined && !nodes.some(([id]) => id === acting)) this.#tell(acting, line, {});
+    if (acting === undefined) for (const envelope of asArray(line['sent'])) this.#makeEndpoint(envelope);
+    const nodes = Object.entries(asObject(line['nodes']) ?? {});
+    if (acting !== undefined && !nodes.some(([id]) => id === acting)) this.#addEvent(acting, line, {});
     for (const [id, value] of nodes) {
-      const state = fieldsOf(value);
-      if (state !== undefined) this.#node(id, state, id === acting ? line : null);
+      const state = asObject(value);
+      if (state !== undefined) this.#readNodeState(id, state, id === acting ? line : null);
     }
   }
 
   end(): void {
     this.#operations.end();
-    this.#record.gathered.stateFindings.push(...this.#states.findings);
+    this.#record.shared.stateFindings.push(...this.#states.findings);
   }
 
   /** Records a node's state. `line` is set if this node acted in the event. Any other node gets an event only if its state changed. */
-  #node(id: NodeId, state: JsonFields, line: JsonFields | null): void {
-    const role = nameOf(state['role']);
+  #readNodeState(id: NodeId, state: JsonFields, line: JsonFields | null): void {
+    const role = asName(state['role']);
     const isUp = state['up'] !== false;
     const was = this.#isUp.get(id);
     this.#isUp.set(id, isUp);
     const says: ReportedState = {
-      ...known<ReportedState>({
+      ...omitUndefined<ReportedState>({
         role: role !== undefined && roles.has(role) ? (role as Role) : undefined,
-        term: countOf(state['term']),
-        commit: countOf(state['commitIndex']),
+        term: asWholeNumber(state['term']),
+        commit: asWholeNumber(state['commitIndex']),
       }),
-      vote: nameOf(state['votedFor']) ?? null,
-      leader: nameOf(state['leader']) ?? null,
+      vote: asName(state['votedFor']) ?? null,
+      leader: asName(state['leader']) ?? null,
     };
-    const snapshot = countOf(state['snapshotIndex']) ?? 0;
-    const terms = listOf(state['logTerms']).map((term) => countOf(term) ?? null);
+    const snapshot = asWholeNumber(state['snapshotIndex']) ?? 0;
+    const terms = asArray(state['logTerms']).map((term) => asWholeNumber(term) ?? null);
     // Of the compacted entries, only the last one's term is known.
     const log =
-      snapshot === 0 ? this.#logs.changed(id, terms) : this.#logs.changed(id, [countOf(state['snapshotTerm']) ?? null, ...terms], snapshot);
+      snapshot === 0 ? this.#logs.diff(id, terms) : this.#logs.diff(id, [asWholeNumber(state['snapshotTerm']) ?? null, ...terms], snapshot);
     const text = JSON.stringify([says, isUp, log.last]);
     const hasChanged = text !== this.#last.get(id) || log.terms.length > 0;
     this.#last.set(id, text);
     if (line === null && !hasChanged) return;
-    const told = { ...says, log };
-    if (isUp && was !== true) this.#record.tell(id, 'start', told);
-    else if (!isUp && was === true) this.#record.tell(id, 'stop');
-    else if (isUp) this.#tell(id, line, told);
+    const reported = { ...says, log };
+    if (isUp && was !== true) this.#record.addEvent(id, 'start', reported);
+    else if (!isUp && was === true) this.#record.addEvent(id, 'stop');
+    else if (isUp) this.#addEvent(id, line, reported);
   }
 
-  #tell(id: NodeId, line: JsonFields | null, says: ReportedState): void {
-    const sends = listOf(line?.['sent']).flatMap((envelope) => this.#letterOf(envelope) ?? []);
+  #addEvent(id: NodeId, line: JsonFields | null, says: ReportedState): void {
+    const sends = asArray(line?.['sent']).flatMap((envelope) => this.#makeEndpoint(envelope) ?? []);
     // A trace without `--full` doesn't say whether a message was handled, but only a `deliver` event can handle one.
-    const arrived = line?.['kind'] === 'deliver' ? this.#letterOf(line['message']) : null;
-    this.#record.tell(id, kindOf(line, says), says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
+    const arrived = line?.['kind'] === 'deliver' ? this.#makeEndpoint(line['message']) : null;
+    this.#record.addEvent(id, kindOf(line, says), says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
   }
 
-  #letterOf(envelope: unknown): Letter | null {
-    const outer = fieldsOf(envelope);
-    const message = fieldsOf(outer?.['message']);
-    const id = countOf(outer?.['id']);
-    const [type, from, to] = [message?.['type'], message?.['from'], message?.['to']].map(nameOf);
+  #makeEndpoint(envelope: unknown): MessageEndpoint | null {
+    const outer = asObject(envelope);
+    const message = asObject(outer?.['message']);
+    const id = asWholeNumber(outer?.['id']);
+    const [type, from, to] = [message?.['type'], message?.['from'], message?.['to']].map(asName);
     if (id === undefined || from === undefined || to === undefined) return null;
     // The network can duplicate a message. All copies share the original's send.
-    const copied = countOf(outer?.['copyOf']);
+    const copied = asWholeNumber(outer?.['copyOf']);
     const original = copied === undefined ? id : (this.#originals.get(copied) ?? copied);
     if (copied !== undefined) this.#originals.set(id, original);
     const granted = message?.['voteGranted'] ?? message?.['success'] ?? message?.['installed'];
     return {
-      type: type !== undefined && types.has(type) ? (type as ForeignMessageType) : 'other',
+      type: type !== undefined && messageTypes.has(type) ? (type as ImportedMessageType) : 'other',
       from,
       to,
-      term: countOf(message?.['term']) ?? null,
+      term: asWholeNumber(message?.['term']) ?? null,
       granted: typeof granted === 'boolean' ? granted : null,
       key: `#${original}`,
-      hasSend: true,
+      isSendLogged: true,
     };
   }
 }
 
-function kindOf(line: JsonFields | null, says: ReportedState): ForeignEventKind {
+function kindOf(line: JsonFields | null, says: ReportedState): ImportedEventKind {
   switch (line?.['kind']) {
     case 'deliver':
       return 'receive';

@@ -3,79 +3,79 @@
  * `@raft` is ignored. See docs/foreign-traces.md.
  */
 import type { NodeId, Role } from '../../raft/types.ts';
-import type { ForeignEventDraft, Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
-import { countOf, fieldsOf, type JsonFields, known, listOf, nameOf, numberOf, parseFields } from '../jsonFields.ts';
-import type { ForeignEventKind, ForeignMessageType, ReportedState } from '../foreignTrace.ts';
-import { WholeLogs } from '../known.ts';
+import type { ImportedEventDraft, MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, asNumber, parseJsonObject } from '../jsonFields.ts';
+import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../foreignTrace.ts';
+import { RaftLogDiffer } from '../known.ts';
 
-const SIGN = /@raft\s*(?=\{)/;
+const MARKER = /@raft\s*(?=\{)/;
 
 /** The playground's own `@raft {…}` line format, for use by any Raft implementation. */
-export const raftLine: LogFormat = {
+export const raftLineFormat: DetectableFormat = {
   id: 'raftLine',
-  sign: /@raft\s*\{/,
+  signature: /@raft\s*\{/,
   reader: (record) => new RaftLineReader(record),
   stampOf(line) {
-    const ms = numberOf(fieldsIn(line)?.['t']);
+    const ms = asNumber(parseRaftLine(line)?.['t']);
     return ms === undefined ? null : { ms, resolution: 1 };
   },
 };
 
 /** Parses the JSON of an `@raft` line. Returns undefined if the line isn't one, and null if it is malformed. */
-function fieldsIn(text: string): JsonFields | null | undefined {
-  const sign = SIGN.exec(text);
-  if (sign === null) return /@raft\s*$/.test(text.slice(-10)) ? null : undefined;
-  return parseFields(text.slice(sign.index + sign[0].length));
+function parseRaftLine(text: string): JsonFields | null | undefined {
+  const marker = MARKER.exec(text);
+  if (marker === null) return /@raft\s*$/.test(text.slice(-10)) ? null : undefined;
+  return parseJsonObject(text.slice(marker.index + marker[0].length));
 }
 
 class RaftLineReader implements LineReader {
-  readonly #record: Recorder;
-  readonly #logs = new WholeLogs();
+  readonly #record: LogRecorder;
+  readonly #logs = new RaftLogDiffer();
   readonly #seen = new Set<NodeId>();
   /** By node: its first event in this file, if that line has `start`. */
-  readonly #firstStarts = new Map<NodeId, ForeignEventDraft>();
+  readonly #firstStarts = new Map<NodeId, ImportedEventDraft>();
 
-  constructor(record: Recorder) {
+  constructor(record: LogRecorder) {
     this.#record = record;
   }
 
   line(text: string): void {
-    const line = fieldsIn(text);
+    const line = parseRaftLine(text);
     if (line === undefined) return;
-    const node = nameOf(line?.['n']);
-    if (line === null || node === undefined) return this.#record.half();
-    const time = numberOf(line['t']);
-    if (time !== undefined) this.#record.at({ ms: time, resolution: 1 });
-    const terms = Array.isArray(line['log']) ? line['log'].map((term) => countOf(term) ?? null) : undefined;
-    const says = known<ReportedState>({
-      role: roleOf(line['role']),
-      term: countOf(line['term']),
-      vote: NO_VOTE.has(line['vote']) ? null : nameOf(line['vote']),
-      commit: countOf(line['commit']),
-      log: terms === undefined ? undefined : this.#logs.changed(node, terms),
+    const node = asName(line?.['n']);
+    if (line === null || node === undefined) return this.#record.warnMalformed();
+    const time = asNumber(line['t']);
+    if (time !== undefined) this.#record.setTime({ ms: time, resolution: 1 });
+    const terms = Array.isArray(line['log']) ? line['log'].map((term) => asWholeNumber(term) ?? null) : undefined;
+    const says = omitUndefined<ReportedState>({
+      role: parseRole(line['role']),
+      term: asWholeNumber(line['term']),
+      vote: NO_VOTE.has(line['vote']) ? null : asName(line['vote']),
+      commit: asWholeNumber(line['commit']),
+      log: terms === undefined ? undefined : this.#logs.diff(node, terms),
     });
-    const sent = Array.isArray(line['send']) ? listOf(line['send']) : isGiven(line['send']) ? [line['send']] : [];
-    const sends = sent.flatMap((each) => letterOf(each, node, true) ?? []);
-    const arrived = letterOf(line['recv'], node, false);
+    const sent = Array.isArray(line['send']) ? asArray(line['send']) : isGiven(line['send']) ? [line['send']] : [];
+    const sends = sent.flatMap((each) => makeEndpoint(each, node, true) ?? []);
+    const arrived = makeEndpoint(line['recv'], node, false);
     const bad =
       STATE_FIELDS.find((field) => isGiven(line[field]) && says[field] === undefined) ??
-      (listOf(line['log']).some((term, i) => term !== null && terms?.[i] === null) ? 'log' : undefined) ??
+      (asArray(line['log']).some((term, i) => term !== null && terms?.[i] === null) ? 'log' : undefined) ??
       (sends.length < sent.length ? 'send' : isGiven(line['recv']) && arrived === null ? 'recv' : undefined);
-    if (bad !== undefined) this.#record.lacks('badField', bad);
+    if (bad !== undefined) this.#record.warnMissing('badField', bad);
     const isStart = line['start'] === true;
     const isFirst = !this.#seen.has(node);
-    const kind = isStart && !isFirst ? 'start' : kindOf(says, sends, arrived);
-    const event = this.#record.tell(node, kind, says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
+    const kind = isStart && !isFirst ? 'start' : chooseEventKind(says, sends, arrived);
+    const event = this.#record.addEvent(node, kind, says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
     if (!isFirst) return;
     this.#seen.add(node);
-    const origin = this.#record.gathered.about(node);
-    origin.files = (origin.files ?? 0) + 1;
+    const info = this.#record.shared.nodeInfo(node);
+    info.files = (info.files ?? 0) + 1;
     if (isStart) this.#firstStarts.set(node, event);
   }
 
   /** Marks a node's first `start` line as a process start if the node has several files, since each process then wrote its own file. */
   end(): void {
-    for (const [node, event] of this.#firstStarts) if ((this.#record.gathered.about(node).files ?? 0) > 1) event.kind = 'start';
+    for (const [node, event] of this.#firstStarts) if ((this.#record.shared.nodeInfo(node).files ?? 0) > 1) event.kind = 'start';
   }
 }
 
@@ -88,7 +88,11 @@ function isGiven(value: unknown): boolean {
 }
 
 /** Chooses a single event kind for a line that reports several things. A receive takes priority, then a send, then state changes. */
-export function kindOf(says: ReportedState, sends: readonly Letter[], arrived: Letter | null): ForeignEventKind {
+export function chooseEventKind(
+  says: ReportedState,
+  sends: readonly MessageEndpoint[],
+  arrived: MessageEndpoint | null,
+): ImportedEventKind {
   if (arrived !== null) return 'receive';
   if (sends.length > 0) return 'send';
   if (says.role !== undefined) return 'role';
@@ -98,8 +102,8 @@ export function kindOf(says: ReportedState, sends: readonly Letter[], arrived: L
 }
 
 /** Parses the name of a role, ignoring case and punctuation. Returns undefined if it isn't a role. */
-export function roleOf(value: unknown): Role | undefined {
-  const word = nameOf(value)
+export function parseRole(value: unknown): Role | undefined {
+  const word = asName(value)
     ?.toLowerCase()
     .replace(/[^a-z]/g, '');
   if (word === 'precandidate') return 'preCandidate';
@@ -107,11 +111,11 @@ export function roleOf(value: unknown): Role | undefined {
 }
 
 /** Parses the name of a message type, ignoring case. Returns `other` for an unknown name. */
-export function typeOf(name: string): ForeignMessageType {
-  return types[name.toLowerCase()] ?? 'other';
+export function parseMessageType(name: string): ImportedMessageType {
+  return messageTypes[name.toLowerCase()] ?? 'other';
 }
 
-const types: Readonly<Record<string, ForeignMessageType>> = {
+const messageTypes: Readonly<Record<string, ImportedMessageType>> = {
   requestvote: 'RequestVote',
   requestvotereply: 'RequestVoteReply',
   prevote: 'PreVote',
@@ -127,24 +131,24 @@ const types: Readonly<Record<string, ForeignMessageType>> = {
  * Builds a message endpoint from `{"type": …, "to" | "from": …}`. The message is identified by its `id` if it has one, and
  * otherwise by all its other fields.
  */
-function letterOf(value: unknown, node: NodeId, isSent: boolean): Letter | null {
-  const message: JsonFields | undefined = fieldsOf(value);
-  const other = nameOf(message?.[isSent ? 'to' : 'from']);
+function makeEndpoint(value: unknown, node: NodeId, isSent: boolean): MessageEndpoint | null {
+  const message: JsonFields | undefined = asObject(value);
+  const other = asName(message?.[isSent ? 'to' : 'from']);
   if (message === undefined || other === undefined) return null;
-  const name = nameOf(message['type']) ?? '';
+  const name = asName(message['type']) ?? '';
   const [from, to] = isSent ? [node, other] : [other, node];
   const rest = Object.entries(message)
     .filter(([key]) => key !== 'to' && key !== 'from')
     .toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const id = nameOf(message['id']);
+  const id = asName(message['id']);
   const granted = message['ok'];
   return {
-    type: typeOf(name),
+    type: parseMessageType(name),
     from,
     to,
-    term: countOf(message['term']) ?? null,
+    term: asWholeNumber(message['term']) ?? null,
     granted: typeof granted === 'boolean' ? granted : null,
     key: `${from} ${to} ${id === undefined ? JSON.stringify(rest) : `#${id}`}`,
-    hasSend: true,
+    isSendLogged: true,
   };
 }

@@ -3,30 +3,30 @@
  * "did n2 log a slow sync in these ten seconds?". It also knows when each member logged any line at all, because silence can be
  * evidence too.
  */
-import type { LogMs } from '../stamps.ts';
-import type { EvidenceLine, LeaderReport, LoggedProgram, LogStatement, ReportedMember, StatementKind } from './leaderReport.ts';
-import type { LineSign, SignKind } from './signs.ts';
+import type { LogTimeMs } from '../stamps.ts';
+import type { EvidenceLine, LeaderReport, ServerProduct, LogStatement, ReportedMember, StatementKind } from './leaderReport.ts';
+import type { LogEvidence, EvidenceKind } from './signs.ts';
 
 /** A log line that the member `by` wrote. Timestamps can be coarse, so the real time is somewhere from `at` to `latest`. */
 export interface MemberLine extends EvidenceLine {
   readonly by: string;
-  readonly latest: LogMs;
+  readonly latest: LogTimeMs;
 }
 
 /** A piece of evidence with its line, time and author. Here `peer` has been resolved to a member's name. */
-export interface MemberSign extends LineSign, MemberLine {}
+export interface MemberEvidence extends LogEvidence, MemberLine {}
 
 /** The timestamped lines of one writer in one file, as parallel arrays sorted by time. `slacks` has each time's uncertainty in ms. */
-export interface WrittenLines {
+export interface TimestampedLines {
   readonly file: number;
   readonly lines: readonly number[];
-  readonly times: readonly LogMs[];
+  readonly times: readonly LogTimeMs[];
   readonly slacks: readonly number[];
 }
 
 /** The data from which an `EvidenceIndex` is built: one cluster's members, its evidence, and facts about its logs. */
-export interface ChronicleParts {
-  readonly program: LoggedProgram;
+export interface EvidenceIndexData {
+  readonly program: ServerProduct;
   readonly isHashicorp: boolean;
   readonly isTimed: boolean;
   readonly isUtc: boolean;
@@ -36,149 +36,149 @@ export interface ChronicleParts {
   readonly unfiltered: ReadonlySet<string>;
   readonly members: readonly ReportedMember[];
   /** All evidence, sorted by time. */
-  readonly signs: readonly MemberSign[];
-  readonly written: ReadonlyMap<string, readonly WrittenLines[]>;
+  readonly items: readonly MemberEvidence[];
+  readonly linesByMember: ReadonlyMap<string, readonly TimestampedLines[]>;
 }
 
 /** The evidence of one kind. `times` is a lazy copy of its times, which is several times faster to search than the objects. */
-interface TimedSigns {
-  readonly signs: MemberSign[];
-  times: readonly LogMs[] | undefined;
+interface EvidenceList {
+  readonly items: MemberEvidence[];
+  times: readonly LogTimeMs[] | undefined;
 }
 
 /** The first and the last line that mention a term. */
 interface TermLines {
   readonly term: number;
-  readonly first: MemberSign;
-  last: MemberSign;
+  readonly first: MemberEvidence;
+  last: MemberEvidence;
 }
 
 /** The maximum number of matches of one kind that a query returns. In a flood of similar lines, only the first and last ones matter. */
-export const FLOOD = 400;
-const LINES_SHOWN = 3;
+export const MAX_MATCHES_PER_KIND = 400;
+const MAX_CITED_LINES = 3;
 
 /** Answers time-range queries about one cluster's evidence, and knows or estimates the cluster's election timeout. */
-export class Chronicle {
-  readonly parts: ChronicleParts;
+export class EvidenceIndex {
+  readonly parts: EvidenceIndexData;
   readonly electionTimeout: LeaderReport['electionTimeout'];
-  readonly from: LogMs;
-  readonly until: LogMs;
+  readonly from: LogTimeMs;
+  readonly until: LogTimeMs;
   /** The evidence by member and kind. The key `undefined` holds that of all members. */
-  readonly #lists = new Map<string | undefined, Map<SignKind, TimedSigns>>();
+  readonly #lists = new Map<string | undefined, Map<EvidenceKind, EvidenceList>>();
   /** The evidence by kind and by the member that it mentions. Few queries need this, so it is built lazily for each kind. */
-  readonly #byPeer = new Map<SignKind, Map<string | undefined, MemberSign[]>>();
+  readonly #byPeer = new Map<EvidenceKind, Map<string | undefined, MemberEvidence[]>>();
   /** Sorted by term, and built lazily. */
   #terms: readonly TermLines[] | undefined;
 
-  constructor(parts: ChronicleParts) {
+  constructor(parts: EvidenceIndexData) {
     this.parts = parts;
-    for (const sign of parts.signs) {
-      this.#list(sign, undefined);
-      this.#list(sign, sign.by);
+    for (const item of parts.items) {
+      this.#addToList(item, undefined);
+      this.#addToList(item, item.by);
     }
-    const written = [...parts.written.values()].flat();
-    this.from = written.reduce((least, { times }) => Math.min(least, times[0] ?? least), parts.signs[0]?.at ?? Infinity);
-    this.until = written.reduce((most, { times }) => Math.max(most, times.at(-1) ?? most), parts.signs.at(-1)?.at ?? -Infinity);
+    const written = [...parts.linesByMember.values()].flat();
+    this.from = written.reduce((min, { times }) => Math.min(min, times[0] ?? min), parts.items[0]?.at ?? Infinity);
+    this.until = written.reduce((max, { times }) => Math.max(max, times.at(-1) ?? max), parts.items.at(-1)?.at ?? -Infinity);
     const logged = this.all('electionTimeout').at(-1)?.ms;
-    this.electionTimeout = { ms: logged ?? this.#usualTimeout(), isLogged: logged !== undefined };
+    this.electionTimeout = { ms: logged ?? this.#estimateTimeout(), isLogged: logged !== undefined };
   }
 
-  #list(sign: MemberSign, by: string | undefined): void {
+  #addToList(item: MemberEvidence, by: string | undefined): void {
     let lists = this.#lists.get(by);
-    if (lists === undefined) this.#lists.set(by, (lists = new Map<SignKind, TimedSigns>()));
-    if (lists.get(sign.kind)?.signs.push(sign) === undefined) lists.set(sign.kind, { signs: [sign], times: undefined });
+    if (lists === undefined) this.#lists.set(by, (lists = new Map<EvidenceKind, EvidenceList>()));
+    if (lists.get(item.kind)?.items.push(item) === undefined) lists.set(item.kind, { items: [item], times: undefined });
   }
 
   /**
    * Estimates the election timeout if no line states it. A hashicorp/raft leader logs "failed to contact" when its lease expires,
    * which takes half the timeout. Otherwise the product's default is used.
    */
-  #usualTimeout(): number {
+  #estimateTimeout(): number {
     const { program, isHashicorp } = this.parts;
     if (!isHashicorp) return program === 'tikv' ? 10_000 : 1000;
     const usual = program === 'consul' || program === 'vault' ? 5000 : 1000;
-    const lease = this.all('noContact').reduce((least, { ms = least }) => Math.min(least, ms), Infinity);
+    const lease = this.all('noContact').reduce((min, { ms = min }) => Math.min(min, ms), Infinity);
     return lease <= 2600 ? Math.max(100, Math.floor(lease / 50) * 100) : usual;
   }
 
   /** Returns all evidence of one kind in time order, from the member `by` or else from all members. */
-  all(kind: SignKind, by?: string): readonly MemberSign[] {
-    return this.#lists.get(by)?.get(kind)?.signs ?? [];
+  all(kind: EvidenceKind, by?: string): readonly MemberEvidence[] {
+    return this.#lists.get(by)?.get(kind)?.items ?? [];
   }
 
   /**
    * Returns the evidence of these kinds that may have been logged between two times, by the member `by` or else by any member. Of
    * a flood of one kind, only the two ends are returned.
    */
-  find(kinds: SignKind | readonly SignKind[], from: LogMs, to: LogMs, by?: string): MemberSign[] {
-    const found: MemberSign[] = [];
+  find(kinds: EvidenceKind | readonly EvidenceKind[], from: LogTimeMs, to: LogTimeMs, by?: string): MemberEvidence[] {
+    const found: MemberEvidence[] = [];
     for (const kind of typeof kinds === 'string' ? [kinds] : kinds) {
       const list = this.#lists.get(by)?.get(kind);
       if (list === undefined) continue;
       const times = timesOf(list);
       const low = countBefore(times, from - 1000);
       if ((times[low] ?? Infinity) > to) continue;
-      const high = countWhile(times, (at) => at <= to);
+      const high = partitionPoint(times, (at) => at <= to);
       for (let i = low; i < high; i += 1) {
-        if (i === low + FLOOD / 2) i = Math.max(i, high - FLOOD / 2);
-        const sign = list.signs[i] as MemberSign;
-        if (sign.latest >= from) found.push(sign);
+        if (i === low + MAX_MATCHES_PER_KIND / 2) i = Math.max(i, high - MAX_MATCHES_PER_KIND / 2);
+        const item = list.items[i] as MemberEvidence;
+        if (item.latest >= from) found.push(item);
       }
     }
     return typeof kinds === 'string' || found.length < 2 ? found : found.sort((a, b) => a.at - b.at);
   }
 
   /** Returns the newest evidence of one kind, up to time `to`, in which another member mentions `peer`. */
-  naming(peer: string, kind: SignKind, to: LogMs): MemberSign[] {
+  mentioning(peer: string, kind: EvidenceKind, to: LogTimeMs): MemberEvidence[] {
     let lists = this.#byPeer.get(kind);
     if (lists === undefined) {
-      this.#byPeer.set(kind, (lists = new Map<string | undefined, MemberSign[]>()));
-      for (const sign of this.all(kind))
-        if (sign.peer !== sign.by && lists.get(sign.peer)?.push(sign) === undefined) lists.set(sign.peer, [sign]);
+      this.#byPeer.set(kind, (lists = new Map<string | undefined, MemberEvidence[]>()));
+      for (const item of this.all(kind))
+        if (item.peer !== item.by && lists.get(item.peer)?.push(item) === undefined) lists.set(item.peer, [item]);
     }
     const list = lists.get(peer) ?? [];
-    const high = countWhile(list, ({ at }) => at <= to);
-    return list.slice(Math.max(0, high - FLOOD), high);
+    const high = partitionPoint(list, ({ at }) => at <= to);
+    return list.slice(Math.max(0, high - MAX_MATCHES_PER_KIND), high);
   }
 
   /** Returns a member's last evidence of any of these kinds up to time `to`. */
-  lastUpTo(kinds: readonly SignKind[], to: LogMs, by: string): MemberSign | undefined {
+  lastUpTo(kinds: readonly EvidenceKind[], to: LogTimeMs, by: string): MemberEvidence | undefined {
     const lasts = kinds.flatMap((kind) => {
       const list = this.all(kind, by);
-      return list[countWhile(list, ({ at }) => at <= to) - 1] ?? [];
+      return list[partitionPoint(list, ({ at }) => at <= to) - 1] ?? [];
     });
     return lasts.toSorted((a, b) => a.at - b.at).at(-1);
   }
 
   /** Returns the first evidence of one kind that may have been logged at time `from` or later. */
-  firstFrom(kind: SignKind, from: LogMs, by?: string): MemberSign | undefined {
+  firstFrom(kind: EvidenceKind, from: LogTimeMs, by?: string): MemberEvidence | undefined {
     const list = this.#lists.get(by)?.get(kind);
     if (list === undefined) return undefined;
-    return this.find(kind, from, from, by)[0] ?? list.signs[countBefore(timesOf(list), from)];
+    return this.find(kind, from, from, by)[0] ?? list.items[countBefore(timesOf(list), from)];
   }
 
   /** Returns the terms from `low` to `high` inclusive that some line mentions. */
   termsBetween(low: number, high: number): TermLines[] {
-    const terms = (this.#terms ??= termLines(this.parts.signs));
+    const terms = (this.#terms ??= termLines(this.parts.items));
     return terms.slice(
-      countWhile(terms, ({ term }) => term < low),
-      countWhile(terms, ({ term }) => term <= high),
+      partitionPoint(terms, ({ term }) => term < low),
+      partitionPoint(terms, ({ term }) => term <= high),
     );
   }
 
   /** Returns a member's last line of any kind before `time`. */
-  lineBefore(by: string, time: LogMs): MemberLine | undefined {
+  lineBefore(by: string, time: LogTimeMs): MemberLine | undefined {
     return this.#lines(by, time, -1).at(-1);
   }
 
   /** Returns a member's first line of any kind at or after `time`. */
-  lineFrom(by: string, time: LogMs): MemberLine | undefined {
+  lineFrom(by: string, time: LogTimeMs): MemberLine | undefined {
     return this.#lines(by, time, 0)[0];
   }
 
-  #lines(by: string, time: LogMs, step: 0 | -1): MemberLine[] {
+  #lines(by: string, time: LogTimeMs, step: 0 | -1): MemberLine[] {
     const found: MemberLine[] = [];
-    for (const { file, lines, times, slacks } of this.parts.written.get(by) ?? []) {
+    for (const { file, lines, times, slacks } of this.parts.linesByMember.get(by) ?? []) {
       const i = countBefore(times, time) + step;
       const at = times[i];
       if (at !== undefined) found.push({ file, line: lines[i] ?? 0, at, latest: at + (slacks[i] ?? 0), by });
@@ -187,23 +187,23 @@ export class Chronicle {
   }
 }
 
-function termLines(signs: readonly MemberSign[]): TermLines[] {
+function termLines(items: readonly MemberEvidence[]): TermLines[] {
   const byTerm = new Map<number, TermLines>();
-  for (const sign of signs) {
-    if (sign.term === undefined) continue;
-    const known = byTerm.get(sign.term);
-    if (known === undefined) byTerm.set(sign.term, { term: sign.term, first: sign, last: sign });
-    else known.last = sign;
+  for (const item of items) {
+    if (item.term === undefined) continue;
+    const known = byTerm.get(item.term);
+    if (known === undefined) byTerm.set(item.term, { term: item.term, first: item, last: item });
+    else known.last = item;
   }
   return [...byTerm.values()].toSorted((a, b) => a.term - b.term);
 }
 
-const timesOf = (list: TimedSigns): readonly LogMs[] => (list.times ??= list.signs.map(({ at }) => at));
+const timesOf = (list: EvidenceList): readonly LogTimeMs[] => (list.times ??= list.items.map(({ at }) => at));
 
-const countBefore = (times: readonly LogMs[], time: LogMs): number => countWhile(times, (at) => at < time);
+const countBefore = (times: readonly LogTimeMs[], time: LogTimeMs): number => partitionPoint(times, (at) => at < time);
 
 /** Returns the number of leading elements that satisfy `passes`, by binary search. All such elements must come before all others. */
-export function countWhile<T>(list: readonly T[], passes: (each: T) => boolean): number {
+export function partitionPoint<T>(list: readonly T[], passes: (each: T) => boolean): number {
   let low = 0;
   let high = list.length;
   while (low < high) {
@@ -215,20 +215,20 @@ export function countWhile<T>(list: readonly T[], passes: (each: T) => boolean):
 }
 
 /** Returns the time at which a logged activity started. A line that reports a duration is written at the activity's end. */
-export const beginOf = ({ at, ms = 0 }: Pick<MemberSign, 'at' | 'ms'>): LogMs => at - ms;
+export const activityStartTime = ({ at, ms = 0 }: Pick<MemberEvidence, 'at' | 'ms'>): LogTimeMs => at - ms;
 
 /** Returns the distinct members that wrote these lines. */
-export const writersOf = (lines: readonly MemberLine[]): string[] => [...new Set(lines.map(({ by }) => by))];
+export const distinctAuthors = (lines: readonly MemberLine[]): string[] => [...new Set(lines.map(({ by }) => by))];
 
 /**
  * Builds a statement for the report from the lines that support it. Returns a list with that one statement, or an empty list if
  * there are no lines, so that callers can spread the result. The statement cites up to three lines: the one with the longest
  * duration, and the first line of each member.
  */
-export function stated(
+export function buildStatement(
   kind: StatementKind,
-  given: readonly ((MemberLine & Partial<LineSign>) | undefined)[],
-  instead: Partial<LogStatement> = {},
+  given: readonly ((MemberLine & Partial<LogEvidence>) | undefined)[],
+  overrides: Partial<LogStatement> = {},
 ): LogStatement[] {
   const all = given.filter((line) => line !== undefined);
   const [first] = all;
@@ -236,31 +236,31 @@ export function stated(
   const who: string[] = [];
   const whom: string[] = [];
   const longest = all.reduce((best, line) => ((line.ms ?? 0) > (best.ms ?? 0) ? line : best));
-  const shown = [longest];
-  const show = (line: typeof first): void => {
-    if (shown.length < LINES_SHOWN && !shown.includes(line)) shown.push(line);
+  const cited = [longest];
+  const cite = (line: typeof first): void => {
+    if (cited.length < MAX_CITED_LINES && !cited.includes(line)) cited.push(line);
   };
   for (const line of all) {
     if (line.peer !== undefined && !whom.includes(line.peer)) whom.push(line.peer);
     if (who.includes(line.by)) continue;
     who.push(line.by);
-    show(line);
+    cite(line);
   }
-  if (who.length === 1) all.slice(0, LINES_SHOWN).forEach(show);
-  if (shown.length > 1) shown.sort((a, b) => all.indexOf(a) - all.indexOf(b));
-  const lines = shown.map(({ file, line, at }) => ({ file, line, at }));
+  if (who.length === 1) all.slice(0, MAX_CITED_LINES).forEach(cite);
+  if (cited.length > 1) cited.sort((a, b) => all.indexOf(a) - all.indexOf(b));
+  const lines = cited.map(({ file, line, at }) => ({ file, line, at }));
   // Copy the lists, because an array that was grown by `push` keeps spare capacity.
   return [
     {
       kind,
       who: [...who],
       whom: [...whom],
-      at: beginOf(first),
+      at: activityStartTime(first),
       ms: longest.ms ?? null,
       term: first.term ?? null,
       lines,
       count: all.length,
-      ...instead,
+      ...overrides,
     },
   ];
 }

@@ -1,16 +1,16 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { readSamples, readTexts } from '../read.testkit.ts';
-import type { ForeignTrace } from '../foreignTrace.ts';
-import { changesByCause, mainReport } from './leaderReport.ts';
+import { importSamples, importTexts } from '../read.testkit.ts';
+import type { ImportedTrace } from '../foreignTrace.ts';
+import { groupChangesByCause, mostSevereReport } from './leaderReport.ts';
 
 const filesOf = (name: string): string[] =>
   readdirSync(new URL(`../samples/incidents/${name}`, import.meta.url))
     .toSorted()
     .map((file) => `incidents/${name}/${file}`);
-const changesOf = ({ why }: ForeignTrace) => why.flatMap(({ changes }) => changes);
+const changesOf = ({ why }: ImportedTrace) => why.flatMap(({ changes }) => changes);
 /** `disk`, or `disk?` where it isn't certain. */
-const causesOf = (trace: ForeignTrace): string =>
+const causesOf = (trace: ImportedTrace): string =>
   changesOf(trace)
     .map(({ cause, certain }) => (certain ? cause : `${cause}?`))
     .join(' ');
@@ -30,7 +30,7 @@ describe('incidents', () => {
     ],
     ['consul-removed-server', { from: 'consul-node2-1', to: null, who: ['consul-node0-1'], cause: 'disturbed', certain: true }, [2, 3, 7]],
   ])('%s', (name, change, lines) => {
-    const changes = changesOf(readSamples(...filesOf(name)));
+    const changes = changesOf(importSamples(...filesOf(name)));
     expect(changes).toMatchObject([change]);
     expect(changes[0]?.went.flatMap((statement) => statement.lines.map(({ line }) => line))).toEqual(expect.arrayContaining(lines));
   });
@@ -70,7 +70,7 @@ const stands = (...terms: readonly number[]): string[] =>
 
 describe('what it wasn’t', () => {
   const isRuledOut = (kind: string, ...logs: readonly (readonly string[])[]): boolean => {
-    const [change] = changesOf(readTexts(...logs.map((lines) => etcd(...lines))));
+    const [change] = changesOf(importTexts(...logs.map((lines) => etcd(...lines))));
     return change?.wasnt.some((each) => each.kind === kind) ?? expect.unreachable();
   };
   const FOLLOWS = '130 raft: A became follower at term 5';
@@ -102,7 +102,7 @@ describe('what it wasn’t', () => {
 });
 
 describe('what the lines don’t cover', () => {
-  const changeOf = (...logs: readonly (readonly string[])[]) => changesOf(readTexts(...logs.map((lines) => etcd(...lines)))).at(-1);
+  const changeOf = (...logs: readonly (readonly string[])[]) => changesOf(importTexts(...logs.map((lines) => etcd(...lines)))).at(-1);
   const kindsOf = (...logs: readonly (readonly string[])[]): string[] => {
     const { went = [], wasnt = [] } = changeOf(...logs) ?? {};
     return [...went, ...wasnt].map(({ kind }) => kind);
@@ -261,34 +261,34 @@ describe('kinds of loss', () => {
       ],
     ],
   ])('%s: %s', (_, expected, ...logs) => {
-    expect(causesOf(readTexts(...logs.map((lines) => etcd(...lines))))).toBe(expected);
+    expect(causesOf(importTexts(...logs.map((lines) => etcd(...lines))))).toBe(expected);
   });
 
   it('counts a stuck leader’s gap from its last heartbeat', () => {
-    expect(changesOf(readTexts(etcd(...WAKES, LATE), etcd(...WINS)))[0]?.withoutLeaderMs).toEqual([1110, 1210]);
-    expect(changesOf(readTexts(etcd(...WAKES, LATE)))[0]?.withoutLeaderMs).toEqual([0, 4200]);
+    expect(changesOf(importTexts(etcd(...WAKES, LATE), etcd(...WINS)))[0]?.withoutLeaderMs).toEqual([1110, 1210]);
+    expect(changesOf(importTexts(etcd(...WAKES, LATE)))[0]?.withoutLeaderMs).toEqual([0, 4200]);
   });
 
   it('leaves room for a leader that a cut-off member never heard of', () => {
     const back = ['160 raft: A became candidate at term 40', '160.01 raft: A became leader at term 40'];
     const alone = etcd(...STEPS_DOWN, fails(104, 'B', 'i/o timeout'), fails(104, 'C', 'i/o timeout'), ...back);
-    expect(changesOf(readTexts(alone))).toMatchObject([{ to: 'n1', withoutLeaderMs: [0, 61_010] }]);
+    expect(changesOf(importTexts(alone))).toMatchObject([{ to: 'n1', withoutLeaderMs: [0, 61_010] }]);
   });
 
   it('counts a file that is given twice once', () => {
     const text = etcd(...STEPS_DOWN, SYNC);
-    expect(readTexts(text, text).why).toMatchObject([{ members: [{ hasLog: true }], changes: [{ cause: 'disk' }] }]);
+    expect(importTexts(text, text).why).toMatchObject([{ members: [{ hasLog: true }], changes: [{ cause: 'disk' }] }]);
   });
 
   it('says how close it was, also from a log without roles', () => {
-    const [report] = readTexts(etcd(LATE.replace('4s', '450ms'), '104 etcdserver: leaderelection lost')).why;
+    const [report] = importTexts(etcd(LATE.replace('4s', '450ms'), '104 etcdserver: leaderelection lost')).why;
     expect(report).toMatchObject({ changes: [], closeCalls: [{ ms: 650 }], firstLeader: null });
     expect(report?.remarks[0]?.kind).toBe('notRaft');
   });
 
   it('puts a loss before wanted changes', () => {
-    const changes = changesOf(readSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log'));
-    expect(changesByCause(changes.toReversed()).map(([first]) => first?.cause)).toEqual(['ended', 'moved', 'stopped']);
+    const changes = changesOf(importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log'));
+    expect(groupChangesByCause(changes.toReversed()).map(([first]) => first?.cause)).toEqual(['ended', 'moved', 'stopped']);
   });
 
   it('answers for each region of TiKV', () => {
@@ -298,7 +298,7 @@ describe('kinds of loss', () => {
         (time, text) =>
           `[${time.replaceAll('-', '/').replace('T', ' ').replace('Z', ' +00:00')}] [INFO] [raft.rs:1] ${text} [raft_id=${id}1] [region_id=${id}]`,
       );
-    const trace = readTexts(
+    const trace = importTexts(
       region(
         7,
         '1 ["[term 6] starts to transfer leadership to 72"]',
@@ -316,6 +316,6 @@ describe('kinds of loss', () => {
       { cause: 'moved', to: '72' },
       { cause: 'unknown', to: '82' },
     ]);
-    expect(mainReport(trace.why)?.cluster).toBe(1);
+    expect(mostSevereReport(trace.why)?.cluster).toBe(1);
   });
 });

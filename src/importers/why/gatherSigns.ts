@@ -1,51 +1,51 @@
 // Builds each cluster's `EvidenceIndex` from two sources: the trace's Raft events, and the other relevant lines that each file's
 // `EvidenceCollector` kept. It also gives each member a single name, whether lines refer to it by id, address or host.
 
-import type { ForeignEvent, ForeignTrace } from '../foreignTrace.ts';
-import { Chronicle, type MemberSign, type WrittenLines } from './chronicle.ts';
-import type { LoggedProgram, ReportedMember } from './leaderReport.ts';
-import type { LineSign, SignKind } from './signs.ts';
-import type { Witness, WriterLog } from './witness.ts';
+import type { ImportedEvent, ImportedTrace } from '../foreignTrace.ts';
+import { EvidenceIndex, type MemberEvidence, type TimestampedLines } from './chronicle.ts';
+import type { ServerProduct, ReportedMember } from './leaderReport.ts';
+import type { LogEvidence, EvidenceKind } from './signs.ts';
+import type { EvidenceCollector, WriterLog } from './witness.ts';
 
 /** An imported trace before its leader changes have been explained. */
-export type ReadTrace = Omit<ForeignTrace, 'why'>;
+export type TraceWithoutReports = Omit<ImportedTrace, 'why'>;
 
 /** The evidence from one file: its collector and its Raft events, including those that duplicate events of another file. */
-export interface WitnessedFile {
-  readonly witness: Witness;
-  readonly events: readonly ForeignEvent[];
+export interface FileEvidence {
+  readonly collector: EvidenceCollector;
+  readonly events: readonly ImportedEvent[];
 }
 
-interface ClusterSigns {
+interface ClusterEvidence {
   readonly roster: Roster;
   /** The evidence so far. Each `peer` is still named as in its line. */
-  readonly signs: { -readonly [K in keyof MemberSign]: MemberSign[K] }[];
-  readonly written: Map<string, WrittenLines[]>;
+  readonly items: { -readonly [K in keyof MemberEvidence]: MemberEvidence[K] }[];
+  readonly linesByMember: Map<string, TimestampedLines[]>;
   /** The members that lines merely mention. */
   readonly mentioned: Set<string>;
   /** The members whose logs have routine lines, and so don't look filtered. */
   readonly unfiltered: Set<string>;
-  program: LoggedProgram;
+  program: ServerProduct;
 }
 
 /** The cluster member that wrote some lines. */
-interface SignAuthor {
-  readonly cluster: ClusterSigns;
+interface EvidenceAuthor {
+  readonly cluster: ClusterEvidence;
   readonly name: string;
 }
 
 /** If a process hosts more Raft groups than this, only its starts, signals and crashes are copied to each group. */
-const GROUPS_MAX = 16;
-const OF_PROCESS: ReadonlySet<SignKind> = new Set(['start', 'signal', 'crash']);
+const MAX_GROUPS = 16;
+const PROCESS_WIDE_KINDS: ReadonlySet<EvidenceKind> = new Set(['start', 'signal', 'crash']);
 
 /** Returns one `EvidenceIndex` for each cluster of the trace, in the order of the clusters. */
-export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[]): Chronicle[] {
+export function buildEvidenceIndexes(trace: TraceWithoutReports, records: readonly FileEvidence[]): EvidenceIndex[] {
   const { files, lanes, events } = trace;
-  const addresses = new Map(records.flatMap(({ witness }) => [...witness.addresses]));
-  const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, (): ClusterSigns => ({
+  const addresses = new Map(records.flatMap(({ collector }) => [...collector.addresses]));
+  const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, (): ClusterEvidence => ({
     roster: new Roster(addresses),
-    signs: [],
-    written: new Map(),
+    items: [],
+    linesByMember: new Map(),
     mentioned: new Set(),
     unfiltered: new Set(),
     program: 'other',
@@ -61,31 +61,40 @@ export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[])
     // A name like `etcd-2.log` identifies a member, but `etcd.log` doesn't.
     if (/^\D.{0,30}$/.test(name) && /\d/.test(name) && own.every((event) => event.lane === lane)) called.set(lane, name);
   }
-  const authors = lanes.map(({ cluster: at, node, label }, lane): SignAuthor => {
-    const cluster = clusters[at] as ClusterSigns;
-    return { cluster, name: cluster.roster.writer(node, label, called.get(lane)) };
+  const authors = lanes.map(({ cluster: at, node, label }, lane): EvidenceAuthor => {
+    const cluster = clusters[at] as ClusterEvidence;
+    return { cluster, name: cluster.roster.addWriter(node, label, called.get(lane)) };
   });
   const isTimed = new Set(files.flatMap(({ clock }) => clock ?? [])).size <= 1 && events.every(({ time }) => time !== null);
   for (const [log, own] of eventsOf) {
     const ofLog = [...new Set(own.map(({ lane }) => lane))].flatMap((lane) => authors[lane] ?? []);
     const all = ofLog.length > 0 ? ofLog : authorWithoutEvents(log, trace, clusters);
-    if (isTimed) takeLog(log, countedOf.get(log) ?? [], all, authors, trace);
+    if (isTimed) addWriterLog(log, countedOf.get(log) ?? [], all, authors, trace);
   }
-  const witnessed = new Set(isTimed ? Array.from(eventsOf.keys(), ({ file }) => file) : []);
+  const serverLogFiles = new Set(isTimed ? Array.from(eventsOf.keys(), ({ file }) => file) : []);
   events.forEach((event, i) => {
     const author = authors[event.lane];
-    if (witnessed.has(event.file) || author === undefined) return;
+    if (serverLogFiles.has(event.file) || author === undefined) return;
     author.cluster.unfiltered.add(author.name);
     const [at, resolution] = isTimed ? [event.time ?? 0, files[event.file]?.resolution ?? 0] : [i, 0];
-    for (const sign of signsOfEvent(event, trace)) keep(author, sign, event.file, event.line, at, resolution > 1 ? resolution : 0);
+    for (const item of evidenceOfEvent(event, trace))
+      addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
   });
   const isHashicorp = files.some(({ format }) => format === 'hashicorp');
   const listed = listedVoters(trace);
   const isUtc = [...eventsOf.keys()].some(({ hasZone }) => hasZone);
-  return clusters.map(({ roster, signs, mentioned, ...parts }, i) => {
-    for (const id of mentioned) roster.peer(id);
-    const named = eachOnce(withMembers(signs, roster).sort((a, b) => a.at - b.at));
-    return new Chronicle({ ...parts, isHashicorp, isTimed, isUtc, listedVoters: listed[i] ?? 0, members: roster.members, signs: named });
+  return clusters.map(({ roster, items, mentioned, ...parts }, i) => {
+    for (const id of mentioned) roster.resolveOrAdd(id);
+    const named = removeDuplicates(resolvePeers(items, roster).sort((a, b) => a.at - b.at));
+    return new EvidenceIndex({
+      ...parts,
+      isHashicorp,
+      isTimed,
+      isUtc,
+      listedVoters: listed[i] ?? 0,
+      members: roster.members,
+      items: named,
+    });
   });
 }
 
@@ -93,7 +102,7 @@ export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[])
  * Returns, for each cluster, the number of voters in its last logged configuration. Without a configuration, a candidate that
  * asks the same peer twice in a row shows that there are two, because a candidate asks every voter.
  */
-function listedVoters({ events, lanes, messages }: ReadTrace): number[] {
+function listedVoters({ events, lanes, messages }: TraceWithoutReports): number[] {
   const counts: number[] = [];
   const lastAsked = new Map<number, string>();
   for (const { lane, says, sends } of events) {
@@ -109,13 +118,13 @@ function listedVoters({ events, lanes, messages }: ReadTrace): number[] {
   return counts;
 }
 
-function eventsByLog(records: readonly WitnessedFile[], lists: readonly (readonly ForeignEvent[])[]): Map<WriterLog, ForeignEvent[]> {
-  const byLog = new Map<WriterLog, ForeignEvent[]>();
-  const listAt = new Map<number, (line: number) => ForeignEvent[] | undefined>();
-  for (const { logs } of records.map(({ witness }) => witness)) {
-    const byLine = new Map<number, ForeignEvent[]>();
+function eventsByLog(records: readonly FileEvidence[], lists: readonly (readonly ImportedEvent[])[]): Map<WriterLog, ImportedEvent[]> {
+  const byLog = new Map<WriterLog, ImportedEvent[]>();
+  const listAt = new Map<number, (line: number) => ImportedEvent[] | undefined>();
+  for (const { logs } of records.map(({ collector }) => collector)) {
+    const byLine = new Map<number, ImportedEvent[]>();
     for (const log of logs.values()) {
-      const list: ForeignEvent[] = [];
+      const list: ImportedEvent[] = [];
       byLog.set(log, list);
       if (logs.size > 1) for (const line of log.lines) byLine.set(line, list);
       listAt.set(log.file, logs.size > 1 ? (line) => byLine.get(line) : () => list);
@@ -125,18 +134,18 @@ function eventsByLog(records: readonly WitnessedFile[], lists: readonly (readonl
   return byLog;
 }
 
-function nameOf({ writer, file }: WriterLog, { files }: ReadTrace): string {
+function nameOf({ writer, file }: WriterLog, { files }: TraceWithoutReports): string {
   return writer ?? (files[file]?.name ?? '').replace(/^.*[\\/]/, '').replace(/\.(?:log|txt|json|out)\b.*$/, '');
 }
 
 /** Finds the author of a log that has no Raft events. A log at level warn has none, but can still have plenty of evidence. */
-function authorWithoutEvents(log: WriterLog, trace: ReadTrace, clusters: readonly ClusterSigns[]): SignAuthor[] {
+function authorWithoutEvents(log: WriterLog, trace: TraceWithoutReports, clusters: readonly ClusterEvidence[]): EvidenceAuthor[] {
   const name = nameOf(log, trace);
   const id = log.self ?? name;
-  const cluster = clusters.length === 1 ? clusters[0] : clusters.find(({ roster }) => roster.known(id) !== undefined);
-  return cluster === undefined || log.signs.every((sign) => sign === undefined)
+  const cluster = clusters.length === 1 ? clusters[0] : clusters.find(({ roster }) => roster.resolve(id) !== undefined);
+  return cluster === undefined || log.evidence.every((item) => item === undefined)
     ? []
-    : [{ cluster, name: cluster.roster.writer(id, name, name) }];
+    : [{ cluster, name: cluster.roster.addWriter(id, name, name) }];
 }
 
 /**
@@ -144,23 +153,23 @@ function authorWithoutEvents(log: WriterLog, trace: ReadTrace, clusters: readonl
  * @param all the members that wrote this log
  * @param authors the member of each lane
  */
-function takeLog(
+function addWriterLog(
   log: WriterLog,
-  events: readonly ForeignEvent[],
-  all: readonly SignAuthor[],
-  authors: readonly SignAuthor[],
-  trace: ReadTrace,
+  events: readonly ImportedEvent[],
+  all: readonly EvidenceAuthor[],
+  authors: readonly EvidenceAuthor[],
+  trace: TraceWithoutReports,
 ): void {
   const { file, lines, times, slacks } = log;
   narrowSeconds(log);
   // If several members' logs were pasted one after another, each line belongs to the member that the last Raft line named.
   const isMixed = new Set(all.map(({ cluster }) => cluster)).size < all.length;
-  const written = writtenLines(log);
+  const timestamped = timestampedLines(log);
   for (const { cluster, name } of all) {
-    if (!isMixed && log.self !== undefined) cluster.roster.calledItself(name, log.self);
+    if (!isMixed && log.self !== undefined) cluster.roster.addOwnId(name, log.self);
     if (log.filters.length === 0) cluster.unfiltered.add(name);
     cluster.program = log.program ?? cluster.program;
-    if (!isMixed) cluster.written.set(name, [...(cluster.written.get(name) ?? []), written]);
+    if (!isMixed) cluster.linesByMember.set(name, [...(cluster.linesByMember.get(name) ?? []), timestamped]);
   }
   const step = (lines[0] ?? 0) <= (lines.at(-1) ?? 0) ? 1 : -1;
   const ordered = events.toSorted((a, b) => step * (a.line - b.line));
@@ -168,33 +177,34 @@ function takeLog(
   lines.forEach((line, i) => {
     const from = next;
     while (next < ordered.length && step * ((ordered[next]?.line ?? 0) - line) <= 0) next += 1;
-    const sign = log.signs[i];
-    if (sign === undefined && from === next) return;
-    const at = timeAt(log, i, sign?.kind === 'start') ?? ordered[from]?.time ?? times[i] ?? NaN;
+    const item = log.evidence[i];
+    if (item === undefined && from === next) return;
+    const at = timeAt(log, i, item?.kind === 'start') ?? ordered[from]?.time ?? times[i] ?? NaN;
     const author = authors[ordered[Math.max(0, next - 1)]?.lane ?? -1];
     if (Number.isNaN(at)) return;
-    if (sign !== undefined) {
+    if (item !== undefined) {
       const isOwn = author !== undefined && (from < next || isMixed);
-      const owners = isOwn ? [author] : all.length <= GROUPS_MAX || OF_PROCESS.has(sign.kind) ? all : [];
-      for (const owner of owners) keep(owner, sign, file, line, at, slacks[i] || 0);
+      const owners = isOwn ? [author] : all.length <= MAX_GROUPS || PROCESS_WIDE_KINDS.has(item.kind) ? all : [];
+      for (const owner of owners) addEvidence(owner, item, file, line, at, slacks[i] || 0);
     }
     for (let place = from; place < next; place += 1) {
-      const event = ordered[place] as ForeignEvent;
-      for (const each of signsOfEvent(event, trace)) keep(authors[event.lane] as SignAuthor, each, file, line, at, slacks[i] || 0);
+      const event = ordered[place] as ImportedEvent;
+      for (const each of evidenceOfEvent(event, trace))
+        addEvidence(authors[event.lane] as EvidenceAuthor, each, file, line, at, slacks[i] || 0);
     }
   });
 }
 
-function keep(
-  { cluster, name }: SignAuthor,
-  { kind, peer, term, ms, error, detail }: LineSign,
+function addEvidence(
+  { cluster, name }: EvidenceAuthor,
+  { kind, peer, term, ms, error, detail }: LogEvidence,
   file: number,
   line: number,
   at: number,
   slack: number,
 ): void {
   if (kind === 'naming') cluster.mentioned.add(peer ?? name);
-  else cluster.signs.push({ kind, peer, term, ms, error, detail, file, line, at, latest: at + slack, by: name });
+  else cluster.items.push({ kind, peer, term, ms, error, detail, file, line, at, latest: at + slack, by: name });
 }
 
 /**
@@ -225,7 +235,7 @@ function narrowSeconds({ times, slacks }: WriterLog): void {
   }
 }
 
-function writtenLines(log: WriterLog): WrittenLines {
+function timestampedLines(log: WriterLog): TimestampedLines {
   const { file, lines, times, slacks } = log;
   if (times.every((time, i) => time >= (times[i - 1] ?? time) && !Number.isNaN(slacks[i]))) return log;
   const order: number[] = [];
@@ -236,50 +246,50 @@ function writtenLines(log: WriterLog): WrittenLines {
 }
 
 /** Creates evidence with the same object shape as that from an `EvidenceCollector`. */
-function eventSign(kind: SignKind, peer?: string, term?: number): LineSign {
+function makeEvidence(kind: EvidenceKind, peer?: string, term?: number): LogEvidence {
   return { kind, peer, term, ms: undefined, error: undefined, detail: undefined };
 }
 
-function signsOfEvent({ kind, says, sends, receives }: ForeignEvent, { messages }: ReadTrace): LineSign[] {
-  const signs: LineSign[] = [];
+function evidenceOfEvent({ kind, says, sends, receives }: ImportedEvent, { messages }: TraceWithoutReports): LogEvidence[] {
+  const items: LogEvidence[] = [];
   const term = says.term ?? undefined;
-  if (kind === 'start') signs.push({ ...eventSign('start'), detail: says.log?.last === 0 || term === 0 ? 'empty' : undefined });
-  else if (says.role === 'leader') signs.push(eventSign('won', undefined, term));
-  else if (says.role === 'follower' || kind === 'stop') signs.push(eventSign('follower', undefined, term));
-  else if (says.role === 'candidate') signs.push(eventSign('stands', undefined, term));
-  else if (says.role === 'preCandidate') signs.push({ ...eventSign('stands'), detail: 'preVote' });
-  if (kind === 'timeout') signs.push(eventSign('timerFired'));
-  if (typeof says.leader === 'string') signs.push(eventSign('follows', says.leader, term));
-  if (typeof says.vote === 'string') signs.push(eventSign('votes', says.vote, term));
-  const letter = sends[0] ?? receives;
-  const message = letter === null ? undefined : messages[letter];
-  if (message?.granted === false && message.type.endsWith('VoteReply')) signs.push(eventSign('refuses', message.from));
-  if (message !== undefined && receives !== null) signs.push(eventSign('heard', messages[receives]?.from, term));
-  else if (message !== undefined) signs.push(eventSign('naming', message.to));
-  for (const peer of says.voters ?? []) signs.push(eventSign('naming', peer));
-  return signs;
+  if (kind === 'start') items.push({ ...makeEvidence('start'), detail: says.log?.last === 0 || term === 0 ? 'empty' : undefined });
+  else if (says.role === 'leader') items.push(makeEvidence('won', undefined, term));
+  else if (says.role === 'follower' || kind === 'stop') items.push(makeEvidence('follower', undefined, term));
+  else if (says.role === 'candidate') items.push(makeEvidence('stands', undefined, term));
+  else if (says.role === 'preCandidate') items.push({ ...makeEvidence('stands'), detail: 'preVote' });
+  if (kind === 'timeout') items.push(makeEvidence('timerFired'));
+  if (typeof says.leader === 'string') items.push(makeEvidence('follows', says.leader, term));
+  if (typeof says.vote === 'string') items.push(makeEvidence('votes', says.vote, term));
+  const messageIndex = sends[0] ?? receives;
+  const message = messageIndex === null ? undefined : messages[messageIndex];
+  if (message?.granted === false && message.type.endsWith('VoteReply')) items.push(makeEvidence('refuses', message.from));
+  if (message !== undefined && receives !== null) items.push(makeEvidence('heard', messages[receives]?.from, term));
+  else if (message !== undefined) items.push(makeEvidence('naming', message.to));
+  for (const peer of says.voters ?? []) items.push(makeEvidence('naming', peer));
+  return items;
 }
 
 /** Removes evidence that is duplicated because the same lines appear in two files. */
-function eachOnce(signs: readonly MemberSign[]): MemberSign[] {
-  const firstOf = new Map<string, MemberSign>();
-  return signs.filter((sign) => {
-    const first = firstOf.get(sign.by);
-    if (first?.at === sign.at) return first.file === sign.file || sign.term !== undefined || sign.latest > sign.at;
-    firstOf.set(sign.by, sign);
+function removeDuplicates(items: readonly MemberEvidence[]): MemberEvidence[] {
+  const firstOf = new Map<string, MemberEvidence>();
+  return items.filter((item) => {
+    const first = firstOf.get(item.by);
+    if (first?.at === item.at) return first.file === item.file || item.term !== undefined || item.latest > item.at;
+    firstOf.set(item.by, item);
     return true;
   });
 }
 
 /** Resolves each `peer` to a member's name. Gossip and TLS lines can also name clients, so they don't add members. */
-function withMembers(signs: ClusterSigns['signs'], roster: Roster): MemberSign[] {
-  const isHearsay = ({ kind, detail }: LineSign): boolean => kind === 'announced' || detail === 'anyPeer';
-  for (const sign of signs) if (sign.peer !== undefined && !isHearsay(sign)) sign.peer = roster.peer(sign.peer);
-  for (const sign of signs) {
-    if (sign.peer === undefined || !isHearsay(sign)) continue;
-    sign.peer = roster.known(sign.peer) ?? (sign.kind === 'announced' ? sign.peer : undefined);
+function resolvePeers(items: ClusterEvidence['items'], roster: Roster): MemberEvidence[] {
+  const mayNameClient = ({ kind, detail }: LogEvidence): boolean => kind === 'announced' || detail === 'anyPeer';
+  for (const item of items) if (item.peer !== undefined && !mayNameClient(item)) item.peer = roster.resolveOrAdd(item.peer);
+  for (const item of items) {
+    if (item.peer === undefined || !mayNameClient(item)) continue;
+    item.peer = roster.resolve(item.peer) ?? (item.kind === 'announced' ? item.peer : undefined);
   }
-  return signs.filter(({ kind, peer, error }) => kind !== 'link' || peer !== undefined || error === 'certificate');
+  return items.filter(({ kind, peer, error }) => kind !== 'link' || peer !== undefined || error === 'certificate');
 }
 
 /** A member in the `Roster`, with all the ids, addresses and hosts by which lines refer to it. */
@@ -307,39 +317,39 @@ class Roster {
    * Registers a member whose own log is present, and returns its name.
    * @param called the name of its writer or its file
    */
-  writer(id: string, label: string, called: string | undefined): string {
+  addWriter(id: string, label: string, called: string | undefined): string {
     const member = this.#byId.get(id) ?? this.#add(id, label, IS_ID.test(label) ? (called ?? this.#nameOf(id)) : label);
     member.hasLog = true;
     return member.name;
   }
 
   /** Records that the member `name` uses `id` for itself. */
-  calledItself(name: string, id: string): void {
+  addOwnId(name: string, id: string): void {
     const member = this.#byId.get(name);
     const address = this.#addresses.get(id) ?? '';
-    if (member !== undefined) for (const each of address.includes(':') ? [id, address] : [id]) this.#call(member, each);
+    if (member !== undefined) for (const each of address.includes(':') ? [id, address] : [id]) this.#addAlias(member, each);
   }
 
   /** Returns the name of the member that a Raft line refers to as `id`, adding the member if it is new. */
-  peer(id: string): string {
+  resolveOrAdd(id: string): string {
     const known = this.#byId.get(id);
     if (known !== undefined) return known.name;
     // Several members may share a host, so only an address with a port identifies one.
     const address = this.#addresses.get(id) ?? '';
     const main = address.includes(':') ? address : id;
-    const member = this.#at(main) ?? this.#add(main, main, this.#nameOf(main));
-    this.#call(member, id);
+    const member = this.#findByAddress(main) ?? this.#add(main, main, this.#nameOf(main));
+    this.#addAlias(member, id);
     return member.name;
   }
 
   /** Returns the name of the known member that `id` refers to. Returns undefined if it fits no member, or several. */
-  known(id: string): string | undefined {
-    const member = this.#byId.get(id) ?? this.#at(this.#addresses.get(id) ?? id);
-    if (member !== undefined) this.#call(member, id);
+  resolve(id: string): string | undefined {
+    const member = this.#byId.get(id) ?? this.#findByAddress(this.#addresses.get(id) ?? id);
+    if (member !== undefined) this.#addAlias(member, id);
     return member?.name;
   }
 
-  #at(address: string): ListedMember | undefined {
+  #findByAddress(address: string): ListedMember | undefined {
     const known = this.#byId.get(address) ?? this.#byId.get(/^[a-z][\w-]*(?=[.:])/i.exec(address)?.[0] ?? '');
     if (known !== undefined || !/[.:]/.test(address)) return known;
     const isThere = (id: string): boolean => [id, this.#addresses.get(id) ?? ''].some((own) => own === address || hostOf(own) === address);
@@ -355,15 +365,15 @@ class Roster {
     return (stems.length === 1 ? stems[0] : undefined) ?? /^[a-z][\w-]*(?=\.)/i.exec(id)?.[0] ?? id;
   }
 
-  #add(id: string, label: string, wished: string): ListedMember {
-    const member = { name: this.#taken.has(wished) ? id : wished, label, ids: [], hasLog: false };
+  #add(id: string, label: string, preferredName: string): ListedMember {
+    const member = { name: this.#taken.has(preferredName) ? id : preferredName, label, ids: [], hasLog: false };
     this.members.push(member);
     this.#taken.add(member.name);
-    for (const each of [id, label, member.name]) this.#call(member, each);
+    for (const each of [id, label, member.name]) this.#addAlias(member, each);
     return member;
   }
 
-  #call(member: ListedMember, id: string): void {
+  #addAlias(member: ListedMember, id: string): void {
     if (this.#byId.has(id)) return;
     this.#byId.set(id, member);
     member.ids.push(id);

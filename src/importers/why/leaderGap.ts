@@ -7,47 +7,47 @@
  * at 10.0 s, the leader may have fallen silent as early as 8.0 s. If it wins at 10.1 s, the upper bound is 2.1 s. Missing logs
  * and skipped terms reduce the lower bound, because an unseen leader may have led in between.
  */
-import type { LogMs } from '../stamps.ts';
-import { type Chronicle, type MemberSign, writersOf } from './chronicle.ts';
-import { downAt, type DownMember } from './downMembers.ts';
+import type { LogTimeMs } from '../stamps.ts';
+import { type EvidenceIndex, type MemberEvidence, distinctAuthors } from './chronicle.ts';
+import { detectDownMember, type DownMember } from './downMembers.ts';
 import type { LeaderChange, LogStatement, LossDiagnosis } from './leaderReport.ts';
-import { blockingCount, logCoverage } from './logCoverage.ts';
-import { isElected, type LeaderLoss, leaderlessSigns, type LoggedTenure } from './losses.ts';
-import { isNoticedAfterSkip, isNoticedPromptly, lastShownLeading } from './lossEvidence.ts';
-import { type LossInquiry, membersAt } from './plainCauses.ts';
+import { membersToBlockMajority, logCoverageOf } from './logCoverage.ts';
+import { isElectionLogged, type LeaderLoss, findLeaderlessEvidence, type LeaderTenure } from './losses.ts';
+import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime } from './lossEvidence.ts';
+import { type LossContext, membersAtLoss } from './plainCauses.ts';
 
 /** The fields of a `LeaderChange` that describe the time without a leader. */
 export type LeaderGap = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'leaderlessUntil' | 'leaderless'>;
 
 /** Returns whether no line shows the leader change itself, and another member merely turns out to be leading. */
-export const isUnseen = ({ next, noticed }: LeaderLoss): boolean => next?.proof === noticed && !isElected(next);
+export const isChangeUnlogged = ({ next, noticed }: LeaderLoss): boolean => next?.proof === noticed && !isElectionLogged(next);
 
 /** Works out when the leader was lost, and the shortest and longest possible time without a leader. */
-export function gapOf(inquiry: LossInquiry, diagnosis: LossDiagnosis): LeaderGap {
-  const { chronicle, old, next, noticed, until, missed, skipped } = inquiry;
-  const dated = isUnseen(inquiry) ? undefined : lostBetween(inquiry, diagnosis);
-  const [earliest, latest] = dated ?? [lastShownLeading(inquiry, longestWait(inquiry)), latestLoss(inquiry, diagnosis)];
-  const blocked = next === undefined || mayHideLeader(inquiry) ? blockedUntil(inquiry) : Infinity;
+export function estimateLeaderGap(context: LossContext, diagnosis: LossDiagnosis): LeaderGap {
+  const { evidence, old, next, noticed, until, missed, skipped } = context;
+  const dated = isChangeUnlogged(context) ? undefined : lossTimeRange(context, diagnosis);
+  const [earliest, latest] = dated ?? [lastKnownLeadingTime(context, maxNoticeDelay(context)), latestLoss(context, diagnosis)];
+  const blocked = next === undefined || mayHideLeader(context) ? blockedUntil(context) : Infinity;
   // A single member that keeps timing out may be the only one without a leader.
   const isAlone =
     next !== undefined &&
     old?.end === undefined &&
     !diagnosis.certain &&
     missed.length === 1 &&
-    chronicle.find('timerFired', noticed.at - 10, until).length > 2;
+    evidence.find('timerFired', noticed.at - 10, until).length > 2;
   // Any term that the logs skip may have had a leader.
   const coveredUntil = skipped[0]?.before.at ?? Infinity;
-  const least = isAlone ? 0 : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(inquiry)) - latest);
+  const minMs = isAlone ? 0 : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(context)) - latest);
   // Without a next leader, the range has no real upper bound anyway, and only counts up to the end of the logs.
-  const since = next === undefined && earliest === -Infinity ? noticed.at - longestWait(inquiry) : earliest;
-  const exact = (ms: number): number => Math.round(ms * 10) / 10;
-  const isKnown = chronicle.parts.isTimed && since > -Infinity && !(old === undefined && noticed === next?.proof);
+  const since = next === undefined && earliest === -Infinity ? noticed.at - maxNoticeDelay(context) : earliest;
+  const round = (ms: number): number => Math.round(ms * 10) / 10;
+  const isKnown = evidence.parts.isTimed && since > -Infinity && !(old === undefined && noticed === next?.proof);
   return {
     at: earliest === latest ? latest : diagnosis.cause === 'disturbed' && dated !== undefined ? earliest : noticed.at,
-    withoutLeaderMs: isKnown ? [exact(least), exact(Math.max(least, until - since))] : null,
+    withoutLeaderMs: isKnown ? [round(minMs), round(Math.max(minMs, until - since))] : null,
     isDated: dated !== undefined,
     leaderlessUntil: next === undefined && blocked >= noticed.at ? blocked : null,
-    leaderless: longestLeaderless(inquiry),
+    leaderless: longestLeaderless(context),
   };
 }
 
@@ -55,9 +55,9 @@ export function gapOf(inquiry: LossInquiry, diagnosis: LossDiagnosis): LeaderGap
  * Returns whether the members without a log may have elected their own leader, in a term that the logs skip, while the others
  * were partitioned from them.
  */
-function mayHideLeader({ chronicle, old, next, noticed, until, links }: LossInquiry): boolean {
-  if (!logCoverage(chronicle).lacksMajority || next?.term === (old?.term ?? NaN) + 1) return false;
-  return old === undefined || links.length > 0 || chronicle.find('timerFired', noticed.at, until).length > 1;
+function mayHideLeader({ evidence, old, next, noticed, until, links }: LossContext): boolean {
+  if (!logCoverageOf(evidence).lacksMajority || next?.term === (old?.term ?? NaN) + 1) return false;
+  return old === undefined || links.length > 0 || evidence.find('timerFired', noticed.at, until).length > 1;
 }
 
 /**
@@ -65,38 +65,38 @@ function mayHideLeader({ chronicle, old, next, noticed, until, links }: LossInqu
  * logs never show that. A member counts only up to its last line that shows it in that state, because a log may be truncated or
  * filtered, and a refused connection proves nothing about later times.
  */
-function blockedUntil(inquiry: LossInquiry): LogMs {
-  const { chronicle, noticed, until, missed, old } = inquiry;
-  const outUntil = membersAt(inquiry).map((name) => {
-    const down = downAt(chronicle, name, until);
-    if (down !== undefined && staysDown(inquiry, down)) return until;
+function blockedUntil(context: LossContext): LogTimeMs {
+  const { evidence, noticed, until, missed, old } = context;
+  const outUntil = membersAtLoss(context).map((name) => {
+    const down = detectDownMember(evidence, name, until);
+    if (down !== undefined && staysDown(context, down)) return until;
     const lines = [
-      ...leaderlessSigns(chronicle, noticed.at, until, name).slice(-1),
+      ...findLeaderlessEvidence(evidence, noticed.at, until, name).slice(-1),
       ...missed.filter(({ by }) => by === name),
       ...(old?.end?.by === name && old.end.at <= until ? [old.end] : []),
       // A single refused connection proves nothing about the time before it.
-      ...(down !== undefined && down.signs.length > 1 ? down.signs.slice(-1) : []),
+      ...(down !== undefined && down.proofs.length > 1 ? down.proofs.slice(-1) : []),
     ];
     return Math.max(...lines.map(({ at }) => at));
   });
-  return outUntil.toSorted((a, b) => (a < b ? 1 : a > b ? -1 : 0))[blockingCount(chronicle) - 1] ?? -Infinity;
+  return outUntil.toSorted((a, b) => (a < b ? 1 : a > b ? -1 : 0))[membersToBlockMajority(evidence) - 1] ?? -Infinity;
 }
 
 /**
  * Returns whether a restart of this member would be visible. That needs its own log, either unfiltered or at least with the lines
  * about leaders.
  */
-function staysDown({ chronicle, until }: LossInquiry, { name, signs }: DownMember): boolean {
-  return signs[0].by === name || chronicle.parts.unfiltered.has(name) || chronicle.lastUpTo(['won', 'follows'], until, name) !== undefined;
+function staysDown({ evidence, until }: LossContext, { name, proofs }: DownMember): boolean {
+  return proofs[0].by === name || evidence.parts.unfiltered.has(name) || evidence.lastUpTo(['won', 'follows'], until, name) !== undefined;
 }
 
 /** Returns the member that was without a leader for the longest time, according to its own lines. */
-function longestLeaderless({ chronicle, noticed, until, old }: LossInquiry): LeaderChange['leaderless'] {
-  const signs = leaderlessSigns(chronicle, noticed.at, until);
-  const spans = writersOf(signs).map((who) => {
-    const own = signs.filter(({ by }) => by === who);
+function longestLeaderless({ evidence, noticed, until, old }: LossContext): LeaderChange['leaderless'] {
+  const items = findLeaderlessEvidence(evidence, noticed.at, until);
+  const spans = distinctAuthors(items).map((who) => {
+    const own = items.filter(({ by }) => by === who);
     const since = old?.end?.by === who ? old.end.at : (own[0]?.at ?? 0);
-    return { who, ms: chronicle.parts.isTimed ? Math.max(0, (own.at(-1)?.at ?? 0) - since) : 0 };
+    return { who, ms: evidence.parts.isTimed ? Math.max(0, (own.at(-1)?.at ?? 0) - since) : 0 };
   });
   return spans.toSorted((a, b) => b.ms - a.ms)[0] ?? null;
 }
@@ -105,25 +105,26 @@ function longestLeaderless({ chronicle, noticed, until, old }: LossInquiry): Lea
  * Returns the earliest and the latest time at which the cluster can have lost its working leader. The loss happens before any
  * member notices it. Returns undefined if no line shows how long before.
  */
-function lostBetween(inquiry: LossInquiry, diagnosis: LossDiagnosis): [number, number] | undefined {
-  const { chronicle, noticed, old, leader, timeout, missed, until } = inquiry;
+function lossTimeRange(context: LossContext, diagnosis: LossDiagnosis): [number, number] | undefined {
+  const { evidence, noticed, old, leader, timeout, missed, until } = context;
   const { cause, went, who } = diagnosis;
-  const said = (...kinds: readonly LogStatement['kind'][]): LogStatement | undefined => went.find(({ kind }) => kinds.includes(kind));
+  const findStatement = (...kinds: readonly LogStatement['kind'][]): LogStatement | undefined =>
+    went.find(({ kind }) => kinds.includes(kind));
   const slack = noticed.latest - noticed.at;
   if (cause === 'disturbed' && old?.end !== undefined) return [old.end.at, old.end.latest];
-  const handOver = said('handedOver', 'handOverBegun', 'stoodUnprompted');
+  const transfer = findStatement('handedOver', 'handOverBegun', 'stoodUnprompted');
   if (noticed.kind === 'signal' && cause === 'stopped') {
     // A leader that is told to stop keeps leading while it tries to transfer leadership, and its log may end early.
-    const lastOwn = chronicle.lineBefore(noticed.by, Math.min(until, old?.end?.at ?? Infinity) + 1)?.at ?? noticed.at;
+    const lastOwn = evidence.lineBefore(noticed.by, Math.min(until, old?.end?.at ?? Infinity) + 1)?.at ?? noticed.at;
     const firstMissed = missed[0]?.at;
-    const latest = firstMissed === undefined ? lastOwn : handOver === undefined ? Math.min(lastOwn, firstMissed) : firstMissed;
+    const latest = firstMissed === undefined ? lastOwn : transfer === undefined ? Math.min(lastOwn, firstMissed) : firstMissed;
     return [noticed.at, Math.max(noticed.latest, latest)];
   }
-  if (handOver !== undefined) return [Math.min(noticed.at, handOver.lines.at(-1)?.at ?? Infinity), noticed.latest];
+  if (transfer !== undefined) return [Math.min(noticed.at, transfer.lines.at(-1)?.at ?? Infinity), noticed.latest];
   const isOfLeader = leader !== undefined && who.includes(leader);
-  const gone = isOfLeader && cause === 'ended' ? said('crashed', 'outOfMemory', 'outOfSpace', 'closed') : undefined;
+  const gone = isOfLeader && cause === 'ended' ? findStatement('crashed', 'outOfMemory', 'outOfSpace', 'closed') : undefined;
   // No election finishes this soon after a crash, so the member must have noticed the closed connection late.
-  const isSeenLate = gone?.kind === 'closed' && inquiry.next !== undefined && until - gone.at < timeout / 2;
+  const isSeenLate = gone?.kind === 'closed' && context.next !== undefined && until - gone.at < timeout / 2;
   if (gone !== undefined && !isSeenLate) return [gone.at, gone.at + (gone.at % 1000 === 0 ? slack : 0)];
   if (isOfLeader && (cause === 'stopped' || cause === 'members') && noticed.kind !== 'quorumLost') return [noticed.at, noticed.latest];
   const held = went.find(
@@ -131,49 +132,50 @@ function lostBetween(inquiry: LossInquiry, diagnosis: LossDiagnosis): [number, n
       (kind === 'lateHeartbeat' || kind === 'slowSync') && by === leader && at + (ms ?? 0) >= noticed.at - 200,
   );
   if (held !== undefined) return [held.at, Math.min(noticed.latest, held.at + 100 + slack)];
-  const lastLine = said('logStops', 'silent');
+  const lastLine = findStatement('logStops', 'silent');
   const alive = Math.max(old?.proof.kind === 'won' ? old.proof.at : -Infinity, isOfLeader ? (lastLine?.at ?? -Infinity) : -Infinity);
   // A leader that was down or frozen doesn't know for how long.
   if (noticed.kind === 'start' || (cause === 'stalled' && isOfLeader && missed.length === 0 && lastLine !== undefined))
     return lastLine && [Math.min(lastLine.at, noticed.at), noticed.latest];
-  const { isHashicorp, program } = chronicle.parts;
-  if (program === 'other' && !isHashicorp) return isNoticedAfterSkip(inquiry) ? undefined : [noticed.at, noticed.latest];
-  if (!isNoticedPromptly(inquiry)) return isOfLeader && lastLine !== undefined ? [Math.min(alive, noticed.at), noticed.latest] : undefined;
-  const earliest = Math.min(noticed.at, Math.max(alive, noticed.at - longestWait(inquiry)));
-  return [earliest, Math.max(earliest, latestLoss(inquiry, diagnosis))];
+  const { isHashicorp, program } = evidence.parts;
+  if (program === 'other' && !isHashicorp) return isNoticedAfterSkippedTerms(context) ? undefined : [noticed.at, noticed.latest];
+  if (!isLossNoticedPromptly(context))
+    return isOfLeader && lastLine !== undefined ? [Math.min(alive, noticed.at), noticed.latest] : undefined;
+  const earliest = Math.min(noticed.at, Math.max(alive, noticed.at - maxNoticeDelay(context)));
+  return [earliest, Math.max(earliest, latestLoss(context, diagnosis))];
 }
 
 /**
  * Returns the longest time that a member takes to notice a loss. A leader checks the last election timeout (half of one in
  * hashicorp/raft). A follower waits for one or two timeouts (up to three in hashicorp/raft).
  */
-function longestWait({ chronicle, noticed, timeout }: LossInquiry): number {
-  const { isHashicorp } = chronicle.parts;
+function maxNoticeDelay({ evidence, noticed, timeout }: LossContext): number {
+  const { isHashicorp } = evidence.parts;
   return timeout * (noticed.kind === 'quorumLost' ? (isHashicorp ? 0.5 : 1) : isHashicorp ? 3 : 2);
 }
 
 /** Returns the time by which the leader was certainly lost, judging only by the members' reactions. */
-function latestLoss({ chronicle, noticed, old, timeout, missed }: LossInquiry, { cause, certain }: LossDiagnosis): LogMs {
+function latestLoss({ evidence, noticed, old, timeout, missed }: LossContext, { cause, certain }: LossDiagnosis): LogTimeMs {
   // The first member to lose the leader may have been the only one that was disconnected.
-  if (noticed.kind === 'missed' && (cause === 'unknown' || (chronicle.parts.isHashicorp && !certain))) {
-    const enough = missed[blockingCount(chronicle) - 1] ?? missed.at(-1) ?? noticed;
+  if (noticed.kind === 'missed' && (cause === 'unknown' || (evidence.parts.isHashicorp && !certain))) {
+    const enough = missed[membersToBlockMajority(evidence) - 1] ?? missed.at(-1) ?? noticed;
     return Math.min(enough.latest, Math.max(old?.end?.latest ?? Infinity, noticed.latest));
   }
   const isByTimer =
-    chronicle.find('timerFired', noticed.at - 10, noticed.at, noticed.by).length > 0 &&
-    chronicle.electionTimeout.isLogged &&
+    evidence.find('timerFired', noticed.at - 10, noticed.at, noticed.by).length > 0 &&
+    evidence.electionTimeout.isLogged &&
     cause !== 'unknown';
   return noticed.latest - (isByTimer ? 0.8 * timeout : 0);
 }
 
 /** Returns the time up to which the next leader certainly didn't lead yet. */
-function notYetElectedUntil({ chronicle, next, noticed, until }: LossInquiry): number {
+function notYetElectedUntil({ evidence, next, noticed, until }: LossContext): number {
   if (next === undefined) return until;
   if (next.proof.kind === 'won') return next.proof.at;
-  return votesFor(chronicle, next, noticed.at)[0]?.at ?? -Infinity;
+  return findVotesForLeader(evidence, next, noticed.at)[0]?.at ?? -Infinity;
 }
 
 /** Returns the votes that other members gave a leader for its term, from time `from` up to the line that shows it leading. */
-export function votesFor(chronicle: Chronicle, { leader, term, proof }: LoggedTenure, from: number): MemberSign[] {
-  return chronicle.find('votes', from, proof.latest).filter((vote) => vote.peer === leader && vote.by !== leader && vote.term === term);
+export function findVotesForLeader(evidence: EvidenceIndex, { leader, term, proof }: LeaderTenure, from: number): MemberEvidence[] {
+  return evidence.find('votes', from, proof.latest).filter((vote) => vote.peer === leader && vote.by !== leader && vote.term === term);
 }

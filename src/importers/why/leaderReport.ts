@@ -2,10 +2,10 @@
  * Defines the report that answers "Why did we lose our leader?" as plain data, and ranks leader changes by severity. Members are
  * identified by `ReportedMember.name`. See docs/lost-leader.md.
  */
-import type { LineRef, LogMs } from '../stamps.ts';
+import type { LineRef, LogTimeMs } from '../stamps.ts';
 
 /** The cause of a lost leader. docs/lost-leader.md explains each value. */
-export type LossCause =
+export type LeaderLossCause =
   | 'disk'
   | 'cpu'
   | 'stalled'
@@ -82,7 +82,7 @@ export type StatementKind =
 
 /** A log line that is cited as evidence, with its time. */
 export interface EvidenceLine extends LineRef {
-  readonly at: LogMs;
+  readonly at: LogTimeMs;
 }
 
 /** One sentence of the report, as data, with the log lines that support it. */
@@ -93,7 +93,7 @@ export interface LogStatement {
   /** The other members that its lines mention. */
   readonly whom: readonly string[];
   /** The time at which the reported activity started. */
-  readonly at: LogMs;
+  readonly at: LogTimeMs;
   /** The longest duration that its lines report. */
   readonly ms: number | null;
   readonly term: number | null;
@@ -106,11 +106,11 @@ export interface LogStatement {
 
 /** The cause that a rule assigns to a lost leader, with its certainty and its evidence. */
 export interface LossDiagnosis {
-  readonly cause: LossCause;
+  readonly cause: LeaderLossCause;
   /** True if the logs rule out all other causes. */
   readonly certain: boolean;
   /** Other causes that fit the logs. */
-  readonly rivals?: readonly LossCause[] | undefined;
+  readonly rivals?: readonly LeaderLossCause[] | undefined;
   /** True if the logs don't favour `cause` over its `rivals`, so that the report names them all. */
   readonly isTie?: boolean | undefined;
   /** The members that the cause affected. */
@@ -124,7 +124,7 @@ export interface LossDiagnosis {
 /** One change of leader in imported logs, with its diagnosis and the time without a leader. */
 export interface LeaderChange extends LossDiagnosis {
   /** The time of the loss if the logs pin it down, else that of the first line that shows it. */
-  readonly at: LogMs;
+  readonly at: LogTimeMs;
   /** The previous leader. Null if no line names one. */
   readonly from: string | null;
   /** The next leader. Null if no line shows one. */
@@ -132,7 +132,7 @@ export interface LeaderChange extends LossDiagnosis {
   /** The term of the next leader. */
   readonly term: number | null;
   /** The time at which the next leader is first known to lead, or else the end of the logs. */
-  readonly until: LogMs;
+  readonly until: LogTimeMs;
   /** The range of the time without a leader. Null if the logs have no comparable times, or give no upper bound. */
   readonly withoutLeaderMs: readonly [least: number, most: number] | null;
   /** False if no line shows when the leader was lost. The upper bound is then just the time since it was last known to lead. */
@@ -152,7 +152,7 @@ export interface LeaderChange extends LossDiagnosis {
    * If `to` is null: the time until which too many members were down or leaderless for any leader to exist. Null if the logs
    * never show that.
    */
-  readonly leaderlessUntil: LogMs | null;
+  readonly leaderlessUntil: LogTimeMs | null;
   /** The member that reports the longest time without a leader, and that time. Null if no member reports any. */
   readonly leaderless: { readonly who: string; readonly ms: number } | null;
   readonly wasnt: readonly LogStatement[];
@@ -182,26 +182,26 @@ export interface LogCoverage {
 }
 
 /** The product that wrote a server log. */
-export type LoggedProgram = 'etcd' | 'consul' | 'vault' | 'nomad' | 'tikv' | 'other';
+export type ServerProduct = 'etcd' | 'consul' | 'vault' | 'nomad' | 'tikv' | 'other';
 
 /** The report on one cluster's leader changes, their causes, and other problems in its logs. */
 export interface LeaderReport {
   readonly cluster: number;
-  readonly program: LoggedProgram;
+  readonly program: ServerProduct;
   readonly members: readonly ReportedMember[];
   /** False if the logs have no comparable times. All times in the report are then just event numbers. */
   readonly isTimed: boolean;
   /** True if the timestamps name a time zone, so that the report's times are in UTC. */
   readonly isUtc: boolean;
   readonly coverage: LogCoverage;
-  readonly from: LogMs;
-  readonly until: LogMs;
+  readonly from: LogTimeMs;
+  readonly until: LogTimeMs;
   /** The shortest time that a follower waits before it starts an election. It is an estimate unless `isLogged` is true. */
   readonly electionTimeout: { readonly ms: number; readonly isLogged: boolean };
   /** The first leader. Null if no line names one, or if the logs have no lines about roles. */
   readonly firstLeader: LogStatement | null;
   /** If the logs show no end of `firstLeader`: the time of the last line in its own log. Null if that log is missing or filtered. */
-  readonly ledUntil: LogMs | null;
+  readonly ledUntil: LogTimeMs | null;
   /** True if the only leader was elected by its own vote alone, and no line mentions another member. */
   readonly isSingleServer: boolean;
   /** The terms that had two leaders. Each is a safety violation, and isn't counted as a leader change. */
@@ -224,32 +224,32 @@ export interface LeaderReport {
 }
 
 /** Returns the report to show first: that of the cluster with the most unintended time without a leader. */
-export function mainReport(reports: readonly LeaderReport[]): LeaderReport | undefined {
-  const weights = reports.map(({ changes }) => weightOfAll(changes));
+export function mostSevereReport(reports: readonly LeaderReport[]): LeaderReport | undefined {
+  const weights = reports.map(({ changes }) => totalSeverity(changes));
   return reports[weights.indexOf(weights.reduce((a, b) => Math.max(a, b), 0))];
 }
 
 /** Returns whether a change is just an election at the start of the logs, with no known previous leader and no sign of a fault. */
-export const isOpeningElection = ({ from, to, cause }: LeaderChange): boolean => from === null && to !== null && cause === 'unknown';
+export const isInitialElection = ({ from, to, cause }: LeaderChange): boolean => from === null && to !== null && cause === 'unknown';
 
 /**
  * Returns a change's weight for ranking. A loss counts by its duration. An intended change counts less than any loss, and a
  * shutdown at the end of the logs counts least.
  */
-function weightOf(change: LeaderChange): number {
+function severityOf(change: LeaderChange): number {
   const { wanted, to, withoutLeaderMs } = change;
-  if (isOpeningElection(change)) return 1e-7 + (withoutLeaderMs?.[0] ?? 0) / 2;
+  if (isInitialElection(change)) return 1e-7 + (withoutLeaderMs?.[0] ?? 0) / 2;
   if (wanted) return to === null ? 1e-9 : 1e-6;
   // Cap the upper bound, since a wide range only means that little is known.
-  const [least, most] = withoutLeaderMs ?? [0, 0];
-  return 1 + Math.min(most, Math.max(least, to === null ? (change.leaderless?.ms ?? 0) : 0) + 1000);
+  const [min, max] = withoutLeaderMs ?? [0, 0];
+  return 1 + Math.min(max, Math.max(min, to === null ? (change.leaderless?.ms ?? 0) : 0) + 1000);
 }
 
-const weightOfAll = (changes: readonly LeaderChange[]): number => changes.reduce((sum, change) => sum + weightOf(change), 0);
+const totalSeverity = (changes: readonly LeaderChange[]): number => changes.reduce((sum, change) => sum + severityOf(change), 0);
 
 /** Groups leader changes by cause. The most severe group comes first, and so does the most severe change within each group. */
-export function changesByCause(changes: readonly LeaderChange[]): LeaderChange[][] {
-  const sorted = changes.toSorted((a, b) => weightOf(b) - weightOf(a));
+export function groupChangesByCause(changes: readonly LeaderChange[]): LeaderChange[][] {
+  const sorted = changes.toSorted((a, b) => severityOf(b) - severityOf(a));
   const groups = Array.from(new Set(sorted.map(({ cause }) => cause)), (cause) => sorted.filter((change) => change.cause === cause));
-  return groups.toSorted((a, b) => weightOfAll(b) - weightOfAll(a));
+  return groups.toSorted((a, b) => totalSeverity(b) - totalSeverity(a));
 }

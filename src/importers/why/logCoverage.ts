@@ -2,36 +2,36 @@
  * Works out how much of a cluster the imported logs cover: whose logs are missing or filtered, and how many members it takes to
  * block a majority.
  */
-import type { Chronicle } from './chronicle.ts';
+import type { EvidenceIndex } from './chronicle.ts';
 import type { LogCoverage } from './leaderReport.ts';
 
 /** Returns the number of voters. If the logs name fewer than three, three are assumed unless a line shows that the cluster is smaller. */
-export function clusterSize(chronicle: Chronicle): number {
-  const { members, listedVoters, isHashicorp } = chronicle.parts;
+export function estimateClusterSize(evidence: EvidenceIndex): number {
+  const { members, listedVoters, isHashicorp } = evidence.parts;
   if (members.length >= 3 || listedVoters >= members.length) return Math.max(members.length, listedVoters);
   // Before it steps down, a hashicorp/raft leader names every voter that it can't reach. One is enough only in a cluster of two.
   const isPair =
-    isHashicorp && chronicle.all('quorumLost').some(({ at, latest, by }) => chronicle.find('noContact', at - 10, latest, by).length === 1);
+    isHashicorp && evidence.all('quorumLost').some(({ at, latest, by }) => evidence.find('noContact', at - 10, latest, by).length === 1);
   return isPair ? 2 : 3;
 }
 
 /** Returns the number of members that must be down or leaderless for no leader to have a majority. */
-export const blockingCount = (chronicle: Chronicle): number => Math.ceil(clusterSize(chronicle) / 2);
+export const membersToBlockMajority = (evidence: EvidenceIndex): number => Math.ceil(estimateClusterSize(evidence) / 2);
 
 /**
  * Returns whether a member's log has any line about becoming a follower. Only then does the absence of such a line show that it
  * didn't step down. A log can look unfiltered and still lack these lines, as after `grep -v follower`.
  */
-export const showsStepDowns = (chronicle: Chronicle, member: string): boolean => chronicle.all('follower', member).length > 0;
+export const logIncludesStepDowns = (evidence: EvidenceIndex, member: string): boolean => evidence.all('follower', member).length > 0;
 
 /** Returns which members' logs are missing or filtered, and whether the missing members could form a majority. */
-export function logCoverage(chronicle: Chronicle): LogCoverage {
-  const { members, unfiltered } = chronicle.parts;
+export function logCoverageOf(evidence: EvidenceIndex): LogCoverage {
+  const { members, unfiltered } = evidence.parts;
   const logged = members.filter(({ hasLog }) => hasLog).map(({ name }) => name);
   return {
     missing: members.filter(({ hasLog }) => !hasLog).map(({ name }) => name),
-    hasUnnamed: clusterSize(chronicle) > members.length,
-    lacksMajority: logged.length < blockingCount(chronicle),
+    hasUnnamed: estimateClusterSize(evidence) > members.length,
+    lacksMajority: logged.length < membersToBlockMajority(evidence),
     filtered: logged.filter((name) => !unfiltered.has(name)),
   };
 }

@@ -2,32 +2,33 @@
  * Determines how well the logs cover one loss of a leader: whether they show the leader stepping down, and how long before that
  * the loss can have started.
  */
-import type { LogMs } from '../stamps.ts';
-import type { MemberSign } from './chronicle.ts';
-import { blockingCount } from './logCoverage.ts';
-import { isElected } from './losses.ts';
-import type { LossInquiry } from './plainCauses.ts';
+import type { LogTimeMs } from '../stamps.ts';
+import type { MemberEvidence } from './chronicle.ts';
+import { membersToBlockMajority } from './logCoverage.ts';
+import { isElectionLogged } from './losses.ts';
+import type { LossContext } from './plainCauses.ts';
 
 /** The lines about one event are all logged within this time. */
 const SAME_EVENT_MS = 100;
 
 /** Returns whether the loss first shows after terms that the logs skip. The surrounding lines then belong to a later election. */
-export const isNoticedAfterSkip = ({ skipped: [skip], noticed }: LossInquiry): boolean =>
+export const isNoticedAfterSkippedTerms = ({ skipped: [skip], noticed }: LossContext): boolean =>
   skip !== undefined && noticed.latest >= skip.after.at;
 
 /**
  * Returns whether the old leader's `end` line marks the moment at which it stopped leading. A defeated candidate and a new
  * process also log "became follower", so that line counts only if the log shows that the member led until then.
  */
-export function showsStepDown({ chronicle, old, noticed, timeout, skipped }: LossInquiry): boolean {
+export function isStepDownLogged({ evidence, old, noticed, timeout, skipped }: LossContext): boolean {
   const end = old?.end;
   if (old === undefined || end === undefined) return false;
-  if ((end.kind !== 'follower' && end.kind !== 'stands' && end.kind !== 'timerFired') || chronicle.parts.written.size === 0) return true;
+  if ((end.kind !== 'follower' && end.kind !== 'stands' && end.kind !== 'timerFired') || evidence.parts.linesByMember.size === 0)
+    return true;
   if (end.kind !== 'follower') return false;
-  const near = (...kinds: MemberSign['kind'][]): MemberSign[] =>
-    chronicle.find(kinds, end.at - SAME_EVENT_MS, end.latest + SAME_EVENT_MS, end.by);
+  const near = (...kinds: MemberEvidence['kind'][]): MemberEvidence[] =>
+    evidence.find(kinds, end.at - SAME_EVENT_MS, end.latest + SAME_EVENT_MS, end.by);
   if (near('missed').some(({ peer }) => peer === end.by) || near('quorumLost', 'deposed').length > 0) return true;
-  const isCovered = old.proof.by === end.by || chronicle.lineBefore(end.by, noticed.at - timeout) !== undefined;
+  const isCovered = old.proof.by === end.by || evidence.lineBefore(end.by, noticed.at - timeout) !== undefined;
   const isDeposed = near('laterAnswer', 'laterRequest', 'follows').length > 0;
   return skipped.some(({ after }) => after.at <= end.latest) ? isCovered && isDeposed : isCovered || isDeposed;
 }
@@ -39,17 +40,17 @@ export function showsStepDown({ chronicle, old, noticed, timeout, skipped }: Los
  * matters only if so many others were down that the majority depended on this member, because the cluster then had no leader
  * while it was frozen.
  */
-export function isNoticedPromptly(inquiry: LossInquiry): boolean {
-  const { chronicle, old, noticed, missed, down } = inquiry;
+export function isLossNoticedPromptly(context: LossContext): boolean {
+  const { evidence, old, noticed, missed, down } = context;
   if (old === undefined || noticed.kind === 'quorumLost') return true;
-  if (isNoticedAfterSkip(inquiry)) return false;
-  const needed = blockingCount(chronicle);
+  if (isNoticedAfterSkippedTerms(context)) return false;
+  const needed = membersToBlockMajority(evidence);
   if (missed.length >= needed) return true;
-  const isByTimer = ({ kind, term, at, latest, by }: MemberSign): boolean =>
+  const isByTimer = ({ kind, term, at, latest, by }: MemberEvidence): boolean =>
     kind === 'timerFired' ||
     // With pre-vote, a member whose timer fires loses its leader but stays in the same term.
     (term !== undefined && term === old.term) ||
-    chronicle.find(['timerFired', 'stands'], at - SAME_EVENT_MS, latest + SAME_EVENT_MS, by).length > 0;
+    evidence.find(['timerFired', 'stands'], at - SAME_EVENT_MS, latest + SAME_EVENT_MS, by).length > 0;
   return missed.some(isByTimer) && down.length + 1 < needed;
 }
 
@@ -58,15 +59,13 @@ export function isNoticedPromptly(inquiry: LossInquiry): boolean {
  * either its election, or an unfiltered log that continued for longer than an election timer runs without reporting the loss.
  * @param waitedMs the longest time that a running member takes to notice a loss
  */
-export function lastShownLeading(inquiry: LossInquiry, waitedMs: number): LogMs {
-  const { chronicle, old, noticed, timeout } = inquiry;
+export function lastKnownLeadingTime(context: LossContext, waitedMs: number): LogTimeMs {
+  const { evidence, old, noticed, timeout } = context;
   if (old === undefined) return -Infinity;
   // Any other proof, such as a line saying that the leader was lost, can be logged long after it stopped leading.
-  const proved = isElected(old) ? old.proof.at : -Infinity;
-  const wouldReport = noticed.kind === 'missed' || (noticed === old.end && showsStepDown(inquiry));
+  const proved = isElectionLogged(old) ? old.proof.at : -Infinity;
+  const wouldReport = noticed.kind === 'missed' || (noticed === old.end && isStepDownLogged(context));
   const line =
-    wouldReport && chronicle.parts.unfiltered.has(noticed.by)
-      ? chronicle.lineBefore(noticed.by, noticed.at - waitedMs - timeout)
-      : undefined;
+    wouldReport && evidence.parts.unfiltered.has(noticed.by) ? evidence.lineBefore(noticed.by, noticed.at - waitedMs - timeout) : undefined;
   return Math.min(noticed.at, Math.max(proved, (line?.at ?? -Infinity) - waitedMs));
 }

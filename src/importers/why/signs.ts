@@ -1,10 +1,10 @@
 // Recognises the server log lines that are evidence about a lost leader, such as slow syncs, stop signals and connection errors.
 // Each kind is found by a fixed phrase in the line. A line's own guess at the cause ("likely from slow disk") is ignored.
 
-import { stampAt } from '../stamps.ts';
+import { parseDateTimeAt } from '../stamps.ts';
 
 /** The number of characters that the phrase search hashes at a time. */
-const GRAM = 3;
+const GRAM_LENGTH = 3;
 
 const gramAt = (text: string, last: number): number =>
   ((text.charCodeAt(last - 2) << 10) ^ (text.charCodeAt(last - 1) << 5) ^ text.charCodeAt(last)) & 0x7fff;
@@ -15,7 +15,7 @@ type PhraseSearch = (text: string) => string | undefined;
  * The window can only be as wide as the shortest phrase. The few phrases shorter than this are therefore searched for only in
  * texts that contain one, so that most texts get a wide window.
  */
-const WIDE = 13;
+const WIDE_WINDOW = 13;
 
 /**
  * Returns a function that finds the first of `phrases` in a text. Each phrase must have at least three characters.
@@ -25,18 +25,18 @@ const WIDE = 13;
  * regular expression with a hundred alternatives would have to stop at each character.
  */
 function phraseFinder(phrases: readonly string[]): PhraseSearch {
-  const short = phrases.filter(({ length }) => length < WIDE);
+  const short = phrases.filter(({ length }) => length < WIDE_WINDOW);
   const hasShort = new RegExp(short.map((phrase) => phrase.replaceAll(/[^\w ]/g, String.raw`\$&`)).join('|'));
-  const [narrow, wide] = [windowSearch(phrases), windowSearch(phrases.filter(({ length }) => length >= WIDE))];
+  const [narrow, wide] = [windowSearch(phrases), windowSearch(phrases.filter(({ length }) => length >= WIDE_WINDOW))];
   return (text) => (hasShort.test(text) ? narrow(text) : wide(text));
 }
 
 function windowSearch(phrases: readonly string[]): PhraseSearch {
   const width = Math.min(...phrases.map(({ length }) => length));
-  const shifts = new Uint8Array(0x8000).fill(width - GRAM + 1);
+  const shifts = new Uint8Array(0x8000).fill(width - GRAM_LENGTH + 1);
   const byGram = new Map<number, string[]>();
   for (const phrase of phrases) {
-    for (let last = GRAM - 1; last < width; last += 1) {
+    for (let last = GRAM_LENGTH - 1; last < width; last += 1) {
       const gram = gramAt(phrase, last);
       shifts[gram] = Math.min(shifts[gram] ?? 0, width - 1 - last);
       if (last === width - 1) byGram.set(gram, [...(byGram.get(gram) ?? []), phrase]);
@@ -61,7 +61,7 @@ function windowSearch(phrases: readonly string[]): PhraseSearch {
 }
 
 /** The kinds of log line that are evidence about a lost leader. */
-export type SignKind =
+export type EvidenceKind =
   // Raft events, which come from any format. `stands` means that the member became a candidate.
   | 'won'
   | 'follows'
@@ -115,15 +115,15 @@ export type SignKind =
   | 'naming';
 
 /** The way in which a connection between two members failed, according to the logged error text. */
-export type LinkError = 'refused' | 'closed' | 'timeout' | 'noRoute' | 'address' | 'certificate' | 'removed' | 'other';
+export type ConnectionError = 'refused' | 'closed' | 'timeout' | 'noRoute' | 'address' | 'certificate' | 'removed' | 'other';
 
 /** The facts about a lost leader that one log line provides. `peer` is named as in the line, and `ms` is a duration that it reports. */
-export interface LineSign {
-  readonly kind: SignKind;
+export interface LogEvidence {
+  readonly kind: EvidenceKind;
   readonly peer?: string | undefined;
   readonly term?: number | undefined;
   readonly ms?: number | undefined;
-  readonly error?: LinkError | undefined;
+  readonly error?: ConnectionError | undefined;
   /**
    * A qualifier for `kind`:
    * - `asLeader`, `asCandidate`: only a leader, or only a candidate, logs this line.
@@ -134,9 +134,10 @@ export interface LineSign {
   readonly detail?: 'anyPeer' | 'nonVoter' | 'preVote' | 'asLeader' | 'asCandidate' | 'empty' | 'memory' | 'space' | undefined;
 }
 
-type SignReader = (text: string) => LineSign | null;
+type EvidenceParser = (text: string) => LogEvidence | null;
 
-const first = (pattern: RegExp, text: string): string | undefined => pattern.exec(text)?.find((group, i) => i > 0 && group !== undefined);
+const firstGroup = (pattern: RegExp, text: string): string | undefined =>
+  pattern.exec(text)?.find((group, i) => i > 0 && group !== undefined);
 
 /** Returns a pattern that captures the value of any of these keys, in JSON, logfmt or TiKV's brackets. */
 const field = (keys: string): string => String.raw`[ "[](?:${keys})(?:": ?"?|="?)((?:\[[\da-f:]+\])?[^\s",\]{}[]+)`;
@@ -149,8 +150,8 @@ const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 
  * Extracts a duration in ms, written as in Go (`1m2.5s`) or as nanoseconds in hclog's JSON. A number that is truncated at the end
  * of a paste has no unit, and gives undefined.
  */
-function duration(pattern: RegExp, text: string): number | undefined {
-  const written = first(pattern, text)?.slice(0, 40) ?? '';
+function parseDuration(pattern: RegExp, text: string): number | undefined {
+  const written = firstGroup(pattern, text)?.slice(0, 40) ?? '';
   if (/^\d+$/.test(written)) return text.includes('"@message"') && text.endsWith('}') ? Number(written) / 1e6 : undefined;
   if (!/s\W*$/.test(written)) return undefined;
   let ms = 0;
@@ -182,7 +183,7 @@ const ELECTION = either(field('election-timeout'), String.raw`election = (\w+)`)
 const LATER_TERM = either(field('message_term'), String.raw`from \w+ \[term: (\d+)\]`);
 
 /** Patterns for the kinds of connection error. The first match wins. Null means that the writer closed the connection itself. */
-const linkErrors: readonly (readonly [RegExp, LinkError | null])[] = [
+const connectionErrors: readonly (readonly [RegExp, ConnectionError | null])[] = [
   [/context canceled|use of closed network|transport shutdown|pipeline closed|: <nil>|\(stopped\)/, null],
   [/permanently removed/, 'removed'],
   // These come before `refused`, because a name server that refuses a connection says nothing about the member.
@@ -195,9 +196,9 @@ const linkErrors: readonly (readonly [RegExp, LinkError | null])[] = [
   [/EOF|reset by peer|broken pipe|forcibly closed/, 'closed'],
 ];
 
-function link(text: string): LineSign | null {
-  const [, error = 'other'] = linkErrors.find(([pattern]) => pattern.test(text)) ?? [];
-  const peer = first(PEER, text);
+function parseConnectionError(text: string): LogEvidence | null {
+  const [, error = 'other'] = connectionErrors.find(([pattern]) => pattern.test(text)) ?? [];
+  const peer = firstGroup(PEER, text);
   if (error === null || peer === undefined) return null;
   if (/rejected connection|no acks|EventMember/.test(text)) return { kind: 'link', peer, error, detail: 'anyPeer' };
   if (text.includes('Vote RPC')) return { kind: 'link', peer, error, detail: 'asCandidate' };
@@ -205,66 +206,66 @@ function link(text: string): LineSign | null {
 }
 
 /** Accepts a line only with one of these errors. This is for phrases that are also logged in normal operation, or about clients. */
-const linkWith =
-  (...errors: readonly LinkError[]): SignReader =>
+const connectionErrorOf =
+  (...errors: readonly ConnectionError[]): EvidenceParser =>
   (text) => {
-    const sign = link(text);
-    return errors.some((error) => error === sign?.error) ? sign : null;
+    const evidence = parseConnectionError(text);
+    return errors.some((error) => error === evidence?.error) ? evidence : null;
   };
 
-const plainly =
-  (kind: SignKind): SignReader =>
+const kindOnly =
+  (kind: EvidenceKind): EvidenceParser =>
   () => ({ kind });
 
-const about =
-  (kind: SignKind, pattern = PEER): SignReader =>
-  (text) => ({ kind, peer: first(pattern, text) });
+const withOptionalPeer =
+  (kind: EvidenceKind, pattern = PEER): EvidenceParser =>
+  (text) => ({ kind, peer: firstGroup(pattern, text) });
 
-const naming =
-  (kind: SignKind, pattern: RegExp): SignReader =>
+const withRequiredPeer =
+  (kind: EvidenceKind, pattern: RegExp): EvidenceParser =>
   (text) => {
-    const peer = first(pattern, text);
+    const peer = firstGroup(pattern, text);
     return peer === undefined ? null : { kind, peer };
   };
 
-const lasting =
-  (kind: SignKind, pattern = TOOK): SignReader =>
+const withDuration =
+  (kind: EvidenceKind, pattern = TOOK): EvidenceParser =>
   (text) => {
-    const ms = duration(pattern, text);
+    const ms = parseDuration(pattern, text);
     return ms === undefined ? null : { kind, ms };
   };
 
 const withPeer =
-  (read: SignReader): SignReader =>
+  (read: EvidenceParser): EvidenceParser =>
   (text) => {
-    const sign = read(text);
-    return sign && { kind: sign.kind, ms: sign.ms, peer: first(PEER, text) };
+    const evidence = read(text);
+    return evidence && { kind: evidence.kind, ms: evidence.ms, peer: firstGroup(PEER, text) };
   };
 
 /** Reads how long the leader was silent: the expected time, which is two heartbeat intervals, plus the excess. */
-function lateHeartbeat(text: string): LineSign {
-  const expected = duration(EXPECTED, text) ?? 2 * (duration(/exceeded the (\w+) timeout/, text) ?? 100);
-  return { kind: 'lateHeartbeat', ms: expected + (duration(EXCEEDED, text) ?? 0), detail: 'asLeader' };
+function parseLateHeartbeat(text: string): LogEvidence {
+  const expected = parseDuration(EXPECTED, text) ?? 2 * (parseDuration(/exceeded the (\w+) timeout/, text) ?? 100);
+  return { kind: 'lateHeartbeat', ms: expected + (parseDuration(EXCEEDED, text) ?? 0), detail: 'asLeader' };
 }
 
-function laterTerm(text: string): LineSign {
-  const term = first(LATER_TERM, text);
+function parseLaterTerm(text: string): LogEvidence {
+  const term = firstGroup(LATER_TERM, text);
   // This is the only line in which raft-rs reveals which leader a member follows.
   const isOfLeader = /=Msg(?:Append|Heartbeat|Snapshot)\]/.test(text);
   return {
     kind: isOfLeader ? 'follows' : /Msg(?:App|Append|Heartbeat)Resp/.test(text) ? 'laterAnswer' : 'laterRequest',
-    peer: first(PEER, text),
+    peer: firstGroup(PEER, text),
     term: term === undefined ? undefined : Number(term),
   };
 }
 
-function crash(text: string): LineSign {
+function parseCrash(text: string): LogEvidence {
   return { kind: 'crash', detail: /memory|oom-kill/i.test(text) ? 'memory' : text.includes('no space left') ? 'space' : undefined };
 }
 
 /** Accepts a line only if it names a known server, since a journal also has the lines of other programs. */
-const ofServer =
-  (read: SignReader): SignReader =>
+const onlyForServers =
+  (read: EvidenceParser): EvidenceParser =>
   (text) =>
     /\b(?:etcd|consul|vault|nomad|tikv|k3s|rke2)[\w-]*(?:\.service|\))/.test(text) && !text.includes('status=0/') ? read(text) : null;
 
@@ -272,67 +273,67 @@ const ofServer =
  * Reads a clock warning from TiKV's Placement Driver, which logs two readings of both the wall clock and the monotonic clock. If
  * both advanced equally, the clock didn't jump, and the process was paused.
  */
-function clockOffset(text: string): LineSign | null {
+function parseClockOffset(text: string): LogEvidence | null {
   const [before, now] = Array.from(text.matchAll(/\d{4}-\d\d-\d\d [^m]{8,40}m=\+([\d.]+)/g), (found) => ({
-    wall: stampAt(text, found.index)?.ms ?? 0,
+    wall: parseDateTimeAt(text, found.index)?.ms ?? 0,
     monotonic: Number(found[1]) * 1000,
   }));
-  if (before === undefined || now === undefined) return lasting('pause', either(field('jet-lag'), String.raw`offset: ([\w.]+)`))(text);
+  if (before === undefined || now === undefined) return withDuration('pause', either(field('jet-lag'), String.raw`offset: ([\w.]+)`))(text);
   const ms = now.monotonic - before.monotonic;
   const jump = Math.abs(now.wall - before.wall - ms);
   return jump > 100 ? { kind: 'clockJump', ms: jump } : { kind: 'pause', ms };
 }
 
-function configuration(text: string): LineSign | null {
-  return about(text.includes('RemoveServer') ? 'removed' : /AddVoter|AddStaging/.test(text) ? 'added' : 'naming')(text);
+function parseConfigurationChange(text: string): LogEvidence | null {
+  return withOptionalPeer(text.includes('RemoveServer') ? 'removed' : /AddVoter|AddStaging/.test(text) ? 'added' : 'naming')(text);
 }
 
 /**
  * Maps phrases, separated by `|`, to the parser for their lines. The first phrase in a line wins. A phrase omits its first letter
  * if versions differ in capitalising it.
  */
-const phrases: Readonly<Record<string, SignReader>> = {
-  ' lost leader |changed leader from': naming('missed', /(?:lost leader|leader from) ([0-9a-f]+) /),
-  'eartbeat timeout ': naming('missed', LAST_LEADER),
-  'entering follower state|entering Follower state': naming('follows', LEADER),
-  'New leader elected': naming('announced', ANNOUNCED),
-  'lease is not expired|since we have a leader': about('content'),
-  'quorum is not active|contact quorum of nodes': plainly('quorumLost'),
-  'cluster leadership lost|leadership lost, stopping': plainly('deposed'),
-  'no leader at term|No cluster leader': plainly('leaderless'),
-  'with higher term': laterTerm,
+const phrases: Readonly<Record<string, EvidenceParser>> = {
+  ' lost leader |changed leader from': withRequiredPeer('missed', /(?:lost leader|leader from) ([0-9a-f]+) /),
+  'eartbeat timeout ': withRequiredPeer('missed', LAST_LEADER),
+  'entering follower state|entering Follower state': withRequiredPeer('follows', LEADER),
+  'New leader elected': withRequiredPeer('announced', ANNOUNCED),
+  'lease is not expired|since we have a leader': withOptionalPeer('content'),
+  'quorum is not active|contact quorum of nodes': kindOnly('quorumLost'),
+  'cluster leadership lost|leadership lost, stopping': kindOnly('deposed'),
+  'no leader at term|No cluster leader': kindOnly('leaderless'),
+  'with higher term': parseLaterTerm,
   'has newer term': (text) => ({
     kind: 'laterAnswer',
-    peer: first(PEER, text),
+    peer: firstGroup(PEER, text),
     detail: /Nonvoter|"Suffrage":1/.test(text) ? 'nonVoter' : 'asLeader',
   }),
-  'starts to transfer leadership|sends MsgTimeoutNow|sent MsgTimeoutNow|leadership transfer starting': about('handsOver'),
-  'starts leadership transfer|starting leadership transfer|attempting to transfer leadership': plainly('handsOver'),
-  'successfully transferred leadership|stepping down from active operation': plainly('handsOver'),
-  'received MsgTimeoutNow': about('takesOver'),
-  'leadership transfer failed|failed to transfer leadership|leadership transfer timeout': plainly('handOverFailed'),
+  'starts to transfer leadership|sends MsgTimeoutNow|sent MsgTimeoutNow|leadership transfer starting': withOptionalPeer('handsOver'),
+  'starts leadership transfer|starting leadership transfer|attempting to transfer leadership': kindOnly('handsOver'),
+  'successfully transferred leadership|stepping down from active operation': kindOnly('handsOver'),
+  'received MsgTimeoutNow': withOptionalPeer('takesOver'),
+  'leadership transfer failed|failed to transfer leadership|leadership transfer timeout': kindOnly('handOverFailed'),
 
-  'etcd Version: |"Running: "|been already initialized|configuring peer listeners|Welcome to TiKV|Welcome to Placement': plainly('start'),
-  'Starting Consul agent|Starting Nomad agent|Vault server configuration': plainly('start'),
+  'etcd Version: |"Running: "|been already initialized|configuring peer listeners|Welcome to TiKV|Welcome to Placement': kindOnly('start'),
+  'Starting Consul agent|Starting Nomad agent|Vault server configuration': kindOnly('start'),
   'received signal; shutting|signal, shutting down|Vault shutdown triggered|server starting leave|racefully shutting down':
-    plainly('signal'),
-  'Got signal to exit|, stopping server|core: marked as sealed': plainly('signal'),
+    kindOnly('signal'),
+  'Got signal to exit|, stopping server|core: marked as sealed': kindOnly('signal'),
   'Caught signal|Caught: signal|"@message":"Caught"': (text) => (/terminated|interrupt/.test(text) ? { kind: 'signal' } : null),
-  '"level":"fatal"|"level":"panic"|[FATAL]|fatal error: |panic: |raft save state and entries error': crash,
-  "ain process exited|Killed process|result 'oom-kill'": ofServer(crash),
+  '"level":"fatal"|"level":"panic"|[FATAL]|fatal error: |panic: |raft save state and entries error': parseCrash,
+  "ain process exited|Killed process|result 'oom-kill'": onlyForServers(parseCrash),
 
-  'send out heartbeat on time': lateHeartbeat,
-  'slow fdatasync|sync duration of': lasting('slowSync'),
-  'took too long': lasting('slowRequest'),
-  'ailed to contact': (text) => (text.includes('quorum of') ? { kind: 'quorumLost' } : withPeer(lasting('noContact'))(text)),
-  'clock offset': clockOffset,
-  '"defragmenting"|starting to defragment|tarting snapshot up to|triggering snapshot|start to snapshot': plainly('choreBegins'),
+  'send out heartbeat on time': parseLateHeartbeat,
+  'slow fdatasync|sync duration of': withDuration('slowSync'),
+  'took too long': withDuration('slowRequest'),
+  'ailed to contact': (text) => (text.includes('quorum of') ? { kind: 'quorumLost' } : withPeer(withDuration('noContact'))(text)),
+  'clock offset': parseClockOffset,
+  '"defragmenting"|starting to defragment|tarting snapshot up to|triggering snapshot|start to snapshot': kindOnly('choreBegins'),
   'finished defragmenting|"defragmented"|finished scheduled compaction|snapshot complete up to|saved snapshot': (text) => ({
     kind: 'choreEnds',
-    ms: duration(TOOK, text),
+    ms: parseDuration(TOOK, text),
   }),
 
-  'TCP streaming connection with remote|became inactive|prober detected unhealthy': linkWith(
+  'TCP streaming connection with remote|became inactive|prober detected unhealthy': connectionErrorOf(
     'refused',
     'closed',
     'timeout',
@@ -341,31 +342,32 @@ const phrases: Readonly<Record<string, SignReader>> = {
     'certificate',
     'removed',
   ),
-  'health check for peer|failed to read |failed to dial|failed to write |cluster ID mismatch': link,
-  'failed to reach the peer': link,
-  'ailed to heartbeat to|to appendEntries to|to AppendEntries to|Vote RPC|ailed to pipeline|no acks received|EventMemberFailed': link,
-  'rejected connection': linkWith('certificate'),
-  'became active|pipelining replication': about('linkUp'),
+  'health check for peer|failed to read |failed to dial|failed to write |cluster ID mismatch': parseConnectionError,
+  'failed to reach the peer': parseConnectionError,
+  'ailed to heartbeat to|to appendEntries to|to AppendEntries to|Vote RPC|ailed to pipeline|no acks received|EventMemberFailed':
+    parseConnectionError,
+  'rejected connection': connectionErrorOf('certificate'),
+  'became active|pipelining replication': withOptionalPeer('linkUp'),
 
-  'added member': (text) => (/is-learner": ?true|from store/.test(text) ? null : about('added')(text)),
-  'removed member': naming('removed', PEER),
-  'pdating configuration': configuration,
-  'emoved ourself|permanently removed from': plainly('removed'),
-  'high clock drift|clock difference against': withPeer(lasting('clockApart', DRIFT)),
+  'added member': (text) => (/is-learner": ?true|from store/.test(text) ? null : withOptionalPeer('added')(text)),
+  'removed member': withRequiredPeer('removed', PEER),
+  'pdating configuration': parseConfigurationChange,
+  'emoved ourself|permanently removed from': kindOnly('removed'),
+  'high clock drift|clock difference against': withPeer(withDuration('clockApart', DRIFT)),
   'NOSPACE|database space exceeded|exceeded backend quota|no space left on device': (text) =>
     /disarm|deactivat/i.test(text) ? null : { kind: 'full' },
-  'leaderelection lost|leader election lost|error retrieving resource lock|ailed to renew lease': plainly('lock'),
-  'starting an etcd server|election = ': lasting('electionTimeout', ELECTION),
-  'nitial configuration|EventMemberJoin|(Addr: |asking for ': plainly('naming'),
+  'leaderelection lost|leader election lost|error retrieving resource lock|ailed to renew lease': kindOnly('lock'),
+  'starting an etcd server|election = ': withDuration('electionTimeout', ELECTION),
+  'nitial configuration|EventMemberJoin|(Addr: |asking for ': kindOnly('naming'),
 };
 
-const readers = new Map(Object.entries(phrases).flatMap(([all, read]) => all.split('|').map((phrase) => [phrase, read] as const)));
-const phraseIn = phraseFinder([...readers.keys()]);
+const parsers = new Map(Object.entries(phrases).flatMap(([all, read]) => all.split('|').map((phrase) => [phrase, read] as const)));
+const findPhrase = phraseFinder([...parsers.keys()]);
 /** Only this many characters of a line are parsed for evidence. No relevant line is longer. */
-export const SIGN_LENGTH_MAX = 4000;
+export const MAX_EVIDENCE_LINE_LENGTH = 4000;
 
 /** Returns the evidence about a lost leader in one log line, or null if it has none. */
-export function signIn(text: string): LineSign | null {
-  const phrase = phraseIn(text);
-  return phrase === undefined ? null : (readers.get(phrase)?.(text.slice(0, SIGN_LENGTH_MAX)) ?? null);
+export function parseEvidence(text: string): LogEvidence | null {
+  const phrase = findPhrase(text);
+  return phrase === undefined ? null : (parsers.get(phrase)?.(text.slice(0, MAX_EVIDENCE_LINE_LENGTH)) ?? null);
 }

@@ -1,5 +1,5 @@
 /** Finds the terms between two leaders that no log line mentions, as happens with excerpts that are hours apart. */
-import type { Chronicle, MemberSign } from './chronicle.ts';
+import type { EvidenceIndex, MemberEvidence } from './chronicle.ts';
 import type { LeaderLoss } from './losses.ts';
 
 /** A range of terms that no log line mentions. Each of them may have had a leader. */
@@ -7,14 +7,14 @@ export interface SkippedTerms {
   readonly first: number;
   readonly last: number;
   /** The last line of the term before the range. `after` is the first line of the term after it. */
-  readonly before: MemberSign;
-  readonly after: MemberSign;
+  readonly before: MemberEvidence;
+  readonly after: MemberEvidence;
 }
 
 /** Returns each range of terms that no line mentions, between the old leader's term and the next leader's term or the end of the logs. */
-export function skippedTerms(chronicle: Chronicle, { old, next }: LeaderLoss): SkippedTerms[] {
+export function findSkippedTerms(evidence: EvidenceIndex, { old, next }: LeaderLoss): SkippedTerms[] {
   if (old?.term === undefined || (next !== undefined && next.term === undefined)) return [];
-  const terms = chronicle.termsBetween(old.term, next?.term ?? Infinity);
+  const terms = evidence.termsBetween(old.term, next?.term ?? Infinity);
   return terms.flatMap(({ term, first: after }, i) => {
     const previous = terms[i - 1];
     return previous === undefined || previous.term + 1 === term

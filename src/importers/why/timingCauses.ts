@@ -6,188 +6,203 @@
  * a slow disk, it keeps logging other lines during the sync. If it is frozen, it logs nothing and steps down far too late. If it
  * is partitioned, it steps down on time, and both sides report connection errors.
  */
-import { beginOf, type MemberLine, type MemberSign, stated, writersOf } from './chronicle.ts';
+import { activityStartTime, type MemberLine, type MemberEvidence, buildStatement, distinctAuthors } from './chronicle.ts';
 import type { LogStatement } from './leaderReport.ts';
-import { blockingCount, showsStepDowns } from './logCoverage.ts';
-import { type CauseRule, linksTo, type LossInquiry, membersAt } from './plainCauses.ts';
-import type { SignKind } from './signs.ts';
+import { membersToBlockMajority, logIncludesStepDowns } from './logCoverage.ts';
+import { type CauseRule, connectionErrorsTo, type LossContext, membersAtLoss } from './plainCauses.ts';
+import type { EvidenceKind } from './signs.ts';
 
 /** A line that explains a loss can be logged up to this long after it. */
-const LATE_MS = 600_000;
+const MAX_REPORT_DELAY_MS = 600_000;
 /** A line this close to either end of a freeze may have been logged outside it. */
 const MARGIN_MS = 200;
 
 /** An election timeout up to this length is short enough for an ordinary delay to exceed it. */
-const SHORT_MS = 200;
+const SHORT_TIMEOUT_MS = 200;
 
 /** Returns the slow activities of one kind that started before the loss, and ended shortly before it or after it. */
-function slow({ chronicle, from, noticed }: LossInquiry, kind: SignKind, by?: string): MemberSign[] {
-  return chronicle.find(kind, from, noticed.latest + LATE_MS, by).filter((sign) => beginOf(sign) < noticed.latest);
+function slowActivities({ evidence, from, noticed }: LossContext, kind: EvidenceKind, by?: string): MemberEvidence[] {
+  return evidence.find(kind, from, noticed.latest + MAX_REPORT_DELAY_MS, by).filter((item) => activityStartTime(item) < noticed.latest);
 }
 
 /** Returns a member's slow activities that lasted throughout the silence that the others noticed. */
-function covering(inquiry: LossInquiry, kind: SignKind, by: string | undefined): MemberSign[] {
-  const { noticed, timeout } = inquiry;
-  const covers = (sign: MemberSign): boolean => beginOf(sign) <= noticed.latest - timeout / 2 && sign.latest >= noticed.at - MARGIN_MS;
-  return by === undefined ? [] : slow(inquiry, kind, by).filter((sign) => (sign.ms ?? 0) >= 0.8 * timeout && covers(sign));
+function coveringActivities(context: LossContext, kind: EvidenceKind, by: string | undefined): MemberEvidence[] {
+  const { noticed, timeout } = context;
+  const covers = (item: MemberEvidence): boolean =>
+    activityStartTime(item) <= noticed.latest - timeout / 2 && item.latest >= noticed.at - MARGIN_MS;
+  return by === undefined ? [] : slowActivities(context, kind, by).filter((item) => (item.ms ?? 0) >= 0.8 * timeout && covers(item));
 }
 
 /** Returns a line that the same process logged during a slow activity, which proves that it wasn't frozen. */
-function lineDuring({ chronicle }: LossInquiry, sign: MemberSign): MemberLine | undefined {
-  const line = chronicle.lineFrom(sign.by, sign.latest - (sign.ms ?? 0) + MARGIN_MS);
-  return line !== undefined && line.latest < sign.at - MARGIN_MS ? line : undefined;
+function lineDuring({ evidence }: LossContext, item: MemberEvidence): MemberLine | undefined {
+  const line = evidence.lineFrom(item.by, item.latest - (item.ms ?? 0) + MARGIN_MS);
+  return line !== undefined && line.latest < item.at - MARGIN_MS ? line : undefined;
 }
 
-const lateness = (inquiry: LossInquiry): LogStatement[] => stated('lateHeartbeat', slow(inquiry, 'lateHeartbeat', inquiry.leader));
+const lateHeartbeatStatement = (context: LossContext): LogStatement[] =>
+  buildStatement('lateHeartbeat', slowActivities(context, 'lateHeartbeat', context.leader));
 
 /** Cause rule: a slow disk sync on the leader lasted throughout its silence. */
-export const leaderDisk: CauseRule = (inquiry) => {
-  const [sync] = covering(inquiry, 'slowSync', inquiry.leader);
+export const leaderDiskSlow: CauseRule = (context) => {
+  const [sync] = coveringActivities(context, 'slowSync', context.leader);
   if (sync === undefined) return undefined;
-  const during = lineDuring(inquiry, sync);
-  const went = [...stated('slowSync', [sync]), ...lateness(inquiry)];
-  return { cause: 'disk', certain: during !== undefined, rivals: ['stalled'], who: [sync.by], went, wasnt: stated('notStalled', [during]) };
+  const during = lineDuring(context, sync);
+  const went = [...buildStatement('slowSync', [sync]), ...lateHeartbeatStatement(context)];
+  return {
+    cause: 'disk',
+    certain: during !== undefined,
+    rivals: ['stalled'],
+    who: [sync.by],
+    went,
+    wasnt: buildStatement('notStalled', [during]),
+  };
 };
 
 /**
  * Cause rule: some member logged a slow sync near the loss. A follower's slow disk delays its replies, and a disk that was slow
  * once is often slow again. It is never certain.
  */
-export const anyDisk: CauseRule = (inquiry) => {
-  const syncs = slow(inquiry, 'slowSync');
+export const anyDiskSlow: CauseRule = (context) => {
+  const syncs = slowActivities(context, 'slowSync');
   if (syncs.length === 0) return undefined;
-  return { cause: 'disk', certain: false, who: writersOf(syncs), went: [...stated('slowSync', syncs), ...lateness(inquiry)] };
+  return {
+    cause: 'disk',
+    certain: false,
+    who: distinctAuthors(syncs),
+    went: [...buildStatement('slowSync', syncs), ...lateHeartbeatStatement(context)],
+  };
 };
 
 /** Cause rule: a snapshot, compaction or defragmentation blocked the leader. */
-export const leaderBlocked: CauseRule = (inquiry) => {
-  const { chronicle, leader, noticed, timeout } = inquiry;
+export const leaderBlockedByMaintenance: CauseRule = (context) => {
+  const { evidence, leader, noticed, timeout } = context;
   if (leader === undefined) return undefined;
-  const last = chronicle.find(['choreBegins', 'choreEnds'], noticed.at - 60_000, noticed.latest - timeout / 2, leader).at(-1);
+  const last = evidence.find(['choreBegins', 'choreEnds'], noticed.at - 60_000, noticed.latest - timeout / 2, leader).at(-1);
   const begins = last?.kind === 'choreBegins' ? last : undefined;
-  const ends = begins === undefined ? covering(inquiry, 'choreEnds', leader)[0] : chronicle.firstFrom('choreEnds', begins.at, leader);
+  const ends =
+    begins === undefined ? coveringActivities(context, 'choreEnds', leader)[0] : evidence.firstFrom('choreEnds', begins.at, leader);
   if (ends === undefined || ends.latest < noticed.at - MARGIN_MS) return undefined;
-  const at = begins?.at ?? beginOf(ends);
+  const at = begins?.at ?? activityStartTime(ends);
   // Raft usually keeps running during maintenance. It was blocked if heartbeats stopped when the work started and resumed when it ended.
-  const isHeldUp = covering(inquiry, 'lateHeartbeat', leader).some(
-    (late) => Math.abs(late.at - ends.at) < timeout && Math.abs(beginOf(late) - at) < timeout,
+  const isHeldUp = coveringActivities(context, 'lateHeartbeat', leader).some(
+    (late) => Math.abs(late.at - ends.at) < timeout && Math.abs(activityStartTime(late) - at) < timeout,
   );
-  const went = [...stated('chore', [begins, ends], { at, ms: ends.at - at }), ...lateness(inquiry)];
+  const went = [...buildStatement('chore', [begins, ends], { at, ms: ends.at - at }), ...lateHeartbeatStatement(context)];
   return { cause: 'blocked', certain: begins !== undefined && isHeldUp, rivals: ['disk'], who: [leader], went };
 };
 
 /** Returns a member's lines just before and after the period in which the others lost contact with it, if it logged nothing in between. */
 function silenceOf(
-  { chronicle, noticed, timeout }: LossInquiry,
+  { evidence, noticed, timeout }: LossContext,
   member: string,
 ): { last: MemberLine | undefined; woke: MemberLine } | undefined {
-  const woke = chronicle.lineFrom(member, noticed.at - timeout / 2);
+  const woke = evidence.lineFrom(member, noticed.at - timeout / 2);
   if (woke === undefined || woke.latest < noticed.at - MARGIN_MS) return undefined;
-  return { last: chronicle.lineBefore(member, woke.at), woke };
+  return { last: evidence.lineBefore(member, woke.at), woke };
 }
 
 /** Cause rule: the leader's process or machine was frozen. */
-export const leaderStalled: CauseRule = (inquiry) => {
-  const { chronicle, leader, old, noticed, timeout, quorumLost, next } = inquiry;
-  const silence = leader === undefined ? undefined : silenceOf(inquiry, leader);
+export const leaderStalled: CauseRule = (context) => {
+  const { evidence, leader, old, noticed, timeout, quorumLost, next } = context;
+  const silence = leader === undefined ? undefined : silenceOf(context, leader);
   if (leader === undefined || silence === undefined) return undefined;
   const { last, woke } = silence;
   // A hashicorp/raft leader checks its followers once per lease, so a first report of a much longer silence means that it checked late.
-  const overdue = covering(inquiry, 'noContact', leader).filter(({ at }) => at - woke.at < MARGIN_MS);
-  const late = [...covering(inquiry, 'lateHeartbeat', leader), ...covering(inquiry, 'pause', leader), ...overdue];
+  const overdue = coveringActivities(context, 'noContact', leader).filter(({ at }) => at - woke.at < MARGIN_MS);
+  const late = [...coveringActivities(context, 'lateHeartbeat', leader), ...coveringActivities(context, 'pause', leader), ...overdue];
   const end = old?.end?.kind === 'start' ? undefined : old?.end;
-  const sleptThrough = quorumLost === undefined && end !== undefined && end.at - woke.latest < timeout && isSurprised(inquiry, end);
-  const isOverdue = woke.at > noticed.latest + (chronicle.parts.isHashicorp ? 1 : 2) * timeout;
+  const sleptThrough = quorumLost === undefined && end !== undefined && end.at - woke.latest < timeout && missedElection(context, end);
+  const isOverdue = woke.at > noticed.latest + (evidence.parts.isHashicorp ? 1 : 2) * timeout;
   // A filter may have removed the lines that a running leader logged meanwhile. Then the only evidence is that it stepped down
   // far too late.
-  const isWhole = chronicle.parts.unfiltered.has(leader);
+  const isUnfiltered = evidence.parts.unfiltered.has(leader);
   const seemsAsleep =
     sleptThrough &&
     next?.leader !== leader &&
-    (isOverdue ? end.kind !== 'timerFired' && end.kind !== 'stands' : isWhole && last !== undefined && learned(inquiry, end));
-  if (!seemsAsleep && !late.some((sign) => lineDuring(inquiry, sign) === undefined)) return undefined;
+    (isOverdue ? end.kind !== 'timerFired' && end.kind !== 'stands' : isUnfiltered && last !== undefined && sawHigherTerm(context, end));
+  if (!seemsAsleep && !late.some((item) => lineDuring(context, item) === undefined)) return undefined;
   // A running leader that hears nobody steps down within two timeouts. This one didn't, although the others logged errors about it.
-  const complaints = linksTo(inquiry, leader, 'timeout', 'other', 'noRoute').filter(({ latest }) => latest < woke.at);
-  const isSilenceProof = isWhole && showsStepDowns(chronicle, leader);
+  const connectionErrors = connectionErrorsTo(context, leader, 'timeout', 'other', 'noRoute').filter(({ latest }) => latest < woke.at);
+  const isSilenceProof = isUnfiltered && logIncludesStepDowns(evidence, leader);
   const certain =
     isSilenceProof &&
     last !== undefined &&
     sleptThrough &&
     isOverdue &&
-    complaints.length > 0 &&
-    slow(inquiry, 'slowSync', leader).length === 0;
+    connectionErrors.length > 0 &&
+    slowActivities(context, 'slowSync', leader).length === 0;
   const went = [
-    ...stated('silent', last === undefined || !isWhole ? [] : [last, woke], { ms: woke.at - (last?.at ?? 0) }),
-    ...lateness(inquiry),
-    ...stated('paused', covering(inquiry, 'pause', leader)),
-    ...stated('unreachable', complaints),
+    ...buildStatement('silent', last === undefined || !isUnfiltered ? [] : [last, woke], { ms: woke.at - (last?.at ?? 0) }),
+    ...lateHeartbeatStatement(context),
+    ...buildStatement('paused', coveringActivities(context, 'pause', leader)),
+    ...buildStatement('unreachable', connectionErrors),
   ];
   // In a filtered log, a slow disk or a busy machine also leaves nothing but a late heartbeat.
-  if (!isWhole && late.length > 0) return { cause: 'stalled', certain, rivals: ['disk', 'cpu'], isTie: true, who: [leader], went };
+  if (!isUnfiltered && late.length > 0) return { cause: 'stalled', certain, rivals: ['disk', 'cpu'], isTie: true, who: [leader], went };
   return { cause: 'stalled', certain, rivals: [late.length > 0 ? 'cpu' : 'network'], who: [leader], went };
 };
 
 /** Returns whether the leader stepped down because it saw a higher term, rather than because it lost its quorum. */
-function learned({ chronicle, timeout }: LossInquiry, { by, at, latest }: MemberSign): boolean {
-  return chronicle.find(['laterAnswer', 'laterRequest', 'follows'], at - timeout, latest + MARGIN_MS, by).length > 0;
+function sawHigherTerm({ evidence, timeout }: LossContext, { by, at, latest }: MemberEvidence): boolean {
+  return evidence.find(['laterAnswer', 'laterRequest', 'follows'], at - timeout, latest + MARGIN_MS, by).length > 0;
 }
 
 /** Returns whether the leader learned of the election only after it was over, having taken no part in it. */
-function isSurprised({ chronicle, leader, next, noticed, timeout }: LossInquiry, end: MemberSign): boolean {
+function missedElection({ evidence, leader, next, noticed, timeout }: LossContext, end: MemberEvidence): boolean {
   if (next === undefined || end.latest < next.proof.at - MARGIN_MS) return end.at > noticed.latest + 2 * timeout;
-  const votes = chronicle.find('votes', noticed.at, next.proof.latest, leader).filter(({ peer }) => peer === next.leader);
+  const votes = evidence.find('votes', noticed.at, next.proof.latest, leader).filter(({ peer }) => peer === next.leader);
   return votes.length === 0 || (next.proof.kind === 'won' && end.at > next.proof.latest);
 }
 
 /** Cause rule: the followers were frozen. The leader kept running and heard from nobody, and the followers didn't even notice. */
-export const othersStalled: CauseRule = (inquiry) => {
-  const { chronicle, leader, quorumLost, timeout, down } = inquiry;
+export const followersStalled: CauseRule = (context) => {
+  const { evidence, leader, quorumLost, timeout, down } = context;
   if (quorumLost === undefined) return undefined;
-  const went = membersAt(inquiry).flatMap((name) => {
+  const went = membersAtLoss(context).flatMap((name) => {
     // Silence in a filtered log proves nothing. But if the filter keeps lines about a lost leader, a running member would have logged one.
-    const isWhole = chronicle.parts.unfiltered.has(name);
-    const isTelling = isWhole || chronicle.all('missed', name).length > 0;
+    const isUnfiltered = evidence.parts.unfiltered.has(name);
+    const wouldLogLoss = isUnfiltered || evidence.all('missed', name).length > 0;
     const isUp = name !== leader && !down.some((each) => each.name === name);
-    const { last, woke } = (isUp && isTelling ? silenceOf(inquiry, name) : undefined) ?? {};
+    const { last, woke } = (isUp && wouldLogLoss ? silenceOf(context, name) : undefined) ?? {};
     if (last === undefined || woke === undefined || woke.at < quorumLost.latest + 3 * timeout) return [];
     // The first line of a new process isn't the end of a freeze.
-    if (chronicle.find('start', woke.at, woke.latest + timeout, name).length > 0) return [];
-    if (isWhole) return stated('silent', [last, woke], { ms: woke.at - last.at });
-    return stated('lossUnreported', [last, woke], { at: quorumLost.latest + 1, ms: woke.at - quorumLost.latest });
+    if (evidence.find('start', woke.at, woke.latest + timeout, name).length > 0) return [];
+    if (isUnfiltered) return buildStatement('silent', [last, woke], { ms: woke.at - last.at });
+    return buildStatement('lossUnreported', [last, woke], { at: quorumLost.latest + 1, ms: woke.at - quorumLost.latest });
   });
-  return went.length === 0 || went.length + down.length < blockingCount(chronicle)
+  return went.length === 0 || went.length + down.length < membersToBlockMajority(evidence)
     ? undefined
     : { cause: 'stalled', certain: false, rivals: ['network'], who: went.flatMap(({ who }) => who), went };
 };
 
 /** Cause rule: the network separated the leader from the others. Both sides kept running, and each lost contact with the other. */
-export const cutOff: CauseRule = (inquiry) => {
-  const { chronicle, leader, quorumLost, missed, links, timeout, noticed } = inquiry;
+export const leaderPartitioned: CauseRule = (context) => {
+  const { evidence, leader, quorumLost, missed, links, timeout, noticed } = context;
   const [other] = missed;
   if (leader === undefined || quorumLost === undefined || other === undefined) return undefined;
-  const isSlow = slow(inquiry, 'slowSync').length + covering(inquiry, 'lateHeartbeat', leader).length > 0;
+  const isSlow = slowActivities(context, 'slowSync').length + coveringActivities(context, 'lateHeartbeat', leader).length > 0;
   const [outward, inward] = [links.filter(({ by }) => by === leader), links.filter(({ peer }) => peer === leader)];
   const rejoined = Math.min(
-    ...(['follows', 'won', 'heard'] as const).map((kind) => chronicle.firstFrom(kind, quorumLost.latest + 1, leader)?.at ?? Infinity),
+    ...(['follows', 'won', 'heard'] as const).map((kind) => evidence.firstFrom(kind, quorumLost.latest + 1, leader)?.at ?? Infinity),
   );
-  const stands = chronicle.find(
+  const candidacies = evidence.find(
     'stands',
     Math.max(other.latest, quorumLost.at),
     Math.min(rejoined - MARGIN_MS, noticed.at + 10 * timeout),
     leader,
   );
   // Followers that hear nothing only because the leader has stepped down would notice that a whole timeout later.
-  const isMutual = other.at < quorumLost.latest + (chronicle.parts.isHashicorp ? 3 : 1) * timeout;
-  const certain = !isSlow && isMutual && stands.length > 0 && outward.length > 0 && inward.length > 0;
+  const isMutual = other.at < quorumLost.latest + (evidence.parts.isHashicorp ? 3 : 1) * timeout;
+  const certain = !isSlow && isMutual && candidacies.length > 0 && outward.length > 0 && inward.length > 0;
   if (!certain && (isSlow || !isMutual)) return undefined;
-  const went = [...stated('unreachable', outward), ...stated('unreachable', inward)];
+  const went = [...buildStatement('unreachable', outward), ...buildStatement('unreachable', inward)];
   return {
     cause: 'network',
     certain,
     rivals: ['stalled'],
     who: [leader],
     went,
-    wasnt: stated('notStalled', certain ? [quorumLost, stands[0]] : []),
+    wasnt: buildStatement('notStalled', certain ? [quorumLost, candidacies[0]] : []),
   };
 };
 
@@ -195,26 +210,26 @@ export const cutOff: CauseRule = (inquiry) => {
  * Cause rule: connections between members failed. It is never certain, because a timeout can be the fault of the network or of
  * the machine at the other end.
  */
-export const unreachable: CauseRule = (inquiry) => {
-  const { chronicle, leader, quorumLost, noticed, until, down, missed, timeout } = inquiry;
-  if (covering(inquiry, 'lateHeartbeat', leader).length > 0) return undefined;
+export const membersUnreachable: CauseRule = (context) => {
+  const { evidence, leader, quorumLost, noticed, until, down, missed, timeout } = context;
+  if (coveringActivities(context, 'lateHeartbeat', leader).length > 0) return undefined;
   // A closed or refused connection is reported at once, so a later line is about something else.
-  const links = inquiry.links.filter(
+  const links = context.links.filter(
     ({ error, at, peer }) =>
       ((error !== 'closed' && error !== 'refused') || at <= Math.min(until, noticed.latest)) && !down.some(({ name }) => name === peer),
   );
   const own = leader === undefined ? noticed.by : quorumLost?.by;
   // A member that also refuses connections is more likely dead than unreachable.
   const refusing = new Set(
-    inquiry.links.filter(({ error, at }) => error === 'refused' && at <= noticed.latest + timeout).map(({ peer }) => peer),
+    context.links.filter(({ error, at }) => error === 'refused' && at <= noticed.latest + timeout).map(({ peer }) => peer),
   );
-  const isOfOwn = ({ by, peer }: MemberSign): boolean => by === own && !refusing.has(peer);
+  const isOfOwn = ({ by, peer }: MemberEvidence): boolean => by === own && !refusing.has(peer);
   const lines = links.filter(
     (link) =>
       link.error !== 'certificate' && link.error !== 'removed' && (link.peer === leader || (isOfOwn(link) && link.error !== 'refused')),
   );
-  const went = writersOf(lines).flatMap((writer) =>
-    stated(
+  const went = distinctAuthors(lines).flatMap((writer) =>
+    buildStatement(
       'unreachable',
       lines.filter(({ by }) => by === writer),
     ),
@@ -225,8 +240,8 @@ export const unreachable: CauseRule = (inquiry) => {
     return { cause: 'network', certain: false, rivals: ['stalled'], who: [leader], went };
   const who = [...new Set(lines.flatMap(({ peer }) => peer ?? []))];
   const heard =
-    own === undefined ? [] : chronicle.find('heard', lines[0]?.at ?? until, until, own).filter(({ peer }) => !who.includes(peer ?? ''));
-  const stillHeard = stated('stillHeard', inquiry.next === undefined ? heard : []);
+    own === undefined ? [] : evidence.find('heard', lines[0]?.at ?? until, until, own).filter(({ peer }) => !who.includes(peer ?? ''));
+  const stillHeard = buildStatement('stillHeard', context.next === undefined ? heard : []);
   // A dead process doesn't make connections time out, because its machine closes them.
   const rivals = lines.some(({ error }) => error === 'timeout') ? (['stalled'] as const) : (['stalled', 'ended'] as const);
   return { cause: 'network', certain: false, rivals, isTie: true, who, went: [...went, ...stillHeard] };
@@ -236,69 +251,75 @@ export const unreachable: CauseRule = (inquiry) => {
  * Cause rule: the leader's log ends before the loss, although a leader that was only partitioned would have logged stepping down.
  * It is never certain, because that log may simply have been copied earlier than the others.
  */
-export const leaderVanished: CauseRule = (inquiry) => {
-  const { chronicle, leader, noticed, old } = inquiry;
-  if (leader === undefined || !chronicle.parts.unfiltered.has(leader) || (old?.end?.kind ?? 'start') !== 'start') return undefined;
-  const last = chronicle.lineBefore(leader, old?.end?.at ?? Infinity);
-  if (last === undefined || last.at >= noticed.at || inquiry.isInferred === true) return undefined;
-  const went = [...stated('logStops', [last]), ...stated('unreachable', linksTo(inquiry, leader, 'timeout', 'noRoute', 'other'))];
+export const leaderLogEndsEarly: CauseRule = (context) => {
+  const { evidence, leader, noticed, old } = context;
+  if (leader === undefined || !evidence.parts.unfiltered.has(leader) || (old?.end?.kind ?? 'start') !== 'start') return undefined;
+  const last = evidence.lineBefore(leader, old?.end?.at ?? Infinity);
+  if (last === undefined || last.at >= noticed.at || context.isInferred === true) return undefined;
+  const went = [
+    ...buildStatement('logStops', [last]),
+    ...buildStatement('unreachable', connectionErrorsTo(context, leader, 'timeout', 'noRoute', 'other')),
+  ];
   // Connections that closed only after the loss were still open during it.
-  const wasOpen = linksTo(inquiry, leader, 'closed').length > 0;
+  const wasOpen = connectionErrorsTo(context, leader, 'closed').length > 0;
   const rivals = wasOpen ? (['network'] as const) : (['stalled', 'network'] as const);
   return { cause: wasOpen ? 'stalled' : 'ended', certain: false, rivals, isTie: true, who: [leader], went };
 };
 
 /** Cause rule: a member with a higher term forced a working leader to step down (Raft's "disruptive server"). */
-export const disturbed: CauseRule = (inquiry) => {
-  const { chronicle, leader, old, next, missed, timeout } = inquiry;
+export const disruptiveMember: CauseRule = (context) => {
+  const { evidence, leader, old, next, missed, timeout } = context;
   const end = old?.end;
   if (end === undefined || end.kind === 'quorumLost' || end.kind === 'start') return undefined;
-  const later = chronicle.find(['laterAnswer', 'laterRequest'], end.at - 1000, end.latest, leader)[0];
+  const later = evidence.find(['laterAnswer', 'laterRequest'], end.at - 1000, end.latest, leader)[0];
   const peer = later?.peer;
   if (later === undefined || peer === undefined) return undefined;
-  if (later.detail === 'nonVoter') return { cause: 'disturbed', certain: true, who: [peer], went: stated('laterTermOfNonVoter', [later]) };
+  if (later.detail === 'nonVoter')
+    return { cause: 'disturbed', certain: true, who: [peer], went: buildStatement('laterTermOfNonVoter', [later]) };
   // If the higher term has a leader, a majority had already lost the old one.
   const isWon = next !== undefined && (next.proof.latest < end.at || (later.term !== undefined && later.term === next.term));
   const isOwnFault =
-    covering(inquiry, 'lateHeartbeat', leader).length + covering(inquiry, 'noContact', leader).filter((sign) => sign.peer !== peer).length >
+    coveringActivities(context, 'lateHeartbeat', leader).length +
+      coveringActivities(context, 'noContact', leader).filter((item) => item.peer !== peer).length >
     0;
   if (isWon || isOwnFault || missed.some(({ by, latest }) => by !== peer && latest < end.at)) return undefined;
-  const turnedDown = chronicle.find('content', end.at - 60_000, end.latest).filter((sign) => sign.peer === peer);
-  const alone = chronicle.find('stands', Math.max(old?.proof.at ?? 0, end.at - 60_000), end.latest, peer);
-  const asksFirst = chronicle.find('stands', end.at - 60_000, inquiry.until).some(({ detail }) => detail === 'preVote');
+  const turnedDown = evidence.find('content', end.at - 60_000, end.latest).filter((item) => item.peer === peer);
+  const alone = evidence.find('stands', Math.max(old?.proof.at ?? 0, end.at - 60_000), end.latest, peer);
+  const usesPreVote = evidence.find('stands', end.at - 60_000, context.until).some(({ detail }) => detail === 'preVote');
   // A frozen leader logs the same lines when it wakes up, so something must show that it was still leading.
   const wasLeading =
     turnedDown.some(({ by, latest }) => (by === leader ? latest < end.at - timeout / 2 : latest > end.at - timeout)) ||
     next?.leader === leader ||
     (later.term ?? 0) > (old?.term ?? Infinity) + 1;
-  const wasAway = chronicle.find('noContact', end.at - 60_000, end.at - timeout / 2, leader).some((sign) => sign.peer === peer);
+  const wasAway = evidence.find('noContact', end.at - 60_000, end.at - timeout / 2, leader).some((item) => item.peer === peer);
   // If a new leader is reported sooner than any timer could have fired, its election was already over.
   if (!wasLeading && !wasAway && next !== undefined && next.proof.kind !== 'won' && next.proof.latest < end.at + MARGIN_MS)
     return undefined;
   const isLost =
     next !== undefined && (later.term === undefined ? next.leader !== peer && next.proof.kind === 'won' : (next.term ?? 0) > later.term);
-  const went = [...stated('stood', alone), ...stated('turnedDown', turnedDown), ...stated('laterTerm', [later])];
+  const went = [...buildStatement('stood', alone), ...buildStatement('turnedDown', turnedDown), ...buildStatement('laterTerm', [later])];
   // If the higher term has a leader that these logs don't show, the old leader hears from it and never starts an election.
   const isOpen =
-    next === undefined && !wasLeading && !wasAway && chronicle.find(['timerFired', 'stands'], end.at, inquiry.until, leader).length === 0;
+    next === undefined && !wasLeading && !wasAway && evidence.find(['timerFired', 'stands'], end.at, context.until, leader).length === 0;
   if (isOpen) return { cause: 'disturbed', certain: false, rivals: ['stalled', 'network'], isTie: true, who: [peer], went };
-  return { cause: 'disturbed', certain: isLost && wasLeading && !asksFirst, rivals: ['network'], who: [peer], went };
+  return { cause: 'disturbed', certain: isLost && wasLeading && !usesPreVote, rivals: ['network'], who: [peer], went };
 };
 
 /** Cause rule: the leader's heartbeats or requests were late, which suggests an overloaded CPU. It is never certain. */
-export const overloaded: CauseRule = (inquiry) => {
-  const { leader, noticed, timeout } = inquiry;
+export const leaderOverloaded: CauseRule = (context) => {
+  const { leader, noticed, timeout } = context;
   // Every request is slow while there is no leader, so count only those that finished before the loss.
-  const requests = slow(inquiry, 'slowRequest', leader).filter(({ at }) => at < noticed.at - timeout);
-  const went = [...lateness(inquiry), ...stated('slowRequest', requests.length > 2 ? requests : [])];
+  const requests = slowActivities(context, 'slowRequest', leader).filter(({ at }) => at < noticed.at - timeout);
+  const went = [...lateHeartbeatStatement(context), ...buildStatement('slowRequest', requests.length > 2 ? requests : [])];
   // A process that logged lines while its heartbeat was late wasn't frozen.
-  const ran = requests.length > 2 || slow(inquiry, 'lateHeartbeat', leader).some((late) => lineDuring(inquiry, late) !== undefined);
+  const ran =
+    requests.length > 2 || slowActivities(context, 'lateHeartbeat', leader).some((late) => lineDuring(context, late) !== undefined);
   return went[0] && { cause: 'cpu', certain: false, rivals: ran ? ['disk'] : ['disk', 'stalled'], isTie: !ran, who: went[0].who, went };
 };
 
 /** Cause rule: a member's wall clock jumped near the loss. It is never certain, because Raft's timers don't use the wall clock. */
-export const clockJumped: CauseRule = ({ chronicle, from, until }) => {
-  const went = stated('clockJump', chronicle.find('clockJump', from, until), { at: from });
+export const clockJumped: CauseRule = ({ evidence, from, until }) => {
+  const went = buildStatement('clockJump', evidence.find('clockJump', from, until), { at: from });
   return went[0] && { cause: 'clock', certain: false, rivals: ['stalled'], who: went[0].who, went };
 };
 
@@ -306,24 +327,24 @@ export const clockJumped: CauseRule = ({ chronicle, from, until }) => {
  * Cause rule: a leadership transfer in hashicorp/raft, which doesn't log transfers at level info. The evidence is that the next
  * leader became a candidate although its timer hadn't fired.
  */
-export const movedSilently: CauseRule = ({ chronicle, old, next, noticed, until }) => {
-  if (!chronicle.parts.isHashicorp || old?.end?.kind !== 'follower' || next === undefined || until - noticed.at > 1000) return undefined;
-  const [stands] = chronicle.find(['timerFired', 'stands'], noticed.at - 1000, until, next.leader);
-  return stands?.kind === 'stands'
-    ? { cause: 'moved', certain: false, who: [old.leader], went: stated('stoodUnprompted', [stands]) }
+export const unloggedLeadershipTransfer: CauseRule = ({ evidence, old, next, noticed, until }) => {
+  if (!evidence.parts.isHashicorp || old?.end?.kind !== 'follower' || next === undefined || until - noticed.at > 1000) return undefined;
+  const [candidacies] = evidence.find(['timerFired', 'stands'], noticed.at - 1000, until, next.leader);
+  return candidacies?.kind === 'stands'
+    ? { cause: 'moved', certain: false, who: [old.leader], went: buildStatement('stoodUnprompted', [candidacies]) }
     : undefined;
 };
 
 /** Cause rule: elections keep repeating although the members reach each other, which suggests that the timeouts are too short. */
-export const restless: CauseRule = ({ chronicle, noticed, until, timeout, links }) => {
+export const repeatedElections: CauseRule = ({ evidence, noticed, until, timeout, links }) => {
   const [from, to] = [noticed.at - 60 * timeout, Math.max(until, noticed.at + 60 * timeout)];
-  const terms = (signs: readonly MemberSign[]): number => new Set(signs.map(({ term, at }) => term ?? at)).size;
-  const rounds = terms(chronicle.find('stands', noticed.at, until).filter(({ detail }) => detail !== 'preVote'));
-  const isAnswered = chronicle.find('heard', noticed.at, until).length >= rounds;
-  const isOften = terms(chronicle.find(['won', 'follows'], from, to)) >= 4 || chronicle.find('quorumLost', from, to).length >= 3;
+  const terms = (items: readonly MemberEvidence[]): number => new Set(items.map(({ term, at }) => term ?? at)).size;
+  const rounds = terms(evidence.find('stands', noticed.at, until).filter(({ detail }) => detail !== 'preVote'));
+  const isAnswered = evidence.find('heard', noticed.at, until).length >= rounds;
+  const isOften = terms(evidence.find(['won', 'follows'], from, to)) >= 4 || evidence.find('quorumLost', from, to).length >= 3;
   // Only unfiltered logs can show that no connection failed.
-  const isQuiet = chronicle.parts.members.every(({ name, hasLog }) => !hasLog || chronicle.parts.unfiltered.has(name));
-  return links.length === 0 && ((isQuiet && (isOften || timeout <= SHORT_MS)) || (rounds >= 3 && isAnswered))
+  const isQuiet = evidence.parts.members.every(({ name, hasLog }) => !hasLog || evidence.parts.unfiltered.has(name));
+  return links.length === 0 && ((isQuiet && (isOften || timeout <= SHORT_TIMEOUT_MS)) || (rounds >= 3 && isAnswered))
     ? { cause: 'timeouts', certain: false, rivals: ['network'], who: [], went: [] }
     : undefined;
 };

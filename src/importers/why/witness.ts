@@ -2,9 +2,9 @@
  * Scans every line of a server log, not only Raft's, and keeps what may explain a lost leader: when each writer logged, the
  * evidence in its lines, the addresses of members, and whether the log looks filtered.
  */
-import type { LogMs, Stamp } from '../stamps.ts';
-import type { LoggedProgram } from './leaderReport.ts';
-import { type LineSign, SIGN_LENGTH_MAX, signIn } from './signs.ts';
+import type { LogTimeMs, Timestamp } from '../stamps.ts';
+import type { ServerProduct } from './leaderReport.ts';
+import { type LogEvidence, MAX_EVIDENCE_LINE_LENGTH, parseEvidence } from './signs.ts';
 
 /**
  * The lines of one writer (a host, pod or container) in one file, in reading order. `lines`, `times`, `slacks` and `evidence` are
@@ -16,13 +16,13 @@ export interface WriterLog {
   readonly writer: string | null;
   readonly lines: number[];
   /** A line without a timestamp gets the time of the previous line, or NaN if there is none. */
-  readonly times: LogMs[];
+  readonly times: LogTimeMs[];
   /** How much later than its timestamp each line may have been logged, in ms: up to 1,000 for whole seconds. NaN if it has no timestamp. */
   readonly slacks: number[];
-  readonly signs: (LineSign | undefined)[];
+  readonly evidence: (LogEvidence | undefined)[];
   /** The id or name that the writer uses for itself. */
   self: string | undefined;
-  program: LoggedProgram | undefined;
+  program: ServerProduct | undefined;
   /**
    * The common filters that every line so far would pass. If any is left at the end, the log may have been filtered, and the
    * absence of a line proves nothing.
@@ -32,17 +32,17 @@ export interface WriterLog {
   hasZone: boolean;
 }
 
-type LineFilter = (text: string, sign: LineSign | null) => boolean;
+type LineFilter = (text: string, evidence: LogEvidence | null) => boolean;
 
 /**
  * Matches lines about elections. The lookahead excludes etcd's routine startup line, which lists `"election-timeout"` among its
  * settings.
  */
-const OF_ELECTIONS = /lead|elect(?!ion-t|ion = )|vot|term\b|candidate|follower|quorum/i;
+const ABOUT_ELECTIONS = /lead|elect(?!ion-t|ion = )|vot|term\b|candidate|follower|quorum/i;
 
 /** The filters that people commonly apply before pasting a log: `grep leader`, `grep -i elect`, `grep raft`, and a log level of warn. */
 const FILTERS: readonly LineFilter[] = [
-  (text, sign) => OF_ELECTIONS.test(text) || (sign !== null && sign.kind !== 'start' && sign.kind !== 'electionTimeout'),
+  (text, evidence) => ABOUT_ELECTIONS.test(text) || (evidence !== null && evidence.kind !== 'start' && evidence.kind !== 'electionTimeout'),
   (text) => /elect/i.test(text),
   (text) => /raft/i.test(text),
   (text) => /warn|err|fatal|panic| [WEC] \| |^[WEF]\d{4}/i.test(text),
@@ -62,7 +62,7 @@ const PEER_HOST = /https?:\/\/([\w.-]+):\d/;
 const DIALED_HOST = /dial tcp ([\d.]+):\d+: /;
 
 /** Patterns that identify the product from a writer's first lines. The first match wins. */
-const PROGRAMS: readonly (readonly [RegExp, LoggedProgram])[] = [
+const PROGRAMS: readonly (readonly [RegExp, ServerProduct])[] = [
   [/\.rs:\d/, 'tikv'],
   [/\bnomad[.:"]/, 'nomad'],
   [/\bstorage\.raft|\bcore: /, 'vault'],
@@ -72,52 +72,52 @@ const PROGRAMS: readonly (readonly [RegExp, LoggedProgram])[] = [
 const FIRST_LINES = 200;
 
 /** Collects the evidence about lost leaders from one server log file, separately for each writer. */
-export class Witness {
+export class EvidenceCollector {
   readonly logs = new Map<string | null, WriterLog>();
   /** Maps the ids and names of members to their addresses, which include a port if one is known. */
   readonly addresses = new Map<string, string>();
   readonly #file: number;
   readonly #started = new Set<WriterLog>();
-  readonly #shared: (name: string) => string;
+  readonly #intern: (name: string) => string;
 
   /** @param intern returns the single shared copy of a name */
-  constructor(file: number, shared: (name: string) => string) {
-    this.#shared = shared;
+  constructor(file: number, intern: (name: string) => string) {
+    this.#intern = intern;
     this.#file = file;
   }
 
   /** Examines one line, whose wrapper has been removed. Each line must be passed exactly once, the oldest first. */
-  line(text: string, line: number, writer: string | null, stamp: Stamp | null): void {
-    const sign = signIn(text);
-    const log = this.logs.get(writer) ?? this.#begin(writer);
-    if (sign !== null) this.#readNames(text.slice(0, SIGN_LENGTH_MAX), sign, log);
-    log.signs.push(sign === null || sign.kind === 'naming' ? undefined : this.#kept(sign));
+  line(text: string, line: number, writer: string | null, stamp: Timestamp | null): void {
+    const evidence = parseEvidence(text);
+    const log = this.logs.get(writer) ?? this.#addWriter(writer);
+    if (evidence !== null) this.#readNames(text.slice(0, MAX_EVIDENCE_LINE_LENGTH), evidence, log);
+    log.evidence.push(evidence === null || evidence.kind === 'naming' ? undefined : this.#normalize(evidence));
     if (log.lines.length < FIRST_LINES) log.program ??= PROGRAMS.find(([pattern]) => pattern.test(text))?.[1];
     // Ignore lines without a timestamp, which are shell prompts, comments or grep's separators.
-    if (log.filters.length > 0 && stamp !== null) log.filters = log.filters.filter((passes) => passes(text, sign));
+    if (log.filters.length > 0 && stamp !== null) log.filters = log.filters.filter((passes) => passes(text, evidence));
     log.hasZone ||= stamp !== null && stamp.zone !== null;
     log.lines.push(line);
     log.times.push(stamp?.ms ?? log.times.at(-1) ?? NaN);
     log.slacks.push(stamp === null ? NaN : stamp.resolution > 1 ? stamp.resolution : 0);
   }
 
-  get hasSigns(): boolean {
-    return [...this.logs.values()].some(({ signs }) => signs.some((sign) => sign !== undefined));
+  get hasEvidence(): boolean {
+    return [...this.logs.values()].some(({ evidence }) => evidence.some((evidence) => evidence !== undefined));
   }
 
   /** Copies the evidence into a uniform object shape, which is faster to access. */
-  #kept({ kind, peer, term, ms, error, detail }: LineSign): LineSign {
-    return { kind, peer: peer === undefined ? peer : this.#shared(peer), term, ms, error, detail };
+  #normalize({ kind, peer, term, ms, error, detail }: LogEvidence): LogEvidence {
+    return { kind, peer: peer === undefined ? peer : this.#intern(peer), term, ms, error, detail };
   }
 
-  #begin(writer: string | null): WriterLog {
+  #addWriter(writer: string | null): WriterLog {
     const log: WriterLog = {
       file: this.#file,
       writer,
       lines: [],
       times: [],
       slacks: [],
-      signs: [],
+      evidence: [],
       self: undefined,
       program: undefined,
       filters: FILTERS,
@@ -127,7 +127,7 @@ export class Witness {
     return log;
   }
 
-  #readNames(text: string, { kind, peer }: LineSign, log: WriterLog): void {
+  #readNames(text: string, { kind, peer }: LogEvidence, log: WriterLog): void {
     log.self ??= /"local-member-id": ?"(\w+)"/.exec(text)?.[1];
     // The first member that a new Consul or Nomad server sees joining is the server itself.
     if (text.includes('nitial configuration')) this.#started.add(log);

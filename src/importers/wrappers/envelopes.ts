@@ -1,13 +1,13 @@
 // Extracts a program's original log line from the structured records of Docker, journald and log stores such as Loki, Elastic and
 // CloudWatch. It handles JSON lines, CSV and other tables, and exports in which a record spans several lines.
 
-import { fieldsOf, type JsonFields, listOf, nameOf, parseFields } from '../jsonFields.ts';
+import { asObject, type JsonFields, asArray, asName, parseJsonObject } from '../jsonFields.ts';
 
 /**
  * A log line without its wrapper (a prefix or a record added by journald, Docker or a log store), and the information from that
  * wrapper.
  */
-export interface Unwrapped {
+export interface UnwrappedLine {
   /** The line as the program logged it. */
   text: string;
   /** The host, pod or container that the wrapper names. Empty if it names none. */
@@ -20,28 +20,28 @@ export interface Unwrapped {
 }
 
 /** The names that log stores use for each field, in order of preference. */
-const TEXTS = ['log', 'MESSAGE', 'message', 'line', 'Line', '@message', 'textPayload', '_raw', 'body', 'content'];
-const TIMES = ['@timestamp', 'timestamp', 'time', 'Time', '__REALTIME_TIMESTAMP', '_time', 'ts', 'date', 'tsNs'];
-const PODS = ['kubernetes.pod.name', 'kubernetes.pod_name', 'kubernetes_pod_name', 'k8s.pod.name', 'k8s_pod_name', 'pod', 'pod_name'];
-const HOSTS = ['_HOSTNAME', 'host.name', 'host_name', 'hostname', 'host', 'instance'];
-const CONTAINERS = ['container.name', 'container_name', 'container'];
-const WRITERS = [...PODS, 'CONTAINER_NAME', 'logStreamName', '@logStream', ...HOSTS, ...CONTAINERS];
+const TEXT_KEYS = ['log', 'MESSAGE', 'message', 'line', 'Line', '@message', 'textPayload', '_raw', 'body', 'content'];
+const TIME_KEYS = ['@timestamp', 'timestamp', 'time', 'Time', '__REALTIME_TIMESTAMP', '_time', 'ts', 'date', 'tsNs'];
+const POD_KEYS = ['kubernetes.pod.name', 'kubernetes.pod_name', 'kubernetes_pod_name', 'k8s.pod.name', 'k8s_pod_name', 'pod', 'pod_name'];
+const HOST_KEYS = ['_HOSTNAME', 'host.name', 'host_name', 'hostname', 'host', 'instance'];
+const CONTAINER_KEYS = ['container.name', 'container_name', 'container'];
+const WRITER_KEYS = [...POD_KEYS, 'CONTAINER_NAME', 'logStreamName', '@logStream', ...HOST_KEYS, ...CONTAINER_KEYS];
 /** The nested objects in which log stores may keep a record's fields. */
-const NESTS = ['_source', 'fields', 'labels', 'stream', 'resource.labels'];
-const HAS_TEXT = new RegExp(`"(?:${TEXTS.join('|')})" ?: ?["[{]`);
+const NESTED_KEYS = ['_source', 'fields', 'labels', 'stream', 'resource.labels'];
+const HAS_TEXT = new RegExp(`"(?:${TEXT_KEYS.join('|')})" ?: ?["[{]`);
 
 /**
  * Unwraps a line that is a JSON record from Docker, journald or a log store. Returns null for any other line, such as the
  * program's own JSON.
  */
-export function fromJson(line: string): Unwrapped | null {
-  const record = HAS_TEXT.test(line) ? parseFields(line.endsWith(',') ? line.slice(0, -1) : line) : null;
-  return record === null ? null : fromRecord(record);
+export function unwrapJsonLine(line: string): UnwrappedLine | null {
+  const record = HAS_TEXT.test(line) ? parseJsonObject(line.endsWith(',') ? line.slice(0, -1) : line) : null;
+  return record === null ? null : unwrapRecord(record);
 }
 
-function fromRecord(record: JsonFields): Unwrapped | null {
+function unwrapRecord(record: JsonFields): UnwrappedLine | null {
   if ('@module' in record || 'raft_id' in record || 'msg' in record) return null;
-  const places = [record, ...NESTS.map((nest) => fieldsOf(valueAt(record, nest))).filter((nest) => nest !== undefined)];
+  const places = [record, ...NESTED_KEYS.map((nest) => asObject(valueAt(record, nest))).filter((nest) => nest !== undefined)];
   const first = (keys: readonly string[]): string => {
     for (const key of keys) {
       for (const place of places) {
@@ -51,27 +51,27 @@ function fromRecord(record: JsonFields): Unwrapped | null {
     }
     return '';
   };
-  const text = first(TEXTS);
+  const text = first(TEXT_KEYS);
   if (text === '') return null;
-  const found: Unwrapped = { text, writer: first(WRITERS), time: first(TIMES) };
+  const found: UnwrappedLine = { text, writer: first(WRITER_KEYS), time: first(TIME_KEYS) };
   // These fields are journald's.
-  const [container, host, id] = ['CONTAINER_NAME', '_HOSTNAME', '_PID'].map((key) => nameOf(record[key]));
+  const [container, host, id] = ['CONTAINER_NAME', '_HOSTNAME', '_PID'].map((key) => asName(record[key]));
   if (container === found.writer && host !== undefined) found.host = host;
-  else if (id !== undefined) found.process = { program: nameOf(record['SYSLOG_IDENTIFIER']) ?? '', id };
+  else if (id !== undefined) found.process = { program: asName(record['SYSLOG_IDENTIFIER']) ?? '', id };
   return found;
 }
 
 /** Returns the pod, host or container in Loki labels such as `{job="vault", pod="vault-0"}`, or an empty string if there is none. */
-export function writerInLabels(labels: string): string {
+export function writerFromLokiLabels(labels: string): string {
   const values = new Map(Array.from(labels.matchAll(/(\w+)="([^"]*)"/g), ([, key, value]) => [key, value]));
-  return WRITERS.map((key) => values.get(key)).find((value) => value !== undefined) ?? '';
+  return WRITER_KEYS.map((key) => values.get(key)).find((value) => value !== undefined) ?? '';
 }
 
-const PATHS = new Map([...WRITERS, ...NESTS].filter((key) => key.includes('.')).map((key) => [key, key.split('.')]));
+const PATHS = new Map([...WRITER_KEYS, ...NESTED_KEYS].filter((key) => key.includes('.')).map((key) => [key, key.split('.')]));
 
 /** Looks up a key such as `host.name`, which may be a single key or a path through nested objects. */
 function valueAt(record: JsonFields, key: string): unknown {
-  return record[key] ?? PATHS.get(key)?.reduce<unknown>((value, step) => fieldsOf(value)?.[step], record);
+  return record[key] ?? PATHS.get(key)?.reduce<unknown>((value, step) => asObject(value)?.[step], record);
 }
 
 function textIn(value: unknown): string | undefined {
@@ -79,16 +79,16 @@ function textIn(value: unknown): string | undefined {
   if (Array.isArray(value))
     return value.length > 1 && value.every((byte) => typeof byte === 'number')
       ? value.map((byte) => String.fromCharCode(byte)).join('')
-      : nameOf(value[0]);
+      : asName(value[0]);
   // CloudWatch parses a JSON line into an object, so convert it back.
-  const parsed = fieldsOf(value);
-  if (parsed === undefined) return nameOf(value);
+  const parsed = asObject(value);
+  if (parsed === undefined) return asName(value);
   if (!('msg' in parsed || '@module' in parsed || 'log' in parsed)) return undefined;
   return JSON.stringify(Object.fromEntries(Object.entries(parsed).filter(([, each]) => typeof each !== 'object')));
 }
 
 /** The layout of a table that a log store exported: its separator, and the index of each relevant column (-1 if absent). */
-export interface ExportColumns {
+export interface TableExportColumns {
   readonly separator: string;
   readonly text: number;
   readonly writer: number;
@@ -96,24 +96,25 @@ export interface ExportColumns {
 }
 
 /** Looks for a table's header row in these lines and returns the table's layout. Returns null if there is no header. */
-export function columnsIn(lines: readonly string[]): ExportColumns | null {
+export function findTableHeader(lines: readonly string[]): TableExportColumns | null {
   // `aws logs filter-log-events --output text` prints no header.
   if (lines.some((line) => /^EVENTS\t\d+\t\d{13}\t/.test(line))) return { separator: '\t', text: 4, writer: 3, time: 5 };
   for (const line of lines) {
     if (line.length > 10_000 || /\d\d:\d\d|\{|":/.test(line)) continue;
     for (const separator of [',', ';', '\t', '|']) {
-      const heads = cellsOf(line, separator).map((head) => head.trim().toLowerCase());
-      const column = (keys: readonly string[]): number => keys.map((key) => heads.indexOf(key.toLowerCase())).find((at) => at >= 0) ?? -1;
-      const text = column([...TEXTS, 'msg']);
-      if (text >= 0 && heads.length > 1) return { separator, text, writer: column([...WRITERS, 'node', 'server']), time: column(TIMES) };
+      const headers = splitCells(line, separator).map((head) => head.trim().toLowerCase());
+      const column = (keys: readonly string[]): number => keys.map((key) => headers.indexOf(key.toLowerCase())).find((at) => at >= 0) ?? -1;
+      const text = column([...TEXT_KEYS, 'msg']);
+      if (text >= 0 && headers.length > 1)
+        return { separator, text, writer: column([...WRITER_KEYS, 'node', 'server']), time: column(TIME_KEYS) };
     }
   }
   return null;
 }
 
 /** Unwraps one row of an exported table. Returns null if the row has no cell with the log line. */
-export function fromRow(line: string, columns: ExportColumns): Unwrapped | null {
-  const cells = cellsOf(line, columns.separator);
+export function unwrapTableRow(line: string, columns: TableExportColumns): UnwrappedLine | null {
+  const cells = splitCells(line, columns.separator);
   // The aws command doesn't quote a message that contains tabs.
   if (cells[0] === 'EVENTS' && cells.length > 6) cells.splice(4, cells.length - 5, cells.slice(4, -1).join('\t'));
   const text = cells[columns.text];
@@ -121,7 +122,7 @@ export function fromRow(line: string, columns: ExportColumns): Unwrapped | null 
 }
 
 /** Splits a row into cells. An unclosed quote ends at the end of the line, because log stores keep the line break inside the cell. */
-function cellsOf(line: string, separator: string): string[] {
+function splitCells(line: string, separator: string): string[] {
   const cells: string[] = [];
   const next = (mark: string, from: number): number => (line.indexOf(mark, from) + 1 || line.length + 1) - 1;
   for (let at = 0; at <= line.length; at = next(separator, at) + 1) {
@@ -142,10 +143,10 @@ const JOURNAL = /^(?:__CURSOR=|\w{3} \d{4}-[^[\n]{10,60} \[s=)/m;
 const DOCUMENT = /^\s*(?:\[\s*[[{]\s*[{"]|\{[ \t]*\r?\n|\{ ?"(?:events|hits|took|status|data|results|streams)")/;
 const HAS_RECORDS = /"(?:@?message|MESSAGE|line|values|textPayload|_source|msg)"\s*:|"log"\s*:\s*"/;
 const IS_SCENARIO = /"(?:steps|nodes)"\s*:\s*\[/;
-const DEPTH_MAX = 6;
+const MAX_DEPTH = 6;
 
 /** Returns whether `head`, the start of a file, looks like an export that `exportToJsonLines` can convert. */
-export function mayHoldRecords(head: string): boolean {
+export function looksLikeLogExport(head: string): boolean {
   return JOURNAL.test(head.slice(0, 500)) || (DOCUMENT.test(head) && HAS_RECORDS.test(head) && !IS_SCENARIO.test(head));
 }
 
@@ -153,10 +154,10 @@ export function mayHoldRecords(head: string): boolean {
  * Converts a log store's JSON document or a verbose journald export to one JSON line per record, in the same order. Returns an
  * empty list if it has no records.
  */
-export function recordLines(text: string): string[] {
+export function exportToJsonLines(text: string): string[] {
   if (JOURNAL.test(text.slice(0, 500))) return text.split(/^(?=__CURSOR=|\w{3} \d{4}-)/m).flatMap((entry) => lineOf(journalFields(entry)));
   // `journalctl -o json-pretty` and jq print several documents in a row, so wrap them in an array.
-  return linesIn(parseFields(`{"all":[${text.replaceAll(/^\}\r?\n(?=\{)/gm, '},')}]}`)?.['all'], 0);
+  return linesIn(parseJsonObject(`{"all":[${text.replaceAll(/^\}\r?\n(?=\{)/gm, '},')}]}`)?.['all'], 0);
 }
 
 function journalFields(entry: string): JsonFields {
@@ -165,13 +166,13 @@ function journalFields(entry: string): JsonFields {
 }
 
 function linesIn(value: unknown, depth: number): string[] {
-  if (depth > DEPTH_MAX) return [];
-  const record = fieldsOf(value);
+  if (depth > MAX_DEPTH) return [];
+  const record = asObject(value);
   if (record === undefined) {
-    const list = listOf(value);
+    const list = asArray(value);
     // CloudWatch Insights represents a record as a list of its fields.
     const fields = list.flatMap((each) => {
-      const { field, value: held } = fieldsOf(each) ?? {};
+      const { field, value: held } = asObject(each) ?? {};
       return typeof field === 'string' ? [[field, held] as const] : [];
     });
     return fields.length > 0 ? lineOf(Object.fromEntries(fields)) : list.flatMap((each) => linesIn(each, depth + 1));
@@ -179,19 +180,19 @@ function linesIn(value: unknown, depth: number): string[] {
   // Loki names a stream once, followed by all its lines.
   const { stream, values } = record;
   if (stream !== undefined && values !== undefined)
-    return listOf(values).flatMap((each) => lineOf({ stream, time: listOf(each)[0], line: listOf(each)[1] }));
+    return asArray(values).flatMap((each) => lineOf({ stream, time: asArray(each)[0], line: asArray(each)[1] }));
   const line = lineOf(record);
   return line.length > 0 ? line : Object.values(record).flatMap((each) => linesIn(each, depth + 1));
 }
 
 function lineOf(record: JsonFields): string[] {
-  const found = fromRecord(record);
+  const found = unwrapRecord(record);
   if (found !== null) {
     const { time, writer, host, process, text: message } = found;
     const names = host === undefined ? { host: writer } : { CONTAINER_NAME: writer, _HOSTNAME: host };
     return [JSON.stringify({ time, ...names, SYSLOG_IDENTIFIER: process?.program, _PID: process?.id, message })];
   }
   // The record is the program's own JSON, pretty-printed over several lines.
-  const own = 'msg' in record || '@module' in record ? fromRecord({ message: record }) : null;
+  const own = 'msg' in record || '@module' in record ? unwrapRecord({ message: record }) : null;
   return own === null ? [] : [own.text];
 }

@@ -7,10 +7,17 @@
 // whole file, such as table columns or reversed order.
 
 import type { LineFormat } from '../recorder.ts';
-import { type Stamp, wrapperStamp } from '../stamps.ts';
-import { NeighbourZone } from '../timeZones.ts';
-import { columnsIn, type ExportColumns, fromJson, fromRow, type Unwrapped, writerInLabels } from './envelopes.ts';
-import { WriterNames } from './writers.ts';
+import { type Timestamp, parseWrapperTimestamp } from '../stamps.ts';
+import { TimeZoneResolver } from '../timeZones.ts';
+import {
+  findTableHeader,
+  type TableExportColumns,
+  unwrapJsonLine,
+  unwrapTableRow,
+  type UnwrappedLine,
+  writerFromLokiLabels,
+} from './envelopes.ts';
+import { UniqueWriterNames } from './writers.ts';
 
 const CLOCK = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;
 const DATED = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]${CLOCK}(?:Z| ?[+-]\d\d:?\d\d)?`;
@@ -18,7 +25,7 @@ const BY_MONTH = String.raw`[A-Za-zäé]{3,5}\.? {1,2}\d\d?(?:, \d{4} @)? ${CLOC
 const LEVEL = '(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)';
 
 /** Patterns for the start of the programs' own lines. No wrapper looks like these, so they can also be searched for within a line. */
-const OWN = [
+const PROGRAM_LINE_START = [
   String.raw`${DATED}(?: [A-Z] \| | +\[${LEVEL}\]|\s+(?:debug|info|warn|error|${LEVEL})\s| (?:raft|etcdserver|rafthttp): |\{\w+\})`,
   String.raw`raft ?\d{4}/`,
   String.raw`\{"(?:level":"\w+","ts"|@level"|@caller"|id":\d+,"time")`,
@@ -26,8 +33,8 @@ const OWN = [
   String.raw`[IWEF]\d{4,6} ${CLOCK} `,
   String.raw`@raft \{`,
 ].join('|');
-const OWN_FIRST = new RegExp(String.raw`^(?:${OWN}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`);
-const OWN_WITHIN = new RegExp(OWN);
+const STARTS_WITH_PROGRAM_LINE = new RegExp(String.raw`^(?:${PROGRAM_LINE_START}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`);
+const CONTAINS_PROGRAM_LINE = new RegExp(PROGRAM_LINE_START);
 
 /** The prefixes that can precede a line, in any order and number. In each round, the first one that matches is removed. */
 const PREFIXES = [
@@ -52,23 +59,23 @@ const PREFIXES = [
 ].map((source) => new RegExp(`^(?:${source})`));
 
 /** Matches ANSI colour codes, including rsyslog's escaped form of them. */
-const COLOURS = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
+const COLOR_CODES = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
 /** No prefix is longer than this, and a pattern can be slow on a huge line. */
-const PREFIX_MAX = 500;
-const LAYERS_MAX = 8;
+const MAX_PREFIX_LENGTH = 500;
+const MAX_LAYERS = 8;
 
 /**
  * Removes all wrappers from a log line, and returns its text together with the writer and the time that the wrappers give.
  * @param columns the table layout, if the file is a table that a log store exported
  */
-export function unwrap(line: string, columns: ExportColumns | null = null): Unwrapped {
-  const found: Unwrapped = (columns === null ? null : fromRow(line, columns)) ?? { text: line, writer: '', time: '' };
-  for (let layer = 0; layer < LAYERS_MAX; layer += 1) {
+export function unwrapLine(line: string, columns: TableExportColumns | null = null): UnwrappedLine {
+  const found: UnwrappedLine = (columns === null ? null : unwrapTableRow(line, columns)) ?? { text: line, writer: '', time: '' };
+  for (let layer = 0; layer < MAX_LAYERS; layer += 1) {
     if (found.text.includes('\u001B') || (layer > 0 && found.text.includes('#0')))
-      found.text = found.text.replace(COLOURS, '').replaceAll('#011', '\t');
+      found.text = found.text.replace(COLOR_CODES, '').replaceAll('#011', '\t');
     found.text = found.text.trim();
-    if (OWN_FIRST.test(found.text)) break;
-    const inner = peel(found.text, found.writer !== '');
+    if (STARTS_WITH_PROGRAM_LINE.test(found.text)) break;
+    const inner = removeOuterWrapper(found.text, found.writer !== '');
     if (inner === null) break;
     // The innermost wrapper wins, since a container's name is more specific than its host's.
     found.text = inner.text;
@@ -85,28 +92,28 @@ export function unwrap(line: string, columns: ExportColumns | null = null): Unwr
 
 /** Returns whether this text is the start of a log line. If not, it may be the continuation of a hard-wrapped line. */
 function beginsLine(line: string): boolean {
-  const { text, writer, time } = unwrap(line);
-  return writer !== '' || time !== '' || OWN_FIRST.test(text) || text.startsWith('{"log"');
+  const { text, writer, time } = unwrapLine(line);
+  return writer !== '' || time !== '' || STARTS_WITH_PROGRAM_LINE.test(text) || text.startsWith('{"log"');
 }
 
 const hasKnownPrefix = (line: string): boolean =>
-  /^\s*\{/.test(line) || PREFIXES.some((prefix) => prefix.test(line.slice(0, PREFIX_MAX).trim()));
+  /^\s*\{/.test(line) || PREFIXES.some((prefix) => prefix.test(line.slice(0, MAX_PREFIX_LENGTH).trim()));
 
 /** Removes the outermost wrapper. Returns null if there is none. */
-function peel(text: string, isNamed: boolean): Unwrapped | null {
-  if (/^\{\s*"/.test(text)) return fromJson(text);
-  const head = text.slice(0, PREFIX_MAX);
+function removeOuterWrapper(text: string, isNamed: boolean): UnwrappedLine | null {
+  if (/^\{\s*"/.test(text)) return unwrapJsonLine(text);
+  const head = text.slice(0, MAX_PREFIX_LENGTH);
   for (const prefix of PREFIXES) {
     const found = prefix.exec(head);
     if (found === null) continue;
-    const { labels, writer = labels === undefined ? '' : writerInLabels(labels), time = '', program = '', pid } = found.groups ?? {};
+    const { labels, writer = labels === undefined ? '' : writerFromLokiLabels(labels), time = '', program = '', pid } = found.groups ?? {};
     const inner = { text: text.slice(found[0].length), writer, time };
     return pid === undefined ? inner : { ...inner, process: { program, id: pid } };
   }
   const bare = unquoted(text);
   if (bare !== text) return { text: bare, writer: '', time: '' };
-  const at = head.search(OWN_WITHIN);
-  return at <= 0 ? null : { text: text.slice(at), writer: isNamed ? '' : nameIn(head.slice(0, at)), time: '' };
+  const at = head.search(CONTAINS_PROGRAM_LINE);
+  return at <= 0 ? null : { text: text.slice(at), writer: isNamed ? '' : guessWriter(head.slice(0, at)), time: '' };
 }
 
 function unquoted(text: string): string {
@@ -117,7 +124,7 @@ function unquoted(text: string): string {
 }
 
 /** Guesses the writer from an unrecognised prefix, such as stern's `[namespace] pod container`, a test's `node-2` or a script's `[n1]`. */
-function nameIn(prefix: string): string {
+function guessWriter(prefix: string): string {
   const words = prefix
     .split(/[\s[\]|,"]+/)
     .map((word) => word.replace(/:$/, ''))
@@ -128,28 +135,28 @@ function nameIn(prefix: string): string {
 // Detecting from a file's first lines how it was saved: as a table, with long lines hard-wrapped, or with the newest line first.
 
 /** A table's header must be within this many lines. It may be preceded by a title. */
-const HEADS_WITHIN = 6;
+const MAX_HEADER_LINES = 6;
 /** Time zones differ by multiples of 15 minutes. */
-const ZONE_MS = 900_000;
+const ZONE_STEP_MS = 900_000;
 
 /** Returns the table layout of a file that starts with these lines, or null if the file isn't an exported table. */
-export function columnsOf(head: readonly string[]): ExportColumns | null {
-  return columnsIn(head.slice(0, HEADS_WITHIN));
+export function detectTableColumns(head: readonly string[]): TableExportColumns | null {
+  return findTableHeader(head.slice(0, MAX_HEADER_LINES));
 }
 
 /**
  * Describes how one log file was saved (wrappers, table columns, line order, hard wrapping and time zone), as detected from its
  * first lines. It unwraps the file's lines and reads their timestamps accordingly.
  */
-export class LogLayout {
+export class LogFileLayout {
   readonly isNewestFirst: boolean;
-  readonly zone: NeighbourZone;
+  readonly zone: TimeZoneResolver;
   readonly #format: LineFormat;
-  readonly #columns: ExportColumns | null;
-  readonly #writers: WriterNames;
-  readonly #breaks: LineBreaks | null;
+  readonly #columns: TableExportColumns | null;
+  readonly #writers: UniqueWriterNames;
+  readonly #hardWrapping: HardWrapping | null;
   /** The first line, if the paste seems to start in the middle of a line. Its leading text then isn't the name of a writer. */
-  readonly #brokenFirst: string | undefined;
+  readonly #partialFirstLine: string | undefined;
   /** The offset in ms from a wrapper's time to the program's own clock, which may use another time zone or year. */
   readonly #shift: number = 0;
   /** True if lines have both a wrapper's timestamp and their own. */
@@ -158,109 +165,111 @@ export class LogLayout {
   /** @param head the first lines of the file */
   constructor(head: readonly string[], format: LineFormat) {
     this.#format = format;
-    this.#columns = columnsOf(head);
-    this.#writers = new WriterNames(head.map((line) => unwrap(line, this.#columns)));
-    this.#breaks = format.isServerLog === true && this.#columns === null ? breaksIn(head) : null;
+    this.#columns = detectTableColumns(head);
+    this.#writers = new UniqueWriterNames(head.map((line) => unwrapLine(line, this.#columns)));
+    this.#hardWrapping = format.isServerLog === true && this.#columns === null ? detectHardWrapping(head) : null;
     const [first = '', ...rest] = head.filter((line) => line.trim() !== '');
-    const isUnnamed = (line: string): boolean => unwrap(line, this.#columns).writer === '';
-    this.#brokenFirst = !isUnnamed(first) && rest.length > 0 && rest.every(isUnnamed) && !hasKnownPrefix(first) ? first.trim() : undefined;
+    const isUnnamed = (line: string): boolean => unwrapLine(line, this.#columns).writer === '';
+    this.#partialFirstLine =
+      !isUnnamed(first) && rest.length > 0 && rest.every(isUnnamed) && !hasKnownPrefix(first) ? first.trim() : undefined;
     // A user's regular expression is written for the raw lines, so don't unwrap them.
     const lines = format.id === 'expression' ? [] : head.map((line) => this.unwrap(line));
     // If a line's only timestamp is in its prefix, that is really the program's own, in a form that the format doesn't know.
     this.#isWrapped = lines.some(({ text, time }) => time !== '' && format.stampOf(text) !== null);
-    this.zone = new NeighbourZone(
-      lines.flatMap(({ text, time }) => format.stampOf(text) ?? (this.#isWrapped ? null : wrapperStamp(time)) ?? []),
+    this.zone = new TimeZoneResolver(
+      lines.flatMap(({ text, time }) => format.stampOf(text) ?? (this.#isWrapped ? null : parseWrapperTimestamp(time)) ?? []),
     );
     for (const { text, time } of lines) {
-      const outer = wrapperStamp(time);
+      const outer = parseWrapperTimestamp(time);
       const own = outer === null ? null : this.ownStampOf(text);
       if (outer === null || own === null) continue;
       const apart = own.ms - outer.ms;
-      const zones = Math.round(apart / ZONE_MS) * ZONE_MS;
+      const zones = Math.round(apart / ZONE_STEP_MS) * ZONE_STEP_MS;
       this.#shift = Math.abs(apart - zones) < 5000 ? zones : apart;
       break;
     }
-    this.isNewestFirst = format.id !== 'jepsen' && this.#fall(lines);
+    this.isNewestFirst = format.id !== 'jepsen' && this.#detectNewestFirst(lines);
   }
 
-  unwrap(line: string): Unwrapped {
+  unwrap(line: string): UnwrappedLine {
     if (this.#format.id === 'expression') return { text: line, writer: '', time: '' };
-    const found = this.#writers.distinct(unwrap(line, this.#columns));
-    return this.#brokenFirst !== undefined && line.trim() === this.#brokenFirst ? { ...found, writer: '' } : found;
+    const found = this.#writers.disambiguate(unwrapLine(line, this.#columns));
+    return this.#partialFirstLine !== undefined && line.trim() === this.#partialFirstLine ? { ...found, writer: '' } : found;
   }
 
   /** Returns the timestamp that the program itself wrote, with its time zone resolved. */
-  ownStampOf(text: string): Stamp | null {
-    return this.zone.completed(this.#format.stampOf(text));
+  ownStampOf(text: string): Timestamp | null {
+    return this.zone.resolve(this.#format.stampOf(text));
   }
 
   /** Returns the program's own timestamp if the line has one, else the wrapper's. */
-  stampOf({ text, time }: Unwrapped): Stamp | null {
+  stampOf({ text, time }: UnwrappedLine): Timestamp | null {
     const own = this.ownStampOf(text);
-    const outer = own === null ? wrapperStamp(time) : null;
-    if (outer !== null && !this.#isWrapped) return this.zone.completed(outer);
+    const outer = own === null ? parseWrapperTimestamp(time) : null;
+    if (outer !== null && !this.#isWrapped) return this.zone.resolve(outer);
     return outer === null ? own : { ms: outer.ms + this.#shift, resolution: outer.resolution };
   }
 
-  get hasBrokenLines(): boolean {
-    return this.#breaks !== null;
+  get isHardWrapped(): boolean {
+    return this.#hardWrapping !== null;
   }
 
   /** Returns the text with which to rejoin two parts of a hard-wrapped line, or null if they are separate lines. */
-  joint(above: string, line: string): string | null {
-    return this.#breaks === null ? null : jointOf(this.#breaks, above, line);
+  joiner(above: string, line: string): string | null {
+    return this.#hardWrapping === null ? null : joinerOf(this.#hardWrapping, above, line);
   }
 
   /**
    * Returns whether the lines run from newest to oldest. A single step back in time may just be where a second node's log was
    * pasted, so in that case the terms must decrease too.
    */
-  #fall(lines: readonly Unwrapped[]): boolean {
-    const times = stepsOf(lines.flatMap((line) => this.stampOf(line)?.ms ?? []));
+  #detectNewestFirst(lines: readonly UnwrappedLine[]): boolean {
+    const times = countSteps(lines.flatMap((line) => this.stampOf(line)?.ms ?? []));
     if (times.down <= 2 * times.up) return false;
-    const terms = stepsOf(lines.flatMap(({ text }) => /(?:at term | term=|"term": ?)(\d+)/.exec(text)?.[1] ?? []).map(Number));
+    const terms = countSteps(lines.flatMap(({ text }) => /(?:at term | term=|"term": ?)(\d+)/.exec(text)?.[1] ?? []).map(Number));
     return terms.down > terms.up || times.down > 2 + terms.up || (times.down > 1 && terms.up === 0);
   }
 }
 
-function stepsOf(values: readonly number[]): { readonly up: number; readonly down: number } {
+function countSteps(values: readonly number[]): { readonly up: number; readonly down: number } {
   const steps = values.map((value, i) => value - (values[i - 1] ?? value));
   return { up: steps.filter((step) => step > 0).length, down: steps.filter((step) => step < 0).length };
 }
 
-interface LineBreaks {
+interface HardWrapping {
   readonly width: number;
   /** True if lines were wrapped between words, as a mail program does. A terminal wraps in the middle of a word. */
   readonly isBetweenWords: boolean;
 }
 
-const MAIL_MIN = 60;
-const TERMINAL_MAX = 250;
-const MAIL_MAX = 80;
+const MIN_MAIL_WIDTH = 60;
+const MAX_TERMINAL_WIDTH = 250;
+const MAX_MAIL_WIDTH = 80;
 /** Matches the typical ends of a complete log line. A line that follows one isn't evidence of hard wrapping. */
-const LOOKS_WHOLE = /(?:term[ =]\d+|"\}|\]"?)\s?$/;
+const COMPLETE_LINE_END = /(?:term[ =]\d+|"\}|\]"?)\s?$/;
 
-function breaksIn(head: readonly string[]): LineBreaks | null {
+function detectHardWrapping(head: readonly string[]): HardWrapping | null {
   // Ignore a long line without spaces, since a mail program doesn't split a long word.
-  const lengths = head.filter((line) => line.length <= MAIL_MAX || line.includes(' ')).map(({ length }) => length);
+  const lengths = head.filter((line) => line.length <= MAX_MAIL_WIDTH || line.includes(' ')).map(({ length }) => length);
   const [longest = 0, next = 0] = lengths.toSorted((a, b) => b - a);
   // The longest line may be a prompt or a comment that was added later, so try the second longest too.
-  return breaksAt(Math.max(MAIL_MIN, longest), head) ?? (next === MAIL_MAX ? breaksAt(next, head) : null);
+  return hardWrappingAt(Math.max(MIN_MAIL_WIDTH, longest), head) ?? (next === MAX_MAIL_WIDTH ? hardWrappingAt(next, head) : null);
 }
 
-function breaksAt(width: number, head: readonly string[]): LineBreaks | null {
-  if (width > TERMINAL_MAX) return null;
+function hardWrappingAt(width: number, head: readonly string[]): HardWrapping | null {
+  if (width > MAX_TERMINAL_WIDTH) return null;
   const [inside = 0, between = 0] = [false, true].map(
     (isBetweenWords) =>
-      head.filter((line, i) => !LOOKS_WHOLE.test(head[i - 1] ?? '') && jointOf({ width, isBetweenWords }, head[i - 1] ?? '', line) !== null)
-        .length,
+      head.filter(
+        (line, i) => !COMPLETE_LINE_END.test(head[i - 1] ?? '') && joinerOf({ width, isBetweenWords }, head[i - 1] ?? '', line) !== null,
+      ).length,
   );
-  const enough = Math.max(width === MAIL_MAX ? 1 : 3, head.length / 10);
-  if (width >= MAIL_MAX && inside >= enough && inside >= 0.9 * between) return { width, isBetweenWords: false };
-  return between >= enough && width <= MAIL_MAX ? { width, isBetweenWords: true } : null;
+  const enough = Math.max(width === MAX_MAIL_WIDTH ? 1 : 3, head.length / 10);
+  if (width >= MAX_MAIL_WIDTH && inside >= enough && inside >= 0.9 * between) return { width, isBetweenWords: false };
+  return between >= enough && width <= MAX_MAIL_WIDTH ? { width, isBetweenWords: true } : null;
 }
 
-function jointOf({ width, isBetweenWords }: LineBreaks, above: string, line: string): string | null {
+function joinerOf({ width, isBetweenWords }: HardWrapping, above: string, line: string): string | null {
   const word = isBetweenWords ? line.indexOf(' ') + 1 || line.length : 0;
   // Allow for one space that may have been dropped at the break.
   if (
@@ -272,5 +281,5 @@ function jointOf({ width, isBetweenWords }: LineBreaks, above: string, line: str
   )
     return null;
   if (!isBetweenWords) return above.length < width ? ' ' : '';
-  return above.endsWith(' ') || (above.length === MAIL_MAX && !above.includes(' ')) ? '' : ' ';
+  return above.endsWith(' ') || (above.length === MAX_MAIL_WIDTH && !above.includes(' ')) ? '' : ' ';
 }

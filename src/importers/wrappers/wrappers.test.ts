@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../../testing/sweep.ts';
-import { readTexts } from '../read.testkit.ts';
-import { mayHoldRecords, recordLines } from './envelopes.ts';
-import { savedAs, storyAs, storyAsText } from './wrappers.testkit.ts';
+import { importTexts } from '../read.testkit.ts';
+import { looksLikeLogExport, exportToJsonLines } from './envelopes.ts';
+import { logWrappers, formatSampleLog, sampleLogLines } from './wrappers.testkit.ts';
 
 const ofVault = [
   'heartbeat timeout reached, starting election: last-leader=',
@@ -12,15 +12,15 @@ const ofVault = [
   'entering follower state: follower="Node at 10.0.0.1:8201 [Follower]" leader=',
 ];
 const programs = {
-  text: storyAsText,
-  zap: storyAs((clock, msg) =>
+  text: sampleLogLines,
+  zap: formatSampleLog((clock, msg) =>
     JSON.stringify({ level: 'info', ts: `2026-11-27T${clock}Z`, logger: 'raft', caller: 'etcdserver/zap_raft.go:77', msg }),
   ),
-  console: storyAs((clock, message) => `2026-11-27T${clock}Z\tinfo\traft\tetcdserver/zap_raft.go:77\t${message}`),
-  hclog: storyAs((clock, _, i) => `2026-11-27T${clock}Z [INFO]  storage.raft: ${ofVault[i]}`),
+  console: formatSampleLog((clock, message) => `2026-11-27T${clock}Z\tinfo\traft\tetcdserver/zap_raft.go:77\t${message}`),
+  hclog: formatSampleLog((clock, _, i) => `2026-11-27T${clock}Z [INFO]  storage.raft: ${ofVault[i]}`),
 };
 
-const told = (text: string): unknown[] => readTexts(text).events.map(({ time, kind, says }) => [time, kind, says]);
+const told = (text: string): unknown[] => importTexts(text).events.map(({ time, kind, says }) => [time, kind, says]);
 
 describe.each(sampleOf(Object.entries(programs), 1))('a story in %s', (_, lines) => {
   const plain = told(`${lines.join('\n')}\n`);
@@ -31,27 +31,29 @@ describe.each(sampleOf(Object.entries(programs), 1))('a story in %s', (_, lines)
     expect(told(`${lines.toReversed().join('\n')}\n`)).toEqual(plain);
   });
 
-  it.each(Object.entries(savedAs))('is the same: %s', (_name, save) => {
+  it.each(Object.entries(logWrappers))('is the same: %s', (_name, save) => {
     const text = save(lines);
     expect(told(text)).toEqual(plain);
-    expect(readTexts(text).lanes.map(({ label }) => label === 'cp-0')).toEqual([text.includes('cp-0')]);
+    expect(importTexts(text).lanes.map(({ label }) => label === 'cp-0')).toEqual([text.includes('cp-0')]);
   });
 });
 
 it('joins broken lines below a longer remark', () => {
-  expect(told(`${'look here '.repeat(30)}\n${savedAs['broken at 80 columns']?.(storyAsText)}`)).toEqual(told(storyAsText.join('\n')));
+  expect(told(`${'look here '.repeat(30)}\n${logWrappers['broken at 80 columns']?.(sampleLogLines)}`)).toEqual(
+    told(sampleLogLines.join('\n')),
+  );
 });
 
-const bare = storyAs((_, message) => message);
+const bare = formatSampleLog((_, message) => message);
 
 it.each(['journal json', 'rsyslog', 'RFC 5424', 'Kibana’s CSV', 'CloudWatch’s CSV', 'CRI'])(
   'a line without a time has that of %s',
   (name) => {
-    expect(told(savedAs[name]?.(bare) ?? '')).toEqual(told(storyAsText.join('\n')));
+    expect(told(logWrappers[name]?.(bare) ?? '')).toEqual(told(sampleLogLines.join('\n')));
   },
 );
 
-const records = storyAs((clock) => `2026-11-27T${clock}Z`).map((iso, i) => ({ iso, ms: Date.parse(iso), line: bare[i] }));
+const records = formatSampleLog((clock) => `2026-11-27T${clock}Z`).map((iso, i) => ({ iso, ms: Date.parse(iso), line: bare[i] }));
 const pretty = (value: unknown): string => JSON.stringify(value, null, 2);
 
 it.each(
@@ -71,13 +73,13 @@ it.each(
     'journal export': records
       .map(({ ms, line }) => `__CURSOR=s=1\n__REALTIME_TIMESTAMP=${ms}000\nMESSAGE=${line}\n_HOSTNAME=cp-0\n`)
       .join('\n'),
-    'journal verbose': storyAs((clock, line) => `Fri 2026-11-27 ${clock}000 UTC [s=1;i=2]\n    _HOSTNAME=cp-0\n    MESSAGE=${line}`).join(
-      '\n',
-    ),
+    'journal verbose': formatSampleLog(
+      (clock, line) => `Fri 2026-11-27 ${clock}000 UTC [s=1;i=2]\n    _HOSTNAME=cp-0\n    MESSAGE=${line}`,
+    ).join('\n'),
   }),
 )('the records of %s become lines', (_, document) => {
-  const text = recordLines(document).join('\n');
-  expect(mayHoldRecords(document)).toBe(true);
-  expect(told(text)).toEqual(told(storyAsText.join('\n')));
-  expect(readTexts(text).lanes[0]?.label).toBe('cp-0');
+  const text = exportToJsonLines(document).join('\n');
+  expect(looksLikeLogExport(document)).toBe(true);
+  expect(told(text)).toEqual(told(sampleLogLines.join('\n')));
+  expect(importTexts(text).lanes[0]?.label).toBe('cp-0');
 });

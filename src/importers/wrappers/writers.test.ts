@@ -1,7 +1,7 @@
 // Tests that the lines of three hashicorp/raft nodes in one export are told apart, without which their votes can't be checked.
 import { expect, it } from 'vitest';
-import { judged, readTexts } from '../read.testkit.ts';
-import { mayHoldRecords, recordLines } from './envelopes.ts';
+import { checkResults, importTexts } from '../read.testkit.ts';
+import { looksLikeLogExport, exportToJsonLines } from './envelopes.ts';
 
 const NODES = [1, 2, 3];
 const story = [
@@ -24,7 +24,7 @@ function saved(wrap: (line: StoryLine) => string | object, above = ''): string {
   return `${above}${rows.join('\n')}\n`;
 }
 
-const apart = judged(readTexts(saved(({ n, line }) => `v${n} | ${line}`)));
+const apart = checkResults(importTexts(saved(({ n, line }) => `v${n} | ${line}`)));
 const container = ({ n, line }: StoryLine): object => ({ CONTAINER_NAME: 'vault', _HOSTNAME: `v${n}`, MESSAGE: line });
 
 it.each([
@@ -38,16 +38,16 @@ it.each([
   ['aws logs --output text', 'v1', saved(({ n, iso, line }) => `EVENTS\t3${n}\t${Date.parse(iso)}\tv${n}\t${line}\t${Date.parse(iso)}`)],
   ['a Markdown table', 'v1', saved(({ n, iso, line }) => `| ${iso} | v${n} | ${line} |`, '| time | host | message |\n|---|---|---|\n')],
 ])('tells the writers apart in %s', (_, label, text) => {
-  const trace = readTexts(mayHoldRecords(text) ? `${recordLines(text).join('\n')}\n` : text);
+  const trace = importTexts(looksLikeLogExport(text) ? `${exportToJsonLines(text).join('\n')}\n` : text);
   expect(apart).toHaveProperty('oneVote');
-  expect([judged(trace), trace.lanes[0]?.label, trace.troubles]).toEqual([apart, label, []]);
+  expect([checkResults(trace), trace.lanes[0]?.label, trace.troubles]).toEqual([apart, label, []]);
 });
 
 it('takes one process after another for a restart', () => {
   const lines = story.filter(({ n }) => n === 1).map(({ line }, i) => `Nov 27 17:44:40 h vault[10${i}]: ${line}\n`);
-  expect(readTexts(lines.join('')).lanes.map(({ label }) => label)).toEqual(['h']);
+  expect(importTexts(lines.join('')).lanes.map(({ label }) => label)).toEqual(['h']);
 });
 
 it('says so where nothing tells them apart', () => {
-  expect(readTexts(saved(({ line }) => line)).troubles).toMatchObject([{ kind: 'writerUnknown', line: 7, count: 6 }]);
+  expect(importTexts(saved(({ line }) => line)).troubles).toMatchObject([{ kind: 'writerUnknown', line: 7, count: 6 }]);
 });

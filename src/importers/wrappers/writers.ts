@@ -1,10 +1,10 @@
 // Distinguishes log writers that share a name in an export: containers with the same name on several hosts, or several processes
 // of one program on one host.
 
-import type { Unwrapped } from './envelopes.ts';
+import type { UnwrappedLine } from './envelopes.ts';
 
 /** Makes the writer names in one file unique, by adding the host or the process id where needed. */
-export class WriterNames {
+export class UniqueWriterNames {
   /** The host on which each name was first seen. */
   readonly #firstHosts = new Map<string, string>();
   /** The names that appear on several hosts in the file's first lines. */
@@ -13,7 +13,7 @@ export class WriterNames {
   readonly #concurrent = new Set<string>();
 
   /** @param head the first lines of the file */
-  constructor(head: readonly Unwrapped[]) {
+  constructor(head: readonly UnwrappedLine[]) {
     const pids = new Map<string, string[]>();
     for (const { writer, host, process } of head) {
       if (host !== undefined && this.#firstHost(writer, host) !== host) this.#onManyHosts.add(writer);
@@ -28,7 +28,7 @@ export class WriterNames {
   }
 
   /** Returns `line` with a unique writer name, such as `host/etcd` or `host[967]`. */
-  distinct(line: Unwrapped): Unwrapped {
+  disambiguate(line: UnwrappedLine): UnwrappedLine {
     const { writer, host, process } = line;
     if (process !== undefined && this.#concurrent.has(`${host} ${writer} ${process.program}`))
       return { ...line, writer: `${writer}[${process.id}]` };

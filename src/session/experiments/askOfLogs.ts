@@ -5,7 +5,7 @@
 import { experimentDocuments } from '../../experiments/askLibrary.ts';
 import type { ExperimentSettingName } from '../../experiments/askSettings.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
-import type { LeaderReport, LoggedProgram, LossCause } from '../../importers/why/leaderReport.ts';
+import type { LeaderReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { type Asking, askingOf, FIRST_QUESTION, type ValueOrigin } from './asking.ts';
 
@@ -16,7 +16,7 @@ export interface LogQuestionWords {
   readonly caveat: string;
 }
 
-const SYSTEMS: Partial<Record<LoggedProgram, ModelledSystem>> = {
+const SYSTEMS: Partial<Record<ServerProduct, ModelledSystem>> = {
   etcd: 'etcd',
   consul: 'Consul',
   vault: 'Vault',
@@ -24,7 +24,7 @@ const SYSTEMS: Partial<Record<LoggedProgram, ModelledSystem>> = {
   tikv: 'TiKV',
 };
 /** A leader that was lost for one of these causes stalled for about an election timeout or longer, whatever durations the logs report. */
-const STALLING: ReadonlySet<LossCause> = new Set(['disk', 'cpu', 'stalled', 'blocked']);
+const STALLING: ReadonlySet<LeaderLossCause> = new Set(['disk', 'cpu', 'stalled', 'blocked']);
 /** The values used where the logs say nothing: a single data centre with healthy disks. */
 const ASSUMED = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as const;
 

@@ -3,11 +3,11 @@
  * aren't line-based, such as a single JSON document, to one record per line.
  */
 import { Gunzip, unzipSync } from 'fflate';
-import { ARCHIVE_LIMITS, archiveKind, type ArchiveLimit, limitMark } from '../../importers/archiveKind.ts';
-import { historyLines, isHistoryOnOneLine } from '../../importers/formats/jepsen.ts';
-import { encodingOf } from '../../importers/lines.ts';
+import { ARCHIVE_LIMITS, detectArchiveKind, type ArchiveLimit, archiveLimitMarker } from '../../importers/archiveKind.ts';
+import { splitHistoryIntoLines, isHistoryOnOneLine } from '../../importers/formats/jepsen.ts';
+import { detectEncoding } from '../../importers/lines.ts';
 import { SNIFFED_BYTES } from '../../importers/sniff.ts';
-import { mayHoldRecords, recordLines } from '../../importers/wrappers/envelopes.ts';
+import { looksLikeLogExport, exportToJsonLines } from '../../importers/wrappers/envelopes.ts';
 import { textOf } from './decodeBytes.ts';
 import { bytesOf, type Sliced } from './fileRanges.ts';
 
@@ -62,7 +62,7 @@ async function unpackWithin<Content extends Sliced>(
   const all: NamedFile<Content | Blob>[] = [];
   for (const file of files) {
     const head = await bytesOf(file.blob, 0, SNIFFED_BYTES);
-    const kind = archiveKind(head);
+    const kind = detectArchiveKind(head);
     const open = kind === 'gzip' ? gunzip : kind === 'zip' ? unzip : kind === 'tar' ? untar : null;
     if (open === null) {
       const lined = kind === null && file.blob.size <= room.bytes && endsLinesWithCr(head) ? await withLineFeeds(file, head) : file;
@@ -88,7 +88,7 @@ async function unpackWithin<Content extends Sliced>(
  * since a Blob refers to its parts without copying them.
  */
 function markedWith(limit: ArchiveLimit, { name, blob }: NamedFile): NamedFile<Blob> {
-  return { name, blob: new Blob([limitMark(limit), ...(blob instanceof Blob ? [blob] : [])]) };
+  return { name, blob: new Blob([archiveLimitMarker(limit), ...(blob instanceof Blob ? [blob] : [])]) };
 }
 
 /** Returns whether lines end with CR alone. A final LF is ignored, since an editor may have added it. */
@@ -101,7 +101,7 @@ const CONVERTED_PIECE = 1 << 22;
 
 /** Converts a file to UTF-8 with LF line breaks. */
 async function withLineFeeds({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob>> {
-  const decoder = new TextDecoder(encodingOf(head));
+  const decoder = new TextDecoder(detectEncoding(head));
   const parts: Blob[] = [];
   for (let at = 0; at < blob.size; at += CONVERTED_PIECE) {
     const text = decoder.decode(await bytesOf(blob, at, at + CONVERTED_PIECE), { stream: true });
@@ -111,7 +111,7 @@ async function withLineFeeds({ name, blob }: NamedFile, head: Uint8Array): Promi
 }
 
 async function asRecords({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob> | null> {
-  const split = isHistoryOnOneLine(textOf(head)) ? historyLines : mayHoldRecords(textOf(head)) ? recordLines : null;
+  const split = isHistoryOnOneLine(textOf(head)) ? splitHistoryIntoLines : looksLikeLogExport(textOf(head)) ? exportToJsonLines : null;
   const lines = split !== null && blob.size <= EXPORT_MAX ? split(textOf(await bytesOf(blob))) : [];
   return lines.length === 0 ? null : { name: `${name} (records)`, blob: new Blob([lines.join('\n'), '\n']) };
 }

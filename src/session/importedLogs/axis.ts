@@ -1,5 +1,5 @@
 /** Computes the position of each event of an imported trace on the time axis that the page draws. */
-import type { ForeignTrace } from '../../importers/foreignTrace.ts';
+import type { ImportedTrace } from '../../importers/foreignTrace.ts';
 
 export interface TimeAxis {
   /** `order` means that the axis counts events, because some event has no time or the files' times can't be compared. */
@@ -17,7 +17,7 @@ const FINEST = 0.001;
  * Builds the axis for a trace. Events whose timestamps fall into the same interval of `resolution` are spread evenly across it,
  * in order.
  */
-export function axisOf({ events, files }: Pick<ForeignTrace, 'events' | 'files'>): TimeAxis {
+export function axisOf({ events, files }: Pick<ImportedTrace, 'events' | 'files'>): TimeAxis {
   const told = files.filter(({ told: lines }) => lines > 0);
   const isTimed = new Set(told.map(({ clock }) => clock)).size === 1 && events.every(({ time }) => time !== null);
   if (!isTimed) return { of: 'order', at: Float64Array.from(events, (_, i) => i), resolution: 1 };

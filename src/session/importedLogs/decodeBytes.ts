@@ -1,19 +1,19 @@
 /** Decodes the bytes of users' files to text, and cleans up pasted source code. */
-import { type Decode, encodingOf } from '../../importers/lines.ts';
-import type { Encoding } from '../../importers/foreignTrace.ts';
+import { type DecodeBytes, detectEncoding } from '../../importers/lines.ts';
+import type { TextEncoding } from '../../importers/foreignTrace.ts';
 
-const decoders: Partial<Record<Encoding, TextDecoder>> = {};
+const decoders: Partial<Record<TextEncoding, TextDecoder>> = {};
 
 /**
  * Decodes bytes in the given encoding. Windows-1252 is decoded in streaming mode, because some versions of Node otherwise treat
  * it as Latin-1, which lacks ’ and €.
  */
-export const decodeBytes: Decode = (bytes, encoding) =>
+export const decodeBytes: DecodeBytes = (bytes, encoding) =>
   (decoders[encoding] ??= new TextDecoder(encoding)).decode(bytes, { stream: encoding === 'windows-1252' });
 
 /** Decodes a whole file after detecting its encoding, since spreadsheets and shells don't always save UTF-8. */
 export function textOf(bytes: Uint8Array): string {
-  return decodeBytes(bytes, encodingOf(bytes, bytes.length));
+  return decodeBytes(bytes, detectEncoding(bytes, bytes.length));
 }
 
 /**

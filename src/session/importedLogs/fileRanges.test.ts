@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { stampAt, timeIn } from '../../importers/stamps.ts';
-import type { Encoding } from '../../importers/foreignTrace.ts';
+import { parseDateTimeAt, parseTimestamp } from '../../importers/stamps.ts';
+import type { TextEncoding } from '../../importers/foreignTrace.ts';
 import { type LargeFile, type LogRange, partsOf, rangeIn, textOfTime, wholeOf } from './fileRanges.ts';
 
 /** Counts what is read at once, as a file of gigabytes must never be held. */
@@ -21,9 +21,9 @@ const second = (line: number): string => new Date(line * 1000 + Date.UTC(2026, 1
 /** A line a second, and under every third one without a time. */
 const lines = Array.from({ length: LINES }, (_, i) => (i % 3 === 2 ? `   at ${'é'.repeat(i % 50)}` : `${second(i + 1)} line ${i + 1}`));
 
-function file(text: string, encoding: Encoding = 'utf-8'): LargeFile & { readonly blob: Blob } {
+function file(text: string, encoding: TextEncoding = 'utf-8'): LargeFile & { readonly blob: Blob } {
   const blob = new Watched([encoding === 'utf-8' ? text : Uint8Array.from(Buffer.from(text, 'utf16le'))]);
-  return { blob, encoding, stampOf: (line) => stampAt(line) };
+  return { blob, encoding, stampOf: (line) => parseDateTimeAt(line) };
 }
 
 const limits = { bytes: 1e6, lines: 10_000 };
@@ -68,7 +68,7 @@ it('without times lines are offered', async () => {
 });
 
 it.each(['2026-11-27 17:44:19.074', '17:44:19.074', '1234'])('a time is offered as it may be written: %s', (text) => {
-  expect(textOfTime(timeIn(text)?.ms ?? NaN)).toBe(text);
+  expect(textOfTime(parseTimestamp(text)?.ms ?? NaN)).toBe(text);
 });
 
 it('an end is written as the logs have it: a time, of their day if it names none, or the number of a line', async () => {

@@ -6,9 +6,9 @@
  * timestamp there, and continues in one half. Line numbers come from counting line breaks in chunks of 4 MB. No more than a chunk
  * of a file is held in memory at a time.
  */
-import { LINES_MAX, widthOf } from '../../importers/lines.ts';
-import { clockOf, type LogMs, type Stamp, timeIn } from '../../importers/stamps.ts';
-import type { Encoding } from '../../importers/foreignTrace.ts';
+import { MAX_LINES, bytesPerCodeUnit } from '../../importers/lines.ts';
+import { clockKindOf, type LogTimeMs, type Timestamp, parseTimestamp } from '../../importers/stamps.ts';
+import type { TextEncoding } from '../../importers/foreignTrace.ts';
 import { decodeBytes } from './decodeBytes.ts';
 
 /** The maximum number of bytes and lines to read, for all files of an import together. */
@@ -16,7 +16,7 @@ export interface ReadingLimits {
   readonly bytes: number;
   readonly lines: number;
 }
-export const readable: ReadingLimits = { bytes: 1e9, lines: LINES_MAX };
+export const readable: ReadingLimits = { bytes: 1e9, lines: MAX_LINES };
 
 /** An inclusive range of times or line numbers that selects a part of the logs. A range of lines applies to every file. */
 export interface LogRange {
@@ -53,8 +53,8 @@ export interface Sliced {
 /** A log file with the information that is needed to search it by time or line number without reading all of it. */
 export interface LargeFile {
   readonly blob: Sliced;
-  readonly encoding: Encoding;
-  readonly stampOf: (line: string) => Stamp | null;
+  readonly encoding: TextEncoding;
+  readonly stampOf: (line: string) => Timestamp | null;
   readonly isNewestFirst?: boolean;
 }
 
@@ -66,8 +66,8 @@ const NEAR = 1 << 16;
 const SURE = 0.9;
 
 /** Formats a log time as a user would type it for one end of a range. `parseTimestamp` reads it back. */
-export function textOfTime(ms: LogMs): string {
-  const clock = clockOf(ms);
+export function textOfTime(ms: LogTimeMs): string {
+  const clock = clockKindOf(ms);
   if (clock === 'run') return String(ms);
   if (clock === 'year') {
     const day = new Date(ms).toLocaleDateString('en-US', { month: 'short', day: 'numeric', timeZone: 'UTC' });
@@ -86,7 +86,7 @@ export function textOfTime(ms: LogMs): string {
 export function rangeIn(whole: LogRange, from: string, to: string): LogRange | null {
   const [first, last] = [from, to].map((text) =>
     whole.of === 'time' ? timeWithin(whole, text) : { ms: /^\s*[1-9]\d*\s*$/.test(text) ? Number(text) : NaN, resolution: 1 },
-  ) as [Stamp, Stamp];
+  ) as [Timestamp, Timestamp];
   // An end that is given in whole seconds includes all of that second.
   const end = last.ms + last.resolution - 1;
   return first.ms <= end ? { of: whole.of, from: first.ms, to: end } : null;
@@ -94,9 +94,9 @@ export function rangeIn(whole: LogRange, from: string, to: string): LogRange | n
 
 const DAY_MS = 86_400_000;
 
-function timeWithin(whole: LogRange, text: string): Stamp {
-  const { ms, resolution } = timeIn(text) ?? { ms: NaN, resolution: 1 };
-  const [clock, wanted] = [clockOf(ms), clockOf(whole.from)];
+function timeWithin(whole: LogRange, text: string): Timestamp {
+  const { ms, resolution } = parseTimestamp(text) ?? { ms: NaN, resolution: 1 };
+  const [clock, wanted] = [clockKindOf(ms), clockKindOf(whole.from)];
   if (clock === wanted) return { ms, resolution };
   const [first, last] = [whole.from, whole.to].map((end) => Math.floor(end / DAY_MS) * DAY_MS) as [number, number];
   return { ms: clock === 'day' && wanted !== 'run' && first === last ? first + (ms % DAY_MS) : NaN, resolution };
@@ -150,7 +150,7 @@ async function rangesOf(
     }),
   );
   const [firsts, lasts, offered] = (['first', 'last', 'offered'] as const).map((key) => times.flatMap((each) => each[key] ?? []));
-  const areAlike = new Set(firsts?.map(clockOf)).size === 1;
+  const areAlike = new Set(firsts?.map(clockKindOf)).size === 1;
   if (areAlike && firsts?.length === busy.length && lasts?.length === busy.length && offered?.length === busy.length) {
     const to = Math.max(...lasts);
     return { whole: { of: 'time', from: Math.min(...firsts), to }, offered: { of: 'time', from: Math.max(...offered), to } };
@@ -177,7 +177,7 @@ async function partOf(file: LargeFile, breaks: Breaks, range: LogRange): Promise
  * Returns the byte offset at which the timestamps cross `ms`, or the file's size if they never do. Assumes that the timestamps
  * are sorted.
  */
-async function firstFrom(file: LargeFile, ms: LogMs): Promise<number> {
+async function firstFrom(file: LargeFile, ms: LogTimeMs): Promise<number> {
   let [low, high] = [0, file.blob.size];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
@@ -192,7 +192,7 @@ async function firstFrom(file: LargeFile, ms: LogMs): Promise<number> {
 const LOOKED_AT = 10_000;
 
 /** Returns the first line with a timestamp that starts at or after offset `from`, or null if there is none nearby. */
-async function lineWithTime(file: LargeFile, from: number): Promise<{ readonly at: number; readonly ms: LogMs } | null> {
+async function lineWithTime(file: LargeFile, from: number): Promise<{ readonly at: number; readonly ms: LogTimeMs } | null> {
   let looked = 0;
   for await (const { at, text } of linesFrom(file, from)) {
     const stamp = file.stampOf(text);
@@ -203,8 +203,8 @@ async function lineWithTime(file: LargeFile, from: number): Promise<{ readonly a
   return null;
 }
 
-async function lastTime(file: LargeFile): Promise<LogMs | undefined> {
-  let last: LogMs | undefined;
+async function lastTime(file: LargeFile): Promise<LogTimeMs | undefined> {
+  let last: LogTimeMs | undefined;
   for await (const { text } of linesFrom(file, Math.max(0, file.blob.size - NEAR))) last = file.stampOf(text)?.ms ?? last;
   return last;
 }
@@ -214,7 +214,7 @@ async function* linesFrom(
   { blob, encoding }: LargeFile,
   from: number,
 ): AsyncGenerator<{ readonly at: number; readonly text: string }, void, undefined> {
-  const width = widthOf(encoding);
+  const width = bytesPerCodeUnit(encoding);
   // Start one character early, to see whether a line starts exactly at `from`.
   let isInside = from > 0;
   let at = from + (from % width) - (isInside ? width : 0);
@@ -240,7 +240,7 @@ async function* linesFrom(
   }
 }
 
-function textOf(bytes: Uint8Array, encoding: Encoding): string {
+function textOf(bytes: Uint8Array, encoding: TextEncoding): string {
   return decodeBytes(bytes, encoding).trimEnd();
 }
 
@@ -261,7 +261,7 @@ class Breaks {
       last = await bytesOf(file.blob, at, at + PIECE);
       before.push((before.at(-1) ?? 0) + breaksIn(last, file.encoding));
     }
-    const isOpen = last.length > 0 && breakFrom(last, last.length - widthOf(file.encoding), file.encoding) < 0;
+    const isOpen = last.length > 0 && breakFrom(last, last.length - bytesPerCodeUnit(file.encoding), file.encoding) < 0;
     return new Breaks(file, before, (before.at(-1) ?? 0) + Number(isOpen));
   }
 
@@ -295,7 +295,7 @@ export async function bytesOf(blob: Sliced, from?: number, to?: number): Promise
   return new Uint8Array(await blob.slice(from, to).arrayBuffer());
 }
 
-function breaksIn(bytes: Uint8Array, encoding: Encoding): number {
+function breaksIn(bytes: Uint8Array, encoding: TextEncoding): number {
   let count = 0;
   for (let at = breakFrom(bytes, 0, encoding); at >= 0; at = breakFrom(bytes, at, encoding)) count += 1;
   return count;
@@ -305,8 +305,8 @@ function breaksIn(bytes: Uint8Array, encoding: Encoding): number {
  * Returns the offset just after the first line break at or after `from`, or -1 if there is none. `from` must be on a character
  * boundary.
  */
-function breakFrom(bytes: Uint8Array, from: number, encoding: Encoding): number {
-  if (widthOf(encoding) === 1) return bytes.indexOf(LF, from) + 1 || -1;
+function breakFrom(bytes: Uint8Array, from: number, encoding: TextEncoding): number {
+  if (bytesPerCodeUnit(encoding) === 1) return bytes.indexOf(LF, from) + 1 || -1;
   const [place, other] = encoding === 'utf-16le' ? [0, 1] : [1, -1];
   for (let lf = bytes.indexOf(LF, from); lf >= 0; lf = bytes.indexOf(LF, lf + 1))
     if (lf % 2 === place && bytes[lf + other] === 0) return lf - place + 2;

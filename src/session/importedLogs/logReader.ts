@@ -7,10 +7,10 @@
 
 import { BEAT_MS, Pulse } from '../../hosts/worker/pulse.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
-import type { ForeignTrace } from '../../importers/foreignTrace.ts';
-import type { ExpressionFind } from '../../importers/formats/expression.ts';
-import type { Recognised } from '../../importers/sniff.ts';
-import type { FormatId } from '../../importers/stamps.ts';
+import type { ImportedTrace } from '../../importers/foreignTrace.ts';
+import type { ExpressionMatch } from '../../importers/formats/expression.ts';
+import type { DetectedFormat } from '../../importers/sniff.ts';
+import type { LogFormatId } from '../../importers/stamps.ts';
 import type { TimeAxis } from './axis.ts';
 import type { LogRange, TooMuch } from './fileRanges.ts';
 import type { ToldStory } from './played/electionsFromLogs.ts';
@@ -189,7 +189,7 @@ class Watchdog {
 
 /** The user's choice of how to parse one file. If it is empty, the format is detected. */
 export interface ReadingChoice {
-  readonly format?: FormatId;
+  readonly format?: LogFormatId;
   /** A regular expression to use instead of a format. */
   readonly expression?: string;
 }
@@ -206,7 +206,7 @@ export type ReaderCall =
 /** A message from the log worker while it handles a `read` request. */
 export type ReaderAnswer =
   /** `signs` has the detected format of each file, or null if it is unknown. */
-  | { readonly kind: 'recognised'; readonly signs: readonly (Recognised | null)[] }
+  | { readonly kind: 'recognised'; readonly signs: readonly (DetectedFormat | null)[] }
   /** Parsing starts. `parts` has the byte range to be read from each file. */
   | { readonly kind: 'begins'; readonly parts: readonly { readonly from: number; readonly size: number; readonly firstLine: number }[] }
   /** This many bytes of the file have been read, up to and including `line`. All earlier files are finished. */
@@ -231,15 +231,15 @@ export interface ExpressionTrial {
   /** The number of lines from which the expression extracted an event. */
   readonly told: number;
   /** The first few lines, with the expression's matches in each. */
-  readonly shown: readonly { readonly text: string; readonly finds: readonly ExpressionFind[] }[];
+  readonly shown: readonly { readonly text: string; readonly finds: readonly ExpressionMatch[] }[];
 }
 
 /** Everything that the worker produces from a set of log files: the trace, the verdicts and the data for displaying them. */
 export interface ReadLogs {
-  readonly trace: ForeignTrace;
+  readonly trace: ImportedTrace;
   readonly verdicts: readonly CheckVerdict[];
   /** The detected format of each file. Null if it is unknown. */
-  readonly signs: readonly (Recognised | null)[];
+  readonly signs: readonly (DetectedFormat | null)[];
   /** The bytes that were read from each file. */
   readonly texts: readonly Uint8Array[];
   readonly axis: TimeAxis;

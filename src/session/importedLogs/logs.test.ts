@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
-import { judgeForeign } from '../../importers/checks/checkForeign.ts';
+import { checkImportedTrace } from '../../importers/checks/checkForeign.ts';
 import type { LineRef } from '../../importers/stamps.ts';
-import { readSamples, readTexts, sample } from '../../importers/read.testkit.ts';
+import { importSamples, importTexts, sampleBytes } from '../../importers/read.testkit.ts';
 import { axisOf } from './axis.ts';
 import { findLine, ForeignLogs } from './logs.ts';
 
 const names = ['etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log'];
-const trace = readSamples(...names);
+const trace = importSamples(...names);
 const logs = new ForeignLogs({
   trace,
-  texts: names.map(sample),
-  verdicts: finish(judgeForeign(trace)),
+  texts: names.map(sampleBytes),
+  verdicts: finish(checkImportedTrace(trace)),
   signs: [],
   axis: axisOf(trace),
   terms: new Int32Array(),
@@ -57,6 +57,6 @@ it('puts events whose clock can’t tell them apart side by side in their order'
 });
 
 it('counts events where times can’t be compared', () => {
-  const unlike = readTexts('@raft {"n": "S1", "t": 5, "term": 1}\n', '@raft {"n": "S2", "t": 1797568568054, "term": 1}\n');
+  const unlike = importTexts('@raft {"n": "S1", "t": 5, "term": 1}\n', '@raft {"n": "S2", "t": 1797568568054, "term": 1}\n');
   expect(axisOf(unlike)).toMatchObject({ of: 'order', at: new Float64Array([0, 1]) });
 });

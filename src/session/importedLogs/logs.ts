@@ -2,13 +2,13 @@
 // point. It also has text search, and helpers that shorten lines for display.
 
 import type { Pieces } from '../../base/pieces.ts';
-import { linesOf } from '../../importers/checks/checkVerdict.ts';
-import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../../importers/foreignTrace.ts';
-import { nameOf, parseFields } from '../../importers/jsonFields.ts';
-import { type Known, KnownNode } from '../../importers/known.ts';
-import { textOf } from '../../importers/lines.ts';
+import { linesOfViolation } from '../../importers/checks/checkVerdict.ts';
+import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importers/foreignTrace.ts';
+import { asName, parseJsonObject } from '../../importers/jsonFields.ts';
+import { type KnownNodeState, NodeStateTracker } from '../../importers/known.ts';
+import { lineText } from '../../importers/lines.ts';
 import type { LineRef } from '../../importers/stamps.ts';
-import { unwrap } from '../../importers/wrappers/unwrap.ts';
+import { unwrapLine } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import type { ReadLogs } from './logReader.ts';
 
@@ -22,7 +22,7 @@ export class ForeignLogs {
   /** For each file, the numbers of the lines that have an event or a client operation, in ascending order. */
   readonly #told: readonly Int32Array[];
   readonly #violated: ReadonlyMap<string, LineOfViolation>;
-  #known: { readonly nodes: KnownNode[]; count: number };
+  #known: { readonly nodes: NodeStateTracker[]; count: number };
 
   constructor(read: ReadLogs) {
     this.read = read;
@@ -35,7 +35,7 @@ export class ForeignLogs {
     this.#known = this.#nothing();
   }
 
-  event(at: number | null): ForeignEvent | null {
+  event(at: number | null): ImportedEvent | null {
     return this.read.trace.events[at ?? -1] ?? null;
   }
 
@@ -55,7 +55,7 @@ export class ForeignLogs {
   /** Returns the raw text of a line. */
   text({ file, line }: LineRef): string {
     const [info, bytes] = [this.read.trace.files[file], this.read.texts[file]];
-    return info === undefined || bytes === undefined ? '' : textOf(info, bytes, line, decodeBytes);
+    return info === undefined || bytes === undefined ? '' : lineText(info, bytes, line, decodeBytes);
   }
 
   /** Returns the index of a line's first event, or null if it has none. */
@@ -91,7 +91,7 @@ export class ForeignLogs {
   }
 
   /** Returns the message that an event is mainly about: the first one that it sends, or else the one that it receives. */
-  messageOf({ receives, sends }: ForeignEvent): ForeignMessage | null {
+  messageOf({ receives, sends }: ImportedEvent): ImportedMessage | null {
     // A line that handles a request is about the reply.
     return this.read.trace.messages[sends[0] ?? receives ?? -1] ?? null;
   }
@@ -126,7 +126,7 @@ export class ForeignLogs {
   }
 
   /** Returns the known state of each lane's node after the event with index `moment`. */
-  knownAt(moment: number): readonly Known[] {
+  knownAt(moment: number): readonly KnownNodeState[] {
     if (moment + 1 < this.#known.count) this.#known = this.#nothing();
     const { nodes } = this.#known;
     for (; this.#known.count <= moment; this.#known.count += 1) {
@@ -145,8 +145,8 @@ export class ForeignLogs {
     }));
   }
 
-  #nothing(): { readonly nodes: KnownNode[]; count: number } {
-    return { nodes: this.read.trace.lanes.map(() => new KnownNode()), count: 0 };
+  #nothing(): { readonly nodes: NodeStateTracker[]; count: number } {
+    return { nodes: this.read.trace.lanes.map(() => new NodeStateTracker()), count: 0 };
   }
 
   /** Returns the position in `eventsOf[file]` of the first event at or after `line`. */
@@ -167,7 +167,7 @@ function countBelow(list: Int32Array, limit: number, valueOf: (each: number) => 
   return low;
 }
 
-function toldLines({ files, events, operations }: ForeignTrace): Int32Array[] {
+function toldLines({ files, events, operations }: ImportedTrace): Int32Array[] {
   const lists = files.map(() => new Set<number>());
   const add = (place: LineRef | null): void => void (place === null || lists[place.file]?.add(place.line));
   events.forEach(add);
@@ -184,7 +184,7 @@ type LineOfViolation = 'breaks' | 'supports';
 function violatedLines({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdicts'>): Map<string, LineOfViolation> {
   const lines = new Map<string, LineOfViolation>();
   for (const found of verdicts.flatMap((verdict) => (verdict.result === 'violated' ? verdict.found : []))) {
-    const places = linesOf(trace, found);
+    const places = linesOfViolation(trace, found);
     places.forEach(({ file, line }, i) => {
       const breaks = found.kind !== 'notLinearizable' || i === places.length - 1;
       if (breaks || !lines.has(`${file} ${line}`)) lines.set(`${file} ${line}`, breaks ? 'breaks' : 'supports');
@@ -194,8 +194,8 @@ function violatedLines({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdicts'>
 }
 
 /** Returns, for each event, its node's term after the event, or -1 if that is unknown. */
-export function termsOf({ lanes, events }: ForeignTrace): Int32Array {
-  const nodes = lanes.map(() => new KnownNode());
+export function termsOf({ lanes, events }: ImportedTrace): Int32Array {
+  const nodes = lanes.map(() => new NodeStateTracker());
   return Int32Array.from(events, (event) => {
     const node = nodes[event.lane];
     node?.add(event);
@@ -207,7 +207,7 @@ export function termsOf({ lanes, events }: ForeignTrace): Int32Array {
  * Returns the terms that are known to have had a leader, each with the first event that shows it.
  * @param terms the result of `termsAfterEvents`
  */
-export function ledTermsOf({ events }: ForeignTrace, terms: Int32Array): { term: number; event: number }[] {
+export function ledTermsOf({ events }: ImportedTrace, terms: Int32Array): { term: number; event: number }[] {
   const first = new Map<number, number>();
   events.forEach(({ says }, event) => {
     const term = terms[event] ?? -1;
@@ -253,11 +253,11 @@ const GIST_MAX = 260;
  * those details separately.
  */
 export function lineGist(line: string): string {
-  const { text } = unwrap(line);
-  const fields = text.startsWith('{') ? parseFields(text) : null;
+  const { text } = unwrapLine(line);
+  const fields = text.startsWith('{') ? parseJsonObject(text) : null;
   const message = fields?.['msg'] ?? fields?.['@message'];
   const rest = Object.entries(fields ?? {}).flatMap(([key, value]) =>
-    SAYS_NOTHING.test(key) ? [] : `${key}=${nameOf(value) ?? JSON.stringify(value)}`,
+    SAYS_NOTHING.test(key) ? [] : `${key}=${asName(value) ?? JSON.stringify(value)}`,
   );
   const gist = typeof message === 'string' ? [message, ...rest].join(' ') : text.replace(PREAMBLE, '');
   // Omit the middle, because the error text comes last.
@@ -271,5 +271,5 @@ export function lineGist(line: string): string {
 export function readableLine(line: string): string {
   if (!line.includes('{"')) return line;
   const time = /\d\d:\d\d:\d\d(?:\.\d{3})?/.exec(line)?.[0];
-  return time === undefined ? line : [time, unwrap(line).writer, lineGist(line)].filter((part) => part !== '').join(' ');
+  return time === undefined ? line : [time, unwrapLine(line).writer, lineGist(line)].filter((part) => part !== '').join(' ');
 }

@@ -1,11 +1,11 @@
 /** Groups the client operations of imported logs into one history per file and key, and prepares those histories for display. */
-import type { FalseHistory } from '../../importers/checks/checkVerdict.ts';
-import type { ForeignOperation } from '../../importers/foreignTrace.ts';
+import type { NonLinearizableHistory } from '../../importers/checks/checkVerdict.ts';
+import type { ImportedOperation } from '../../importers/foreignTrace.ts';
 import type { LineRef } from '../../importers/stamps.ts';
 import type { ReadLogs } from './logReader.ts';
 
 /** A client operation from imported logs, with its index. */
-export interface ReportedOperation extends ForeignOperation {
+export interface ReportedOperation extends ImportedOperation {
   /** The operation's index in the trace's `operations`. */
   readonly id: number;
 }
@@ -18,7 +18,7 @@ export interface ReportedHistory {
   /** In the order of invocation. */
   readonly operations: readonly ReportedOperation[];
   /** The linearizability violation. Null if none was found. */
-  readonly found: FalseHistory | null;
+  readonly found: NonLinearizableHistory | null;
   readonly lastLine: number;
 }
 
@@ -31,7 +31,7 @@ export function historiesOf({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdi
     if (group === undefined) groups.set(name, [{ ...operation, id }]);
     else group.push({ ...operation, id });
   });
-  const found = new Map<string, FalseHistory>();
+  const found = new Map<string, NonLinearizableHistory>();
   for (const verdict of verdicts) {
     if (verdict.result !== 'violated') continue;
     for (const each of verdict.found)
@@ -59,17 +59,17 @@ export function historyAt(histories: readonly ReportedHistory[], place: LineRef)
 }
 
 /** Returns whether a line is the operation's invocation or its response. */
-export function isOf({ asked, answered }: ForeignOperation, { file, line }: LineRef): boolean {
+export function isOf({ asked, answered }: ImportedOperation, { file, line }: LineRef): boolean {
   return asked.file === file && (asked.line === line || answered?.line === line);
 }
 
 /** Returns the outcome to display. A compare-and-set that found another value changed nothing, so it counts as `refused`. */
-export function outcomeOf({ outcome, answer }: ForeignOperation): ForeignOperation['outcome'] {
+export function outcomeOf({ outcome, answer }: ImportedOperation): ImportedOperation['outcome'] {
   return outcome === 'ok' && answer === false ? 'refused' : outcome;
 }
 
 /** Returns the distinct clients of these operations, sorted by name with numbers in numeric order. */
-export function clientsOf(operations: readonly ForeignOperation[]): string[] {
+export function clientsOf(operations: readonly ImportedOperation[]): string[] {
   const order = new Intl.Collator('en', { numeric: true });
   return [...new Set(operations.map(({ client }) => client))].sort(order.compare);
 }
@@ -78,7 +78,7 @@ export function clientsOf(operations: readonly ForeignOperation[]): string[] {
 export function heldSpans({
   held,
   line,
-}: FalseHistory): { readonly from: number; readonly to: number; readonly values: readonly (string | null)[] }[] {
+}: NonLinearizableHistory): { readonly from: number; readonly to: number; readonly values: readonly (string | null)[] }[] {
   const spans: { from: number; to: number; values: readonly (string | null)[] }[] = [];
   held.forEach(({ line: from, values }, i) => {
     const to = held[i + 1]?.line ?? line;

@@ -2,12 +2,12 @@
 // line share this code. It also previews a user's regular expression.
 
 import { finish } from '../../base/pieces.ts';
-import { archiveKind } from '../../importers/archiveKind.ts';
-import { LineExpression } from '../../importers/formats/expression.ts';
-import { eatLines, encodingOf } from '../../importers/lines.ts';
-import type { ForeignSource } from '../../importers/logFile.ts';
-import { formats, headOf, recognise, type Recognised } from '../../importers/sniff.ts';
-import { LogLayout } from '../../importers/wrappers/unwrap.ts';
+import { detectArchiveKind } from '../../importers/archiveKind.ts';
+import { LogLineRegex } from '../../importers/formats/expression.ts';
+import { scanLines, detectEncoding } from '../../importers/lines.ts';
+import type { LogSource } from '../../importers/logFile.ts';
+import { logFormats, firstLinesOf, detectFormat, type DetectedFormat } from '../../importers/sniff.ts';
+import { LogFileLayout } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import { bytesOf, type FileRange, type LargeFile, type LogRange, partsOf, readable, type Sliced, type TooMuch } from './fileRanges.ts';
 import type { ExpressionTrial, ReadingChoice } from './logReader.ts';
@@ -17,9 +17,9 @@ export interface LookedAt extends LargeFile {
   readonly name: string;
   readonly head: readonly string[];
   /** The detected format. Null if it is unknown. */
-  readonly sign: Recognised | null;
+  readonly sign: DetectedFormat | null;
   readonly choice: ReadingChoice;
-  readonly expression: LineExpression | undefined;
+  readonly expression: LogLineRegex | undefined;
   /**
    * The first bytes of an archive that wasn't unpacked. They are enough for the warning, whatever the archive's size and the
    * selected range.
@@ -33,21 +33,21 @@ const FIRST_LOOK = 1 << 20;
 /** Detects a file's format, encoding and layout. It reads only the start of the file, and more only if the format isn't found there. */
 export async function lookAt(name: string, file: Sliced, choice: ReadingChoice): Promise<LookedAt> {
   const bytes = await bytesOf(file, 0, FIRST_LOOK);
-  const archive = archiveKind(bytes) === null ? null : bytes;
+  const archive = detectArchiveKind(bytes) === null ? null : bytes;
   const blob = archive === null ? file : new Blob();
-  let sign = recognise(bytes, decodeBytes);
+  let sign = detectFormat(bytes, decodeBytes);
   // Keep looking further in, since Raft may be silent for days while the rest of the program logs.
   const most = choice.expression === undefined && choice.format === undefined ? Math.min(blob.size, readable.bytes) : 0;
-  for (let seen = FIRST_LOOK; sign === null && seen < most; seen *= 32) sign = recognise(await bytesOf(blob, 0, 32 * seen), decodeBytes);
-  const expression = choice.expression === undefined ? undefined : new LineExpression(choice.expression);
-  const format = expression?.format('') ?? formats.find(({ id }) => id === (choice.format ?? sign?.format));
-  const head = headOf(bytes, decodeBytes);
-  const layout = format === undefined ? undefined : new LogLayout(head, format);
+  for (let seen = FIRST_LOOK; sign === null && seen < most; seen *= 32) sign = detectFormat(await bytesOf(blob, 0, 32 * seen), decodeBytes);
+  const expression = choice.expression === undefined ? undefined : new LogLineRegex(choice.expression);
+  const format = expression?.format('') ?? logFormats.find(({ id }) => id === (choice.format ?? sign?.format));
+  const head = firstLinesOf(bytes, decodeBytes);
+  const layout = format === undefined ? undefined : new LogFileLayout(head, format);
   return {
     name,
     blob,
     head,
-    encoding: encodingOf(bytes),
+    encoding: detectEncoding(bytes),
     sign,
     choice,
     expression,
@@ -59,7 +59,7 @@ export async function lookAt(name: string, file: Sliced, choice: ReadingChoice):
 
 /** The loaded bytes of each file, ready for `importLogs`. */
 export interface Taken {
-  readonly sources: readonly ForeignSource[];
+  readonly sources: readonly LogSource[];
   /** The range that was loaded from each file. Null if the files were loaded whole. */
   readonly parts: readonly FileRange[] | null;
 }
@@ -71,7 +71,7 @@ export interface Taken {
 export async function take(files: readonly LookedAt[], range: LogRange | null): Promise<Taken | TooMuch> {
   const parts = await partsOf(files, range);
   if (parts !== null && 'offered' in parts) return parts;
-  const sources = files.map(async ({ name, blob, head, expression, choice, sign, archive }, i): Promise<ForeignSource> => ({
+  const sources = files.map(async ({ name, blob, head, expression, choice, sign, archive }, i): Promise<LogSource> => ({
     name,
     bytes: archive ?? (await bytesOf(blob, parts?.[i]?.from, parts?.[i]?.to)),
     head,
@@ -92,17 +92,17 @@ const SHOWN_LENGTH = 400;
  * @param onLine is called before each line is matched, so that the line is known if the expression hangs
  */
 export function tryLines(bytes: Uint8Array, source: string, begin: (line: number) => void): ExpressionTrial {
-  const expression = new LineExpression(source);
+  const expression = new LogLineRegex(source);
   const shown: ExpressionTrial['shown'][number][] = [];
   let [lines, told] = [0, 0];
   const line = (text: string, number: number): void => {
     begin(number);
-    const finds = expression.finds(text);
+    const finds = expression.matchGroups(text);
     lines = number;
     if (finds.length > 0) told += 1;
     if (text !== '' && shown.length < SHOWN_LINES)
       shown.push({ text: text.slice(0, SHOWN_LENGTH), finds: finds.filter(({ to }) => to <= SHOWN_LENGTH) });
   };
-  finish(eatLines(bytes, encodingOf(bytes), decodeBytes, { line, complain: () => undefined }));
+  finish(scanLines(bytes, detectEncoding(bytes), decodeBytes, { line, warn: () => undefined }));
   return { lines, told, shown };
 }

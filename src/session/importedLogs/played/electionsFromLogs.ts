@@ -4,7 +4,7 @@
  * directly are inferred, and kept distinguishable from logged ones.
  */
 import type { NodeId, Term } from '../../../raft/types.ts';
-import type { ForeignTrace, Lane, Life } from '../../../importers/foreignTrace.ts';
+import type { ImportedTrace, NodeLane, ProcessLifetime } from '../../../importers/foreignTrace.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 
@@ -38,7 +38,7 @@ export interface Down {
    * How its process ended. `file` means that its log ends and no other node hears from it again. `unborn` means that it hadn't
    * started yet.
    */
-  readonly end: Life['end'] | 'unborn';
+  readonly end: ProcessLifetime['end'] | 'unborn';
   /** The index of the event at which it started again. Null if it didn't within this term. */
   readonly back: number | null;
 }
@@ -61,7 +61,7 @@ const ELECTIONS_MAX = 20;
 const LATE_MS = 1000;
 
 interface LogsRead {
-  readonly trace: ForeignTrace;
+  readonly trace: ImportedTrace;
   /** For each event, its node's term after the event, or -1 if that is unknown. */
   readonly terms: Int32Array;
   readonly axis: TimeAxis;
@@ -108,14 +108,14 @@ function nameOf(called: string): NodeId {
 
 /** Answers questions about the elections of one cluster in an imported trace. */
 class ClusterLogs {
-  readonly #trace: ForeignTrace;
+  readonly #trace: ImportedTrace;
   readonly #terms: Int32Array;
   readonly #isTimed: boolean;
   readonly #resolution: number;
   readonly #ids: NodeId[];
   readonly #numbers: ReadonlyMap<NodeId, NodeNumber>;
   /** Each node's lane. Undefined if the node's own log wasn't imported. */
-  readonly #lanes: readonly (Lane | undefined)[];
+  readonly #lanes: readonly (NodeLane | undefined)[];
   readonly #events: readonly number[];
   /** For each node, the last event of each of its process lifetimes. */
   readonly #lastOfLife: readonly (readonly number[])[];
@@ -124,7 +124,7 @@ class ClusterLogs {
   /** For each node, the last event at which another node received a message from it. */
   readonly #lastHeard: readonly number[];
 
-  constructor(trace: ForeignTrace, terms: Int32Array, isTimed: boolean, cluster: number) {
+  constructor(trace: ImportedTrace, terms: Int32Array, isTimed: boolean, cluster: number) {
     this.#trace = trace;
     this.#terms = terms;
     this.#isTimed = isTimed;
@@ -243,10 +243,10 @@ class ClusterLogs {
   #downAt(node: NodeNumber, { began, at, until }: { readonly began: number; readonly at: number; readonly until: number }): Down | null {
     const lives = this.#lanes[node]?.lives ?? [];
     const lastOf = (life: number): number => this.#lastOfLife[node]?.[life] ?? -1;
-    const isOver = ({ until: end }: Life, life: number): boolean =>
+    const isOver = ({ until: end }: ProcessLifetime, life: number): boolean =>
       lastOf(life) < began && (!this.#isTimed || end.time === null || end.time < this.#timeOf(began));
     // A node that merely has no line yet may be up. Also, whole-second timestamps can't order events within a second.
-    const isAhead = ({ from }: Life): boolean =>
+    const isAhead = ({ from }: ProcessLifetime): boolean =>
       from > at && this.#trace.events[from]?.kind === 'start' && this.#timeOf(from) - this.#timeOf(at) >= this.#resolution;
     if (lives.length === 0 || lives.some((life, i) => !isOver(life, i) && !isAhead(life))) return null;
     const before = lives.findLastIndex((life) => !isAhead(life));

@@ -1,8 +1,8 @@
 // Tests replaying the elections from imported logs. The simulation must elect the same leaders in the same order, or report why
 // and from which line it deviates.
 import { expect, it } from 'vitest';
-import { readSamples, readTexts } from '../../../importers/read.testkit.ts';
-import type { ForeignTrace } from '../../../importers/foreignTrace.ts';
+import { importSamples, importTexts } from '../../../importers/read.testkit.ts';
+import type { ImportedTrace } from '../../../importers/foreignTrace.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenario } from '../../../scenarios/runner.ts';
 import { kindsOnly } from '../../../scenarios/decodedScenario.ts';
@@ -13,14 +13,14 @@ import { termsOf } from '../logs.ts';
 import { followed, type Followed } from './follow.ts';
 import { toldStory, type ToldStory } from './electionsFromLogs.ts';
 
-function told(trace: ForeignTrace, moment = Infinity): ToldStory {
+function told(trace: ImportedTrace, moment = Infinity): ToldStory {
   const story = toldStory({ trace, terms: termsOf(trace), axis: axisOf(trace) }, 0, moment);
   if (story === null) throw new Error('no election is told');
   return story;
 }
 
 /** `n1 in 2` for each leadership, in the order in which they came. */
-function leadersOf({ lanes }: ForeignTrace): string[] {
+function leadersOf({ lanes }: ImportedTrace): string[] {
   const spans = lanes.flatMap(({ label, spans: all }) =>
     all.flatMap(({ role, term, from }) => (role === 'leader' ? [{ said: `${label} in ${term}`, from }] : [])),
   );
@@ -48,14 +48,14 @@ it.each([
   [three('hashicorp', 'server'), ['server1 in 2', 'server2 in 4', 'server2 in 5']],
   [['lab.log'], ['S0 in 1', 'S2 in 2']],
 ])('%s: the same nodes lead the same terms', (names, leaders) => {
-  const trace = readSamples(...names);
+  const trace = importSamples(...names);
   const result = followed(told(trace));
   expect(leadersOf(trace).slice(0, leaders.length)).toEqual(leaders);
   expect([leadersHere(result), result.stopped]).toEqual([leaders, null]);
 });
 
 it('who was killed is down, who was asked to lead is handed the leadership, and nobody answers who stood alone', () => {
-  const { document, resigned } = followed(told(readSamples(...three('etcd-text', 'n'))));
+  const { document, resigned } = followed(told(importSamples(...three('etcd-text', 'n'))));
   const acts = (document.steps ?? []).filter((step) => !('run' in step || 'propose' in step));
   expect(acts).toEqual<StepDocument[]>([
     { campaign: 'n1' },
@@ -75,18 +75,18 @@ it('who was killed is down, who was asked to lead is handed the leadership, and 
 });
 
 it('of one member’s log alone the leaders are known by what it believes', () => {
-  const result = followed(told(readSamples('etcd-zap/n1.log')));
+  const result = followed(told(importSamples('etcd-zap/n1.log')));
   expect(leadersHere(result)).toEqual(['5cae315174de75b1 in 2', '71a84c8821a8935d in 3', '5cae315174de75b1 in 4']);
 });
 
 it('silence means nothing of a program that writes only who leads', () => {
   const files = ['A', 'B', 'C'].map((node, i) => `@raft {"t": ${1000 + 5000 * i}, "n": "${node}", "role": "leader", "term": ${i + 1}}\n`);
-  expect(leadersHere(followed(told(readTexts(...files))))).toEqual(['n1 in 1', 'n2 in 2', 'n3 in 3']);
+  expect(leadersHere(followed(told(importTexts(...files))))).toEqual(['n1 in 1', 'n2 in 2', 'n3 in 3']);
 });
 
 /** Lines of one program for all its nodes: `ms node fields`. */
-function raftLines(...lines: readonly string[]): ForeignTrace {
-  return readTexts(lines.map((line) => `${line.replace(/^(\d+) (\S+) /, '@raft {"t": $1, "n": "$2", ')}}\n`).join(''));
+function raftLines(...lines: readonly string[]): ImportedTrace {
+  return importTexts(lines.map((line) => `${line.replace(/^(\d+) (\S+) /, '@raft {"t": $1, "n": "$2", ')}}\n`).join(''));
 }
 
 const follower = (t: number, node: string, term: number): string => `${t} ${node} "role": "follower", "term": ${term}`;

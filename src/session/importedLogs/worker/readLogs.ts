@@ -3,8 +3,8 @@
  * request, after which the page terminates it.
  */
 import type { Pieces } from '../../../base/pieces.ts';
-import { judgeForeign } from '../../../importers/checks/checkForeign.ts';
-import { type ReadProgress, readForeign } from '../../../importers/read.ts';
+import { checkImportedTrace } from '../../../importers/checks/checkForeign.ts';
+import { type ImportProgress, importLogs } from '../../../importers/read.ts';
 import { axisOf } from '../axis.ts';
 import { decodeBytes } from '../decodeBytes.ts';
 import type { FollowedAnswer, ReaderAnswer, ReaderCall, TrialAnswer } from '../logReader.ts';
@@ -43,11 +43,11 @@ async function read({ files, choices, range }: Extract<ReaderCall, { readonly ki
     parts: texts.map(({ length }, i) => ({ from: parts?.[i]?.from ?? 0, size: length, firstLine: parts?.[i]?.firstLine ?? 1 })),
   });
   const trace = told(
-    readForeign(sources, decodeBytes),
+    importLogs(sources, decodeBytes),
     looked.some(({ expression }) => expression !== undefined),
     ({ file, bytes, line }) => say({ kind: 'progress', file, bytes, line }),
   );
-  const verdicts = told(judgeForeign(trace), false, () => undefined);
+  const verdicts = told(checkImportedTrace(trace), false, () => undefined);
   const logs = { trace, verdicts, signs, texts, axis: axisOf(trace), terms: termsOf(trace) };
   say({ kind: 'read', logs }, [...texts.map(({ buffer }) => buffer), logs.axis.at.buffer, logs.terms.buffer]);
 }
@@ -60,7 +60,7 @@ function say(answer: ReaderAnswer | TrialAnswer | FollowedAnswer, given: Transfe
  * Runs a resumable computation to its end, and calls `onProgress` at intervals. With `reportsEveryStep` it reports every step,
  * because the watchdog for a regular expression must know where the work stopped.
  */
-function told<P extends ReadProgress | number, T>(pieces: Pieces<P, T>, ofEvery: boolean, tell: (progress: P) => void): T {
+function told<P extends ImportProgress | number, T>(pieces: Pieces<P, T>, ofEvery: boolean, tell: (progress: P) => void): T {
   let last = performance.now();
   for (;;) {
     const next = pieces.next();

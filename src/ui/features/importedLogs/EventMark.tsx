@@ -2,8 +2,8 @@
 // at the selected line, and display names for nodes.
 
 import { type ReactNode, useMemo } from 'react';
-import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../../../importers/foreignTrace.ts';
-import type { Known } from '../../../importers/known.ts';
+import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../../importers/foreignTrace.ts';
+import type { KnownNodeState } from '../../../importers/known.ts';
 import type { LineRef } from '../../../importers/stamps.ts';
 import type { Role } from '../../../raft/types.ts';
 import type { MessageKind } from '../../../session/facts/messageKind.ts';
@@ -21,7 +21,7 @@ import textColumnStyles from './TextColumn.module.css';
  * Renders an imported event's icon, using the same symbols as the stage and the timeline. `term` is the node's term after the
  * event, or null if unknown.
  */
-export function EventMark({ event, message, term }: { event: ForeignEvent; message: ForeignMessage | null; term: number | null }) {
+export function EventMark({ event, message, term }: { event: ImportedEvent; message: ImportedMessage | null; term: number | null }) {
   const { fill, line, on } = term === null ? { fill: 'var(--n-2)', line: 'var(--n-5)', on: 'var(--n-8)' } : termColours(term);
   const { says } = event;
   if (says.tally !== undefined) return <span className={styles.tally}>{`${says.tally.granted}:${says.tally.refused}`}</span>;
@@ -56,7 +56,7 @@ export function RoleGlyph({ role, term }: { role: Role | null; term: number | nu
 }
 
 /** The icon for each message type. For a reply, the second icon stands for a rejection. */
-const kinds: Readonly<Record<ForeignMessage['type'], readonly [MessageKind, MessageKind?]>> = {
+const kinds: Readonly<Record<ImportedMessage['type'], readonly [MessageKind, MessageKind?]>> = {
   RequestVote: ['request'],
   RequestVoteReply: ['granted', 'denied'],
   PreVote: ['preRequest'],
@@ -70,13 +70,13 @@ const kinds: Readonly<Record<ForeignMessage['type'], readonly [MessageKind, Mess
 };
 
 /** Returns the icon kind for an imported message. A reply whose result isn't logged is drawn as a plain ring. */
-export function kindOfMessage({ type, granted }: ForeignMessage): MessageKind {
+export function kindOfMessage({ type, granted }: ImportedMessage): MessageKind {
   const [yes, no] = kinds[type];
   if (no === undefined || granted === true) return yes;
   return granted === false ? no : 'ack';
 }
 
-function ofNode(kind: ForeignEvent['kind'], fill: string, on: string) {
+function ofNode(kind: ImportedEvent['kind'], fill: string, on: string) {
   switch (kind) {
     case 'start':
       return <path d={power} stroke="var(--n-8)" />;
@@ -135,7 +135,7 @@ export interface ForeignMoment {
   /** The index of the last event at or before the selected line, in the merged order of all files. -1 if there is none. */
   readonly event: number;
   /** The known state of each lane's node at that point. */
-  readonly known: readonly Known[];
+  readonly known: readonly KnownNodeState[];
   /** The indexes of the lanes in the cluster that the selected line belongs to. */
   readonly lanes: readonly number[];
   readonly cluster: number;
@@ -183,7 +183,7 @@ const DATE = /^(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]/;
 /** Longer lines are truncated, since no row is wide enough to show more. */
 const LOOKED_AT = 600;
 
-function namesOf({ lanes, why }: Pick<ForeignTrace, 'lanes' | 'why'>): Names {
+function namesOf({ lanes, why }: Pick<ImportedTrace, 'lanes' | 'why'>): Names {
   const labels = new Map(lanes.map(({ node, label }) => [node, label]));
   // Lines also refer to members by other ids, and mention members whose logs weren't imported.
   for (const { name, ids } of why.flatMap(({ members }) => members))
@@ -207,7 +207,7 @@ function namesOf({ lanes, why }: Pick<ForeignTrace, 'lanes' | 'why'>): Names {
   };
 }
 
-const known = new WeakMap<ForeignTrace, Names>();
+const known = new WeakMap<ImportedTrace, Names>();
 
 /** Returns the display names of the nodes in the open logs. */
 export function useNames(): Names {

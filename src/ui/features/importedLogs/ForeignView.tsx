@@ -3,8 +3,8 @@
 
 import { Check, ChevronLeft, ChevronRight, CircleAlert, Columns2, Minus } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
-import { type CheckVerdict, linesOf, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
-import { mainViolation, outcomeOfLogs } from '../../../importers/checks/coverage.ts';
+import { type CheckVerdict, linesOfViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
+import { firstLogViolation, overallLogOutcome } from '../../../importers/checks/coverage.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
 import { termColours } from '../../components/termInk.ts';
@@ -230,7 +230,7 @@ function Found({ found }: { found: LogViolation }) {
     <div className={styles.found}>
       <p>{words.violation(trace, found)}</p>
       <p className={styles.places}>
-        {linesOf(trace, found).map((place, i) => (
+        {linesOfViolation(trace, found).map((place, i) => (
           <PlaceLink key={i} to={place} />
         ))}
       </p>
@@ -262,8 +262,8 @@ export function ForeignView({ run }: { run: ReactNode }) {
 function Finding() {
   const words = useForeignWords();
   const { trace, verdicts } = useLogs().read;
-  const main = mainViolation(verdicts);
-  const outcome = outcomeOfLogs(trace, verdicts);
+  const main = firstLogViolation(verdicts);
+  const outcome = overallLogOutcome(trace, verdicts);
   if (main === null && outcome !== 'undecided') return null;
   return (
     <section className={styles.finding} data-outcome={outcome} aria-label={words.finding}>
@@ -376,7 +376,7 @@ export function ForeignBar({ short = false }: { short?: boolean }) {
   const words = useForeignWords();
   const { trace, verdicts } = logs.read;
   const title = words.title(trace.files);
-  const outcome = outcomeOfLogs(trace, verdicts);
+  const outcome = overallLogOutcome(trace, verdicts);
   const Icon = outcome === 'violated' ? CircleAlert : outcome === 'holds' ? Check : Minus;
   return (
     <div className={styles.bar}>

@@ -2,8 +2,8 @@
 // the lines reveal them.
 
 import { useRef } from 'react';
-import type { ForeignMessage } from '../../../importers/foreignTrace.ts';
-import type { Known } from '../../../importers/known.ts';
+import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
+import type { KnownNodeState } from '../../../importers/known.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termVars } from '../../components/termInk.ts';
 import { useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
@@ -96,7 +96,7 @@ export function NodesPicture() {
 
 interface NodeProps {
   place: NodePlace;
-  known: Known;
+  known: KnownNodeState;
   geometry: StageGeometry;
   /** True if this node wrote the selected line. */
   isSpeaking: boolean;
@@ -143,7 +143,7 @@ function MessageLine({
   to,
   disc,
 }: {
-  message: ForeignMessage;
+  message: ImportedMessage;
   from: Point | undefined;
   to: Point | undefined;
   disc: number;
@@ -217,7 +217,7 @@ export function LogsTold() {
   );
 }
 
-function Row({ label, node, columns }: { label: string; node: Known; columns: readonly number[] }) {
+function Row({ label, node, columns }: { label: string; node: KnownNodeState; columns: readonly number[] }) {
   const words = useForeignWords().logs;
   return (
     <tr>

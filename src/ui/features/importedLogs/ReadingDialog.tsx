@@ -2,8 +2,8 @@
 // too large, and accepts a regular expression for unknown formats.
 
 import { useEffect, useState } from 'react';
-import { expressionGroups, faultIn } from '../../../importers/formats/expression.ts';
-import type { FormatId } from '../../../importers/stamps.ts';
+import { EXPRESSION_GROUP_NAMES, validateExpression } from '../../../importers/formats/expression.ts';
+import type { LogFormatId } from '../../../importers/stamps.ts';
 import { rangeIn, readable, textOfTime, type TooMuch } from '../../../session/importedLogs/fileRanges.ts';
 import { type ExpressionTrial, tryExpression } from '../../../session/importedLogs/logReader.ts';
 import { Button } from '../../components/Button.tsx';
@@ -74,7 +74,7 @@ const TRIED_AFTER = 150;
 function ExpressionForm({ file, before, onDone }: { file: File; before: string | undefined; onDone: (expression: string) => void }) {
   const words = useForeignWords();
   const [source, setSource] = useState(() => before ?? lastExpression.read() ?? FIRST);
-  const fault = faultIn(source);
+  const fault = validateExpression(source);
   const { trial, slowAt } = useTrial(file, fault === null ? source : null);
   const { expression } = words.reading;
   const state =
@@ -114,7 +114,7 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
       </p>
       {trial !== null && <Preview trial={trial} />}
       <dl className={styles.groups}>
-        {expressionGroups.map((group) => (
+        {EXPRESSION_GROUP_NAMES.map((group) => (
           <div key={group}>
             <dt>{group}</dt>
             <dd>{expression.groups[group]}</dd>
@@ -330,14 +330,14 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
   );
 }
 
-function Format({ name, format, onChange }: { name: string; format: FormatId | null; onChange: (format: FormatId) => void }) {
+function Format({ name, format, onChange }: { name: string; format: LogFormatId | null; onChange: (format: LogFormatId) => void }) {
   const { formats, reading } = useForeignWords();
   return (
     <select
       className={styles.format}
       aria-label={reading.format(name)}
       value={format ?? ''}
-      onChange={({ target }) => onChange(target.value as FormatId)}
+      onChange={({ target }) => onChange(target.value as LogFormatId)}
     >
       {format === null && <option value="">{reading.noFormat}</option>}
       {Object.entries(formats).map(([id, label]) => (

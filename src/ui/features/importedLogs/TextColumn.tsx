@@ -2,7 +2,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Search } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { ForeignMessage } from '../../../importers/foreignTrace.ts';
+import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
 import { findLine, type ForeignLogs, readableLine } from '../../../session/importedLogs/logs.ts';
 import { Segmented } from '../../components/Controls.tsx';
 import { showReading } from '../../state/importedLogs/bringLogs.ts';
@@ -131,7 +131,7 @@ function Causes() {
   const place = useForeign((state) => state.place);
   const event = logs.event(logs.eventAt(place));
   const { messages } = logs.read.trace;
-  const end = (message: ForeignMessage | undefined, isArrival: boolean, key: string): ReactNode => {
+  const end = (message: ImportedMessage | undefined, isArrival: boolean, key: string): ReactNode => {
     if (message === undefined) return null;
     const other = logs.event(isArrival ? message.sent : message.received);
     if (other === null)

@@ -2,8 +2,8 @@
 // had no leader.
 
 import { scaleUtc, ticks } from 'd3';
-import type { ForeignMessage, Life } from '../../../importers/foreignTrace.ts';
-import { clockOf } from '../../../importers/stamps.ts';
+import type { ImportedMessage, ProcessLifetime } from '../../../importers/foreignTrace.ts';
+import { clockKindOf } from '../../../importers/stamps.ts';
 import type { ForeignLogs } from '../../../session/importedLogs/logs.ts';
 import type { ForeignWords } from '../../../i18n/catalogue.ts';
 import { type LeaderChoice, numberedOf } from '../../state/importedLogs/foreignStore.ts';
@@ -183,7 +183,7 @@ function paintMessages(brush: LaneBrush, scene: LaneScene): void {
 /** Returns a message's line in px, or null if the message is out of view or belongs to another cluster. */
 function wayOf(
   scene: LaneScene,
-  { from, to, term, sent, received }: ForeignMessage,
+  { from, to, term, sent, received }: ImportedMessage,
   rows: ReadonlyMap<string | undefined, number>,
 ): MessageWay | null {
   const { trace, axis } = scene.logs.read;
@@ -244,7 +244,7 @@ export function atOf({ view, layout: { left, right } }: LaneScene, x: number): n
 }
 
 /** Returns the axis position at which a process lifetime ends. That is its last log line, whether or not Raft wrote it. */
-function endOf(logs: ForeignLogs, { until }: Life): number {
+function endOf(logs: ForeignLogs, { until }: ProcessLifetime): number {
   const { axis } = logs.read;
   const last = axis.at[logs.momentAt(until)] ?? 0;
   return axis.of === 'time' && until.time !== null ? Math.max(last, until.time) : last;
@@ -341,7 +341,7 @@ function ticksOf(logs: ForeignLogs, { from, to }: AxisView, count: number): Axis
  * adds milliseconds.
  */
 export function timeText(logs: ForeignLogs, ms: number, isFine: boolean): string {
-  if (isDated(logs) || clockOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, isFine ? 23 : 19);
+  if (isDated(logs) || clockKindOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, isFine ? 23 : 19);
   return `${(ms / SECOND).toFixed(isFine ? 3 : 0)} s`;
 }
 

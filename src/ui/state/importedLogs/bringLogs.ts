@@ -1,8 +1,8 @@
 // Takes files in that are no scenario: logs of other systems. The run on show stays as it is.
 
 import { fromBase64Url, toBase64Url } from '../../../base/base64url.ts';
-import { archiveKind } from '../../../importers/archiveKind.ts';
-import { recognise, SNIFFED_BYTES } from '../../../importers/sniff.ts';
+import { detectArchiveKind } from '../../../importers/archiveKind.ts';
+import { detectFormat, SNIFFED_BYTES } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/stamps.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isLitter, unpack } from '../../../session/importedLogs/archives.ts';
@@ -172,7 +172,7 @@ async function isLog(file: File): Promise<boolean> {
   const text = textOf(head);
   // A scenario may quote a log in its description.
   if (/^\s*(?:\/[/*]|\{\s*"(?:\$schema|version|seed|cluster|steps)")/.test(text) && !JSON_LINES.test(text)) return false;
-  if (archiveKind(head) !== null || JSON_LINES.test(text) || recognise(head, decodeBytes) !== null) return true;
+  if (detectArchiveKind(head) !== null || JSON_LINES.test(text) || detectFormat(head, decodeBytes) !== null) return true;
   return !file.name.endsWith('.json') && !/^\s*\{/.test(text) && head.includes(10);
 }
 
@@ -264,6 +264,6 @@ export const lastExpression = deviceStorage('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {
   const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
-  const lines = archiveKind(head) === null ? textOf(head).split(/\r?\n/) : [];
+  const lines = detectArchiveKind(head) === null ? textOf(head).split(/\r?\n/) : [];
   return lines.filter((line) => line.trim() !== '').slice(0, SHOWN_LINES);
 }

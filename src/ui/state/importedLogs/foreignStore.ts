@@ -2,11 +2,11 @@
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { linesOf } from '../../../importers/checks/checkVerdict.ts';
-import { mainViolation } from '../../../importers/checks/coverage.ts';
-import type { Recognised } from '../../../importers/sniff.ts';
+import { linesOfViolation } from '../../../importers/checks/checkVerdict.ts';
+import { firstLogViolation } from '../../../importers/checks/coverage.ts';
+import type { DetectedFormat } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/stamps.ts';
-import { type LeaderChange, type LeaderReport, type LogStatement, mainReport } from '../../../importers/why/leaderReport.ts';
+import { type LeaderChange, type LeaderReport, type LogStatement, mostSevereReport } from '../../../importers/why/leaderReport.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { TooMuch } from '../../../session/importedLogs/fileRanges.ts';
 import { followLogs, type ReadingRequest, type ReadLogs } from '../../../session/importedLogs/logReader.ts';
@@ -19,7 +19,7 @@ import type { ForeignWords } from '../../../i18n/catalogue.ts';
 /** Files on their way into the page, or, once they are open, how they were read. */
 export interface Intake extends ReadingRequest {
   /** null: nobody has looked yet. */
-  readonly signs: readonly (Recognised | null)[] | null;
+  readonly signs: readonly (DetectedFormat | null)[] | null;
   /** Which share of each file is read. */
   readonly done: readonly number[];
   readonly state:
@@ -100,13 +100,13 @@ export function selectEvent(at: number | null): void {
 /** Shows them from the line that matters most: where a rule is broken, else why servers lost their leader, else the last election. */
 export function openRead(read: ReadLogs, wanted: ReadingRequest): void {
   const logs = new ForeignLogs(read);
-  const broken = mainViolation(read.verdicts)?.found;
+  const broken = firstLogViolation(read.verdicts)?.found;
   const place =
     broken === undefined
       ? (read.trace.events.findLast(({ says }) => says.role === 'leader') ?? read.trace.events[0] ?? read.trace.operations[0]?.asked)
       : broken.kind === 'notLinearizable'
         ? read.trace.operations[broken.history.operation]?.answered
-        : linesOf(read.trace, broken).at(-1);
+        : linesOfViolation(read.trace, broken).at(-1);
   const answer = mainChoice(read.trace.why);
   const isAnswered = answer !== null && broken === undefined && read.trace.files.some(({ isServerLog }) => isServerLog);
   const tab = isAnswered ? 'leader' : answer !== null || read.trace.lanes.length > 0 ? 'text' : 'history';
@@ -194,7 +194,7 @@ export interface LeaderChoice {
 
 /** The change that matters most in these reports; null: there is no report. */
 function mainChoice(reports: readonly LeaderReport[]): LeaderChoice | null {
-  const report = mainReport(reports);
+  const report = mostSevereReport(reports);
   return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, isAround: false };
 }
 

@@ -4,7 +4,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Check, Copy, Minus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { changesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
+import { groupChangesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
 import { lineGist } from '../../../../session/importedLogs/logs.ts';
 import { Button } from '../../../components/Button.tsx';
 import { IconButton, Segmented } from '../../../components/Controls.tsx';
@@ -35,7 +35,10 @@ function LeaderChanges({ choice }: { choice: LeaderChoice }) {
   const { changes } = choice.report;
   const [isAll, setAll] = useState(false);
   const isMany = changes.length > ROWS;
-  const groups = useMemo(() => (isMany ? changesByCause(changes).slice(0, ROWS) : changes.map((change) => [change])), [changes, isMany]);
+  const groups = useMemo(
+    () => (isMany ? groupChangesByCause(changes).slice(0, ROWS) : changes.map((change) => [change])),
+    [changes, isMany],
+  );
   return (
     <div className={styles.changes} role="group" aria-label={words.table.label}>
       <p className={styles.heads} aria-hidden>
