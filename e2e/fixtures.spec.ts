@@ -1,5 +1,5 @@
 /** Tests share a browser context (support/warmContext.ts), and none may find what another has left. */
-import { present } from '../src/base/assert.ts';
+import { assertDefined } from '../src/base/assert.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 import { WarmContext } from './support/warmContext.ts';
@@ -7,7 +7,7 @@ import { WarmContext } from './support/warmContext.ts';
 test('after a reset the next tab is a first visit; a context that was changed is not reset', { tag: '@full' }, async ({ browser }) => {
   const warm = await WarmContext.of(await browser.newContext());
   const { context } = warm;
-  const tab = () => present(context.pages()[0], 'a tab');
+  const tab = () => assertDefined(context.pages()[0], 'a tab');
   const firstVisit = async () => {
     const page = tab();
     await Playground.openCalm(page);

@@ -5,7 +5,7 @@
  * On local addresses such as localhost, a service worker would hide the next project that is served there. In that case this
  * worker only replaces the one that an earlier version installed, and then unregisters itself.
  */
-import { isLocalName } from './base/localName.ts';
+import { isLoopbackHost } from './base/localName.ts';
 import { type Site, SiteCopy, TAKE_OVER } from './session/offline/siteCopy.ts';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -14,7 +14,7 @@ declare const SITE: Site;
 
 const copy = new SiteCopy(SITE, self.registration.scope, caches);
 
-const goes = isLocalName(self.location.hostname);
+const goes = isLoopbackHost(self.location.hostname);
 
 self.addEventListener('install', (event) => event.waitUntil(goes ? self.skipWaiting() : copy.fill()));
 // Claim open pages, so that a first visit also loads its remaining files from the cache. A worker that unregisters still serves

@@ -1,5 +1,5 @@
 /** What is so in a run that comes with the page, worked out without the page: the same document, played here. */
-import { finish } from '../../src/base/pieces.ts';
+import { runToCompletion } from '../../src/base/pieces.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { scenarioPieces } from '../../src/scenarios/runner.ts';
 import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
@@ -51,7 +51,7 @@ export function kindOf({ nodes, leaders, hindered, broken }: Moment): string {
 function placesIn(text: string): Moment[] {
   const scenario = decodeScenario(text);
   const told = createInlineWorld(scenario.setup);
-  const { run } = finish(scenarioPieces(scenario, told, wording));
+  const { run } = runToCompletion(scenarioPieces(scenario, told, wording));
   const last = told.simulation.eventCount;
   const events = new Set(Array.from({ length: PLACES }, (_, i) => Math.max(1, Math.round((last * (i + 1)) / PLACES))));
 

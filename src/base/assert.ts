@@ -18,7 +18,7 @@ export function assert(condition: boolean, message: string): asserts condition {
  * Throws an `AssertionError` unconditionally. Use `if (…) assertFail(…)` in hot paths, where `assert` would build an interpolated
  * message on every call.
  */
-export function broken(message: string): never {
+export function assertFail(message: string): never {
   throw new AssertionError(message);
 }
 
@@ -26,16 +26,16 @@ export function broken(message: string): never {
  * Throws an `AssertionError` saying that `what` is missing. Use `value ?? throwMissing(…)` in hot paths, where `assertDefined`
  * would build an interpolated message on every call.
  */
-export function missing(what: string): never {
-  return broken(`missing: ${what}`);
+export function throwMissing(what: string): never {
+  return assertFail(`missing: ${what}`);
 }
 
 /**
  * Returns `value`, asserting that it is neither null nor undefined.
  * @throws AssertionError that names `what`
  */
-export function present<T>(value: T | null | undefined, what: string): T {
-  return value ?? missing(what);
+export function assertDefined<T>(value: T | null | undefined, what: string): T {
+  return value ?? throwMissing(what);
 }
 
 /** Marks the default branch of an exhaustive switch, so that a forgotten case fails to compile. */
@@ -47,9 +47,9 @@ export function unreachable(value: never): never {
  * Formats a thrown value as its message, followed by its stack frames on the next lines. Only Chromium includes the message in
  * `stack`, so the two are joined here.
  */
-export function reportOf(thrown: unknown): string {
-  const said = String(thrown);
-  if (!(thrown instanceof Error) || thrown.stack === undefined) return said;
-  const places = thrown.stack.slice(Math.max(0, thrown.stack.search(/^\s+at /m)));
-  return places === '' || said.startsWith(places) ? said : `${said}\n${places}`;
+export function formatErrorWithStack(thrown: unknown): string {
+  const message = String(thrown);
+  if (!(thrown instanceof Error) || thrown.stack === undefined) return message;
+  const frames = thrown.stack.slice(Math.max(0, thrown.stack.search(/^\s+at /m)));
+  return frames === '' || message.startsWith(frames) ? message : `${message}\n${frames}`;
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { createPrng, nextBelow } from './prng.ts';
+import { createPrng, nextIntBelow } from './prng.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 
 it('is what Node makes of the same bytes, and comes back', () => {
   const prng = createPrng(64);
   for (let length = 0; length < 200; length += 1) {
-    const bytes = Uint8Array.from({ length }, () => nextBelow(prng, 256));
+    const bytes = Uint8Array.from({ length }, () => nextIntBelow(prng, 256));
     const text = toBase64Url(bytes);
     expect(text).toBe(Buffer.from(bytes).toString('base64url'));
     expect(fromBase64Url(text)).toEqual(bytes);

@@ -15,15 +15,15 @@ export function toBase64Url(bytes: Uint8Array): string {
 export function fromBase64Url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
-  let [bits, held, at] = [0, 0, 0];
+  let [bits, bitCount, at] = [0, 0, 0];
   for (const character of text) {
     const digit = DIGITS.indexOf(character);
     if (digit < 0) return null;
     bits = ((bits << 6) | digit) & 0xffff;
-    held += 6;
-    if (held < 8) continue;
-    held -= 8;
-    bytes[at] = bits >> held;
+    bitCount += 6;
+    if (bitCount < 8) continue;
+    bitCount -= 8;
+    bytes[at] = bits >> bitCount;
     at += 1;
   }
   return bytes;

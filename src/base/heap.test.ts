@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { heapPop, heapPush, heapRemove, heapTake, type Timed } from './heap.ts';
-import { createPrng, nextBelow } from './prng.ts';
+import { heapPop, heapPush, heapRemoveWhere, heapRemoveAt, type TimedItem } from './heap.ts';
+import { createPrng, nextIntBelow } from './prng.ts';
 
-function drain(heap: Timed[]): Timed[] {
-  const out: Timed[] = [];
+function drain(heap: TimedItem[]): TimedItem[] {
+  const out: TimedItem[] = [];
   for (let item = heapPop(heap); item !== undefined; item = heapPop(heap)) out.push(item);
   return out;
 }
 
-const inOrder = (a: Timed, b: Timed): number => a.time - b.time || a.seq - b.seq;
+const inOrder = (a: TimedItem, b: TimedItem): number => a.time - b.time || a.seq - b.seq;
 
 /** Few different times, so that ties are the rule. */
-function randomItems(seed: number, count: number): Timed[] {
+function randomItems(seed: number, count: number): TimedItem[] {
   const prng = createPrng(seed);
-  return Array.from({ length: count }, (_, seq) => ({ time: nextBelow(prng, 7), seq }));
+  return Array.from({ length: count }, (_, seq) => ({ time: nextIntBelow(prng, 7), seq }));
 }
 
 describe('the heap', () => {
@@ -24,7 +24,7 @@ describe('the heap', () => {
   it('gives what is earliest, and of equal times what was queued first', () => {
     for (let seed = 1; seed <= 50; seed += 1) {
       const items = randomItems(seed, seed);
-      const heap: Timed[] = [];
+      const heap: TimedItem[] = [];
       for (const item of items) heapPush(heap, item);
       expect(drain(heap)).toEqual(items.slice().sort(inOrder));
     }
@@ -32,11 +32,11 @@ describe('the heap', () => {
 
   it('keeps its order while items come and go', () => {
     const prng = createPrng(3);
-    const heap: Timed[] = [];
-    let model: Timed[] = [];
+    const heap: TimedItem[] = [];
+    let model: TimedItem[] = [];
     for (let seq = 0; seq < 3000; seq += 1) {
-      if (nextBelow(prng, 3) > 0) {
-        const item = { time: nextBelow(prng, 20), seq };
+      if (nextIntBelow(prng, 3) > 0) {
+        const item = { time: nextIntBelow(prng, 20), seq };
         heapPush(heap, item);
         model.push(item);
         continue;
@@ -50,22 +50,22 @@ describe('the heap', () => {
   it('gives the item at any place, and keeps the rest in order', () => {
     for (let seed = 1; seed <= 200; seed += 1) {
       const items = randomItems(seed, 1 + (seed % 40));
-      const heap: Timed[] = [];
+      const heap: TimedItem[] = [];
       for (const item of items) heapPush(heap, item);
       const place = seed % items.length;
       const there = heap[place];
-      expect(heapTake(heap, place)).toBe(there);
+      expect(heapRemoveAt(heap, place)).toBe(there);
       expect(drain(heap)).toEqual(items.filter((item) => item !== there).sort(inOrder));
     }
   });
 
   it('removes what is named, gives it in order, and keeps the rest in order', () => {
     const items = randomItems(5, 200);
-    const heap: Timed[] = [];
+    const heap: TimedItem[] = [];
     for (const item of items) heapPush(heap, item);
-    const odd = (item: Timed): boolean => item.seq % 2 === 1;
-    expect(heapRemove(heap, odd)).toEqual(items.filter(odd).sort(inOrder));
+    const odd = (item: TimedItem): boolean => item.seq % 2 === 1;
+    expect(heapRemoveWhere(heap, odd)).toEqual(items.filter(odd).sort(inOrder));
     expect(drain(heap)).toEqual(items.filter((item) => !odd(item)).sort(inOrder));
-    expect(heapRemove([], odd)).toEqual([]);
+    expect(heapRemoveWhere([], odd)).toEqual([]);
   });
 });

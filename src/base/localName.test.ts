@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { isLocalName } from './localName.ts';
+import { isLoopbackHost } from './localName.ts';
 
 it.each(['localhost', 'LOCALHOST', 'localhost.', 'raft.localhost', 'a.b.localhost', '127.0.0.1', '127.8.9.10', '[::1]', '::1'])(
   '%s is this machine alone',
   (name) => {
-    expect(isLocalName(name)).toBe(true);
+    expect(isLoopbackHost(name)).toBe(true);
   },
 );
 
@@ -19,5 +19,5 @@ it.each([
   '[::2]',
   '',
 ])('%s may be another one', (name) => {
-  expect(isLocalName(name)).toBe(false);
+  expect(isLoopbackHost(name)).toBe(false);
 });

@@ -2,22 +2,22 @@
 import { quote } from './quote.ts';
 
 /** Words longer than this are not treated as typos. */
-const LENGTH_MAX = 40;
+const MAX_WORD_LENGTH = 40;
 
 /**
  * Returns the entry of `words` that is closest to `word` by case-insensitive edit distance, or null if none is close enough to be
  * a likely typo. Ties go to the earlier entry.
  */
-export function nearest(word: string, words: readonly string[]): string | null {
-  if (word.length === 0 || word.length > LENGTH_MAX) return null;
+export function closestWord(word: string, words: readonly string[]): string | null {
+  if (word.length === 0 || word.length > MAX_WORD_LENGTH) return null;
   const meant = word.toLowerCase();
   let found: string | null = null;
   // Up to a third of the letters may be wrong. A short name such as S9 therefore gets no suggestion: S1 is no closer than S2.
-  let least = Math.floor(word.length / 3) + 1;
+  let bestDistance = Math.floor(word.length / 3) + 1;
   for (const candidate of words) {
-    const away = distance(meant, candidate.toLowerCase());
-    if (away >= least) continue;
-    least = away;
+    const distance = editDistance(meant, candidate.toLowerCase());
+    if (distance >= bestDistance) continue;
+    bestDistance = distance;
     found = candidate;
   }
   return found;
@@ -25,13 +25,13 @@ export function nearest(word: string, words: readonly string[]): string | null {
 
 /** Returns a suffix for an error message, such as ` (did you mean "deliver"?)`, or an empty string if no word is close. */
 export function didYouMean(word: string, words: readonly string[]): string {
-  const meant = nearest(word, words);
+  const meant = closestWord(word, words);
   return meant === null ? '' : ` (did you mean ${quote(meant)}?)`;
 }
 
 /** Returns the number of insertions, deletions, substitutions and adjacent swaps needed to turn `a` into `b`. */
-function distance(a: string, b: string): number {
-  if (Math.abs(a.length - b.length) > LENGTH_MAX) return Infinity;
+function editDistance(a: string, b: string): number {
+  if (Math.abs(a.length - b.length) > MAX_WORD_LENGTH) return Infinity;
   let before: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 1; i <= a.length; i += 1) {

@@ -1,16 +1,16 @@
 // Formats and rounds numbers for display, independently of the locale.
 
 /** Formats an integer with commas as thousands separators in every locale: 10240 becomes `10,240`. */
-export function grouped(count: number): string {
+export function formatWithCommas(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
 /** Formats milliseconds as seconds with a fixed number of decimals and no unit: 12480 becomes `12.480`. */
-export function seconds(ms: number, decimals = 3): string {
+export function formatMsAsSeconds(ms: number, decimals = 3): string {
   return (ms / 1000).toFixed(decimals);
 }
 
 /** Rounds to two significant digits, or to three for values of 100 and above. */
-export function twoDigits(value: number): number {
+export function roundToSignificantDigits(value: number): number {
   return Number(value.toPrecision(value >= 100 ? 3 : 2));
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clonePrng, createPrng, nextBelow, nextMs, nextUint32, nextUnit, type Prng } from './prng.ts';
+import { clonePrng, createPrng, nextIntBelow, nextDurationMs, nextUint32, nextFloat, type Prng } from './prng.ts';
 
 const draw = (prng: Prng, count: number): number[] => Array.from({ length: count }, () => nextUint32(prng));
 
@@ -70,7 +70,7 @@ describe('the generator', () => {
   it('does not correlate neighbouring seeds: first draws of 10 000 seeds are uniform', () => {
     const counts = new Array<number>(64).fill(0);
     for (let seed = 0; seed < 10_000; seed += 1) {
-      const bucket = Math.floor(nextUnit(createPrng(seed)) * 64);
+      const bucket = Math.floor(nextFloat(createPrng(seed)) * 64);
       counts[bucket] = (counts[bucket] ?? 0) + 1;
     }
     expect(chiSquare(counts)).toBeLessThan(104);
@@ -81,10 +81,10 @@ describe('what is made of it', () => {
   it('stays within its bounds', () => {
     const prng = createPrng(4);
     for (let i = 0; i < 5000; i += 1) {
-      expect(nextUnit(prng)).toBeLessThan(1);
-      const below = nextBelow(prng, 5);
+      expect(nextFloat(prng)).toBeLessThan(1);
+      const below = nextIntBelow(prng, 5);
       expect(Number.isInteger(below) && below >= 0 && below < 5).toBe(true);
-      const ms = nextMs(prng, 150, 300);
+      const ms = nextDurationMs(prng, 150, 300);
       expect(ms >= 150 && ms <= 300).toBe(true);
       expect(Math.round(ms * 1000) / 1000).toBe(ms);
     }
@@ -92,7 +92,7 @@ describe('what is made of it', () => {
 
   it('draws nothing for a range that is a point', () => {
     const prng = createPrng(4);
-    expect(nextMs(prng, 10, 10)).toBe(10);
+    expect(nextDurationMs(prng, 10, 10)).toBe(10);
     expect(prng).toEqual(createPrng(4));
   });
 });

@@ -35,7 +35,7 @@ export function nextUint32(prng: Prng): number {
 }
 
 /** Returns a random number in [0, 1). */
-export function nextUnit(prng: Prng): number {
+export function nextFloat(prng: Prng): number {
   return nextUint32(prng) / 0x1_0000_0000;
 }
 
@@ -43,14 +43,14 @@ export function nextUnit(prng: Prng): number {
  * Returns a random duration in [low, high] milliseconds, rounded to the microsecond. Doesn't advance `prng` if the range is a
  * single point.
  */
-export function nextMs(prng: Prng, low: number, high: number): number {
+export function nextDurationMs(prng: Prng, low: number, high: number): number {
   if (high <= low) return low;
-  return Math.round((low + (high - low) * nextUnit(prng)) * 1000) / 1000;
+  return Math.round((low + (high - low) * nextFloat(prng)) * 1000) / 1000;
 }
 
 /** Returns a random integer in [0, bound). */
-export function nextBelow(prng: Prng, bound: number): number {
-  return Math.floor(nextUnit(prng) * bound);
+export function nextIntBelow(prng: Prng, bound: number): number {
+  return Math.floor(nextFloat(prng) * bound);
 }
 
 /** Returns an independent copy that will produce the same sequence. */

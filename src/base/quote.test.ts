@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { didYouMean, nearest } from './nearest.ts';
-import { printable, quote, quoteList } from './quote.ts';
+import { didYouMean, closestWord } from './nearest.ts';
+import { escapeAndTruncate, quote, quoteList } from './quote.ts';
 
 describe('quote', () => {
   it('spells out what cannot be seen or would be obeyed', () => {
@@ -19,8 +19,8 @@ describe('quote', () => {
   });
 
   it('prints without quotes', () => {
-    expect(printable('a\u202Eb', 20)).toBe('a\\u202eb');
-    expect(printable('abcdef', 3)).toBe('abc…');
+    expect(escapeAndTruncate('a\u202Eb', 20)).toBe('a\\u202eb');
+    expect(escapeAndTruncate('abcdef', 3)).toBe('abc…');
   });
 
   it('lists the beginning of a long list', () => {
@@ -45,14 +45,14 @@ describe('nearest', () => {
     ['dropp', 'drop'],
     ['s1', 'S1'],
   ])('%s is %s', (word, meant) => {
-    expect(nearest(word, ['campaign', 'deliver', 'drop', 'S1'])).toBe(meant);
+    expect(closestWord(word, ['campaign', 'deliver', 'drop', 'S1'])).toBe(meant);
   });
 
   it('guesses nothing where nothing is near', () => {
-    expect(nearest('explode', ['campaign', 'deliver'])).toBe(null);
-    expect(nearest('S9', ['S1', 'S2'])).toBe(null);
-    expect(nearest('', ['a'])).toBe(null);
-    expect(nearest('x'.repeat(5_000_000), ['a'])).toBe(null);
+    expect(closestWord('explode', ['campaign', 'deliver'])).toBe(null);
+    expect(closestWord('S9', ['S1', 'S2'])).toBe(null);
+    expect(closestWord('', ['a'])).toBe(null);
+    expect(closestWord('x'.repeat(5_000_000), ['a'])).toBe(null);
     expect(didYouMean('zzz', ['campaign'])).toBe('');
   });
 

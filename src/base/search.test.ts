@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { searchIn } from './search.ts';
+import { createSearch } from './search.ts';
 
 const items = [
   ['Restart S2'],
@@ -11,7 +11,7 @@ const items = [
   ['Rejoin without pre-vote'],
   ['Rejoin with pre-vote'],
 ].map((texts) => ({ texts }));
-const search = searchIn(items, { fillers: ['the'], synonyms: [{ typed: ['entry vanish'], means: ['old leader', 'overwritten'] }] });
+const search = createSearch(items, { fillers: ['the'], synonyms: [{ typed: ['entry vanish'], means: ['old leader', 'overwritten'] }] });
 const found = (query: string) => search(query).items.map(({ texts }) => texts[0]);
 
 test('every word but fillers must be found, in any order and case', () => {

@@ -6,7 +6,7 @@
  * query `log`, an item named "Logs" comes first, then "Compact the log", then an item that only has "log" as a keyword. If
  * nothing matches, the search corrects the spelling of the query and returns the few most similar items.
  */
-import { nearest } from './nearest.ts';
+import { closestWord } from './nearest.ts';
 
 export interface Searchable {
   /** The item's texts in order of importance: name, keywords, summary, then everything else. */
@@ -14,7 +14,7 @@ export interface Searchable {
 }
 
 /** A synonym rule: a query that contains one of `typed` also finds items with one of `means` in their name or keywords, in that order. */
-export interface Synonyms {
+export interface SynonymRule {
   readonly typed: readonly string[];
   readonly means: readonly string[];
 }
@@ -22,7 +22,7 @@ export interface Synonyms {
 export interface SearchVocabulary {
   /** Stop words, such as articles, which an item doesn't have to contain. */
   readonly fillers: readonly string[];
-  readonly synonyms: readonly Synonyms[];
+  readonly synonyms: readonly SynonymRule[];
 }
 
 export interface SearchHits<T> {
@@ -31,21 +31,21 @@ export interface SearchHits<T> {
   readonly guessed: boolean;
 }
 
-const GUESSES = 3;
+const MAX_GUESSES = 3;
 /** Words beyond this number are ignored, since such a query is probably pasted text. */
-const WORDS_MAX = 16;
+const MAX_QUERY_WORDS = 16;
 /** The rank penalty for each position in `texts`. Larger than any penalty for an imperfect match within one text. */
-const PER_TEXT = 10;
+const PENALTY_PER_TEXT = 10;
 /** The rank of a synonym match: after names that contain the query as a phrase, and before everything else. */
-const BY_SYNONYM = 4;
+const SYNONYM_RANK = 4;
 /** The bonus for a name that starts with the query, so that `log` finds “Logs” before “Compact the log”. */
-const BEGINS_NAME = 2;
-const APART = 5;
+const NAME_PREFIX_BONUS = 2;
+const SCATTERED_WORDS_PENALTY = 5;
 /** Query words may match separately only in the first few texts, because a long text contains almost every word somewhere. */
-const SHORT_TEXTS = 3;
+const SHORT_TEXT_COUNT = 3;
 
 /** Splits text into lower-case words: `§ 5.3` gives `5.3`, `split-brain` gives two words, and `can’t` gives `cant`. */
-function wordsOf(text: string): string[] {
+function splitIntoWords(text: string): string[] {
   return (
     text
       .toLowerCase()
@@ -55,73 +55,82 @@ function wordsOf(text: string): string[] {
 }
 
 /** Indexes `items` once and returns a function that searches them. Items of equal rank keep their original order. */
-export function searchIn<T extends Searchable>(
+export function createSearch<T extends Searchable>(
   items: readonly T[],
   { fillers, synonyms }: SearchVocabulary,
 ): (query: string) => SearchHits<T> {
-  const read = items.map((item) => ({ item, texts: item.texts.map((text) => ` ${wordsOf(text).join(' ')} `) }));
+  const indexed = items.map((item) => ({ item, texts: item.texts.map((text) => ` ${splitIntoWords(text).join(' ')} `) }));
   const best = (rankOf: (texts: readonly string[]) => number): T[] =>
-    read
+    indexed
       .map(({ item, texts }) => ({ item, rank: rankOf(texts) }))
       .filter(({ rank }) => rank < Infinity)
       .sort((a, b) => a.rank - b.rank)
       .map(({ item }) => item);
   const known = [
-    ...new Set([...read.flatMap(({ texts }) => texts.slice(0, SHORT_TEXTS)), ...synonyms.flatMap(({ typed }) => typed)].flatMap(wordsOf)),
+    ...new Set(
+      [...indexed.flatMap(({ texts }) => texts.slice(0, SHORT_TEXT_COUNT)), ...synonyms.flatMap(({ typed }) => typed)].flatMap(
+        splitIntoWords,
+      ),
+    ),
   ];
-  const telling = (words: readonly string[]): readonly string[] => {
+  const withoutStopWords = (words: readonly string[]): readonly string[] => {
     const left = words.filter((word) => !fillers.includes(word));
     return left.length === 0 ? words : left;
   };
   const matching = (words: readonly string[]): T[] => {
     const phrase = words.join(' ');
-    const meant = meantBy(words, synonyms);
+    const synonymPhrases = expandSynonyms(words, synonyms);
     return best((texts) =>
       Math.min(
-        together(texts, phrase) - (texts[0]?.startsWith(` ${phrase}`) === true ? BEGINS_NAME : 0),
-        apart(texts, telling(words)),
-        bySynonym(texts, meant),
+        phraseRank(texts, phrase) - (texts[0]?.startsWith(` ${phrase}`) === true ? NAME_PREFIX_BONUS : 0),
+        scatteredWordsRank(texts, withoutStopWords(words)),
+        synonymRank(texts, synonymPhrases),
       ),
     );
   };
   return (query) => {
-    const words = wordsOf(query).slice(0, WORDS_MAX);
+    const words = splitIntoWords(query).slice(0, MAX_QUERY_WORDS);
     const found = words.length === 0 ? items : matching(words);
     if (found.length > 0) return { items: found, guessed: false };
-    const spelt = telling(words).map((word) => nearest(word, known) ?? word);
-    const guesses = new Set([...matching(spelt), ...best((texts) => -likeness(texts, spelt))]);
-    return { items: [...guesses].slice(0, GUESSES), guessed: true };
+    const corrected = withoutStopWords(words).map((word) => closestWord(word, known) ?? word);
+    const guesses = new Set([...matching(corrected), ...best((texts) => -similarity(texts, corrected))]);
+    return { items: [...guesses].slice(0, MAX_GUESSES), guessed: true };
   };
 }
 
 /** Ranks the first text that contains `phrase`: whole words are best, then a prefix, then a substring. Infinity if none does. */
-function together(texts: readonly string[], phrase: string): number {
+function phraseRank(texts: readonly string[], phrase: string): number {
   const forms = [` ${phrase} `, ` ${phrase}`, phrase];
   const at = texts.findIndex((text, i) => text.includes(i < 2 ? phrase : ` ${phrase}`));
-  return at < 0 ? Infinity : at * PER_TEXT + forms.findIndex((form) => texts[at]?.includes(form));
+  return at < 0 ? Infinity : at * PENALTY_PER_TEXT + forms.findIndex((form) => texts[at]?.includes(form));
 }
 
-function apart(texts: readonly string[], words: readonly string[]): number {
-  return APART + Math.max(...words.map((word) => together(texts.slice(0, SHORT_TEXTS), word)));
+function scatteredWordsRank(texts: readonly string[], words: readonly string[]): number {
+  return SCATTERED_WORDS_PENALTY + Math.max(...words.map((word) => phraseRank(texts.slice(0, SHORT_TEXT_COUNT), word)));
 }
 
 /** Returns the phrases that the synonym rules add to a query. Query words match by prefix, so `vanished` triggers `vanish`. */
-function meantBy(words: readonly string[], synonyms: readonly Synonyms[]): string[] {
-  const isTyped = (phrase: string): boolean => wordsOf(phrase).every((stem) => words.some((word) => word.startsWith(stem)));
-  return synonyms.flatMap(({ typed, means }) => (typed.some(isTyped) ? means.map((phrase) => ` ${wordsOf(phrase).join(' ')} `) : []));
+function expandSynonyms(words: readonly string[], synonyms: readonly SynonymRule[]): string[] {
+  const isTyped = (phrase: string): boolean => splitIntoWords(phrase).every((stem) => words.some((word) => word.startsWith(stem)));
+  return synonyms.flatMap(({ typed, means }) =>
+    typed.some(isTyped) ? means.map((phrase) => ` ${splitIntoWords(phrase).join(' ')} `) : [],
+  );
 }
 
-function bySynonym([name = '', keywords = '']: readonly string[], meant: readonly string[]): number {
-  const at = meant.findIndex((phrase) => name.includes(phrase) || keywords.includes(phrase));
-  return at < 0 ? Infinity : BY_SYNONYM + at / meant.length;
+function synonymRank([name = '', keywords = '']: readonly string[], synonymPhrases: readonly string[]): number {
+  const at = synonymPhrases.findIndex((phrase) => name.includes(phrase) || keywords.includes(phrase));
+  return at < 0 ? Infinity : SYNONYM_RANK + at / synonymPhrases.length;
 }
 
 /**
  * Scores an item for the fallback results: each query word found counts, more so in earlier texts. Trigrams shared with the name
  * break ties.
  */
-function likeness(texts: readonly string[], words: readonly string[]): number {
+function similarity(texts: readonly string[], words: readonly string[]): number {
   const shared = (word: string): number =>
     Array.from({ length: word.length - 2 }, (_, i) => word.slice(i, i + 3)).filter((letters) => texts[0]?.includes(letters)).length;
-  return words.reduce((sum, word) => sum + PER_TEXT / (PER_TEXT + together(texts, word)) + shared(word) / (word.length * PER_TEXT), 0);
+  return words.reduce(
+    (sum, word) => sum + PENALTY_PER_TEXT / (PENALTY_PER_TEXT + phraseRank(texts, word)) + shared(word) / (word.length * PENALTY_PER_TEXT),
+    0,
+  );
 }

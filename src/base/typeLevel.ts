@@ -12,12 +12,12 @@ export type Flavor<Base, Name extends string> = Base & { readonly __flavor?: Nam
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** The keys that occur in any member of a union. Plain `keyof` gives only the keys common to all members. */
-export type KeyOf<Union> = Union extends unknown ? keyof Union : never;
+export type KeysOfUnion<Union> = Union extends unknown ? keyof Union : never;
 
 /**
  * Lists all members of a string union, in the order of `table`. A new member of the union fails to compile until it is added to
  * the table.
  */
-export function allOf<Word extends string>(table: Readonly<Record<Word, true>>): readonly Word[] {
+export function listUnionMembers<Word extends string>(table: Readonly<Record<Word, true>>): readonly Word[] {
   return Object.keys(table) as Word[];
 }

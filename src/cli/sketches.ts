@@ -2,7 +2,7 @@
  * Runs all that the page's library offers, and prints what it shows of each run beside its name: how long it takes and
  * its picture. The build asks (tools/sitePlugins.mjs), so that no visitor has to wait for a hundred runs.
  */
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import type { RaftOptions } from '../raft/types.ts';
 import { comparisons } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
@@ -54,7 +54,7 @@ function sketched(text: string, options: Partial<RaftOptions> | null): SketchedR
   const { setup, story } = scenario;
   const { world, sketch } = watched(setup);
   const ends = new ChapterEnds(world.simulation, story.chapters);
-  const { run } = finish(scenarioPieces(scenario, world, wording, ends.afterStep));
+  const { run } = runToCompletion(scenarioPieces(scenario, world, wording, ends.afterStep));
   const minutes = minutesOf(setup, story, ends.now());
   if (options === null) return { minutes, paths: sketch(whole) };
   const { cluster } = setup;

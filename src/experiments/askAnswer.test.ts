@@ -3,7 +3,7 @@
  * reports. See docs/numbers.md.
  */
 import { describe, expect, it } from 'vitest';
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 import { fullOnly, sampleOf, sweep } from '../testing/sweep.ts';
 import { summarizeTrials } from './askAnswer.ts';
 import { type ExperimentTrial, trialBatches, runTrials, planExperiment } from './askDots.ts';
@@ -11,7 +11,7 @@ import { builtInExperiment } from './askLibrary.ts';
 import type { ExperimentDefinition } from './askQuestion.ts';
 import type { SettingValues } from './askSettings.ts';
 
-const question = (id: string): ExperimentDefinition => present(builtInExperiment(id), id);
+const question = (id: string): ExperimentDefinition => assertDefined(builtInExperiment(id), id);
 
 /** `only`: the columns that matter, by label or least timeout. */
 function ask(id: string, values: SettingValues, times: number, only?: readonly (string | number)[]) {
@@ -21,7 +21,7 @@ function ask(id: string, values: SettingValues, times: number, only?: readonly (
   const answer = summarizeTrials(plan, [...runTrials(plan)]);
   const place = (key: string | number): number => plan.columns.findIndex(({ label, values: own }) => (label ?? own.timeoutMs) === key);
   const advised = 'column' in answer.advice ? plan.columns[answer.advice.column ?? -1] : undefined;
-  return { ...answer, advised, at: (key: string | number) => present(answer.columns[place(key)], `column ${key}`) };
+  return { ...answer, advised, at: (key: string | number) => assertDefined(answer.columns[place(key)], `column ${key}`) };
 }
 
 const off = (found: number | null, printed: number): number => Math.abs((found ?? Infinity) / printed - 1);
@@ -131,7 +131,7 @@ describe('the six questions', () => {
     const advice = (...stale: readonly number[]) => {
       const dots = plan.columns.flatMap((_, column) =>
         Array.from({ length: 200 }, (__, i) => ({
-          ...present(sample, 'a dot'),
+          ...assertDefined(sample, 'a dot'),
           column,
           number: i + 1,
           ms: i === 0 && stale.includes(column) ? 5 : 0,

@@ -2,7 +2,7 @@
  * Turns the trials of an experiment into its result: statistics for each column, and one piece of advice as data. The order of
  * the trials doesn't affect the result.
  */
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 import type { ExperimentTrial, ExperimentPlan, TrialCause } from './askDots.ts';
 import type { AdviceRule } from './askQuestion.ts';
 import {
@@ -134,7 +134,7 @@ export function summarizeTrials(plan: ExperimentPlan, trials: readonly Experimen
 }
 
 function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly ExperimentTrial[]): ColumnSummary {
-  const { settings } = present(plan.columns[column], 'the column');
+  const { settings } = assertDefined(plan.columns[column], 'the column');
   const { measure } = plan.question;
   const ended = Float64Array.from(trials.flatMap(({ ms }) => ms ?? [])).sort();
   const sampleSize = measure === 'read' ? ended.length : trials.length;
@@ -197,7 +197,7 @@ function nearBest(columns: readonly ColumnSummary[], columnIndexes: readonly num
 }
 
 function settingsAt({ columns }: ExperimentPlan, columnIndex: number): ExperimentSettings {
-  return present(columns[columnIndex], 'the column').settings;
+  return assertDefined(columns[columnIndex], 'the column').settings;
 }
 
 /** Returns whether the plan's system accepts this column's timeout, and the timeout isn't below the advisable minimum. */
@@ -269,7 +269,7 @@ const ADVICE_RULES: Readonly<Record<AdviceRule, (plan: ExperimentPlan, columns: 
     const [column = 0] = order;
     if (columns[column]?.half === null) return { kind: 'noAnswer' };
     const { varies } = plan.question;
-    const first = present(plan.columns[0], 'a column').values;
+    const first = assertDefined(plan.columns[0], 'a column').values;
     const factors = varies.flatMap((setting) => {
       const last = plan.columns.findLastIndex(({ values }) =>
         varies.every((other) => other === setting || JSON.stringify(values[other]) === JSON.stringify(first[other])),

@@ -3,7 +3,7 @@
  * in each column. A trial is a pure function of the experiment, its field values, the column and the trial's number, so any
  * thread can run it at any time and get the same result.
  */
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 import { type ExportedRun, exportedRun } from '../scenarios/export/exportedRun.ts';
 import { toMicros } from '../simulation/clock.ts';
 import { advisesTimeout, type ExperimentColumn, type ExperimentDefinition } from './askQuestion.ts';
@@ -161,7 +161,7 @@ const TRIAL_SEED_STRIDE = 1_000_000;
 /** Simulates trial `number` (from 1) of the column with index `column` (from 0), and returns it with its recorded run. */
 export function runTrial({ question, columns }: ExperimentPlan, column: number, number: number): ReplayableTrial {
   // The seed doesn't depend on the column, so that columns differ by their settings more than by chance.
-  const trialRun = new TrialRun(present(columns[column], `column ${column}`).settings, question.seed * TRIAL_SEED_STRIDE + number);
+  const trialRun = new TrialRun(assertDefined(columns[column], `column ${column}`).settings, question.seed * TRIAL_SEED_STRIDE + number);
   const { spans, ended, reason, elections, tally = null } = measure(question, trialRun);
   const ms = ended ? toMicros(spans.reduce((sum, [from, to]) => sum + to - from, 0)) : null;
   const trial = { column, number, ms, cause: causeOf(reason, ended), elections, tally };

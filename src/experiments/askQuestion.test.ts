@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 import { planExperiment } from './askDots.ts';
 import { builtInExperiment, experimentDocuments } from './askLibrary.ts';
 import { decodeExperiment, reproducesPublication, readFieldValues, parseFieldInput } from './askQuestion.ts';
 
 const LEAST = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] } };
 const read = (changes: object) => decodeExperiment(JSON.stringify({ ...LEAST, ...changes }));
-const timeouts = present(builtInExperiment('election-timeout'), 'the question');
+const timeouts = assertDefined(builtInExperiment('election-timeout'), 'the question');
 
 describe('a question’s file', () => {
   it.each(Object.keys(experimentDocuments))('%s says what it leaves out', (id) => {
@@ -14,7 +14,7 @@ describe('a question’s file', () => {
   });
 
   it('has the same preset and range for a number as every other question about the reader’s cluster', () => {
-    const questions = Object.keys(experimentDocuments).map((id) => present(builtInExperiment(id), id));
+    const questions = Object.keys(experimentDocuments).map((id) => assertDefined(builtInExperiment(id), id));
     const fields = questions.flatMap((question) => (reproducesPublication(question) ? [] : question.fields));
     for (const { label: _label, ...each } of fields) expect(fields.find(({ name }) => name === each.name)).toMatchObject(each);
   });
@@ -57,7 +57,7 @@ describe('a question’s file', () => {
 });
 
 describe('a field', () => {
-  const write = present(
+  const write = assertDefined(
     timeouts.fields.find(({ name }) => name === 'writeMs'),
     'the field',
   );
@@ -103,6 +103,6 @@ describe('the columns', () => {
   });
 
   it('have no more slow nodes than there are nodes', () => {
-    expect(planExperiment(present(builtInExperiment('slow-nodes'), 'the question'), { nodes: 3 }).columns).toHaveLength(4);
+    expect(planExperiment(assertDefined(builtInExperiment('slow-nodes'), 'the question'), { nodes: 3 }).columns).toHaveLength(4);
   });
 });

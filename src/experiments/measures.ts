@@ -2,8 +2,8 @@
  * Implements each measure of an experiment: what is done to the cluster during one trial, and which time is measured. Measures
  * act only through commands, so every trial can be replayed like any other run.
  */
-import { present } from '../base/assert.ts';
-import { nextBelow } from '../base/prng.ts';
+import { assertDefined } from '../base/assert.ts';
+import { nextIntBelow } from '../base/prng.ts';
 import type { NodeId } from '../raft/types.ts';
 import { type ClientSettings, defaultClient } from '../trace/client.ts';
 import type { LinkEnd } from '../trace/command.ts';
@@ -196,7 +196,7 @@ function awaitLastRequest(trial: TrialRun, ms?: number): RequestRecord {
   const { requests } = trial.simulation;
   const at = requests.length - 1;
   trial.waitUntil(() => requests[at]?.status !== 'pending', ms);
-  return present(requests[at], 'the request');
+  return assertDefined(requests[at], 'the request');
 }
 
 /**
@@ -261,7 +261,7 @@ function rollingRestart(trial: TrialRun): Measurement {
   const { settings, timing, ids, simulation } = trial;
   trial.startWithLeader();
   const gaps = trial.watchLeaderlessSpans();
-  const first = nextBelow(trial.prng, ids.length);
+  const first = nextIntBelow(trial.prng, ids.length);
   const order = [...ids.slice(first), ...ids.slice(0, first)];
   const reason = { kind: 'rollingRestart' as const, stopped: 0, handedOver: 0, disturbedBy: [] as NodeId[] };
   const isSettled = (): boolean => {
@@ -276,7 +276,7 @@ function rollingRestart(trial: TrialRun): Measurement {
     trial.runFor(trial.randomMs([timing.heartbeatMs, 2 * timing.heartbeatMs]));
     if (settings.handOver && trial.leader()?.id === node) {
       // Hand over to the node that was restarted last, so that it won't have to hand over again.
-      trial.apply({ type: 'transfer', from: node, to: present(order.at(at - 1), 'another node') });
+      trial.apply({ type: 'transfer', from: node, to: assertDefined(order.at(at - 1), 'another node') });
       if (awaitLastRequest(trial).status === 'ok') reason.handedOver += 1;
     }
     if (trial.leader()?.id === node) reason.stopped += 1;
@@ -308,7 +308,7 @@ function read(trial: TrialRun): Measurement {
   trial.apply({ type: 'startClient', client: 'c1', settings: clientSettingsFor(trial, [writeEveryMs / 2, 1.5 * writeEveryMs]) });
   if (!trial.waitUntil(() => simulation.operations.length > 2)) return NO_LEADER_MEASUREMENT;
   trial.runFor(trial.randomMs([0, 2 * (writeEveryMs + timing.heartbeatMs)]));
-  const cutFor = cutOffMs > 0 && nextBelow(trial.prng, 2) === 0 ? trial.randomMs([0, cutOffMs]) : null;
+  const cutFor = cutOffMs > 0 && nextIntBelow(trial.prng, 2) === 0 ? trial.randomMs([0, cutOffMs]) : null;
   if (cutFor !== null) {
     trial.apply({ type: 'partition', groups: [trial.ids.filter((id) => id !== node), [node]] });
     trial.runFor(cutFor);

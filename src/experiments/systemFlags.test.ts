@@ -3,8 +3,8 @@
  * independently from the system's documentation.
  */
 import { describe, expect, it } from 'vitest';
-import { present } from '../base/assert.ts';
-import { createPrng, nextBelow, nextUnit } from '../base/prng.ts';
+import { assertDefined } from '../base/assert.ts';
+import { createPrng, nextIntBelow, nextFloat } from '../base/prng.ts';
 import { sweep } from '../testing/sweep.ts';
 import { advisedTimeoutColumn, summarizeTrials } from './askAnswer.ts';
 import { type ExperimentTrial, type ExperimentPlan, runTrials, planExperiment } from './askDots.ts';
@@ -21,7 +21,7 @@ function planFor(
   times: number,
   only?: readonly number[],
 ): ExperimentPlan {
-  const plan = planExperiment({ ...present(builtInExperiment(id), id), times }, values, system);
+  const plan = planExperiment({ ...assertDefined(builtInExperiment(id), id), times }, values, system);
   return only === undefined
     ? plan
     : { ...plan, usual: null, columns: plan.columns.filter((each) => only.includes(Number(each.values.timeoutMs))) };
@@ -69,16 +69,16 @@ describe('whatever the runs show', () => {
   function* cases(system: ModelledSystem | null) {
     for (let seed = 1; seed <= CASES; seed += 1) {
       const prng = createPrng(seed, 1);
-      const between = (low: number, high: number): number => Number((low * (high / low) ** nextUnit(prng)).toPrecision(3));
+      const between = (low: number, high: number): number => Number((low * (high / low) ** nextFloat(prng)).toPrecision(3));
       const roundTripMs = between(0.1, 2000);
-      const stallMs = nextBelow(prng, 4) === 0 ? 0 : between(1, 40_000);
+      const stallMs = nextIntBelow(prng, 4) === 0 ? 0 : between(1, 40_000);
       const values = {
         roundTripMs: seed % 3 === 0 ? ([roundTripMs / 2, roundTripMs] as const) : roundTripMs,
         stallMs,
         writeMs: between(0.1, 500),
       };
       const plan = planFor(seed % 2 === 0 ? 'election-timeout' : 'elections-a-day', system, values, 1);
-      const favoured = nextBelow(prng, 2) * nextBelow(prng, plan.columns.length);
+      const favoured = nextIntBelow(prng, 2) * nextIntBelow(prng, plan.columns.length);
       const dots = plan.columns.map((_, column): ExperimentTrial => {
         const ms = 100 * (1 + Math.abs(column - favoured));
         return { column, number: 1, ms, cause: 'firstTry', elections: column < favoured ? 1 : 0, tally: [0, 1000] };
@@ -131,7 +131,7 @@ describe('with real runs', () => {
   it('a multiplier of 1 is far below the default of Consul and Vault, and is Nomad’s', () => {
     const far = (system: ModelledSystem) => {
       const plan = planFor('election-timeout', system, { roundTripMs: 9 }, 5, [1000]);
-      const { isFarBelowDefault, isTooFarApart } = present(advisedSystemConfig(plan, answerTo(plan)), 'flags');
+      const { isFarBelowDefault, isTooFarApart } = assertDefined(advisedSystemConfig(plan, answerTo(plan)), 'flags');
       return [isFarBelowDefault, isTooFarApart];
     };
     expect([far('Consul'), far('Vault'), far('Nomad')]).toEqual([

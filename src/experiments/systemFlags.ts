@@ -2,7 +2,7 @@
  * Formats the election timeout that an experiment advises as the configuration of a real system such as etcd or Consul, and
  * detects what its operator should be warned about.
  */
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 import { advisedTimeoutColumn, type ExperimentResult } from './askAnswer.ts';
 import type { ExperimentPlan } from './askDots.ts';
 import { type ExperimentSettings, resolveTiming } from './askSettings.ts';
@@ -45,7 +45,7 @@ function formatConfig(system: ModelledSystem, ms: number, settings: ExperimentSe
   const multiplier = ms / systemProfiles[system].stepMs;
   switch (system) {
     case 'etcd':
-      return `--heartbeat-interval=${present(etcdHeartbeatMs(ms, settings), 'a heartbeat that divides the timeout')} --election-timeout=${ms}`;
+      return `--heartbeat-interval=${assertDefined(etcdHeartbeatMs(ms, settings), 'a heartbeat that divides the timeout')} --election-timeout=${ms}`;
     case 'Consul':
       return `performance {\n  raft_multiplier = ${multiplier}\n}`;
     case 'Vault':

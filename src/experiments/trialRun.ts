@@ -2,7 +2,7 @@
  * Simulates the cluster of one trial with the real Raft implementation. Gives the measure functions helpers to apply commands,
  * wait for conditions, and record elections and the time without a leader.
  */
-import { createPrng, nextMs, type Prng } from '../base/prng.ts';
+import { createPrng, nextDurationMs, type Prng } from '../base/prng.ts';
 import { beginInline, commandNow, type InlineRun, runOne } from '../hosts/inline/inlineHost.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
@@ -76,7 +76,7 @@ export class TrialRun {
   }
 
   randomMs([low, high]: MsSpan): number {
-    return nextMs(this.prng, low, high);
+    return nextDurationMs(this.prng, low, high);
   }
 
   apply(command: RunCommand): void {

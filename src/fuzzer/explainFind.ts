@@ -2,8 +2,8 @@
  * Turns a shrunk scenario into the counterexample that the user sees. Replays the scenario, picks up to three key moments that
  * explain the failure, and for user code finds the line to blame and a known bug that behaves the same way.
  */
-import { present } from '../base/assert.ts';
-import type { Pieces } from '../base/pieces.ts';
+import { assertDefined } from '../base/assert.ts';
+import type { Resumable } from '../base/pieces.ts';
 import { bugZoo } from '../bugs/zoo.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -46,11 +46,11 @@ export function* explainCounterexample(
   steps: Omit<SavedCounterexample, 'property'>,
   expected: FailureKind,
   blameContext?: BlameContext,
-): Pieces<null, Omit<FuzzCounterexample, 'origin'>> {
+): Resumable<null, Omit<FuzzCounterexample, 'origin'>> {
   const checkedRun = createReproductionRun(target, setup, expected, { compareSteps: true });
   const recorded = recordEvents(checkedRun);
   const { finding, simulation, ignoredFailures, divergentEvents } = playSavedSteps(steps, checkedRun);
-  const { property, harm, event, time } = present(finding, 'the harm of a find');
+  const { property, harm, event, time } = assertDefined(finding, 'the harm of a find');
   const fullRun = simulation.run();
   const run = { ...fullRun, commands: fullRun.commands.filter(({ afterEvents }) => afterEvents < event) };
   const saved = { ...steps, property };
@@ -88,7 +88,7 @@ export function* recheckCounterexample(
   { kept, origin }: Pick<FuzzCounterexample, 'kept' | 'origin'>,
   code: ClusterCode,
   blameContext: BlameContext,
-): Pieces<null, FuzzCounterexample | 'unknown' | null> {
+): Resumable<null, FuzzCounterexample | 'unknown' | null> {
   const { finding, simulation, isUndecided } = replayAsCheckedRun(kept, code);
   if (finding === null) return isUndecided ? 'unknown' : null;
   if (finding.harm.kind === 'overlong') return 'unknown';
@@ -105,7 +105,7 @@ function* findSimilarBug(
   saved: SavedCounterexample,
   failure: FailureKind,
   { event: { node, kind }, divergence }: RecordedEvent,
-): Pieces<null, string | null> {
+): Resumable<null, string | null> {
   if (divergence === null) return null;
   const { code: _code, ...cluster } = setup.cluster;
   for (const { name } of bugZoo) {

@@ -2,7 +2,7 @@
  * Generates and executes a single fuzz run from a seed: a random cluster, faults and requests chosen by one of several strategies
  * (arms), and usually a liveness check at the end.
  */
-import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
+import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import { rulesWith } from '../bugs/registry.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -257,7 +257,7 @@ export function runBroadFaults(seed: number, options: FuzzRunOptions = {}): Chec
   // Vary the fault rate, from nearly quiet runs to runs full of faults.
   const faults = pick(prng, [0.005, 0.02, 0.05, 0.15]);
   const proposals = pick(prng, [0.01, 0.05, 0.2]);
-  const end = events / 2 + nextBelow(prng, events / 2);
+  const end = events / 2 + nextIntBelow(prng, events / 2);
   while (run.simulation.eventCount < end && run.finding === null) {
     if (chance(prng, faults)) run.injectFault(randomFault(prng, run.simulation));
     else if (chance(prng, proposals)) run.injectFault(randomRequest(prng, run.simulation));

@@ -2,7 +2,7 @@
  * Decides where the fuzzer spends its budget. A multi-armed bandit favours the strategies (arms) that produce interesting runs, a
  * corpus keeps promising moments of earlier runs to branch from, and state coverage detects runs that reach something new.
  */
-import { nextBelow, type Prng } from '../base/prng.ts';
+import { nextIntBelow, type Prng } from '../base/prng.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/names.ts';
@@ -90,7 +90,7 @@ export class Corpus {
 
   add(prng: Prng, run: Run, event: EventId): void {
     if (event > MAX_BRANCH_EVENT) return;
-    if (this.#entries.length >= MAX_CORPUS_SIZE) this.#entries.splice(nextBelow(prng, MAX_CORPUS_SIZE), 1);
+    if (this.#entries.length >= MAX_CORPUS_SIZE) this.#entries.splice(nextIntBelow(prng, MAX_CORPUS_SIZE), 1);
     this.#entries.push({ run, event, tries: 0 });
   }
 

@@ -20,8 +20,8 @@
  *   while (!next.done) next = test.next(); // the caller can show progress or cancel here
  *   next.value.counterexample?.scenario; // the steps that reproduce the failure
  */
-import type { Pieces } from '../base/pieces.ts';
-import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
+import type { Resumable } from '../base/pieces.ts';
+import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import type { EventId } from '../trace/names.ts';
 import { defaultOptions, type RunSetup } from '../trace/run.ts';
 import type { BlameContext } from './blame.ts';
@@ -65,7 +65,7 @@ export function* runFuzzer(
   seed: number,
   budget: FuzzBudget = {},
   blameContext?: BlameContext,
-): Pieces<FuzzProgress, FuzzProgress> {
+): Resumable<FuzzProgress, FuzzProgress> {
   const { runs, events, polish } = { ...DEFAULT_BUDGET, ...(budget.runs !== undefined && { events: Infinity }), ...budget };
   const search = new FuzzSearch(createFuzzTarget(spec), createPrng(seed, STREAM), blameContext);
   while (search.counterexample === null && search.runs < runs && search.events < events) {
@@ -158,7 +158,7 @@ class FuzzSearch {
     const entry = arm === 'again' ? this.#corpus.take(prng) : null;
     const run =
       entry === null
-        ? runArm(1 + nextBelow(prng, 999_999_999), arm === 'again' ? 'swarm' : arm, options)
+        ? runArm(1 + nextIntBelow(prng, 999_999_999), arm === 'again' ? 'swarm' : arm, options)
         : branchRun(entry.run, entry.event, prng, options, chance(prng, 0.25));
     const { simulation, finding } = run;
     const isAfterBranch = (event: number): boolean => event > (entry?.event ?? 0);
@@ -223,7 +223,7 @@ class FuzzSearch {
   }
 
   /** Shrinks and explains a failed run, and keeps the counterexample if it is the best so far. */
-  *shrinkAndCompare(failedRun: NumberedFailedRun): Pieces<FuzzProgress, void> {
+  *shrinkAndCompare(failedRun: NumberedFailedRun): Resumable<FuzzProgress, void> {
     const { finding, number } = failedRun;
     const target = this.#target;
     const candidate = yield* this.#withProgress(shrinkFailedRun(target, failedRun));
@@ -245,7 +245,7 @@ class FuzzSearch {
    * Runs `work`, which yields the number of events that it has spent. Charges those to the budget and yields the fuzzer's
    * progress instead.
    */
-  *#withProgress<T>(work: Pieces<number | null, T>): Pieces<FuzzProgress, T> {
+  *#withProgress<T>(work: Resumable<number | null, T>): Resumable<FuzzProgress, T> {
     for (;;) {
       yield this.progress(this.counterexample === null ? 'shrinking' : 'polishing');
       const next = work.next();

@@ -1,5 +1,5 @@
 /** Generates the random commands of a fuzz run, one at a time: faults, repairs, client requests and manual actions. */
-import { nextBelow, type Prng } from '../base/prng.ts';
+import { nextIntBelow, type Prng } from '../base/prng.ts';
 import type { NodeId, DictCommand, SessionStamp } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { ClientSettings } from '../trace/client.ts';
@@ -40,9 +40,9 @@ function processFault(prng: Prng, simulation: Simulation): RunCommand {
 }
 
 function linkFault(prng: Prng, simulation: Simulation): RunCommand {
-  const links: LinkEnd[] = Array.from({ length: 1 + nextBelow(prng, 3) }, () => randomLink(prng, simulation));
+  const links: LinkEnd[] = Array.from({ length: 1 + nextIntBelow(prng, 3) }, () => randomLink(prng, simulation));
   const groups: NodeId[][] = [[], [], []];
-  for (const { id } of simulation.observed) groups[nextBelow(prng, 3)]?.push(id);
+  for (const { id } of simulation.observed) groups[nextIntBelow(prng, 3)]?.push(id);
   return pick<RunCommand>(prng, [
     { type: 'partition', groups: groups.filter((group) => group.length > 0) },
     { type: 'cut', links },
@@ -57,8 +57,8 @@ function messageFault(prng: Prng, simulation: Simulation): RunCommand {
   return pick<RunCommand>(prng, [
     { type: 'drop', message },
     { type: 'duplicate', message },
-    { type: 'delay', message, byMs: nextBelow(prng, 100) },
-    { type: 'delay', message, byMs: nextBelow(prng, 3000) },
+    { type: 'delay', message, byMs: nextIntBelow(prng, 100) },
+    { type: 'delay', message, byMs: nextIntBelow(prng, 3000) },
     { type: 'hold', message },
     { type: 'deliver', message },
     { type: 'deliver', message },
@@ -73,11 +73,11 @@ function otherFault(prng: Prng, simulation: Simulation): RunCommand {
     ? [{ type: 'clockRate', node, rate: pick(prng, [1, 1, 1 + clockDriftBound]) }]
     : [
         { type: 'clockRate', node, rate: pick(prng, [0.3, 0.5, 1, 1, 2, 5]) },
-        { type: 'advance', node, byMs: nextBelow(prng, 400) },
+        { type: 'advance', node, byMs: nextIntBelow(prng, 400) },
       ];
   return pick<RunCommand>(prng, [
     ...clocks,
-    { type: 'compact', node, upTo: chance(prng, 0.5) ? null : nextBelow(prng, 30) },
+    { type: 'compact', node, upTo: chance(prng, 0.5) ? null : nextIntBelow(prng, 30) },
     {
       type: 'disk',
       settings: {
@@ -123,7 +123,7 @@ const MAX_NODES = 9;
  */
 export function randomRequest(prng: Prng, simulation: Simulation): RunCommand {
   const to = randomRecipient(prng, simulation);
-  const draw = nextBelow(prng, 100);
+  const draw = nextIntBelow(prng, 100);
   if (draw < 45) return { type: 'propose', to, command: randomDictCommand(prng, simulation, to) };
   if (draw < 57) return randomSessionRequest(prng, simulation, to);
   if (draw < 75) return randomRead(prng, simulation, to);
@@ -213,14 +213,14 @@ function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunComma
   const all = simulation.observed.map(({ id }) => id);
   const config = simulation.observed.find(({ id }) => id === via)?.node?.config ?? { voters: all, learners: [] };
   if (chance(prng, 0.3)) {
-    const roles = all.map((id) => ({ id, as: nextBelow(prng, 3) }));
+    const roles = all.map((id) => ({ id, as: nextIntBelow(prng, 3) }));
     const having = (as: number): NodeId[] => roles.filter((one) => one.as === as).map(({ id }) => id);
     return { type: 'change', via, voters: having(0), learners: having(1) };
   }
   const moved = pick(prng, all);
   const voters = config.voters.filter((id) => id !== moved);
   const learners = config.learners.filter((id) => id !== moved);
-  const draw = nextBelow(prng, 3);
+  const draw = nextIntBelow(prng, 3);
   if (draw === 0) return { type: 'change', via, voters: [...voters, moved], learners };
   if (draw === 1) return { type: 'change', via, voters, learners: [...learners, moved] };
   return { type: 'change', via, voters, learners };
@@ -254,7 +254,7 @@ export function randomManualCommand(prng: Prng, simulation: Simulation): RunComm
     { type: 'write', node: oneOf(writing) },
     { type: 'pause', node },
     { type: 'resume', node: oneOf(paused), keepInbox: true },
-    { type: 'take', node, nth: 1 + nextBelow(prng, 3) },
+    { type: 'take', node, nth: 1 + nextIntBelow(prng, 3) },
     { type: 'take', node, nth: 1 },
   ]);
 }

@@ -1,5 +1,5 @@
 /** Converts a shrunk run into a readable scenario, and replays such a saved counterexample with the same or with different user code. */
-import type { Pieces } from '../base/pieces.ts';
+import type { Resumable } from '../base/pieces.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario } from '../scenarios/export/export.ts';
 import { exportedRun } from '../scenarios/export/exportedRun.ts';
@@ -94,7 +94,7 @@ export function* toSavedSteps(
   target: FuzzTarget,
   candidate: ShrinkCandidate,
   expected: FailureKind,
-): Pieces<null, Omit<SavedCounterexample, 'property'> | null> {
+): Resumable<null, Omit<SavedCounterexample, 'property'> | null> {
   const { wait, setup } = candidate;
   const run = createReproductionRun(target, setup, expected);
   playCandidate(run, { ...candidate, wait: null });
@@ -123,7 +123,7 @@ function withoutCode({ description: _description, cluster: { code: _code, ...clu
 function* condenseSteps(
   document: ScenarioDocument,
   failureEventOf: (document: ScenarioDocument) => number,
-): Pieces<null, ScenarioDocument> {
+): Resumable<null, ScenarioDocument> {
   const maxEvents = 2 * failureEventOf(document) + 10;
   let steps = document.steps ?? [];
   const tryReplace = (from: number, count: number, ...replacement: StepDocument[]): boolean => {

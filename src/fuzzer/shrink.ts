@@ -17,7 +17,7 @@
  *   crash S2, restart S2                                        // S2 forgets its vote
  *   campaign S3, deliver its request to S2, deliver the reply   // S3 leads term 1 too
  */
-import type { Pieces } from '../base/pieces.ts';
+import type { Resumable } from '../base/pieces.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { type FailureKind, violatedPropertyName } from './huntFind.ts';
 import { severityOf, MAX_SEVERITY, createReferenceRun, type FuzzTarget } from './quarry.ts';
@@ -74,7 +74,7 @@ export function createReproductionRun(
  * rules. Null if not even the original run meets these conditions. Yields regularly, with the number of events spent since the
  * previous yield.
  */
-export function* shrinkFailedRun(target: FuzzTarget, failed: FailedRun): Pieces<number, ShrinkCandidate | null> {
+export function* shrinkFailedRun(target: FuzzTarget, failed: FailedRun): Resumable<number, ShrinkCandidate | null> {
   const { finding } = failed;
   const timed = timedCandidate(failed);
   const shrinker = new Shrinker(target, timed, finding.harm, SHRINK_EVENT_BUDGET * (timed.wait === null ? 1 : LIVENESS_BUDGET_FACTOR));
@@ -134,7 +134,7 @@ class Shrinker {
   }
 
   /** Applies each simplifier in turn, until it offers no failing candidate or has succeeded `times` times. */
-  *simplify(simplifiers: readonly Simplifier[], times: number): Pieces<number, void> {
+  *simplify(simplifiers: readonly Simplifier[], times: number): Resumable<number, void> {
     for (const simplifier of simplifiers) {
       for (let left = times; left > 0 && (yield* this.acceptFirstFailing(simplifier(this.best)));) left -= 1;
     }
@@ -144,7 +144,7 @@ class Shrinker {
    * Removes moves by greedy delta debugging (Zeller), working backwards from the end. Starts with half of the moves at once and
    * halves the chunk size. Chunks of up to four moves, such as a message with its reply, are tried at every position.
    */
-  *removeMoves(): Pieces<number, void> {
+  *removeMoves(): Resumable<number, void> {
     for (let chunk = Math.ceil(this.best.moves.length / 2); chunk >= 1; chunk = chunk <= 4 ? chunk - 1 : Math.ceil(chunk / 2)) {
       for (let end = this.best.moves.length; end > 0 && this.hasBudget;) {
         const from = Math.max(0, end - chunk);
@@ -155,7 +155,7 @@ class Shrinker {
   }
 
   /** Replaces `best` with the first of `candidates` that still fails. Returns whether there was one. */
-  *acceptFirstFailing(candidates: Iterable<ShrinkCandidate>, ignoreBudget = false): Pieces<number, boolean> {
+  *acceptFirstFailing(candidates: Iterable<ShrinkCandidate>, ignoreBudget = false): Resumable<number, boolean> {
     for (const candidate of candidates) {
       if (!this.hasBudget && !ignoreBudget) return false;
       if (this.#spent - this.#reported > EVENTS_PER_YIELD) yield this.takeUnreportedEvents();

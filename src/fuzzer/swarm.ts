@@ -2,7 +2,7 @@
  * Implements swarm testing (Groce et al., "Swarm testing", 2012): short runs on few nodes, each of which leaves out a random half
  * of the command types. A bug that needs many commands of one type is rarely found when all types compete in every run.
  */
-import { nextBelow, type Prng } from '../base/prng.ts';
+import { nextIntBelow, type Prng } from '../base/prng.ts';
 import type { NodeId, ReadMode } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
@@ -102,7 +102,7 @@ export function runSwarm(run: CheckedRun, prng: Prng, mix: CommandMix, events: n
 
 /** Returns a random integer from `low` to `high`, inclusive. */
 export function randomIntBetween(prng: Prng, low: number, high: number): number {
-  return low + nextBelow(prng, high - low + 1);
+  return low + nextIntBelow(prng, high - low + 1);
 }
 
 // Probes for stale reads: a value that was just written through one leader must be visible at any other node that answers as

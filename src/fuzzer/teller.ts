@@ -2,7 +2,7 @@
  * Provides the operations in which fault scripts are written, such as partitioning nodes, holding back messages and waiting for a
  * leader. Each one applies commands to a run or lets virtual time pass.
  */
-import { nextMs, type Prng } from '../base/prng.ts';
+import { nextDurationMs, type Prng } from '../base/prng.ts';
 import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
@@ -46,7 +46,7 @@ export class FaultScriptDriver {
 
   /** Runs for a random time between `from` and `to` ms. */
   wait(from: number, to = from): void {
-    this.run.runUntil(this.run.simulation.now + nextMs(this.prng, from, to));
+    this.run.runUntil(this.run.simulation.now + nextDurationMs(this.prng, from, to));
   }
 
   /** Runs until `done` returns true. Returns false if that takes more than `timeouts` election timeouts, or if the run fails first. */

@@ -3,7 +3,7 @@
  * finds the line to blame for each failure. The verdicts depend only on the request, never on a real clock or unseeded
  * randomness.
  */
-import type { Pieces } from '../base/pieces.ts';
+import type { Resumable } from '../base/pieces.ts';
 import { programOf } from '../hosts/nodeProgram.ts';
 import { type BlameContext, findFaultyChange } from '../fuzzer/blame.ts';
 import { runFuzzer } from '../fuzzer/hunt.ts';
@@ -142,7 +142,7 @@ function verdictOf(test: GraderTestId, finding: TestFinding | null): TestVerdict
   return { test, status: finding === null ? 'passed' : 'failed', finding };
 }
 
-function* gradeLabTest(test: LabTestId, subject: ProgramUnderTest): Pieces<null, TestVerdict> {
+function* gradeLabTest(test: LabTestId, subject: ProgramUnderTest): Resumable<null, TestVerdict> {
   const { cluster, finding } = yield* runLabTest(labTests[test], subject);
   return { ...verdictOf(test, finding), finding: finding ?? cluster.remark };
 }
@@ -240,7 +240,7 @@ class CodeGrader {
    * Runs a long test. If it fails in a mixed cluster whose message formats differ, it is repeated with user code on all nodes,
    * and that run decides.
    */
-  *#runWithFormatFallback(run: (subject: ProgramUnderTest) => Pieces<null, TestVerdict>): Pieces<null, TestVerdict> {
+  *#runWithFormatFallback(run: (subject: ProgramUnderTest) => Resumable<null, TestVerdict>): Resumable<null, TestVerdict> {
     const mixed = yield* run(this.#subject);
     const other = mixed.status === 'failed' ? this.#formatMismatch() : null;
     if (other === null || mixed.finding === null) return mixed;
@@ -248,7 +248,7 @@ class CodeGrader {
     return own.status !== 'passed' ? own : { ...mixed, status: 'skipped', finding: toFormatSkipFinding(mixed.finding, other.difference) };
   }
 
-  *runSpecTests({ stages = courseParts }: GradeRequest): Pieces<TestVerdict | null, void> {
+  *runSpecTests({ stages = courseParts }: GradeRequest): Resumable<TestVerdict | null, void> {
     const tests = courseParts.filter((part) => stages.includes(part)).flatMap((part) => specTestsByPart[part]);
     const keepsMore = this.#inspector.keepsMore?.(this.#code.text) ?? false;
     const amongOurs = (): ProgramUnderTest => this.#compile({ ...this.#code, nodes: [TESTED_NODE] });
@@ -257,7 +257,7 @@ class CodeGrader {
     for (const test of tests) yield this.#record(verdicts.find((each) => each.test === test) ?? { test, status: 'skipped', finding: null });
   }
 
-  *runRegressionTests({ kept = [] }: GradeRequest): Pieces<TestVerdict, void> {
+  *runRegressionTests({ kept = [] }: GradeRequest): Resumable<TestVerdict, void> {
     for (const { name, find } of kept) {
       const { harm, isUndecided, run, event } = replayCounterexample(find, this.#code);
       const verdict =
@@ -268,7 +268,7 @@ class CodeGrader {
     }
   }
 
-  *runLabTests(): Pieces<TestVerdict | null, void> {
+  *runLabTests(): Resumable<TestVerdict | null, void> {
     const tests = Object.values(labTestsByPart).flat();
     // Once the nodes have exchanged messages without end, don't run further tests: each would use up its whole event budget.
     let endless = this.verdicts.find(({ finding }) => finding?.mismatch.kind === 'endless')?.finding ?? null;
@@ -283,17 +283,17 @@ class CodeGrader {
     }
   }
 
-  *runDeterminismTest(): Pieces<TestVerdict | null, void> {
+  *runDeterminismTest(): Resumable<TestVerdict | null, void> {
     yield this.#record(verdictOf('sameAgain', yield* checkDeterminism(this.#subject)));
   }
 
-  *runFuzzTest(): Pieces<TestVerdict | null, void> {
+  *runFuzzTest(): Resumable<TestVerdict | null, void> {
     const verdict = yield* this.#runWithFormatFallback((subject) => this.#fuzz(subject));
     if (verdict.status === 'passed') this.cleanRuns = this.#checkedRuns;
     yield this.#record(verdict);
   }
 
-  *#fuzz({ code = this.#code }: ProgramUnderTest): Pieces<null, TestVerdict> {
+  *#fuzz({ code = this.#code }: ProgramUnderTest): Resumable<null, TestVerdict> {
     const fuzzing = runFuzzer({ code }, this.#seed ?? 1, FUZZ_BUDGET, this.#inspector.lens ?? undefined);
     let next = fuzzing.next();
     for (; next.done !== true; next = fuzzing.next()) yield null;
@@ -316,7 +316,7 @@ class CodeGrader {
  * Runs all requested tests on user code. Yields each verdict as soon as it is known, short tests first, and yields null in
  * between so that the caller can pause or cancel. The thread must have called `allowCode`.
  */
-export function* gradeUserCode(request: GradeRequest, inspector = javaScriptInspector): Pieces<TestVerdict | null, CodeGradeResult> {
+export function* gradeUserCode(request: GradeRequest, inspector = javaScriptInspector): Resumable<TestVerdict | null, CodeGradeResult> {
   const grader = new CodeGrader(request, inspector);
   yield* grader.runSpecTests(request);
   yield* grader.runRegressionTests(request);

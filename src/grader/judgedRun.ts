@@ -2,7 +2,7 @@
  * Provides the base class for the simulated run of one grader test. It checks every invariant after every event, limits the
  * number of events, and ends the test with a finding when something goes wrong.
  */
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 import { createChecker } from '../checking/checker.ts';
 import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
 import { NodeFailure } from '../hosts/host.ts';
@@ -147,7 +147,7 @@ export class GraderTestRun {
   }
 
   observe(id: NodeId): ObservedNode {
-    return present(this.simulation.observed[Number(id.slice(1)) - 1], id);
+    return assertDefined(this.simulation.observed[Number(id.slice(1)) - 1], id);
   }
 
   /** Returns the values that a node has applied since its last start, including those restored from a snapshot. */

@@ -1,7 +1,7 @@
 // Tests that importing any input, however damaged, finishes quickly and reports problems as warnings instead of throwing.
 import { describe, expect, it } from 'vitest';
-import { finish } from '../base/pieces.ts';
-import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
+import { runToCompletion } from '../base/pieces.ts';
+import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import { sampleOf, sweep } from '../testing/sweep.ts';
 import { importLogs } from './read.ts';
 import { detectFormat } from './sniff.ts';
@@ -30,7 +30,9 @@ describe('a text', () => {
       (bytes, byte, i) => ((bytes[2 * i] = byte), bytes),
       new Uint8Array(2 * etcd.length),
     );
-    const [wide] = [utf16, Uint8Array.from([0xff, 0xfe, ...utf16])].map((bytes) => finish(importLogs([{ name: 'n1.log', bytes }], decode)));
+    const [wide] = [utf16, Uint8Array.from([0xff, 0xfe, ...utf16])].map((bytes) =>
+      runToCompletion(importLogs([{ name: 'n1.log', bytes }], decode)),
+    );
     expect(checkResults(importTexts(etcd.replaceAll('\n', '\r\n')))).toEqual(same);
     expect(checkResults(importTexts(`\uFEFF${etcd}`))).toEqual(same);
     expect(wide === undefined ? null : checkResults(wide)).toEqual(same);
@@ -99,18 +101,18 @@ const insane = [
 
 /** Some lines of a sample with bytes changed, doubled, cut out, and numbers made insane. */
 function mutated(lines: readonly string[], prng: Prng): Uint8Array {
-  const from = nextBelow(prng, lines.length);
-  let text = lines.slice(from, from + 1 + nextBelow(prng, 20)).join('\n');
-  for (let i = nextBelow(prng, 8); i >= 0; i -= 1) {
-    const at = nextBelow(prng, text.length + 1);
-    const end = at + nextBelow(prng, 12);
+  const from = nextIntBelow(prng, lines.length);
+  let text = lines.slice(from, from + 1 + nextIntBelow(prng, 20)).join('\n');
+  for (let i = nextIntBelow(prng, 8); i >= 0; i -= 1) {
+    const at = nextIntBelow(prng, text.length + 1);
+    const end = at + nextIntBelow(prng, 12);
     const number = text.slice(at).search(/\d/);
-    const put = insane[nextBelow(prng, insane.length)] ?? '';
-    if (nextBelow(prng, 2) === 0 && number >= 0) text = text.slice(0, at + number) + put + text.slice(at + number).replace(/^\d+/, '');
-    else text = nextBelow(prng, 3) === 0 ? text.slice(0, end) + text.slice(at) : text.slice(0, at) + put + text.slice(end);
+    const put = insane[nextIntBelow(prng, insane.length)] ?? '';
+    if (nextIntBelow(prng, 2) === 0 && number >= 0) text = text.slice(0, at + number) + put + text.slice(at + number).replace(/^\d+/, '');
+    else text = nextIntBelow(prng, 3) === 0 ? text.slice(0, end) + text.slice(at) : text.slice(0, at) + put + text.slice(end);
   }
   const bytes = new TextEncoder().encode(text);
-  if (bytes.length > 0 && nextBelow(prng, 4) === 0) bytes[nextBelow(prng, bytes.length)] = nextBelow(prng, 256);
+  if (bytes.length > 0 && nextIntBelow(prng, 4) === 0) bytes[nextIntBelow(prng, bytes.length)] = nextIntBelow(prng, 256);
   return bytes;
 }
 
@@ -121,11 +123,11 @@ it(`reads and judges ${RUNS} broken texts, and keeps no more than they hold`, ()
   for (const save of Object.values(logWrappers)) samples.push(save(sampleLogLines).split('\n'));
   const read = new Set<string>();
   for (let run = 0; run < RUNS; run += 1) {
-    const files = Array.from({ length: 1 + nextBelow(prng, 2) }, (_, i) => ({
+    const files = Array.from({ length: 1 + nextIntBelow(prng, 2) }, (_, i) => ({
       name: `${i}.log`,
-      bytes: mutated(samples[nextBelow(prng, samples.length)] ?? [], prng),
+      bytes: mutated(samples[nextIntBelow(prng, samples.length)] ?? [], prng),
     }));
-    const trace = finish(importLogs(files, decode));
+    const trace = runToCompletion(importLogs(files, decode));
     leadersAndViolations(trace);
     const size = files.reduce((sum, { bytes }) => sum + bytes.length, 0);
     expect(trace.events.length + trace.messages.length + trace.operations.length).toBeLessThanOrEqual(size);
@@ -165,8 +167,8 @@ it('gives the same answer with lines added that say nothing', () => {
   for (let run = 0; run < RUNS / 4; run += 1) {
     const noisy = (cases[run % cases.length] ?? []).map(([name, text]) => {
       const lines = text.split('\n');
-      for (let i = nextBelow(prng, 4); i >= 0; i -= 1)
-        lines.splice(nextBelow(prng, lines.length), 0, sayNothing[nextBelow(prng, sayNothing.length)] ?? '');
+      for (let i = nextIntBelow(prng, 4); i >= 0; i -= 1)
+        lines.splice(nextIntBelow(prng, lines.length), 0, sayNothing[nextIntBelow(prng, sayNothing.length)] ?? '');
       return [name, lines.join('\n')] as const;
     });
     expect(told(noisy), noisy.join('\n')).toEqual(wanted[run % cases.length]);

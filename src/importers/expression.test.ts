@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import { validateExpression, LogLineRegex } from './formats/expression.ts';
 import { importLogs } from './read.ts';
 import { decode, checkResults, describeMessages, describeSpans } from './read.testkit.ts';
@@ -12,7 +12,7 @@ function readWith(source: string, ...texts: readonly string[]): ImportedTrace {
     bytes: new TextEncoder().encode(text),
     expression: new LogLineRegex(source),
   }));
-  return finish(importLogs(sources, decode));
+  return runToCompletion(importLogs(sources, decode));
 }
 
 const LINES = `17:44:19.100 [node-1] starting

@@ -2,7 +2,7 @@
  * Splits a file's bytes into lines and detects their text encoding. The bytes are processed in blocks of about 1 MB, so that
  * reading a large file can be paused or cancelled between blocks.
  */
-import type { Pieces } from '../base/pieces.ts';
+import type { Resumable } from '../base/pieces.ts';
 import type { TextEncoding, ImportedFile } from './foreignTrace.ts';
 
 /**
@@ -72,7 +72,7 @@ export function* scanLines(
   encoding: TextEncoding,
   decode: DecodeBytes,
   handler: LineHandler,
-): Pieces<number, LineOffsets> {
+): Resumable<number, LineOffsets> {
   const starts = new OffsetList();
   let from = 0;
   while (from < bytes.length) {

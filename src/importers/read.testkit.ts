@@ -1,6 +1,6 @@
 /** Test helpers that import sample files and inline logs with the same code as the page and the command line, and summarise the results. */
 import { readFileSync } from 'node:fs';
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import { checkImportedTrace } from './checks/checkForeign.ts';
 import type { CheckVerdict } from './checks/checkVerdict.ts';
 import { groupBy, findLeaderTerms, importLogs } from './read.ts';
@@ -16,7 +16,7 @@ export function sampleBytes(name: string): Uint8Array {
 }
 
 export function importSamples(...names: readonly string[]): ImportedTrace {
-  return finish(
+  return runToCompletion(
     importLogs(
       names.map((name) => ({ name, bytes: sampleBytes(name) })),
       decode,
@@ -33,7 +33,7 @@ export type NamedText = readonly [name: string, text: string];
 
 export function importNamedTexts(files: readonly NamedText[]): ImportedTrace {
   const sources = files.map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) }));
-  return finish(importLogs(sources, decode));
+  return runToCompletion(importLogs(sources, decode));
 }
 
 /** Returns the files of each test case in samples/excerpts.txt (or in another such collection), by the name of the case. */
@@ -45,7 +45,7 @@ export function loadExcerpts(collection = 'excerpts.txt'): ReadonlyMap<string, r
 
 /** Lists each term's leader and the kind of each violation, for example `['a1 leads 4', 'twoLeaders']`. */
 export function leadersAndViolations(trace: ImportedTrace): string[] {
-  const violations = finish(checkImportedTrace(trace)).flatMap((verdict) => (verdict.result === 'violated' ? verdict.found : []));
+  const violations = runToCompletion(checkImportedTrace(trace)).flatMap((verdict) => (verdict.result === 'violated' ? verdict.found : []));
   return [...findLeaderTerms(trace).map(({ leader, term }) => `${leader} leads ${term}`), ...violations.map(({ kind }) => kind)];
 }
 
@@ -54,7 +54,7 @@ export function leadersAndViolations(trace: ImportedTrace): string[] {
  * `'undecided'`.
  */
 export function checkResults(trace: ImportedTrace): Record<string, unknown> {
-  const found = finish(checkImportedTrace(trace)).filter((verdict) => verdict.result !== 'unasked');
+  const found = runToCompletion(checkImportedTrace(trace)).filter((verdict) => verdict.result !== 'unasked');
   return Object.fromEntries(
     found.map((verdict) => [
       verdict.check,
@@ -82,5 +82,5 @@ export function describeMessages(trace: ImportedTrace, type: string): string[] {
 }
 
 export function verdictOf(trace: ImportedTrace, check: CheckVerdict['check']): CheckVerdict | undefined {
-  return finish(checkImportedTrace(trace)).find((verdict) => verdict.check === check);
+  return runToCompletion(checkImportedTrace(trace)).find((verdict) => verdict.check === check);
 }

@@ -1,7 +1,7 @@
 // The entry point of the importers. `importLogs` parses a set of log files, merges their events, assigns the nodes to clusters
 // and returns one `ImportedTrace`. This file also works out which node led which term.
 
-import type { Pieces } from '../base/pieces.ts';
+import type { Resumable } from '../base/pieces.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedTrace, NodeLane, ProcessLifetime } from './foreignTrace.ts';
 import { NodeStateTracker } from './known.ts';
@@ -30,7 +30,7 @@ export interface ImportProgress {
  * Parses log files into one trace, and yields its progress on the way. Never throws: input that can't be read is skipped, with a
  * warning in the trace's `troubles`.
  */
-export function* importLogs(sources: readonly LogSource[], decode: DecodeBytes): Pieces<ImportProgress, ImportedTrace> {
+export function* importLogs(sources: readonly LogSource[], decode: DecodeBytes): Resumable<ImportProgress, ImportedTrace> {
   const warnings = new WarningCollector();
   const shared = new SharedImportState();
   const logs = sources.map((source, file) => {

@@ -4,7 +4,7 @@
 // doubles as the queue: states are numbered in order of discovery and expanded in that order. Each state records its parent, and
 // the search proceeds level by level, so the path to the first violation is a shortest counterexample.
 
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 
 /**
  * Receives one successor state. `next` is a reused buffer, so read or copy it at once. `violation` is set if the transition
@@ -127,7 +127,7 @@ function replay(space: StateSpace, table: RowTable, path: readonly number[]): Co
       space.canonical?.(renamed);
       if (renamed.every((value, i) => value === wanted[i])) found.push({ label, next: next.slice() });
     });
-    const { label, next } = present(found[0], 'an action that leads along the path');
+    const { label, next } = assertDefined(found[0], 'an action that leads along the path');
     schedule.push(label);
     state = next;
   }
@@ -137,7 +137,7 @@ function replay(space: StateSpace, table: RowTable, path: readonly number[]): Co
   space.next(state, (_next, label, broken) => {
     if (broken !== null) steps.push({ violation: broken, schedule: [...schedule, label] });
   });
-  return present(steps[0], 'an action that violates something');
+  return assertDefined(steps[0], 'an action that violates something');
 }
 
 const ROWS_PER_CHUNK = 1 << 16;

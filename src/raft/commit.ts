@@ -1,6 +1,6 @@
 // Advances the commit index on leaders and followers, and applies committed entries to the state machine (paper §5.3, §5.4.2).
 
-import { missing } from '../base/assert.ts';
+import { throwMissing } from '../base/assert.ts';
 import { entryAt, termAt } from './log.ts';
 import { note } from './notes.ts';
 import { reachedBy } from './quorum.ts';
@@ -15,7 +15,7 @@ export function applyCommitted(step: Step): void {
   const from = node.lastApplied + 1;
   while (node.lastApplied < node.commitIndex) {
     const index = node.lastApplied + 1;
-    const entry = entryAt(node.log, index) ?? missing(`committed entry ${index}`);
+    const entry = entryAt(node.log, index) ?? throwMissing(`committed entry ${index}`);
     const { result, refused } = applyEntry(step, entry);
     node.lastApplied = index;
     const waiting = node.proposals[0];
@@ -40,7 +40,7 @@ export function commitByCounting(step: Step): void {
       ? heldByMajority(step, voters)
       : Math.min(heldByMajority(step, voters), heldByMajority(step, votersOutgoing));
   if (index <= node.commitIndex) return;
-  const entryTerm = termAt(node.log, index) ?? missing(`term of entry ${index}`);
+  const entryTerm = termAt(node.log, index) ?? throwMissing(`term of entry ${index}`);
   if (!rules.mayCommit(entryTerm, node.currentTerm)) {
     addNote(step, note('commitHeld', 'mayCommit', { index, entryTerm, currentTerm: node.currentTerm }));
     return;

@@ -1,5 +1,5 @@
 /** Operations on one node's Raft log: lookup by index, appending, truncation and compaction (paper §5.3). */
-import { assert, broken } from '../base/assert.ts';
+import { assert, assertFail } from '../base/assert.ts';
 import type { Entry, Log, LogIndex, LogView, Term } from './types.ts';
 
 /** Returns a log with no entries and no snapshot. */
@@ -44,7 +44,7 @@ export function entryAt(log: LogView, index: LogIndex): Entry | undefined {
 /** Returns up to `limit` entries starting at index `from`, or all of them if `limit` is null. `from` must not be compacted. */
 export function entriesFrom(log: LogView, from: LogIndex, limit: number | null): Entry[] {
   const start = from - log.snapshotIndex - 1;
-  if (start < 0) broken(`entries from ${from} are compacted away, the snapshot ends at ${log.snapshotIndex}`);
+  if (start < 0) assertFail(`entries from ${from} are compacted away, the snapshot ends at ${log.snapshotIndex}`);
   return limit === null ? log.entries.slice(start) : log.entries.slice(start, start + limit);
 }
 
@@ -52,7 +52,7 @@ export function entriesFrom(log: LogView, from: LogIndex, limit: number | null):
 export function putEntry(log: Log, entry: Entry): void {
   const at = entry.index - log.snapshotIndex - 1;
   if (at < 0 || at > log.entries.length) {
-    broken(`entry ${entry.index} leaves a gap after ${lastIndex(log)} or lies in the snapshot`);
+    assertFail(`entry ${entry.index} leaves a gap after ${lastIndex(log)} or lies in the snapshot`);
   }
   if (at === log.entries.length) log.entries.push(entry);
   else log.entries[at] = entry;

@@ -1,6 +1,6 @@
 // The replicated state machine: a key-value store (the dict) and the client sessions that deduplicate retries (paper §5.3, thesis §6.3).
 
-import { present, unreachable } from '../base/assert.ts';
+import { assertDefined, unreachable } from '../base/assert.ts';
 import type { ClientReply } from './contract.ts';
 import { entryAt } from './log.ts';
 import { note, type SessionReason } from './notes.ts';
@@ -132,7 +132,7 @@ export function replayState({ node, rules }: Step, upTo: LogIndex): Pick<StateMa
   const { dict, sessions } = snapshot === null ? { dict: new Map(), sessions: new Map() } : decodeState(snapshot);
   const again = { node: { dict, sessions, options }, rules, notes: null };
   for (let index = node.log.snapshotIndex + 1; index <= upTo; index += 1) {
-    applyEntry(again, present(entryAt(node.log, index), `applied entry ${index}`));
+    applyEntry(again, assertDefined(entryAt(node.log, index), `applied entry ${index}`));
   }
   return { dict, sessions };
 }

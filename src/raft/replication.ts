@@ -12,7 +12,7 @@
 // For example, a new leader with 10 entries starts in `stream` at nextIndex 11. A follower with only 6 refuses, so the leader
 // probes at 7. That succeeds, and streaming resumes.
 
-import { broken, present } from '../base/assert.ts';
+import { assertFail, assertDefined } from '../base/assert.ts';
 import { commitByCounting } from './commit.ts';
 import { acceptReply, beginRound } from './leadership.ts';
 import { entriesFrom, lastIndex, lastIndexOfTerm, putEntry, termAt } from './log.ts';
@@ -148,7 +148,7 @@ function sendAppend(step: Step, peer: NodeId, progress: Progress): void {
   const bare = full || (progress.state === 'probe' && !probeWithEntries);
   const entries = bare || prevLogIndex >= lastIndex(node.log) ? NO_ENTRIES : entriesFrom(node.log, progress.nextIndex, maxEntriesPerAppend);
   const prevLogTerm = termAt(node.log, prevLogIndex);
-  if (prevLogTerm === null) broken(`${node.id} has no entry ${prevLogIndex} to check ${peer} against`);
+  if (prevLogTerm === null) assertFail(`${node.id} has no entry ${prevLogIndex} to check ${peer} against`);
   sendNow(step, {
     type: 'AppendEntries',
     from: node.id,
@@ -252,7 +252,7 @@ function onRefused(step: Step, message: AppendEntriesReply, progress: Progress):
 }
 
 function progressOf(step: Step, peer: NodeId): Progress {
-  return step.node.progress[peer] ?? broken(`${step.node.id} keeps no progress for ${peer}`);
+  return step.node.progress[peer] ?? assertFail(`${step.node.id} keeps no progress for ${peer}`);
 }
 
 /**
@@ -261,7 +261,7 @@ function progressOf(step: Step, peer: NodeId): Progress {
  */
 export function sendSnapshotChunk(step: Step, peer: NodeId, progress: Progress): void {
   const { node } = step;
-  const { lastIncludedIndex, lastIncludedTerm, data: whole } = present(node.snapshot, `${node.id}'s snapshot`);
+  const { lastIncludedIndex, lastIncludedTerm, data: whole } = assertDefined(node.snapshot, `${node.id}'s snapshot`);
   if (progress.state !== 'snapshot' || progress.snapshotIndex !== lastIncludedIndex) {
     progress.state = 'snapshot';
     progress.snapshotIndex = lastIncludedIndex;

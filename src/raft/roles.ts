@@ -1,7 +1,7 @@
 // All role transitions of a Raft node, and the election timer that drives them (paper §5.1, §5.2, Figure 4, thesis §9.6).
 
-import { assert, broken } from '../base/assert.ts';
-import { nextMs } from '../base/prng.ts';
+import { assert, assertFail } from '../base/assert.ts';
+import { nextDurationMs } from '../base/prng.ts';
 import { audienceOf, watchesElections } from './configAt.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
@@ -44,7 +44,7 @@ export function startElectionTimer(step: Step): void {
     return;
   }
   const [low, high] = node.options.electionTimeoutMs;
-  node.electionTimeoutMs = nextMs(node.prng, low, high);
+  node.electionTimeoutMs = nextDurationMs(node.prng, low, high);
   node.electionDeadline = now + node.electionTimeoutMs;
 }
 
@@ -203,7 +203,7 @@ function loseRead(step: Step, request: RequestId): void {
 export function followLeader(step: Step, leader: NodeId, term: Term, logsDiffer = false): void {
   const { node } = step;
   const { role } = node;
-  if (role === 'leader') broken(`${node.id} leads term ${node.currentTerm} and hears ${leader} lead it too`);
+  if (role === 'leader') assertFail(`${node.id} leads term ${node.currentTerm} and hears ${leader} lead it too`);
   if (role === 'candidate' || role === 'preCandidate') {
     addNote(
       step,

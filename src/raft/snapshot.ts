@@ -1,7 +1,7 @@
 // Takes snapshots, installs a snapshot received from the leader, and handles replies to InstallSnapshot (paper §7, thesis §5).
 // Chunks are sent from replication.ts.
 
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 import { commitByCounting } from './commit.ts';
 import { adoptConfig } from './config.ts';
 import { configAt, isSameConfig } from './configAt.ts';
@@ -30,7 +30,7 @@ export function compact(step: Step, upTo: LogIndex): void {
     addNote(step, note('compactRefused', 'mayCompact', { upTo, lastApplied, snapshotIndex }));
     return;
   }
-  const term = present(termAt(log, upTo), `term of entry ${upTo}`);
+  const term = assertDefined(termAt(log, upTo), `term of entry ${upTo}`);
   const data = encodeState(stateAt(step, upTo));
   const snapshot = { lastIncludedIndex: upTo, lastIncludedTerm: term, data };
   addNote(step, note('snapshotTaken', 'mayCompact', { from: log.snapshotIndex, to: upTo, term, bytes: data.length }));

@@ -1,6 +1,6 @@
 // Implements the `expect` step of a scenario, which compares a partial description of the cluster's state with the actual state.
 
-import { printable } from '../base/quote.ts';
+import { escapeAndTruncate } from '../base/quote.ts';
 import type { Json, ScenarioState } from '../trace/scenario.ts';
 import { childPath } from './decode/reader.ts';
 
@@ -62,16 +62,16 @@ function objectDifferences(expected: Readonly<Record<string, Json>>, actual: unk
 
 function difference(path: string, expected: Json, got: unknown): Difference {
   const sides = [JSON.stringify(expected), got === undefined ? 'nothing' : JSON.stringify(got)] as const;
-  return { path: printable(path, PATH_MAX), expected: excerpt(sides[0], sides[1]), got: excerpt(sides[1], sides[0]) };
+  return { path: escapeAndTruncate(path, PATH_MAX), expected: excerpt(sides[0], sides[1]), got: excerpt(sides[1], sides[0]) };
 }
 
 /** Returns `text` for an error message. A long text is cut down to the part around its first difference from `other`. */
 function excerpt(text: string, other: string): string {
-  if (text.length <= SIDE_MAX) return printable(text, SIDE_MAX);
+  if (text.length <= SIDE_MAX) return escapeAndTruncate(text, SIDE_MAX);
   let same = 0;
   while (same < text.length && text[same] === other[same]) same += 1;
   const from = Math.max(0, same - SIDE_MAX / 4);
-  return `${from === 0 ? '' : '…'}${printable(text.slice(from, from + SIDE_MAX), SIDE_MAX)}${from + SIDE_MAX < text.length ? '…' : ''}`;
+  return `${from === 0 ? '' : '…'}${escapeAndTruncate(text.slice(from, from + SIDE_MAX), SIDE_MAX)}${from + SIDE_MAX < text.length ? '…' : ''}`;
 }
 
 function isPlain(value: Json): boolean {
@@ -102,7 +102,7 @@ export function uncheckedPaths(expected: Json, actual: unknown): string[] {
 function emptyObjects(expected: Json, actual: unknown, path: string): string[] {
   if (!isObject(expected) || !isObject(actual)) return [];
   const entries = Object.entries(expected);
-  if (entries.length === 0) return Object.keys(actual).length === 0 ? [] : [printable(path, PATH_MAX)];
+  if (entries.length === 0) return Object.keys(actual).length === 0 ? [] : [escapeAndTruncate(path, PATH_MAX)];
   return entries.flatMap(([key, value]) => emptyObjects(value, Object.hasOwn(actual, key) ? actual[key] : null, childPath(path, key)));
 }
 

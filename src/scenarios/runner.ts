@@ -2,7 +2,7 @@
 // commands, so a scenario's run can be replayed like one that a user made.
 
 import { unreachable } from '../base/assert.ts';
-import { finish, type Pieces } from '../base/pieces.ts';
+import { runToCompletion, type Resumable } from '../base/pieces.ts';
 import type { NodeId } from '../raft/types.ts';
 import { toMicros } from '../simulation/clock.ts';
 import { LimitReached } from '../simulation/limits.ts';
@@ -70,7 +70,7 @@ export interface ScenarioOutcome {
 
 /** Runs a scenario to its end, synchronously. A failed `expect` step is reported but doesn't stop the run. */
 export function runScenario(scenario: Scenario, world: ScenarioWorld, wording: Wording): ScenarioOutcome {
-  return finish(scenarioPieces(scenario, world, wording));
+  return runToCompletion(scenarioPieces(scenario, world, wording));
 }
 
 /**
@@ -82,7 +82,7 @@ export function* scenarioPieces(
   world: ScenarioWorld,
   wording: Wording,
   afterStep: (step: number) => void = () => undefined,
-): Pieces<WorkProgress, ScenarioOutcome> {
+): Resumable<WorkProgress, ScenarioOutcome> {
   const { steps } = scenario;
   const reports: StepReport[] = [];
   const budget = new Budget();

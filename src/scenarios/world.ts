@@ -1,7 +1,7 @@
 // Defines the environment ("world") that a scenario runs in, and the building blocks of its steps: applying commands, running
 // events, filtering messages, and capturing the state that `expect` compares.
 
-import type { Pieces } from '../base/pieces.ts';
+import type { Resumable } from '../base/pieces.ts';
 import { configAt } from '../raft/configAt.ts';
 import { lastIndex } from '../raft/log.ts';
 import type { Message } from '../raft/messages.ts';
@@ -65,7 +65,7 @@ export class Budget {
 }
 
 /** Part of a scenario step, written as a generator that yields wherever the caller may pause or cancel it. */
-export type Moves<T = void> = Pieces<undefined, T>;
+export type Moves<T = void> = Resumable<undefined, T>;
 
 /** Executes `command` without running the events that follow from it. Returns the reason if the command is refused, otherwise null. */
 export function* apply(world: SteppedWorld, command: RunCommand, budget: Budget): Moves<CommandRefusal | null> {

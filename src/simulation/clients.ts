@@ -6,8 +6,8 @@
  * names no leader, it retries at the next node. With sessions, a retry keeps its sequence number, so the command takes effect
  * only once (thesis §6.3).
  */
-import { missing, present } from '../base/assert.ts';
-import { nextBelow, nextMs, nextUnit, type Prng } from '../base/prng.ts';
+import { throwMissing, assertDefined } from '../base/assert.ts';
+import { nextIntBelow, nextDurationMs, nextFloat, type Prng } from '../base/prng.ts';
 import type { ClientReply } from '../raft/contract.ts';
 import type { ClientId, ClientRequest, DictCommand, NodeId, RequestId } from '../raft/types.ts';
 import type { ClientOperation, ClientSettings, ClientStep } from '../trace/client.ts';
@@ -36,15 +36,15 @@ export function timePasses({ thinkMs, latencyMs }: Pick<ClientSettings, 'thinkMs
 /** Starts an automatic client, or restarts an existing one with new settings. Its first request follows after its think time. */
 export function startClient(state: SimulationState, id: ClientId, settings: ClientSettings): void {
   const known = state.clients.findIndex((client) => client.id === id);
-  const prng = known >= 0 ? present(state.clients[known], id).prng : clientPrng(state.setup.seed, state.clients.length);
-  const first = present(state.slots[nextBelow(prng, state.slots.length)], 'a node');
+  const prng = known >= 0 ? assertDefined(state.clients[known], id).prng : clientPrng(state.setup.seed, state.clients.length);
+  const first = assertDefined(state.slots[nextIntBelow(prng, state.slots.length)], 'a node');
   const client: Client = {
     id,
     settings,
     phase: 'thinks',
     target: first.id,
     wakeAt: after(state, prng, settings.thinkMs),
-    operation: known >= 0 ? present(state.clients[known], id).operation : null,
+    operation: known >= 0 ? assertDefined(state.clients[known], id).operation : null,
     request: null,
     reply: null,
     timeoutAt: Infinity,
@@ -59,7 +59,7 @@ export function startClient(state: SimulationState, id: ClientId, settings: Clie
 
 /** Stops an automatic client and marks its open operation as given up. Requests that have reached a node still take their course. */
 export function stopClient(state: SimulationState, id: ClientId): void {
-  const client = present(
+  const client = assertDefined(
     state.clients.find((one) => one.id === id),
     id,
   );
@@ -105,7 +105,7 @@ export function answerClients(state: SimulationState, replies: readonly ClientRe
   for (const client of state.clients) {
     if (client.phase !== 'waits' || client.request === null) continue;
     const reply = replies.find(({ request }) => request === client.request);
-    if (reply === undefined || nextUnit(client.prng) < client.settings.loss) continue;
+    if (reply === undefined || nextFloat(client.prng) < client.settings.loss) continue;
     const heardAt = after(state, client.prng, client.settings.latencyMs);
     if (heardAt >= client.timeoutAt) continue;
     client.phase = 'hears';
@@ -121,7 +121,7 @@ function send(state: SimulationState, client: Client): ClientStep {
   changeOperation(state, client, ({ attempts }) => ({ attempts: attempts + 1 }));
   const { settings, prng } = client;
   if (settings.remembers) client.asked = [...client.asked, client.target];
-  const lost = nextUnit(prng) < settings.loss;
+  const lost = nextFloat(prng) < settings.loss;
   const arrivesAt = after(state, prng, settings.latencyMs);
   client.timeoutAt = toMicros(state.now + settings.timeoutMs);
   client.request = null;
@@ -146,7 +146,7 @@ function timeOut(state: SimulationState, client: Client): ClientStep {
 }
 
 function hear(state: SimulationState, client: Client): ClientStep {
-  const reply = present(client.reply, `an answer for ${client.id}`);
+  const reply = assertDefined(client.reply, `an answer for ${client.id}`);
   const named = reply.status === 'refused' && reply.leader !== client.target ? reply.leader : null;
   const known = named !== null && client.followed.includes(named);
   const step = { ...stepOf(state, client, 'hears', null, reply), ...(known && { known }) };
@@ -174,7 +174,7 @@ function askAnother(state: SimulationState, client: Client): void {
   const at = slots.findIndex(({ id }) => id === client.target);
   const others = [...slots.slice(at + 1), ...slots.slice(0, at + 1)];
   if (others.every(({ id }) => client.asked.includes(id))) forgetAsked(client);
-  client.target = present(
+  client.target = assertDefined(
     others.find(({ id }) => !client.asked.includes(id)),
     'the next node',
   ).id;
@@ -194,7 +194,7 @@ function think(state: SimulationState, client: Client): void {
 }
 
 function after(state: SimulationState, prng: Prng, [low, high]: readonly [number, number]): VirtualMs {
-  return toMicros(state.now + nextMs(prng, low, high));
+  return toMicros(state.now + nextDurationMs(prng, low, high));
 }
 
 function beginOperation(state: SimulationState, client: Client): void {
@@ -219,7 +219,7 @@ function nextRequest({ id, settings, prng }: Client, number: number): ClientRequ
   const { does, key, reads, session } = settings;
   if (reads !== null && number % 2 === 0) return { op: 'read', key, mode: reads };
   const kinds = does === 'mixed' ? (['append', 'set', 'delete'] as const) : [does];
-  const kind = kinds[nextBelow(prng, kinds.length)] ?? 'append';
+  const kind = kinds[nextIntBelow(prng, kinds.length)] ?? 'append';
   const value = `${id}.${number}`;
   const stamp = session ? { client: id, seq: number } : {};
   // A key holds either a string or a list, so a mixed client appends to a separate key.
@@ -243,7 +243,7 @@ function isOpen(state: SimulationState, client: Client): boolean {
 }
 
 function operationOf(state: SimulationState, client: Client): ClientOperation {
-  return state.operations[client.operation ?? -1] ?? missing(`an operation of ${client.id}`);
+  return state.operations[client.operation ?? -1] ?? throwMissing(`an operation of ${client.id}`);
 }
 
 function changeOperation(state: SimulationState, client: Client, change: (operation: ClientOperation) => Partial<ClientOperation>): void {

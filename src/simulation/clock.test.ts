@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createPrng, nextBelow, nextMs } from '../base/prng.ts';
+import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
 import { sweep } from '../testing/sweep.ts';
 import type { DiskSettings, RunCommand } from '../trace/command.ts';
 import { freshCluster } from '../trace/run.ts';
@@ -18,14 +18,14 @@ describe('a clock', () => {
       let now = 0;
       let shown = 0;
       for (let i = 0; i < 30; i += 1) {
-        now += nextMs(prng, 0, 200);
-        const kind = nextBelow(prng, 3);
-        if (kind === 0) setRate(clock, now, nextMs(prng, 0.1, 4));
-        if (kind === 1) advanceClock(clock, nextMs(prng, 0, 50));
+        now += nextDurationMs(prng, 0, 200);
+        const kind = nextIntBelow(prng, 3);
+        if (kind === 0) setRate(clock, now, nextDurationMs(prng, 0.1, 4));
+        if (kind === 1) advanceClock(clock, nextDurationMs(prng, 0, 50));
         const local = localTime(clock, now);
         expect(local).toBeGreaterThanOrEqual(shown - 0.0011);
         shown = local;
-        const deadline = local + nextMs(prng, 0, 300);
+        const deadline = local + nextDurationMs(prng, 0, 300);
         const at = virtualTime(clock, deadline);
         expect(at).toBeGreaterThanOrEqual(now - 0.0011);
         expect(Math.abs(localTime(clock, at) - deadline)).toBeLessThan(0.01);
@@ -37,7 +37,7 @@ describe('a clock', () => {
 it('the last whole microsecond is never after the time it is asked for, and never a whole one before it', () => {
   const prng = createPrng(1);
   for (let i = 0; i < sweep(1000, 20_000); i += 1) {
-    const micros = nextBelow(prng, 2 ** (1 + nextBelow(prng, 24)));
+    const micros = nextIntBelow(prng, 2 ** (1 + nextIntBelow(prng, 24)));
     const whole = micros / 1000;
     expect(lastMicro(whole)).toBe(whole);
     for (const after of [1e-10, 0.0004999, 0.0005, 0.0009]) {

@@ -1,6 +1,6 @@
 /** Executes run commands, such as crashes, partitions and client requests, on the state of the simulation. */
-import { present, unreachable } from '../base/assert.ts';
-import { heapPush, heapRemove } from '../base/heap.ts';
+import { assertDefined, unreachable } from '../base/assert.ts';
+import { heapPush, heapRemoveWhere } from '../base/heap.ts';
 import { rulesWith } from '../bugs/registry.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import { cloneLog } from '../raft/log.ts';
@@ -174,7 +174,7 @@ function completeWrite(state: SimulationState, draft: EventDraft, id: NodeId): N
   // Skip the writes that are already due: they complete by themselves in this instant.
   const next = slot.writes.find(({ doneAt }) => doneAt > state.now);
   if (next === undefined) return NO_WORK;
-  heapRemove(state.queue, (item) => item.kind === 'disk' && item.done === next);
+  heapRemoveWhere(state.queue, (item) => item.kind === 'disk' && item.done === next);
   completeAt(state, slot, next, state.now);
   return NO_WORK;
 }
@@ -271,7 +271,7 @@ function lookAtClock(state: SimulationState, slot: Slot): void {
 
 function touchMessage(state: SimulationState, draft: EventDraft, command: Extract<RunCommand, { message: MessageId }>): NodeWork {
   if (command.type === 'duplicate') {
-    const copy = duplicate(state.network, present(findInFlight(state, command.message), 'message'), state.now);
+    const copy = duplicate(state.network, assertDefined(findInFlight(state, command.message), 'message'), state.now);
     placeInFlight(state, copy);
     draft.event.sent = [copy];
     return NO_WORK;

@@ -1,8 +1,8 @@
 // Applies the effects of a node's step to the simulation: messages, disk writes and timers. Also handles the arrival of a message
 // and the death of a process.
 
-import { heapRemove } from '../base/heap.ts';
-import { nextMs } from '../base/prng.ts';
+import { heapRemoveWhere } from '../base/heap.ts';
+import { nextDurationMs } from '../base/prng.ts';
 import type { ClientReply, Outcome } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { LostReason } from '../raft/notes.ts';
@@ -32,7 +32,7 @@ export function followOutcome(state: SimulationState, draft: EventDraft, slot: S
     const [low, high] = state.setup.network.mode === 'manual' ? [0, 0] : (slot.slow?.settings.fsyncMs ?? disk.fsyncMs);
     const earliest = slot.writes.at(-1)?.doneAt ?? now;
     const byHand = disk.mode === 'manual';
-    const doneAt = byHand ? Infinity : Math.max(earliest, toMicros(now + nextMs(diskPrng, low, high)));
+    const doneAt = byHand ? Infinity : Math.max(earliest, toMicros(now + nextDurationMs(diskPrng, low, high)));
     const done: WriteUnderWay = { write, cause: id, doneAt, gated: [] };
     slot.writes.push(done);
     if (doneAt < Infinity) queueWrite(state, doneAt, slot.position, done);
@@ -98,7 +98,7 @@ export function stopProcess(state: SimulationState, slot: Slot, reason: LostReas
   slot.wakeAt = Infinity;
   slot.life += 1;
   if (slot.slow !== null) slot.slow.stall = null;
-  heapRemove(state.queue, (item) => item.position === slot.position && (item.kind !== 'message' || item.arrived));
+  heapRemoveWhere(state.queue, (item) => item.position === slot.position && (item.kind !== 'message' || item.arrived));
   return abandonRequests(state, slot.id, reason);
 }
 

@@ -2,7 +2,7 @@
  * Simulates the network. Each direction between two nodes is a separate link, with its own latency, loss, duplication, ordering
  * and cut state. This file decides whether and when a message arrives; the event queue delivers it.
  */
-import { nextMs, nextUnit, type Prng } from '../base/prng.ts';
+import { nextDurationMs, nextFloat, type Prng } from '../base/prng.ts';
 import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { LinkEnd, LinkSettings, NetworkSettings } from '../trace/command.ts';
@@ -141,7 +141,7 @@ export function strayCopy(network: Network, first: Envelope, now: VirtualMs): En
 
 /** Returns true with the given probability. Draws no random number if that is 0. */
 function happens(network: Network, probability: number): boolean {
-  return probability > 0 && nextUnit(network.prng) < probability;
+  return probability > 0 && nextFloat(network.prng) < probability;
 }
 
 function settingsOf(network: Network, link: number): NetworkSettings {
@@ -160,7 +160,7 @@ export function duplicate(network: Network, original: Envelope, now: VirtualMs):
 
 function arrivalTime(network: Network, link: number, settings: NetworkSettings, now: VirtualMs): VirtualMs {
   const [low, high] = settings.latencyMs;
-  let arrival = toMicros(now + nextMs(network.prng, low, high));
+  let arrival = toMicros(now + nextDurationMs(network.prng, low, high));
   if (!settings.reorder) arrival = Math.max(arrival, network.lastArrival[link] ?? 0);
   network.lastArrival[link] = arrival;
   return arrival;

@@ -10,7 +10,7 @@
  * Only the simulation picks the next event, so thread timing can't reorder anything, and a run gives the same trace wherever its
  * nodes execute.
  */
-import { assert, present } from '../base/assert.ts';
+import { assert, assertDefined } from '../base/assert.ts';
 import { heapPop } from '../base/heap.ts';
 import type { NodeStart } from '../raft/node.ts';
 import { nextDeadline } from '../raft/step.ts';
@@ -147,7 +147,7 @@ export class Simulation {
 
   /** Returns the virtual times at which a node's timers fire. Null if the timer is off, the node is down, or the mode is manual. */
   timersOf(id: NodeId): { readonly electionAt: VirtualMs | null; readonly heartbeatAt: VirtualMs | null } {
-    const slot = present(
+    const slot = assertDefined(
       this.#state.slots.find((s) => s.id === id),
       id,
     );
@@ -159,7 +159,7 @@ export class Simulation {
   /** Converts a time on a node's own clock to virtual time, at the clock's current rate. */
   virtualTimeOf(id: NodeId, local: LocalMs): VirtualMs {
     return virtualTime(
-      present(
+      assertDefined(
         this.#state.slots.find((s) => s.id === id),
         id,
       ).clock,
@@ -184,14 +184,14 @@ export class Simulation {
     return slots
       .filter((slot) => slot.status === 'up')
       .map((slot) => {
-        const prepared = present(setup.cluster.nodes[slot.position], slot.id);
+        const prepared = assertDefined(setup.cluster.nodes[slot.position], slot.id);
         return nodeStart(setup, slot, 0, prepared.commitIndex);
       });
   }
 
   /** Registers the in-memory state of a node that the host has started, at time 0 or after `restore`, and schedules its timer. */
   booted(id: NodeId, memory: RaftNode): void {
-    const slot = present(
+    const slot = assertDefined(
       this.#state.slots.find((s) => s.id === id),
       id,
     );
@@ -307,8 +307,8 @@ export class Simulation {
     }
     if (client !== null) return this.#turnOf(client);
     if (waking !== null) return this.#fire(waking);
-    const item = present(heapPop(state.queue), 'the earliest item');
-    return this.#take(item, present(state.slots[item.position], 'its slot'));
+    const item = assertDefined(heapPop(state.queue), 'the earliest item');
+    return this.#take(item, assertDefined(state.slots[item.position], 'its slot'));
   }
 
   /**
@@ -329,7 +329,7 @@ export class Simulation {
    */
   complete(outcome: Outcome | null, memory: RaftNode | null): void {
     const state = this.#state;
-    const draft = present(this.#draft, 'an event under way');
+    const draft = assertDefined(this.#draft, 'an event under way');
     const { slot, event } = draft;
     state.eventCount = event.id;
     if (slot !== null && memory !== null) {
@@ -353,8 +353,8 @@ export class Simulation {
    * user code.
    */
   fail(error: string, slip?: CodeSlip): void {
-    const draft = present(this.#draft, 'an event under way');
-    const slot = present(draft.slot, 'a node that failed');
+    const draft = assertDefined(this.#draft, 'an event under way');
+    const slot = assertDefined(draft.slot, 'a node that failed');
     this.#state.eventCount = draft.event.id;
     draft.event.replies = stopProcess(this.#state, slot, { kind: 'stopped', node: slot.id, error });
     draft.event.error = error;

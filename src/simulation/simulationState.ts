@@ -1,5 +1,5 @@
 /** The complete state of a simulation, as plain data that can be copied into a checkpoint. */
-import { present } from '../base/assert.ts';
+import { assertDefined } from '../base/assert.ts';
 import type { Prng } from '../base/prng.ts';
 import type { NodeId, RequestId } from '../raft/types.ts';
 import type { ClientOperation } from '../trace/client.ts';
@@ -91,7 +91,7 @@ export function cloneState(state: SimulationState): SimulationState {
   const slots = state.slots.map(cloneSlot);
   const copies = new Map<WriteUnderWay, WriteUnderWay>();
   slots.forEach(({ writes }, i) => {
-    writes.forEach((write, j) => copies.set(present(state.slots[i]?.writes[j], 'the write it is a copy of'), write));
+    writes.forEach((write, j) => copies.set(assertDefined(state.slots[i]?.writes[j], 'the write it is a copy of'), write));
   });
   return {
     ...state,
@@ -114,7 +114,7 @@ export function cloneState(state: SimulationState): SimulationState {
  */
 function cloneItem(item: QueueItem, copies: ReadonlyMap<WriteUnderWay, WriteUnderWay>): QueueItem {
   if (item.kind !== 'disk' || item.durable) return item;
-  return { ...item, done: present(copies.get(item.done), 'a write under way') };
+  return { ...item, done: assertDefined(copies.get(item.done), 'a write under way') };
 }
 
 /**

@@ -5,8 +5,8 @@
  * generates itself, with the reason in `event.stall`. Everything that handles pauses (inboxes, schedules, the UI) therefore
  * handles stalls too.
  */
-import { present } from '../base/assert.ts';
-import { nextMs, type Prng } from '../base/prng.ts';
+import { assertDefined } from '../base/assert.ts';
+import { nextDurationMs, type Prng } from '../base/prng.ts';
 import type { RunCommand, Slowness } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/names.ts';
 import { toMicros } from './clock.ts';
@@ -45,7 +45,7 @@ export function stallDue({ status, writes }: Slot, { settings, stall, pauseAt, b
 
 /** Begins or ends the stall that is due. Records the reason on the event, and returns the `pause` or `resume` command to execute. */
 export function takeStall({ now }: SimulationState, { event }: EventDraft, slot: Slot): RunCommand {
-  const slow = present(slot.slow, 'a slow node');
+  const slow = assertDefined(slot.slow, 'a slow node');
   const { settings, stall, prng } = slow;
   const write = settings.waitsForDisk === true ? slot.writes.at(-1) : undefined;
   event.cause = slow.since;
@@ -57,11 +57,11 @@ export function takeStall({ now }: SimulationState, { event }: EventDraft, slot:
     event.cause = write.cause;
     event.stall = { by: 'disk', until: null };
   } else if (settings.pauses !== undefined && slow.pauseAt <= now) {
-    const until = toMicros(now + nextMs(prng, ...settings.pauses.forMs));
+    const until = toMicros(now + nextDurationMs(prng, ...settings.pauses.forMs));
     slow.pauseAt = nextPause(settings, prng, until);
     event.stall = { by: 'pause', until };
   } else {
-    const until = toMicros(now + nextMs(prng, 0, BUSY_ROUND_MS * (settings.busy ?? 0)));
+    const until = toMicros(now + nextDurationMs(prng, 0, BUSY_ROUND_MS * (settings.busy ?? 0)));
     slow.busyAt = nextBusy(settings, prng, until);
     event.stall = { by: 'busy', until };
   }
@@ -69,9 +69,9 @@ export function takeStall({ now }: SimulationState, { event }: EventDraft, slot:
 }
 
 function nextPause({ pauses }: Slowness, prng: Prng, from: VirtualMs): VirtualMs {
-  return pauses === undefined ? Infinity : toMicros(from + nextMs(prng, ...pauses.everyMs));
+  return pauses === undefined ? Infinity : toMicros(from + nextDurationMs(prng, ...pauses.everyMs));
 }
 
 function nextBusy({ busy = 0 }: Slowness, prng: Prng, from: VirtualMs): VirtualMs {
-  return busy === 0 ? Infinity : toMicros(from + nextMs(prng, 0, BUSY_ROUND_MS * (1 - busy)));
+  return busy === 0 ? Infinity : toMicros(from + nextDurationMs(prng, 0, BUSY_ROUND_MS * (1 - busy)));
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { afterAll, expect, it } from 'vitest';
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { importLogs } from '../importers/read.ts';
@@ -101,7 +101,7 @@ it('a size that is no number is damage, not a limit', async () => {
 async function troublesOf(files: readonly NamedFile[], mostBytes: number): Promise<string[]> {
   const unpacked = await unpack(await unpack(files, mostBytes), mostBytes);
   const taken = await take(await Promise.all(unpacked.map(({ name, blob }) => lookAt(name, blob, {}))), null);
-  const trace = finish(importLogs('sources' in taken ? taken.sources : [], decodeBytes));
+  const trace = runToCompletion(importLogs('sources' in taken ? taken.sources : [], decodeBytes));
   return trace.troubles.map((trouble) => importers.trouble(trace, trouble));
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
+import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import { createChecker } from '../checking/checker.ts';
 import { beginInline, commandNow, InlineHost, restoreInline, runOne } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -186,17 +186,17 @@ describe('a client', () => {
 /** A run in which fewer than half of the voters, and any learners, are lost to the others, each in its way. */
 function withLosses(seed: number): { readonly bench: Bench; readonly lost: readonly NodeId[] } {
   const prng = createPrng(seed);
-  const size = 3 + nextBelow(prng, 4);
-  const fresh = freshCluster(size + nextBelow(prng, 3));
+  const size = 3 + nextIntBelow(prng, 4);
+  const fresh = freshCluster(size + nextIntBelow(prng, 3));
   const all = fresh.nodes.map(({ id }) => id);
   const voters = shuffled(prng, all).slice(0, size).sort();
   const learners = all.filter((id) => !voters.includes(id));
   const bench = new Bench([], seed, { ...fresh, voters, learners });
   for (const client of ['c1', 'c2']) bench.start(client);
   bench.run(1500);
-  const lost = [...shuffled(prng, voters).slice(0, Math.floor((size - 1) / 2)), ...learners.filter(() => nextBelow(prng, 2) === 0)];
+  const lost = [...shuffled(prng, voters).slice(0, Math.floor((size - 1) / 2)), ...learners.filter(() => nextIntBelow(prng, 2) === 0)];
   for (const node of shuffled(prng, lost)) {
-    const how = (['crash', 'pause', 'cut', 'restart'] as const)[nextBelow(prng, 4)] ?? 'cut';
+    const how = (['crash', 'pause', 'cut', 'restart'] as const)[nextIntBelow(prng, 4)] ?? 'cut';
     if (how === 'crash' || how === 'pause') bench.do({ type: how, node });
     else
       bench.do({
@@ -211,14 +211,14 @@ function withLosses(seed: number): { readonly bench: Bench; readonly lost: reado
         ),
       });
     if (how === 'restart') for (const type of ['crash', 'restart'] as const) bench.do({ type, node });
-    bench.run(nextBelow(prng, 400));
+    bench.run(nextIntBelow(prng, 400));
   }
   return { bench, lost };
 }
 
 function shuffled<T>(prng: Prng, list: readonly T[]): T[] {
   const rest = [...list];
-  return list.flatMap(() => rest.splice(nextBelow(prng, rest.length), 1));
+  return list.flatMap(() => rest.splice(nextIntBelow(prng, rest.length), 1));
 }
 
 /** What a client says of whom it asks next is what it does. */

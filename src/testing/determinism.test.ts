@@ -1,6 +1,6 @@
 /** The same run gives the same trace: again, replayed, from a checkpoint, looked at on the way, in other slices of time. */
 import { describe, expect, it } from 'vitest';
-import { createPrng, nextBelow, nextMs } from '../base/prng.ts';
+import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { beginInline, commandNow, InlineHost, restoreInline, runEvents, runOne, runUntil } from '../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -93,7 +93,7 @@ describe('a run', () => {
       const first: string[] = [];
       simulation.onEvent((event) => first.push(JSON.stringify(event)));
       for (let stop = 0; stop < 4; stop += 1) {
-        const until = Math.min(events, simulation.eventCount + nextBelow(prng, 200));
+        const until = Math.min(events, simulation.eventCount + nextIntBelow(prng, 200));
         runEvents(simulation, host, until);
         const checkpoint = simulation.checkpoint();
         const from = checkpoint.eventCount;
@@ -157,7 +157,7 @@ describe('a run', () => {
       const sliced = started(setup);
       const prng = createPrng(seed);
       while (sliced.simulation.now < 3000) {
-        runUntil(sliced.simulation, sliced.host, Math.min(3000, sliced.simulation.now + nextMs(prng, 0.001, 40)));
+        runUntil(sliced.simulation, sliced.host, Math.min(3000, sliced.simulation.now + nextDurationMs(prng, 0.001, 40)));
       }
       expect(sliced.digest()).toBe(whole.digest());
     }

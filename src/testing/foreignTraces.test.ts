@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
@@ -21,11 +21,11 @@ const decoder = new TextDecoder();
 const library = join(import.meta.dirname, '..', 'scenarios');
 
 function read(text: string): ImportedTrace {
-  return finish(importLogs([{ name: 'a.log', bytes: new TextEncoder().encode(text) }], (bytes) => decoder.decode(bytes)));
+  return runToCompletion(importLogs([{ name: 'a.log', bytes: new TextEncoder().encode(text) }], (bytes) => decoder.decode(bytes)));
 }
 
 function wrong(trace: ImportedTrace): CheckVerdict['check'][] {
-  return finish(checkImportedTrace(trace)).flatMap(({ check, result }) => (result === 'violated' ? [check] : []));
+  return runToCompletion(checkImportedTrace(trace)).flatMap(({ check, result }) => (result === 'violated' ? [check] : []));
 }
 
 interface Node {

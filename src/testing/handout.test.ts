@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { library } from '../scenarios/library.ts';
 import { scenarioPieces } from '../scenarios/runner.ts';
@@ -18,7 +18,7 @@ it('the logs on paper are those on the disks, all along a run', () => {
       events.push(event);
       disks.push(observed.map((node) => `${node.id}: ${node.disk.log.entries.map(({ term }) => term).join()}`).join(' | '));
     });
-    finish(scenarioPieces(scenario, world, wording));
+    runToCompletion(scenarioPieces(scenario, world, wording));
     for (let until = 1; until <= events.length; until += 7) {
       const made = logsAt({ events, changes: [], setup: scenario.setup }, until);
       expect(

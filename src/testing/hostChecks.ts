@@ -2,7 +2,7 @@
  * What every host has to do, as plain functions: run by vitest for hosts of
  * this thread (hostContract.ts), and in a real browser for those of workers.
  */
-import { createPrng, nextBelow } from '../base/prng.ts';
+import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
 import { boot, drive } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
@@ -194,7 +194,7 @@ async function busyTrace(simulation: Simulation, to: (until: VirtualMs) => unkno
     if (round === 50) await give({ type: 'slow', node: 'S3', settings: { fsyncMs: [1, 20], waitsForDisk: true, busy: 0.3 } });
     if (round % 20 === 0) await give({ type: 'pause', node: 'S2' });
     if (round % 20 === 5) await give({ type: 'resume', node: 'S2' });
-    await to(simulation.now + 1 + nextBelow(prng, 30));
+    await to(simulation.now + 1 + nextIntBelow(prng, 30));
   }
   return traceDigest(hash);
 }

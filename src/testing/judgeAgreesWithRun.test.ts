@@ -1,6 +1,6 @@
 // A run and `judge` on its exported trace have separate checkers. They have to come to the same verdict on safety.
 import { describe, expect, it } from 'vitest';
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import { bugZoo } from '../bugs/zoo.ts';
 import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
 import type { LogCheckId } from '../importers/checks/checkVerdict.ts';
@@ -13,7 +13,7 @@ import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 
 function judged(...texts: readonly string[]): { outcome: LogCheckOutcome; violated: LogCheckId[] } {
   const trace = importTexts(...texts);
-  const verdicts = finish(checkImportedTrace(trace));
+  const verdicts = runToCompletion(checkImportedTrace(trace));
   return {
     outcome: overallLogOutcome(trace, verdicts),
     violated: verdicts.flatMap(({ check, result }) => (result === 'violated' ? check : [])),

@@ -3,7 +3,7 @@
  * one seed. What a run does is a pure function of its setup and seed, so a
  * seed that fails names the failure.
  */
-import { createPrng, nextBelow, nextUnit, type Prng } from '../base/prng.ts';
+import { createPrng, nextIntBelow, nextFloat, type Prng } from '../base/prng.ts';
 import { beginInline, commandNow, type InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DictCommand, NodeId } from '../raft/types.ts';
@@ -32,7 +32,7 @@ export interface RandomRunOptions {
 export function createRandomRun(options: RandomRunOptions): RandomRun {
   const { seed, rules = paperRules, nodes, listener } = options;
   const prng = createPrng(seed, 0x66757a7a);
-  const setup = randomSetup(prng, seed, options.size ?? nodes?.length ?? 2 + nextBelow(prng, 4), nodes);
+  const setup = randomSetup(prng, seed, options.size ?? nodes?.length ?? 2 + nextIntBelow(prng, 4), nodes);
   const { simulation, host } = beginInline(setup, [], rules);
   if (listener !== undefined) simulation.onEvent(listener(simulation));
   // Some runs are nearly quiet, some are all trouble.
@@ -41,8 +41,8 @@ export function createRandomRun(options: RandomRunOptions): RandomRun {
     simulation,
     host,
     advance: () => {
-      if (nextUnit(prng) < trouble) give(simulation, host, randomCommand(prng, simulation));
-      else if (nextUnit(prng) < 0.05) give(simulation, host, proposal(prng, simulation));
+      if (nextFloat(prng) < trouble) give(simulation, host, randomCommand(prng, simulation));
+      else if (nextFloat(prng) < 0.05) give(simulation, host, proposal(prng, simulation));
       else if (!runOne(simulation, host, Infinity)) give(simulation, host, randomCommand(prng, simulation));
       return true;
     },
@@ -54,7 +54,7 @@ function give(simulation: Simulation, host: InlineHost, command: RunCommand): vo
 }
 
 function pick<T>(prng: Prng, from: readonly T[]): T {
-  return from[nextBelow(prng, from.length)] as T;
+  return from[nextIntBelow(prng, from.length)] as T;
 }
 
 function randomSetup(prng: Prng, seed: number, size: number, nodes: readonly PreparedNode[] | undefined): RunSetup {
@@ -66,8 +66,8 @@ function randomSetup(prng: Prng, seed: number, size: number, nodes: readonly Pre
       [20, 60],
     ] as const),
     heartbeatMs: pick(prng, [20, 50]),
-    noOpOnElection: nextUnit(prng) < 0.6,
-    fastBacktracking: nextUnit(prng) < 0.5,
+    noOpOnElection: nextFloat(prng) < 0.6,
+    fastBacktracking: nextFloat(prng) < 0.5,
     maxEntriesPerAppend: pick(prng, [null, 1, 3]),
     maxInflightAppends: pick(prng, [null, 1, 2]),
   });
@@ -84,7 +84,7 @@ function randomSetup(prng: Prng, seed: number, size: number, nodes: readonly Pre
       ] as const),
       loss: pick(prng, some),
       duplicate: pick(prng, some),
-      reorder: nextUnit(prng) < 0.8,
+      reorder: nextFloat(prng) < 0.8,
     },
     disk: {
       fsyncMs: pick(prng, [
@@ -106,9 +106,9 @@ function randomLink(prng: Prng, simulation: Simulation): LinkEnd {
 
 function proposal(prng: Prng, simulation: Simulation): RunCommand {
   const leaders = simulation.observed.filter(({ node }) => node?.role === 'leader');
-  const to = leaders.length > 0 && nextUnit(prng) < 0.9 ? pick(prng, leaders).id : randomNode(prng, simulation);
+  const to = leaders.length > 0 && nextFloat(prng) < 0.9 ? pick(prng, leaders).id : randomNode(prng, simulation);
   const key = pick(prng, ['x', 'y']);
-  const value = String(nextBelow(prng, 1000));
+  const value = String(nextIntBelow(prng, 1000));
   const commands: DictCommand[] = [{ set: [key, value] }, { append: ['list', value] }, { delete: key }, { cas: [key, null, value] }];
   return { type: 'propose', to, command: pick(prng, commands) };
 }
@@ -135,8 +135,8 @@ function randomCommand(prng: Prng, simulation: Simulation): RunCommand {
     { type: 'heal', links: null },
     { type: 'drop', message },
     { type: 'duplicate', message },
-    { type: 'delay', message, byMs: nextBelow(prng, 500) },
-    { type: 'delay', message, byMs: nextBelow(prng, 5000) },
+    { type: 'delay', message, byMs: nextIntBelow(prng, 500) },
+    { type: 'delay', message, byMs: nextIntBelow(prng, 5000) },
     { type: 'hold', message },
     { type: 'deliver', message },
     { type: 'clockRate', node, rate: pick(prng, [0.5, 1, 1, 2]) },
@@ -146,6 +146,6 @@ function randomCommand(prng: Prng, simulation: Simulation): RunCommand {
 
 function randomGroups(prng: Prng, simulation: Simulation): NodeId[][] {
   const groups: NodeId[][] = [[], []];
-  for (const { id } of simulation.observed) groups[nextBelow(prng, 2)]?.push(id);
+  for (const { id } of simulation.observed) groups[nextIntBelow(prng, 2)]?.push(id);
   return groups.filter((group) => group.length > 0);
 }

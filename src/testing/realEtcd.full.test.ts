@@ -1,6 +1,6 @@
 // Things are done to three members of the etcd that is installed here, and their logs have to say what it was.
 import { describe, it } from 'vitest';
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
 import { importTexts } from '../importers/read.testkit.ts';
 import type { ImportedTrace } from '../importers/foreignTrace.ts';
@@ -89,7 +89,7 @@ describe.concurrent('a real etcd', { timeout: (ELECTION_TIMEOUTS.length + 1) * A
       const { trace, term } = (await attempt(fault, timeout)) ?? {};
       if (trace === undefined) continue;
       expect(trace.lanes.map(({ label }) => label).toSorted()).toEqual(['n1', 'n2', 'n3']);
-      expect(finish(checkImportedTrace(trace)).filter(({ result }) => result === 'violated')).toEqual([]);
+      expect(runToCompletion(checkImportedTrace(trace)).filter(({ result }) => result === 'violated')).toEqual([]);
       const change = trace.why[0]?.changes.find(({ went }) => went[0]?.term === term);
       if (change?.certain === true) expect([expected, ...OF_BUSY_MACHINE]).toContain(change.cause);
       answers.push(change?.cause ?? trace.why[0]?.remarks[0]?.kind);

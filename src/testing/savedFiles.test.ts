@@ -7,8 +7,8 @@ import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { finish } from '../base/pieces.ts';
-import { createPrng, nextBelow } from '../base/prng.ts';
+import { runToCompletion } from '../base/pieces.ts';
+import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
@@ -133,9 +133,9 @@ describe('damaged', () => {
     for (let run = 0; run < RUNS; run += 1) {
       const bytes = new Uint8Array(originals[run % originals.length] ?? []);
       // Heads and tables of contents stand at the ends.
-      for (let i = nextBelow(prng, 6); i >= 0; i -= 1)
-        bytes[(bytes.length * 300 - 300 + nextBelow(prng, 900)) % bytes.length] = nextBelow(prng, 256);
-      yield nextBelow(prng, 4) === 0 ? bytes.slice(0, nextBelow(prng, bytes.length)) : bytes;
+      for (let i = nextIntBelow(prng, 6); i >= 0; i -= 1)
+        bytes[(bytes.length * 300 - 300 + nextIntBelow(prng, 900)) % bytes.length] = nextIntBelow(prng, 256);
+      yield nextIntBelow(prng, 4) === 0 ? bytes.slice(0, nextIntBelow(prng, bytes.length)) : bytes;
     }
   }
 
@@ -152,6 +152,6 @@ describe('damaged', () => {
   it('tables and links give a verdict for each row', async () => {
     const text = `sep=;\nname;answer\n"Jürgen";${linkTo(await answerOf(await makeTask(), 'Jürgen'))}\nZoë;\n`;
     for (const bytes of damaged([ansi(text), Buffer.from(text, 'utf16le')]))
-      expect(finish(judgeAll(textOf(bytes), null)).rows).toHaveLength(findAnswers(textOf(bytes)).handed.length);
+      expect(runToCompletion(judgeAll(textOf(bytes), null)).rows).toHaveLength(findAnswers(textOf(bytes)).handed.length);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createPrng, nextBelow } from '../base/prng.ts';
+import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { runUntil } from '../hosts/inline/inlineHost.ts';
@@ -28,7 +28,7 @@ function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
   const prng = createPrng(seed, 7);
   while (simulation.eventCount < 300) {
     advance();
-    if (nextBelow(prng, 40) === 0) runUntil(simulation, host, simulation.now + nextBelow(prng, 30_000) / 1000);
+    if (nextIntBelow(prng, 40) === 0) runUntil(simulation, host, simulation.now + nextIntBelow(prng, 30_000) / 1000);
   }
   return { ...exportedRun(simulation, null), hash: traceDigest(hash) };
 }

@@ -3,7 +3,7 @@
  * looked at is there when its chapter ends, and what is to be tried exists. How long texts may be, the reader of documents holds.
  */
 import { describe, expect, it } from 'vitest';
-import { finish } from '../base/pieces.ts';
+import { runToCompletion } from '../base/pieces.ts';
 import { comparisons } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { library } from '../scenarios/library.ts';
@@ -24,7 +24,7 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
   const { setup, story } = scenario;
   const told = createInlineWorld(setup);
   const ends = new ChapterEnds(told.simulation, story.chapters);
-  const { run } = finish(scenarioPieces(scenario, told, wording, ends.afterStep));
+  const { run } = runToCompletion(scenarioPieces(scenario, told, wording, ends.afterStep));
   const shown = createInlineWorld(setup, { commands: run.commands });
   return ends.chapters().map((chapter) => {
     while (shown.simulation.eventCount < chapter.until.event && shown.runOne(Infinity));
@@ -35,7 +35,7 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
 /** Each `campaign` step of a timed story: its node, the node whose timer would have fired first, and the text of its chapter. */
 function forcedElections(scenario: Scenario): { readonly node: string; readonly first: string | undefined; readonly text: string }[] {
   if (scenario.setup.network.mode === 'manual') return [];
-  const { commands } = finish(scenarioPieces(scenario, createInlineWorld(scenario.setup), wording)).run;
+  const { commands } = runToCompletion(scenarioPieces(scenario, createInlineWorld(scenario.setup), wording)).run;
   const chapters = play(scenario).map(({ chapter }) => chapter);
   const { simulation, runOne } = createInlineWorld(scenario.setup, { commands });
   const timeoutOf = (id: string): number => simulation.timersOf(id).electionAt ?? Infinity;

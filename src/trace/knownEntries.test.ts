@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createPrng, nextBelow } from '../base/prng.ts';
+import { createPrng, nextIntBelow } from '../base/prng.ts';
 import type { Entry } from '../raft/types.ts';
 import { sweep } from '../testing/sweep.ts';
 import { KnownEntries, type ToldEntries } from './knownEntries.ts';
@@ -27,14 +27,14 @@ it('whatever is told is heard: logs that part, gaps, entries that were forgotten
   const logs = [log(40), log(3), [entry(900), entry(901)]];
   ends.forEach((end) => end.begin(log(2)));
   for (let i = 0; i < sweep(1000, 5000); i += 1) {
-    const from = nextBelow(prng, 2);
-    const which = nextBelow(prng, logs.length);
+    const from = nextIntBelow(prng, 2);
+    const which = nextIntBelow(prng, logs.length);
     const entries = logs[which] ?? [];
-    const start = nextBelow(prng, entries.length + 1);
-    const list = entries.slice(start, start + nextBelow(prng, 20));
+    const start = nextIntBelow(prng, entries.length + 1);
+    const list = entries.slice(start, start + nextIntBelow(prng, 20));
     expect(ends[1 - from]?.hear(sent(ends[from]?.tell(list) ?? []))).toEqual(list);
-    if (nextBelow(prng, 20) === 0) entries.splice(1 + nextBelow(prng, entries.length));
+    if (nextIntBelow(prng, 20) === 0) entries.splice(1 + nextIntBelow(prng, entries.length));
     entries.push(entry((entries.at(-1)?.index ?? 0) + 1, i));
-    if (nextBelow(prng, 50) === 0) ends.forEach((end) => end.forget(start));
+    if (nextIntBelow(prng, 50) === 0) ends.forEach((end) => end.forget(start));
   }
 });

@@ -3,7 +3,7 @@
  * that no other node will see.
  */
 import type { Node } from '@babel/types';
-import { nearest } from '../base/nearest.ts';
+import { closestWord } from '../base/nearest.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import { findDeclarationLines, type LoadedUserCode, type UserObject, type UserRaftModule } from './loadCode.ts';
 import { unpackValue } from './packedValue.ts';
@@ -25,7 +25,7 @@ function findMissingHandlers({ topLevel, tree }: LoadedUserCode, { handlers, sna
     const handlerLikeNames = others.filter((other) => /^(on|handle)/i.test(other));
     const near =
       handlerLikeNames.find((other) => other.replace(/^handle/, 'on').replace(/Response$/, 'Reply') === name) ??
-      nearest(name, handlerLikeNames);
+      closestWord(name, handlerLikeNames);
     // `onMessage` is optional, because each handler may adopt a higher term itself. It is reported only if it looks misspelt.
     const isNeeded = name === 'onMessage' ? false : snapshots || !name.includes('Snapshot');
     return isNeeded || (near !== null && name === 'onMessage')
@@ -114,7 +114,7 @@ function findMisspeltFields(
     isUsed: (field: string) => boolean,
   ): CodeSlip[] =>
     [...uses].flatMap(([field, line]): CodeSlip[] => {
-      const near = names.includes(field) || isUsed(field) ? null : nearest(field, names);
+      const near = names.includes(field) || isUsed(field) ? null : closestWord(field, names);
       return near === null ? [] : [{ kind: 'misspeltField', field, near, read: isRead, line }];
     });
   return [

@@ -5,7 +5,7 @@
  * Loops and calls are counted instead of timed, and the current line is tracked in a variable instead of being read from a stack
  * trace. The same mistake therefore gives the same diagnostic on the same line in every JavaScript engine and every replay.
  */
-import { nearest } from '../base/nearest.ts';
+import { closestWord } from '../base/nearest.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import { chargeArrayCopy, chargeAllocation, MEMORY_LIMIT_MB, resetAllocation } from './allocation.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
@@ -229,7 +229,7 @@ export const runtimeChecks = {
   can(value: unknown, site: RuntimeCheckSite): unknown {
     const field = site.field ?? '';
     if (typeof (has(value, site) as Record<string, unknown>)[field] === 'function') return value;
-    const near = nearest(field, propertyNamesOf(value));
+    const near = closestWord(field, propertyNamesOf(value));
     throw new UserCodeError({ kind: 'notAFunction', text: `${site.text}.${field}`, near: near === field ? null : near, line: site.line });
   },
   /** Runs before a mutating method such as `push` or `add` is called. Also throws if the collection is frozen. */

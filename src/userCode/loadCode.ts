@@ -5,7 +5,7 @@
  * therefore share the loaded code, and none of them can leave state behind for another.
  */
 import type { Program } from '@babel/types';
-import { nearest } from '../base/nearest.ts';
+import { closestWord } from '../base/nearest.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
@@ -206,7 +206,7 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
   }
   for (const field of snapshots ? [...REQUIRED_FIELDS, 'snapshot'] : REQUIRED_FIELDS) {
     if (field in state) continue;
-    const near = nearest(field, Object.keys(state));
+    const near = closestWord(field, Object.keys(state));
     throw new UserCodeError({ kind: 'missingField', field, near, line: lineOfField(near ?? 'persistentState') });
   }
   const { log } = state;

@@ -10,7 +10,7 @@
  *   network:   { type, from, to, term: 2, forTerm: 2, voteGranted: true, filled: 0b110, extra: packed({ ok: true }) }
  *   received:  { type: 'RequestVoteReply', from: 'S2', term: 2, ok: true }
  */
-import { nearest } from '../base/nearest.ts';
+import { closestWord } from '../base/nearest.ts';
 import { entryAt, firstIndexOfTerm, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
 import type { PackedValue } from '../raft/state.ts';
@@ -228,7 +228,7 @@ export function standardFieldNamesOf(type: unknown): readonly string[] | undefin
 export function messageFromUserCode({ process, inbound }: UserStep, to: NodeId, said: unknown): Message {
   const type = isRecord(said) ? said['type'] : undefined;
   if (!isRecord(said) || typeof type !== 'string' || !Object.hasOwn(STANDARD_FIELDS, type)) {
-    const near = typeof type === 'string' ? nearest(type.replace(/Response$|Result$/i, 'Reply'), TYPES) : null;
+    const near = typeof type === 'string' ? closestWord(type.replace(/Response$|Result$/i, 'Reply'), TYPES) : null;
     throwDiagnostic({ kind: 'unknownType', value: describeValue(type), near });
   }
   const fields = STANDARD_FIELDS[type as MessageType];

@@ -2,7 +2,7 @@
  * Runs a user's complete Raft implementation as a simulated node. It dispatches each input to the user's handlers, implements the
  * methods that they call on `node`, and returns the same kind of outcome as the built-in core.
  */
-import { nextUnit } from '../base/prng.ts';
+import { nextFloat } from '../base/prng.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { InstallSnapshot, Message, PreVote } from '../raft/messages.ts';
@@ -91,7 +91,7 @@ const nodeMethods = {
     stepObserver.current?.onAction('save');
   },
   random(): number {
-    const value = nextUnit(currentStep.process.memory.prng);
+    const value = nextFloat(currentStep.process.memory.prng);
     stepObserver.current?.onAction('random', value);
     return value;
   },

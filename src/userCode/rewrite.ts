@@ -38,7 +38,7 @@ import type {
   Node,
   Program,
 } from '@babel/types';
-import { nearest } from '../base/nearest.ts';
+import { closestWord } from '../base/nearest.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import { truncateText, UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './guards.ts';
 import {
@@ -386,7 +386,7 @@ export class Instrumenter {
 
   #unknownNameDiagnostic(name: string): DiagnosticWithoutLine {
     const known = [...this.#scopes.flatMap((scope) => [...scope.keys()]).reverse(), ...ALLOWED_GLOBALS, 'null', 'true', 'false'];
-    return diagnoseForbiddenGlobal(name) ?? { kind: 'unknownName', name, near: nearest(name, known) };
+    return diagnoseForbiddenGlobal(name) ?? { kind: 'unknownName', name, near: closestWord(name, known) };
   }
 
   #isBuiltIn(name: string): boolean {

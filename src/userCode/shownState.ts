@@ -6,7 +6,7 @@
  * User code must name only five fields as Figure 2 does. Whatever else the page shows (the leader, votes, `nextIndex`,
  * `matchIndex`) is inferred from the node's messages if the code has no such field.
  */
-import { nextMs } from '../base/prng.ts';
+import { nextDurationMs } from '../base/prng.ts';
 import { entryAt, lastIndex, termAt } from '../raft/log.ts';
 import { note } from '../raft/notes.ts';
 import { applyEntry } from '../raft/replicatedState.ts';
@@ -15,7 +15,7 @@ import { decodeState } from '../raft/snapshotState.ts';
 import type { Progress, RaftNode } from '../raft/state.ts';
 import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
-import { nearest } from '../base/nearest.ts';
+import { closestWord } from '../base/nearest.ts';
 import type { WantedValue } from '../trace/code.ts';
 import { describeValue, throwDiagnostic } from './guards.ts';
 import {
@@ -51,7 +51,7 @@ export function syncFromUserState(step: UserStep): void {
   const { role: userRole, commitIndex } = node;
   if (typeof userRole !== 'string' || !ROLES.includes(userRole)) {
     throwDiagnostic(
-      { kind: 'badRole', value: describeValue(userRole), near: nearest(String(userRole), ROLES.slice(0, 3)) },
+      { kind: 'badRole', value: describeValue(userRole), near: closestWord(String(userRole), ROLES.slice(0, 3)) },
       lineThatSetField(process, 'role'),
     );
   }
@@ -93,7 +93,7 @@ export function syncFromUserState(step: UserStep): void {
 export function startElectionTimer(memory: RaftNode, now: LocalMs): void {
   if (!memory.config.voters.includes(memory.id)) return;
   const [low, high] = memory.options.electionTimeoutMs;
-  memory.electionTimeoutMs = nextMs(memory.prng, low, high);
+  memory.electionTimeoutMs = nextDurationMs(memory.prng, low, high);
   memory.electionDeadline = now + memory.electionTimeoutMs;
 }
 

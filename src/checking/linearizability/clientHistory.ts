@@ -2,7 +2,7 @@
 // All retries of one command in a client session count as a single operation, from the first request to the first `ok` (paper §8,
 // dissertation §6.3). Also counts stale local reads.
 
-import { present, unreachable } from '../../base/assert.ts';
+import { assertDefined, unreachable } from '../../base/assert.ts';
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientId, Command, DictCommand, DictValue, Entry, LogIndex, NodeId, RequestId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
@@ -86,7 +86,7 @@ export class ClientHistory {
    */
   afterEvent(event: TraceEvent, requests: readonly RequestRecord[]): readonly ClientFinding[] {
     if (requests.length === this.#seen && event.replies.length === 0) return NOTHING;
-    for (; this.#seen < requests.length; this.#seen += 1) this.#begin(present(requests[this.#seen], 'a request'));
+    for (; this.#seen < requests.length; this.#seen += 1) this.#begin(assertDefined(requests[this.#seen], 'a request'));
     let found = NOTHING;
     for (const reply of event.replies) {
       const record = requests[reply.request - 1];
@@ -135,15 +135,15 @@ export class ClientHistory {
   }
 
   #whoAsked(id: number, requests: readonly RequestRecord[]): AskedOperation['by'] {
-    if (id > 0) return { request: id, to: present(requests[id - 1], 'a request').to };
-    const { index, term } = present(this.#entries[-1 - id], 'an entry');
+    if (id > 0) return { request: id, to: assertDefined(requests[id - 1], 'a request').to };
+    const { index, term } = assertDefined(this.#entries[-1 - id], 'an entry');
     return { entry: index, term };
   }
 }
 
 /** Returns the longest log prefix that any node considers committed in the prepared initial state. */
 function committedEntries({ nodes }: ClusterSetup): readonly Entry[] {
-  const furthest = nodes.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a), present(nodes[0], 'a node'));
+  const furthest = nodes.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a), assertDefined(nodes[0], 'a node'));
   return furthest.log.slice(0, furthest.commitIndex);
 }
 

@@ -21,7 +21,7 @@
  * has used it. The search is exponential in the worst case and is bounded by `HistoryLimits`. Reaching a limit can make the
  * verdict "unknown", but never causes a false violation.
  */
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { answerOf, elementOf, type KeyOperation, type SearchConfiguration, Space, translate } from './searchSpace.ts';
 import type { CallAnswer, HistoryLimits, Model } from './objectModel.ts';
 import { activeAt, advance, WayOut } from './searchOrder.ts';
@@ -168,7 +168,7 @@ export class KeyHistory<Call> {
   clone(): KeyHistory<Call> {
     const copy = new KeyHistory(this.#model, this.#limits, null, this.#invoked, this.#space);
     const copies = new Map(this.#operations.map((operation) => [operation, { ...operation }]));
-    const copied = (operation: KeyOperation<Call>): KeyOperation<Call> => present(copies.get(operation), 'a copy');
+    const copied = (operation: KeyOperation<Call>): KeyOperation<Call> => assertDefined(copies.get(operation), 'a copy');
     copy.end = this.end;
     copy.#operations = this.#operations.map(copied);
     copy.#open = new Map([...this.#open].map(([id, operation]) => [id, copied(operation)]));
@@ -231,12 +231,12 @@ export class KeyHistory<Call> {
     for (const glance of GLANCES) {
       for (let back = 1; back <= length; back = back < length ? Math.min(2 * back, length) : length + 1) {
         const level = length - back;
-        if (take(new WayOut(window, glance), level, present(this.#trail[level], 'a place on the trail'))) return;
+        if (take(new WayOut(window, glance), level, assertDefined(this.#trail[level], 'a place on the trail'))) return;
       }
     }
     const search = new WayOut(window, this.#limits.search);
     for (let level = length - 1; level >= 0; level -= 1) {
-      if (take(search, level, present(this.#trail[level], 'a place on the trail'))) return;
+      if (take(search, level, assertDefined(this.#trail[level], 'a place on the trail'))) return;
     }
     for (const start of this.#frontier) if (take(search, 0, start)) return;
     if (search.exhausted) this.#stop({ limit: 'search', most: this.#limits.search });
@@ -290,14 +290,14 @@ export class KeyHistory<Call> {
     if (left > this.#limits.window) {
       this.#lost ??= { limit: 'window', most: this.#limits.window };
       const middle = left >> 1;
-      this.#forgetTo(middle, [present(this.#trail[middle], 'a place on the trail')]);
+      this.#forgetTo(middle, [assertDefined(this.#trail[middle], 'a place on the trail')]);
     }
     const dense = passed < count;
     this.#forgetAt = dense ? Math.max(FORGET_EVERY, 2 * this.#returns.length) : left < FORGET_EVERY ? 1 : left + FORGET_EVERY;
   }
 
   #forgetTo(count: number, frontier: readonly SearchConfiguration[]): void {
-    const moment = present(this.#returns[count - 1], 'a return').returnedAt;
+    const moment = assertDefined(this.#returns[count - 1], 'a return').returnedAt;
     this.#frontier = frontier;
     this.#returns = this.#returns.slice(count);
     this.#trail = this.#trail.slice(count);

@@ -2,7 +2,7 @@
 // that older operations can be dropped. `PathSearch` finds a single order that explains all answers. Both skip positions that
 // they have already visited (Wing & Gong's search with Lowe's memoisation).
 
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { answerOf, doneElement, elementOf, type KeyOperation, Met, type SearchConfiguration, type Space } from './searchSpace.ts';
 
 /**
@@ -27,7 +27,7 @@ export function advance<Call>(
 ): { readonly passed: number; readonly frontier: readonly SearchConfiguration[] } {
   let now = frontier;
   for (let level = 0; level < count; level += 1) {
-    const next = passReturn(window, now, present(window.returns[level], 'a return'), most);
+    const next = passReturn(window, now, assertDefined(window.returns[level], 'a return'), most);
     if (next === null) return { passed: level, frontier: now };
     now = next;
   }
@@ -105,7 +105,7 @@ export class WayOut<Call> {
     for (let stop = stack.pop(); stop !== undefined; stop = stack.pop()) {
       if (stop.level === returns.length) return wayTo(stop, level);
       if (this.exhausted) return null;
-      const target = present(returns[stop.level], 'a return');
+      const target = assertDefined(returns[stop.level], 'a return');
       const element = elementOf(stop.at.done, target.number);
       if (element === null) {
         const active = this.#activeAt(stop.level);

@@ -1,7 +1,7 @@
 // Data structures for the linearizability search on one key. States, calls, answers and sets of operations are interned as
 // numbers, so that search positions are cheap to compare and each transition of the model is computed only once.
 
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import type { CallAnswer, Model } from './objectModel.ts';
 
 // Small immutable sets of numbers. They are interned, so equal sets are the same object, and adding or removing an element is a
@@ -145,7 +145,7 @@ export class Space<Call> {
     const key = state * CALLS_MAX + call;
     const known = this.#transitions.get(key);
     if (known !== undefined) return known;
-    const { next, answer } = this.#model.apply(this.state(state), present(this.#calls.values[call], 'the call'));
+    const { next, answer } = this.#model.apply(this.state(state), assertDefined(this.#calls.values[call], 'the call'));
     const made = { next: this.stateNumber(next), answer: this.answerNumber(answer) };
     this.#transitions.set(key, made);
     return made;

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from '../../../tools/bootstrap.mjs';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { type BenchRow, count, median } from './benchTable.ts';
 import { benchCore } from './coreBench.ts';
 import { hasGoLibrary, withGoProgram } from './goProgram.ts';
@@ -12,7 +12,7 @@ import { CORE_ENTRIES, CORE_WINDOWS, coreWorkload, timeInFreshProcess } from './
 
 /** @param etcdSource a Go program that takes `-window N` and prints "N committed+applied entries/s" */
 export async function coreRows(etcdSource: string, rounds: number, scratch: string): Promise<BenchRow[]> {
-  const module = present(await bundleOfExport(root, 'benchCore', join(scratch, 'core')), 'the core benchmark');
+  const module = assertDefined(await bundleOfExport(root, 'benchCore', join(scratch, 'core')), 'the core benchmark');
   const ours = (window: number): number => 1e6 / timeInFreshProcess(coreWorkload(window), module, root);
   if (!hasGoLibrary('go.etcd.io/etcd/raft')) {
     const against = 'etcd’s Raft needs the Debian packages golang-go and golang-etcd-server-dev';

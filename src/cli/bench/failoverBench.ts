@@ -3,7 +3,7 @@ import { summarizeTrials } from '../../experiments/askAnswer.ts';
 import { runTrials, planExperiment } from '../../experiments/askDots.ts';
 import { builtInExperiment } from '../../experiments/askLibrary.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { type BenchRow, count, median, ratio } from './benchTable.ts';
 import { hasEtcd } from './etcdCluster.ts';
 import { hasGoLibrary } from './goProgram.ts';
@@ -22,11 +22,11 @@ const HASHICORP_TRIALS = 300;
 
 /** Median and 95th percentile of the model, with a timeout of 1 s on one machine. */
 function predicted({ system, nodes, preVote }: Comparison): readonly [number, number] {
-  const whole = present(builtInExperiment('election-timeout'), 'the question');
+  const whole = assertDefined(builtInExperiment('election-timeout'), 'the question');
   const question = { ...whole, given: { ...whole.given, preVote }, times: 2000 };
   const all = planExperiment(question, { nodes, roundTripMs: 0.5, writeMs: system === 'etcd' ? [1, 10] : 0, stallMs: 0 }, system);
   const plan = { ...all, columns: all.columns.filter(({ settings }) => settings.timeoutMs === 1000) };
-  const { half, p95 } = present(summarizeTrials(plan, [...runTrials(plan)]).columns[0], 'the column of 1 s');
+  const { half, p95 } = assertDefined(summarizeTrials(plan, [...runTrials(plan)]).columns[0], 'the column of 1 s');
   return [half ?? NaN, p95 ?? NaN];
 }
 

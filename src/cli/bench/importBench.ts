@@ -1,7 +1,7 @@
 /** How fast the log of a real cluster is read: etcd's own lines, repeated until there are a million. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { importLogs } from '../../importers/read.ts';
 import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
 
@@ -28,7 +28,7 @@ export function benchImport(): ImportFigures {
     return { name, bytes: new TextEncoder().encode(all.join('')) };
   });
   const before = process.cpuUsage();
-  const { files } = finish(importLogs(sources, decodeBytes));
+  const { files } = runToCompletion(importLogs(sources, decodeBytes));
   const { user, system } = process.cpuUsage(before);
   const lines = files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
   if (lines < LINES) throw new Error(`only ${lines} lines were read`);

@@ -1,6 +1,6 @@
 /** How long the verdicts on somebody's Raft take, in processor time, and whether they're the same the second time. */
 import { isDeepStrictEqual } from 'node:util';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { isSpecTest } from '../../grader/testList.ts';
@@ -19,7 +19,7 @@ function usedMs(): number {
 function sentencesMs(text: string, changes: number): number[] {
   return Array.from({ length: changes }, (_, change) => {
     const began = usedMs();
-    finish(gradeUserCode({ code: { text: `${text}// ${change}\n` }, quick: true }));
+    runToCompletion(gradeUserCode({ code: { text: `${text}// ${change}\n` }, quick: true }));
     return usedMs() - began;
   });
 }
@@ -40,7 +40,7 @@ const VERDICTS = 1000;
 /** Of texts that each lack one statement. Only verdicts with a finding count: they have a run, an event and a line that could differ. */
 function sameTwice(): number {
   const lines = WHOLE_RAFT.split('\n');
-  const verdictsOn = (text: string): readonly TestVerdict[] => finish(gradeUserCode({ code: { text }, quick: true })).verdicts;
+  const verdictsOn = (text: string): readonly TestVerdict[] => runToCompletion(gradeUserCode({ code: { text }, quick: true })).verdicts;
   const same: boolean[] = [];
   for (const [at, line] of lines.entries()) {
     if (same.length >= VERDICTS || !/^ +\w.*;$/.test(line)) continue;

@@ -5,7 +5,7 @@ import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runTrials, planExperiment } from '../../experiments/askDots.ts';
 import { builtInExperiment } from '../../experiments/askLibrary.ts';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { processTerminal, type Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT, runCommand } from '../parser/command.ts';
 import { rowsAgainstCommit } from './againstCommit.ts';
@@ -154,7 +154,7 @@ function askRows(): BenchRow[] {
   seconds('--times', '1');
   const onTwo = median([1, 2, 3].map(() => seconds('--threads', '2')));
   const before = process.cpuUsage();
-  const { length } = [...runTrials(planExperiment(present(builtInExperiment('election-timeout'), 'the question')))];
+  const { length } = [...runTrials(planExperiment(assertDefined(builtInExperiment('election-timeout'), 'the question')))];
   const { user, system } = process.cpuUsage(before);
   return [
     {

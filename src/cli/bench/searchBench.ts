@@ -1,6 +1,6 @@
 // How fast mistakes are searched for: through all states, in random runs, and in a history.
 
-import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
+import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { createLinearizability } from '../../checking/linearizability/linearizability.ts';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
@@ -108,7 +108,7 @@ function history(prng: Prng): HistoryEvent[] {
   let state = dictModel.start;
   let invoked = 0;
   while (steps.length < 2 * OPERATIONS) {
-    const at = nextBelow(prng, CLIENTS);
+    const at = nextIntBelow(prng, CLIENTS);
     const client = clients[at] ?? null;
     if (client === null) {
       if (invoked === OPERATIONS) continue;
@@ -129,8 +129,8 @@ function history(prng: Prng): HistoryEvent[] {
 }
 
 function randomCall(prng: Prng): DictCall {
-  const value = (): string => String(nextBelow(prng, 5));
-  switch (nextBelow(prng, 4)) {
+  const value = (): string => String(nextIntBelow(prng, 5));
+  switch (nextIntBelow(prng, 4)) {
     case 0:
       return { set: [KEY, value()] };
     case 1:

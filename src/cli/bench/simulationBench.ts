@@ -1,7 +1,7 @@
 // How fast a run is made, and how fast any moment of it is shown again.
 
 import { readFileSync } from 'node:fs';
-import { createPrng, nextBelow } from '../../base/prng.ts';
+import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { createChecker } from '../../checking/checker.ts';
 import { beginInline, commandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { History } from '../../session/engine/history.ts';
@@ -120,7 +120,7 @@ export async function benchSeek(): Promise<SeekFigures> {
   const took: number[] = [];
   for (let i = 0; i < SEEKS; i += 1) {
     const began = performance.now();
-    await page.engine.seekEvent(1 + nextBelow(prng, events));
+    await page.engine.seekEvent(1 + nextIntBelow(prng, events));
     took.push(performance.now() - began);
   }
   took.sort((a, b) => a - b);

@@ -4,7 +4,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 
 export interface Workload {
   readonly section: string;
@@ -65,7 +65,7 @@ export const WORKLOAD_COMMAND = 'workload';
  */
 export function timeInFreshProcess(workload: Workload, module: string, folder: string): number {
   // With pretenuring, V8 makes about one process in three 1.5 times slower for its whole life, by chance.
-  const node = ['--no-allocation-site-pretenuring', present(process.argv[1], 'the bench program')];
+  const node = ['--no-allocation-site-pretenuring', assertDefined(process.argv[1], 'the bench program')];
   const args = [...node, WORKLOAD_COMMAND, JSON.stringify(workload), module];
   return Number(execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }));
 }
@@ -73,10 +73,10 @@ export function timeInFreshProcess(workload: Workload, module: string, folder: s
 /** What that process does. */
 export async function timeWorkload({ exportName, warmUp, args, unit }: Workload, module: string): Promise<number> {
   const exported = (await import(pathToFileURL(module).href)) as Record<string, (...args: readonly number[]) => Record<string, number>>;
-  const work = present(exported[exportName], exportName);
+  const work = assertDefined(exported[exportName], exportName);
   if (warmUp !== null) work(...warmUp);
   const before = process.cpuUsage();
   const result = work(...args);
   const { user, system } = process.cpuUsage(before);
-  return (user + system) / present(result[unit], `the number of ${unit}`);
+  return (user + system) / assertDefined(result[unit], `the number of ${unit}`);
 }

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { createContext, Script } from 'node:vm';
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { importers, reading } from '../../i18n/en/importerWords.ts';
 import { checkImportedTrace } from '../../importers/checks/checkForeign.ts';
 import { overallLogOutcome } from '../../importers/checks/coverage.ts';
@@ -115,7 +115,7 @@ async function chosenRange(files: readonly LookedAt[], from?: string, to?: strin
   const [first, last] = endsOf(whole);
   const range = rangeIn(whole, from ?? first, to ?? last);
   if (range !== null) return range;
-  const given = [from, to].flatMap((end) => (end === undefined ? [] : [printable(end, 60)])).join(' to ');
+  const given = [from, to].flatMap((end) => (end === undefined ? [] : [escapeAndTruncate(end, 60)])).join(' to ');
   const wanted =
     whole.of === 'time'
       ? 'times as they stand in the logs, the earlier first'

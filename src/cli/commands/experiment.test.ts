@@ -7,7 +7,7 @@ import { type ReplayableTrial, planExperiment, runTrial } from '../../experiment
 import { builtInExperiment, experimentDocuments } from '../../experiments/askLibrary.ts';
 import type { MeasureName } from '../../experiments/askQuestion.ts';
 import { experimentSettingNames } from '../../experiments/askSettings.ts';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
@@ -34,13 +34,14 @@ const says = (event: TraceEvent, what: string): boolean => event.notes.some((not
 
 /** Each measure again, from the events of the replayed run alone. */
 const MEASURED: Record<MeasureName, (events: readonly TraceEvent[], simulation: Simulation, played: ReplayableTrial) => number> = {
-  failover: (events) => present(events.at(-1), 'an event').time - (events.find(({ command }) => command?.type === 'crash')?.time ?? 0),
+  failover: (events) =>
+    assertDefined(events.at(-1), 'an event').time - (events.find(({ command }) => command?.type === 'crash')?.time ?? 0),
   write(_events, { requests }) {
     const own = requests.filter((request) => JSON.stringify(request).includes('measured'));
     return (own.at(-1)?.resolvedAt ?? NaN) - (own[0]?.submittedAt ?? NaN);
   },
   read(_events, { requests, operations }) {
-    const { submittedAt, result } = present(
+    const { submittedAt, result } = assertDefined(
       requests.findLast(({ op }) => op === 'read'),
       'the read',
     );
@@ -69,7 +70,7 @@ function gapsOf(events: readonly TraceEvent[]): number {
 
 describe('a dot', () => {
   it.each(Object.keys(experimentDocuments))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
-    const plan = planExperiment(present(builtInExperiment(id), id));
+    const plan = planExperiment(assertDefined(builtInExperiment(id), id));
     for (const column of sampleOf([1, plan.columns.length - 1], 1))
       for (const number of sweep([1], [1, 2, 3])) {
         const played = runTrial(plan, column, number);
@@ -89,8 +90,8 @@ describe('a dot', () => {
   });
 
   it('names the terms in which the vote was split', () => {
-    const plan = planExperiment(present(builtInExperiment('election-timeout'), 'the question'));
-    const dot = present(
+    const plan = planExperiment(assertDefined(builtInExperiment('election-timeout'), 'the question'));
+    const dot = assertDefined(
       Array.from({ length: 20 }, (_, i) => runTrial(plan, 6, i + 1).dot).find(({ elections }) => elections === 3),
       'a dot',
     );
@@ -123,7 +124,7 @@ describe('experiment', () => {
 
   it('plays a dot with the system’s timers', async () => {
     const scenario = decodeScenario((await call('election-timeout', '--for', 'consul', '--play', '1:3')).out);
-    const played = runTrial(planExperiment(present(builtInExperiment('election-timeout'), 'the question'), {}, 'Consul'), 0, 3);
+    const played = runTrial(planExperiment(assertDefined(builtInExperiment('election-timeout'), 'the question'), {}, 'Consul'), 0, 3);
     const events: TraceEvent[] = [];
     const { state } = runScenario(scenario, createInlineWorld(scenario.setup, { listener: (event) => events.push(event) }), wording);
     expect([state.violations, state.time, events.some((event) => says(event, 'contactChecked'))]).toEqual([[], played.endTime, true]);

@@ -1,6 +1,6 @@
 /** `raft-playground experiment`: measures a cluster over many simulated trials. docs/numbers.md */
 import { didYouMean } from '../../base/nearest.ts';
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { summarizeTrials, type ExperimentResult } from '../../experiments/askAnswer.ts';
 import { type ExperimentPlan, planExperiment, runTrial } from '../../experiments/askDots.ts';
 import { experimentDocuments } from '../../experiments/askLibrary.ts';
@@ -101,7 +101,7 @@ function printAdvisedSettings(plan: ExperimentPlan, answer: ExperimentResult, { 
       ...words.leftOut(plan).map((each) => `  ${each}`),
     );
   }
-  printError(lines.map((line) => printable(line, 1000)).join('\n'));
+  printError(lines.map((line) => escapeAndTruncate(line, 1000)).join('\n'));
   if (flags === null) return EXIT.failed;
   print(`${flags.text}\n`);
   return EXIT.ok;
@@ -111,7 +111,7 @@ function parseExperimentFile(name: string, text: string): ExperimentDefinition {
   try {
     return decodeExperiment(text);
   } catch (error) {
-    throw error instanceof ScenarioDefect ? new UsageError(`${printable(name, 100)}: ${error.message}`) : error;
+    throw error instanceof ScenarioDefect ? new UsageError(`${escapeAndTruncate(name, 100)}: ${error.message}`) : error;
   }
 }
 
@@ -123,10 +123,10 @@ function fieldValues({ fields }: ExperimentDefinition, assignments: readonly str
       const field = fields.find((one) => one.name === name);
       if (field === undefined)
         throw new UsageError(
-          `This experiment has no field ${printable(name, 40)}${didYouMean(name, names)}. It has ${names.join(', ') || 'none'}.`,
+          `This experiment has no field ${escapeAndTruncate(name, 40)}${didYouMean(name, names)}. It has ${names.join(', ') || 'none'}.`,
         );
       const value = parseFieldInput(field, text);
-      if (value === null) throw new UsageError(`${name} takes ${words.fieldTakes(field)}, not “${printable(text, 40)}”.`);
+      if (value === null) throw new UsageError(`${name} takes ${words.fieldTakes(field)}, not “${escapeAndTruncate(text, 40)}”.`);
       return [name, value];
     }),
   );

@@ -1,7 +1,7 @@
 /** `raft-playground hunt`: fuzzes a target, reduces the first counterexample, and prints it. docs/hunt.md */
 import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
-import { grouped } from '../../base/numberText.ts';
-import { printable } from '../../base/quote.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
 import {
@@ -59,7 +59,7 @@ const OPTIONS = {
   events: {
     value: 'N',
     parse: integer(1),
-    help: `Give up a seed after N events. Default: ${grouped(DEFAULT_FUZZ_EVENT_BUDGET)}, under a minute`,
+    help: `Give up a seed after N events. Default: ${formatWithCommas(DEFAULT_FUZZ_EVENT_BUDGET)}, under a minute`,
   },
   as: {
     value: 'FORMAT',
@@ -133,14 +133,18 @@ function huntSeeds(
     for (const key of ['runs', 'events', 'incomplete', 'unreproduced'] as const) totals[key] += done[key];
     if (seeds.last > seeds.first) printError(`seed ${seed}: ${hunting.noFind(done)}`);
   }
-  printError(isZoo ? `No run shows it: ${grouped(totals.runs)} runs with ${grouped(totals.events)} events.` : hunting.noFind(totals));
+  printError(
+    isZoo
+      ? `No run shows it: ${formatWithCommas(totals.runs)} runs with ${formatWithCommas(totals.events)} events.`
+      : hunting.noFind(totals),
+  );
   if (isZoo) return EXIT.failed;
   return isConclusive(totals) ? EXIT.ok : EXIT.undecided;
 }
 
 function progressLine(seed: number, { phase, runs, events }: FuzzProgress): string {
   const activity = phase === 'searching' ? 'searching' : 'reducing a counterexample';
-  return `Seed ${seed}, ${activity}: run ${grouped(runs)}, ${grouped(events)} events`;
+  return `Seed ${seed}, ${activity}: run ${formatWithCommas(runs)}, ${formatWithCommas(events)} events`;
 }
 
 function counterexampleLines(find: FuzzCounterexample, seed: number): string[] {
@@ -157,7 +161,7 @@ function counterexampleLines(find: FuzzCounterexample, seed: number): string[] {
     ...moments,
     `Seed ${seed}. ${hunting.origin(find)}`,
   ];
-  return lines.map((line) => printable(line, 600));
+  return lines.map((line) => escapeAndTruncate(line, 600));
 }
 
 function printZooTable(seeds: readonly number[], { print, progress }: Terminal): number {

@@ -1,6 +1,6 @@
 /** `raft-playground scenario`: runs a scenario and prints its final state. docs/scenario-format.md */
 import { writeFileSync } from 'node:fs';
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { progressWords } from '../../i18n/en/appWords.ts';
 import { wording } from '../../i18n/en/steps.ts';
@@ -93,7 +93,7 @@ const SLICE_MS = 50;
 const LOG_PROGRESS_MS = 5000;
 
 /** Returns null after Ctrl+C. */
-async function runInterruptibly<T>(work: Pieces<WorkProgress, T>, terminal: Terminal): Promise<T | null> {
+async function runInterruptibly<T>(work: Resumable<WorkProgress, T>, terminal: Terminal): Promise<T | null> {
   let isInterrupted = false;
   const stopListening = terminal.onInterrupt(() => (isInterrupted = true));
   try {

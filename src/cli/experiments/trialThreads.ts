@@ -1,7 +1,7 @@
 /** Runs an experiment's trials on several threads. Each thread takes the next batch that no other has taken. */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import { type ExperimentTrial, type ExperimentPlan, trialBatches, runTrials } from '../../experiments/askDots.ts';
 import { childEntry } from '../io/packageFolder.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
@@ -27,7 +27,7 @@ export async function runTrialsOnThreads(
   const trials: ExperimentTrial[] = [];
   const collect = (batch: readonly ExperimentTrial[]): void => {
     trials.push(...batch);
-    terminal.progress(`${grouped(trials.length)} of ${grouped(plan.columns.length * plan.question.times)} trials`);
+    terminal.progress(`${formatWithCommas(trials.length)} of ${formatWithCommas(plan.columns.length * plan.question.times)} trials`);
   };
   const workers = Array.from({ length: Math.min(threads, trialBatches(plan).length) - 1 }, () => {
     const { path, execArgv } = childEntry('experiments/trialWorker.ts');

@@ -1,6 +1,6 @@
 // Hostile scenario documents: those of the library, mutated. The same number always gives the same document.
 
-import { createPrng, nextBelow, nextUnit, type Prng } from '../../base/prng.ts';
+import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.ts';
 import { comparisons } from '../../scenarios/comparisons.ts';
 import { library } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
@@ -21,13 +21,13 @@ export function mutatedDocument(number: number): string {
   const prng = createPrng(number, STREAM);
   const document = JSON.parse(pick(prng, originals)) as MutableJson;
   // Most documents keep to the format, so that runs are tried and not only the reader.
-  const lawful = nextUnit(prng) < 0.4;
-  for (let changes = 1 + nextBelow(prng, 4); changes > 0; changes -= 1) {
-    if (lawful || nextUnit(prng) < 0.3) changeSteps(prng, document);
+  const lawful = nextFloat(prng) < 0.4;
+  for (let changes = 1 + nextIntBelow(prng, 4); changes > 0; changes -= 1) {
+    if (lawful || nextFloat(prng) < 0.3) changeSteps(prng, document);
     else changeValue(prng, document);
   }
   const text = JSON.stringify(document);
-  return !lawful && nextUnit(prng) < 0.4 ? changeText(prng, text) : text;
+  return !lawful && nextFloat(prng) < 0.4 ? changeText(prng, text) : text;
 }
 
 /** More steps, repeated steps, steps elsewhere, numbers of steps made large. */
@@ -36,9 +36,9 @@ function changeSteps(prng: Prng, document: MutableJson): void {
   const before = document['steps'];
   const steps: MutableJson[] = Array.isArray(before) ? before : [];
   document['steps'] = steps;
-  const at = nextBelow(prng, steps.length + 1);
+  const at = nextIntBelow(prng, steps.length + 1);
   const step = steps[at] ?? hostileStep(prng);
-  switch (nextBelow(prng, 5)) {
+  switch (nextIntBelow(prng, 5)) {
     case 0:
       steps.splice(at, 0, ...Array.from({ length: pick(prng, [2, 5, 20, 300]) }, () => structuredClone(step)));
       break;
@@ -46,7 +46,7 @@ function changeSteps(prng: Prng, document: MutableJson): void {
       steps.splice(at, 1);
       break;
     case 2:
-      steps.splice(nextBelow(prng, steps.length + 1), 0, ...steps.splice(at, 1));
+      steps.splice(nextIntBelow(prng, steps.length + 1), 0, ...steps.splice(at, 1));
       break;
     case 3: {
       const large = spotsOf(step).filter(({ get }) => typeof get() === 'number');
@@ -67,7 +67,7 @@ function changeValue(prng: Prng, document: MutableJson): void {
   if (spots.length === 0) return;
   const spot = pick(prng, spots);
   const value = spot.get();
-  switch (nextBelow(prng, 6)) {
+  switch (nextIntBelow(prng, 6)) {
     case 0:
       spot.set(typeof value === 'number' ? hostileNumber(prng) : typeof value === 'string' ? hostileText(prng) : hostileValue(prng));
       break;
@@ -96,27 +96,27 @@ function changeKey(prng: Prng, object: { [key: string]: MutableJson }): void {
   if (keys.length === 0) return;
   const key = pick(prng, keys);
   const value = object[key] ?? null;
-  if (nextUnit(prng) < 0.7) Reflect.deleteProperty(object, key);
-  if (nextUnit(prng) < 0.8) object[nextUnit(prng) < 0.6 ? misspelt(prng, key) : hostileText(prng)] = value;
+  if (nextFloat(prng) < 0.7) Reflect.deleteProperty(object, key);
+  if (nextFloat(prng) < 0.8) object[nextFloat(prng) < 0.6 ? misspelt(prng, key) : hostileText(prng)] = value;
 }
 
 function misspelt(prng: Prng, word: string): string {
-  const at = nextBelow(prng, word.length + 1);
+  const at = nextIntBelow(prng, word.length + 1);
   const letter = pick(prng, ['x', 'S', ' ', '\u202E', '\u0000', word[at] ?? 'e']);
   return pick(prng, [word.slice(0, at) + word.slice(at + 1), word.slice(0, at) + letter + word.slice(at), word.toUpperCase()]);
 }
 
 /** What JSON.stringify would never write. */
 function changeText(prng: Prng, text: string): string {
-  const at = nextBelow(prng, text.length + 1);
+  const at = nextIntBelow(prng, text.length + 1);
   const [before, after] = [text.slice(0, at), text.slice(at)];
-  switch (nextBelow(prng, 8)) {
+  switch (nextIntBelow(prng, 8)) {
     case 0:
       return before;
     case 1:
-      return before + String.fromCharCode(nextBelow(prng, 0x1_0000)) + after;
+      return before + String.fromCharCode(nextIntBelow(prng, 0x1_0000)) + after;
     case 2:
-      return before + after.slice(1 + nextBelow(prng, 5));
+      return before + after.slice(1 + nextIntBelow(prng, 5));
     case 3:
       return text.replace('"version"', '"version":1,"version"');
     case 4:
@@ -158,7 +158,7 @@ function isObject(value: MutableJson): value is { [key: string]: MutableJson } {
 export type MutableJson = null | boolean | number | string | MutableJson[] | { [key: string]: MutableJson };
 
 function pick<T>(prng: Prng, among: readonly T[]): T {
-  const one = among[nextBelow(prng, among.length)];
+  const one = among[nextIntBelow(prng, among.length)];
   if (one === undefined) throw new RangeError('nothing to pick from');
   return one;
 }
@@ -224,15 +224,15 @@ const texts: readonly string[] = [
 ];
 
 const hostileNumber = (prng: Prng): number => pick(prng, numbers);
-const hostileText = (prng: Prng): string => (nextBelow(prng, 40) === 0 ? 'x'.repeat(200_000) : pick(prng, texts));
+const hostileText = (prng: Prng): string => (nextIntBelow(prng, 40) === 0 ? 'x'.repeat(200_000) : pick(prng, texts));
 
 /** A value of another kind than whoever reads it expects. */
 function hostileValue(prng: Prng): MutableJson {
-  switch (nextBelow(prng, 9)) {
+  switch (nextIntBelow(prng, 9)) {
     case 0:
       return null;
     case 1:
-      return nextBelow(prng, 2) === 0;
+      return nextIntBelow(prng, 2) === 0;
     case 2:
     case 3:
       return hostileNumber(prng);
@@ -244,7 +244,7 @@ function hostileValue(prng: Prng): MutableJson {
     case 7:
       return {};
     default:
-      return nested(nextBelow(prng, 4) === 0 ? 70 : 5);
+      return nested(nextIntBelow(prng, 4) === 0 ? 70 : 5);
   }
 }
 
@@ -268,7 +268,7 @@ function hostileStep(prng: Prng): MutableJson {
   ]);
   return pick<() => MutableJson>(prng, [
     () => ({ run: ms }),
-    () => ({ runEvents: pick(prng, [0, 1, 1000, 1e9]), ...(nextBelow(prng, 2) === 0 ? {} : { until: ms }) }),
+    () => ({ runEvents: pick(prng, [0, 1, 1000, 1e9]), ...(nextIntBelow(prng, 2) === 0 ? {} : { until: ms }) }),
     () => ({ duplicate: {} }),
     () => ({ deliver: {} }),
     () => ({ drop: { from: node } }),
@@ -283,7 +283,7 @@ function hostileStep(prng: Prng): MutableJson {
     () => ({ resume: node }),
     () => ({ partition: [[node]] }),
     () => ({ heal: true }),
-    () => ({ advance: ms, ...(nextBelow(prng, 2) === 0 ? {} : { node }) }),
+    () => ({ advance: ms, ...(nextIntBelow(prng, 2) === 0 ? {} : { node }) }),
     () => ({ slow: { node, fsyncMs: range, waitsForDisk: true, pauses: { everyMs: [1, 1], forMs: range }, busy: pick(prng, [0, 1]) } }),
     () => ({ clockRate: { node, rate: pick(prng, [0.01, 1, 100]) } }),
     () => ({ network: { latencyMs: range, duplicate: pick(prng, [0, 1]), loss: pick(prng, [0, 0.5, 1]) } }),

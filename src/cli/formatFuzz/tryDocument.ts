@@ -1,5 +1,5 @@
 /** Reads one hostile document and, if it is a scenario, runs it for a while. Whatever goes wrong with that is a finding. */
-import { reportOf } from '../../base/assert.ts';
+import { formatErrorWithStack } from '../../base/assert.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
@@ -64,7 +64,7 @@ export function tryDocument(text: string, { events, clock }: TrialBounds): Docum
       if (world.simulation.eventCount > events || since - started > RUN_MAX_MS) return done('calledOff', world.simulation.eventCount);
     }
   } catch (error) {
-    findings.push(`it threw ${reportOf(error)}`);
+    findings.push(`it threw ${formatErrorWithStack(error)}`);
     return done('ran');
   }
 }
@@ -73,7 +73,7 @@ function readIt(text: string, findings: string[]): Scenario | null {
   try {
     return decodeScenario(text);
   } catch (error) {
-    if (!(error instanceof ScenarioDefect)) findings.push(`reading it threw ${reportOf(error)}`);
+    if (!(error instanceof ScenarioDefect)) findings.push(`reading it threw ${formatErrorWithStack(error)}`);
     else {
       const { message } = error;
       if (message.length > REFUSAL_MAX) findings.push(`a refusal of ${message.length} characters: ${message}`);

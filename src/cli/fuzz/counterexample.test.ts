@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { fuzzSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
@@ -26,8 +26,8 @@ function violatedBy(text: string): string[] {
 
 it('the scenario of a failed run breaks the same invariant, whole and reduced', () => {
   const result = firstFailure();
-  const { event, property } = present(result.finding, 'the finding');
-  const small = present(reduceFailure(result, bugs), 'a smaller run');
+  const { event, property } = assertDefined(result.finding, 'the finding');
+  const small = assertDefined(reduceFailure(result, bugs), 'a smaller run');
   expect(small.event).toBeLessThan(event);
   expect(violatedBy(scenarioText({ run: result.run, event, detail: 'whole' }, 'whole'))).toContain(property);
   expect(violatedBy(scenarioText(small, 'reduced'))).toContain(property);

@@ -1,5 +1,5 @@
 /** Reduces a run that the fuzzer found, and writes it as a scenario. */
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/quarry.ts';
@@ -25,7 +25,7 @@ export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): F
   const { finding } = result;
   if (finding === null || finding.harm.kind === 'overlong') return null;
   const quarry = createFuzzTarget({ bugs });
-  const trial = finish(shrinkFailedRun(quarry, { ...result, finding }));
+  const trial = runToCompletion(shrinkFailedRun(quarry, { ...result, finding }));
   if (trial === null) return null;
   const small = createReproductionRun(quarry, trial.setup, finding.harm);
   playCandidate(small, trial);

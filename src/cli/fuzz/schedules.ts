@@ -1,5 +1,5 @@
 /** Is a run's schedule the same as the run, and does a cone come to its event? docs/scenario-format.md, "Schedules" */
-import { createPrng, nextBelow } from '../../base/prng.ts';
+import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { printScenario } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -46,7 +46,7 @@ export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: numb
   const told = (which: string, { differences }: ScheduleComparison): string[] => differences.map((difference) => `${which}: ${difference}`);
   const wrong = told('the schedule', compareSchedule(run, eventCount));
   for (let left = cones; left > 0; left -= 1) {
-    const id = left === 1 && finding !== null ? finding.event : 1 + nextBelow(prng, eventCount);
+    const id = left === 1 && finding !== null ? finding.event : 1 + nextIntBelow(prng, eventCount);
     wrong.push(...told(`the cone of event ${id}`, compareCone(run, id)));
   }
   const [detail] = wrong;

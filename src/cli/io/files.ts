@@ -1,13 +1,13 @@
 /** Reads and writes the files that the user names, so that every command words file errors the same way. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { textOf } from '../../session/importedLogs/decodeBytes.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
 import { userPath } from './invocation.ts';
 
 /** A file's name as messages show it. */
 export function displayName(name: string): string {
-  return name === '-' ? 'Standard input' : printable(name, 100);
+  return name === '-' ? 'Standard input' : escapeAndTruncate(name, 100);
 }
 
 export function isFile(name: string): boolean {

@@ -1,7 +1,7 @@
 /** A command's access to standard output, standard error and Ctrl+C. */
 import { writeSync } from 'node:fs';
 import { isatty } from 'node:tty';
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { createStyle, type Style, supportsColor } from './style.ts';
 
 export interface Terminal {
@@ -75,7 +75,7 @@ export function asText(lines: readonly string[]): string {
 }
 
 /** Runs resumable work to its end, and shows its progress. */
-export function runWithProgress<P, T>(work: Pieces<P, T>, terminal: Terminal, describe: (progress: P) => string): T {
+export function runWithProgress<P, T>(work: Resumable<P, T>, terminal: Terminal, describe: (progress: P) => string): T {
   for (;;) {
     const next = work.next();
     if (next.done === true) return next.value;

@@ -1,5 +1,5 @@
 /** Errors that a command reports with one message and exit code 2, without a stack trace. */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 
 /** The user's input is wrong, or the machine refuses something, such as a port or a file. */
 export class UsageError extends Error {
@@ -13,5 +13,5 @@ export class ArgumentError extends UsageError {
 
 /** The message of anything thrown, shortened and safe to print. */
 export function errorMessage(error: unknown): string {
-  return printable(error instanceof Error ? error.message : String(error), 300);
+  return escapeAndTruncate(error instanceof Error ? error.message : String(error), 300);
 }

@@ -1,6 +1,6 @@
 /** Parsers for the values of options. They all word their errors as `--x takes …, not "…".` */
 import { didYouMean } from '../../base/nearest.ts';
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import { quote } from '../../base/quote.ts';
 import type { ValueParser } from './options.ts';
 import { ArgumentError } from './usageError.ts';
@@ -10,7 +10,7 @@ export function invalidValue(option: string, expected: string, text: string, can
 }
 
 export function integer(min = 0, max = Number.MAX_SAFE_INTEGER): ValueParser<number> {
-  const bounds = max < Number.MAX_SAFE_INTEGER ? ` from ${min} to ${grouped(max)}` : min > 0 ? ` from ${min} on` : '';
+  const bounds = max < Number.MAX_SAFE_INTEGER ? ` from ${min} to ${formatWithCommas(max)}` : min > 0 ? ` from ${min} on` : '';
   return (text, option) => {
     const value = Number(text);
     return /^\d+$/.test(text) && value >= min && value <= max ? value : invalidValue(option, `a whole number${bounds}`, text);

@@ -1,7 +1,7 @@
 /** Formats the result of `experiment` as text or JSON. */
-import { present } from '../../base/assert.ts';
-import { grouped } from '../../base/numberText.ts';
-import { printable } from '../../base/quote.ts';
+import { assertDefined } from '../../base/assert.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { ExperimentResult } from '../../experiments/askAnswer.ts';
 import type { ExperimentPlan } from '../../experiments/askDots.ts';
 import { builtInExperiment, experimentDocuments } from '../../experiments/askLibrary.ts';
@@ -13,7 +13,7 @@ import type { Style } from '../io/style.ts';
 export function experimentList(): string {
   return Object.keys(experimentDocuments)
     .map((id) => {
-      const { name, fields } = present(builtInExperiment(id), id);
+      const { name, fields } = assertDefined(builtInExperiment(id), id);
       const values = fields.map((field) => `${field.name}=${[field.value].flat().join('-')}`);
       return `${id.padEnd(19)}${name}\n${''.padEnd(19)}${values.join(' ')}\n`;
     })
@@ -43,11 +43,11 @@ export function experimentText(plan: ExperimentPlan, answer: ExperimentResult, s
       ...fields.map((field) => `  ${field.label}: ${words.value(field.name, plan.values[field.name] ?? field.value)} (${field.name})`),
     ],
     [headline, detail],
-    [`${axis}, in ${grouped(times)} ${dots} each:`, ...table],
+    [`${axis}, in ${formatWithCommas(times)} ${dots} each:`, ...table],
     answer.advice.kind === 'noMajority' ? [] : hopeless,
     leavesOut.length === 0 ? [] : [`${words.leavesOut}:`, ...leavesOut.map((sentence) => `  ${sentence}`)],
   ];
-  const safe = (lines: readonly string[]): string => lines.map((line) => printable(line, 1000)).join('\n');
+  const safe = (lines: readonly string[]): string => lines.map((line) => escapeAndTruncate(line, 1000)).join('\n');
   return `${parts
     .filter((lines) => lines.length > 0)
     .map(safe)

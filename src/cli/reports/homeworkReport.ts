@@ -1,5 +1,5 @@
 /** Formats the grades of answers that are runs. Answers that are code are printed by ../userCode/gradeClass.ts. */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { homework as words } from '../../i18n/en/homeworkWords.ts';
 import { type Batch, totalsOf } from '../../session/homework/batch.ts';
 import { isCounted } from '../../session/homework/duplicates.ts';
@@ -14,7 +14,9 @@ export function homeworkTable(batch: Batch, style: Style): string {
   const { task, rows } = batch;
   // The CSV ends with the row's number. Here the long note comes last.
   const all = words.table(rows).map((row) => [...row.slice(0, -2), ...row.slice(-2).reverse()]);
-  const cells = all.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : printable(cell ?? '', MAX_CELL_LENGTH))));
+  const cells = all.map((row) =>
+    row.map((cell) => (typeof cell === 'number' ? String(cell) : escapeAndTruncate(cell ?? '', MAX_CELL_LENGTH))),
+  );
   const widths = (cells[0] ?? []).map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
   const lines = cells.map((row) =>
     row
@@ -24,7 +26,7 @@ export function homeworkTable(batch: Batch, style: Style): string {
   );
   const colored = lines.map((line, i) => (i === 0 ? style.dim(line) : colorByVerdict(line, rows[i - 1], style)));
   const { passed, students } = totalsOf(batch);
-  const head = task === null ? '' : `${printable(task.title, MAX_CELL_LENGTH)}: `;
+  const head = task === null ? '' : `${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: `;
   return `${head}${words.answers.of(passed, students)} ${words.answers.passed}\n\n${colored.join('\n')}\n`;
 }
 

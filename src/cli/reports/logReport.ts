@@ -1,6 +1,6 @@
 /** Formats the result of `check-logs`: the JSON document, and the same findings as sentences. */
 import { counted } from '../../i18n/en/nouns.ts';
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { importers } from '../../i18n/en/importerWords.ts';
 import { lostLeader as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { type CheckVerdict, linesOfViolation } from '../../importers/checks/checkVerdict.ts';
@@ -180,7 +180,7 @@ function leaderChangeLines(trace: ImportedTrace): string[] {
       leaderWords.sections.open,
       [open?.text ?? '', open?.command === undefined ? '' : `$ ${open.command}`, leaderWords.absent(report)].filter((line) => line !== ''),
     ),
-    `${typeof title === 'string' ? `${printable(title, 60)}: ` : ''}${leaderWords.headline(report)} ${leaderWords.summary(report)}`.trim(),
+    `${typeof title === 'string' ? `${escapeAndTruncate(title, 60)}: ` : ''}${leaderWords.headline(report)} ${leaderWords.summary(report)}`.trim(),
   ];
 }
 

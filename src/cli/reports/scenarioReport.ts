@@ -1,7 +1,7 @@
 /** Formats the outcome of `scenario` for people. */
 import { counted } from '../../i18n/en/nouns.ts';
-import { grouped } from '../../base/numberText.ts';
-import { printable } from '../../base/quote.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { REPORT_LINE_MAX, stepLines, uncheckedLine, UNDECIDED, violationLine } from '../../i18n/en/scenarioReport.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import type { ScenarioOutcome } from '../../scenarios/runner.ts';
@@ -23,7 +23,7 @@ function stepProblems({ steps }: Scenario, { reports, unchecked }: ScenarioOutco
 }
 
 function printableLine(line: string): string {
-  return printable(line, REPORT_LINE_MAX);
+  return escapeAndTruncate(line, REPORT_LINE_MAX);
 }
 
 /** What a terminal gets in place of the JSON: a table of the nodes, and the verdict last. */
@@ -38,14 +38,14 @@ export function scenarioSummary(
     const node = nodes[id];
     if (node === undefined) return [];
     const log = `${node.logTerms.length > MAX_LOG_ENTRIES || node.snapshotIndex > 0 ? '… ' : ''}${node.logTerms.slice(-MAX_LOG_ENTRIES).join(' ')}`;
-    return [[printable(id, 40), node.up ? node.role : 'down', `${node.term}`, `${node.commitIndex}`, log || 'empty']];
+    return [[escapeAndTruncate(id, 40), node.up ? node.role : 'down', `${node.term}`, `${node.commitIndex}`, log || 'empty']];
   });
   const [header = '', ...table] = alignColumns([['node', 'role', 'term', 'commit', 'log (terms)'], ...rows]);
   const statuses = [...new Set(requests.map(({ status }) => status))];
-  const counts = statuses.map((status) => `${grouped(requests.filter((request) => request.status === status).length)} ${status}`);
+  const counts = statuses.map((status) => `${formatWithCommas(requests.filter((request) => request.status === status).length)} ${status}`);
   return asText([
-    ...(scenario.name ? [style.bold(printable(scenario.name, 200))] : []),
-    `${counted(scenario.steps.length, 'step')}, ${counted(eventCount, 'event')}, ${grouped(Math.round(time))} ms of virtual time`,
+    ...(scenario.name ? [style.bold(escapeAndTruncate(scenario.name, 200))] : []),
+    `${counted(scenario.steps.length, 'step')}, ${counted(eventCount, 'event')}, ${formatWithCommas(Math.round(time))} ms of virtual time`,
     ...(counts.length === 0 ? [] : [`Requests: ${counts.join(', ')}`]),
     '',
     style.dim(header),
@@ -71,7 +71,7 @@ function verdictLines(scenario: Scenario, outcome: ScenarioOutcome, style: Style
   const hidden = problems.length + violations.length - shown.length;
   return [
     ...shown,
-    ...(hidden > 0 ? [style.dim(`${grouped(hidden)} more not shown. --json lists them all.`)] : []),
+    ...(hidden > 0 ? [style.dim(`${formatWithCommas(hidden)} more not shown. --json lists them all.`)] : []),
     ...(outcome.undecided ? [statusLine('undecided', UNDECIDED, style)] : []),
     ...(outcome.ok && !outcome.undecided ? [statusLine('passed', 'No expectation failed, and no property was violated.', style)] : []),
   ];

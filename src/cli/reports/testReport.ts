@@ -1,5 +1,5 @@
 /** The verdicts on somebody's Raft as lines for a terminal or as JSON, and a failed test's run as a link or a scenario. */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, tallyVerdicts, type TestFinding, type TestVerdict } from '../../grader/testVerdict.ts';
@@ -60,7 +60,7 @@ const SENTENCES_SHOWN = 1000;
 
 /** `my-raft.js:35`, as editors and terminals know it, and what stands there. */
 export function placeIn({ name, text }: SourceFile, line: number): string {
-  return `${printable(name, LINE_SHOWN)}:${line}  ${printable(text.split('\n')[line - 1]?.trim() ?? '', LINE_SHOWN)}`;
+  return `${escapeAndTruncate(name, LINE_SHOWN)}:${line}  ${escapeAndTruncate(text.split('\n')[line - 1]?.trim() ?? '', LINE_SHOWN)}`;
 }
 
 const marks = { passed: '✓', failed: '✗', waiting: '…', skipped: '–' };
@@ -71,7 +71,7 @@ function verdictLines(verdict: TestVerdict, file: SourceFile, { links, hasColor 
   const mark = status === 'passed' && finding !== null ? REMARK : marks[status];
   const { green, red, yellow } = createStyle(hasColor);
   const color = mark === marks.passed ? green : mark === marks.failed ? red : yellow;
-  const head = `  ${color(`${mark} ${printable(ownTests.titleOf(verdict), LINE_SHOWN)}`)}`;
+  const head = `  ${color(`${mark} ${escapeAndTruncate(ownTests.titleOf(verdict), LINE_SHOWN)}`)}`;
   const explanation = ownTests.finding(verdict);
   if (finding === null || explanation === null) return [head];
   if (isShort) return [`${head} (${explanation.harm})`];
@@ -80,7 +80,7 @@ function verdictLines(verdict: TestVerdict, file: SourceFile, { links, hasColor 
     plain(explanation.did),
     explanation.why === null ? `${explanation.harm}.` : `${explanation.harm}. ${explanation.why}`,
   ];
-  const lines = details.filter((each) => each !== '').map((each) => printable(each, SENTENCES_SHOWN));
+  const lines = details.filter((each) => each !== '').map((each) => escapeAndTruncate(each, SENTENCES_SHOWN));
   if (finding.line !== null) lines.push(placeIn(file, finding.line));
   if (links && status === 'failed') {
     const link = linkOf(verdict, finding);

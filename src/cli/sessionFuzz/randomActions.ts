@@ -1,6 +1,6 @@
 // Random clusters and random acts for the page's engine.
 
-import { nextBelow, type Prng } from '../../base/prng.ts';
+import { nextIntBelow, type Prng } from '../../base/prng.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { Frame } from '../../session/contract/frame.ts';
 import { defaultClient } from '../../trace/client.ts';
@@ -11,7 +11,7 @@ import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../
 
 /** One of `from`. */
 export function pick<T>(prng: Prng, from: readonly T[]): T {
-  return from[nextBelow(prng, from.length)] as T;
+  return from[nextIntBelow(prng, from.length)] as T;
 }
 
 /** Ids that JavaScript's objects list in another order than the cluster does are among them. */
@@ -42,7 +42,7 @@ export function randomSetup(prng: Prng, seed: number): RunSetup {
     membership: pick(prng, ['joint', 'single'] as const),
     maxSessions: pick(prng, [null, 2]),
   });
-  const known = names.length > 2 ? names.slice(0, names.length - nextBelow(prng, 2)) : names;
+  const known = names.length > 2 ? names.slice(0, names.length - nextIntBelow(prng, 2)) : names;
   return {
     seed,
     cluster: { ...fresh, nodes: fresh.nodes.map((node, i) => ({ ...node, id: names[i] ?? node.id })), voters: known },
@@ -68,7 +68,7 @@ export function randomSetup(prng: Prng, seed: number): RunSetup {
 // A command of any kind, such as a person at the page could give: most can be carried out, some can't.
 
 export function randomCommand(prng: Prng, frame: Frame): RunCommand {
-  const draw = nextBelow(prng, 104);
+  const draw = nextIntBelow(prng, 104);
   if (draw >= 100) return oddCommand(prng, frame);
   if (draw < 30) return request(prng, frame);
   if (draw < 50) return processFault(prng, frame);
@@ -79,15 +79,15 @@ export function randomCommand(prng: Prng, frame: Frame): RunCommand {
 
 function request(prng: Prng, frame: Frame): RunCommand {
   const leaders = frame.nodes.filter(({ role }) => role === 'leader');
-  const to = leaders.length > 0 && nextBelow(prng, 5) > 0 ? pick(prng, leaders).id : node(prng, frame);
+  const to = leaders.length > 0 && nextIntBelow(prng, 5) > 0 ? pick(prng, leaders).id : node(prng, frame);
   const ids = frame.nodes.map(({ id }) => id);
-  const some = ids.filter(() => nextBelow(prng, 4) > 0);
+  const some = ids.filter(() => nextIntBelow(prng, 4) > 0);
   return pick<RunCommand>(prng, [
     { type: 'propose', to, command: dictCommand(prng, frame) },
     { type: 'propose', to, command: dictCommand(prng, frame) },
     { type: 'propose', to, command: null },
     { type: 'read', to, key: pick(prng, ['x', 'list']), mode: pick(prng, ['readIndex', 'lease', 'log', 'local'] as const) },
-    { type: 'change', via: to, voters: some, learners: ids.filter((id) => !some.includes(id)).slice(0, nextBelow(prng, 2)) },
+    { type: 'change', via: to, voters: some, learners: ids.filter((id) => !some.includes(id)).slice(0, nextIntBelow(prng, 2)) },
     { type: 'transfer', from: to, to: node(prng, frame) },
     { type: 'compact', node: to, upTo: pick(prng, [null, null, 1, 3]) },
     {
@@ -114,7 +114,7 @@ function request(prng: Prng, frame: Frame): RunCommand {
 
 function dictCommand(prng: Prng, { requests }: Frame): DictCommand {
   const value = `v${requests.length}`;
-  const stamp = pick(prng, [{}, {}, { client: 'Ann', seq: 1 + nextBelow(prng, 4) }]);
+  const stamp = pick(prng, [{}, {}, { client: 'Ann', seq: 1 + nextIntBelow(prng, 4) }]);
   return pick<DictCommand>(prng, [
     { set: ['x', value], ...stamp },
     { append: ['list', value], ...stamp },
@@ -155,10 +155,10 @@ function linkFault(prng: Prng, frame: Frame): RunCommand {
     { from: node(prng, frame), to: node(prng, frame) },
     { from: node(prng, frame), to: node(prng, frame) },
   ];
-  const left = ids.filter(() => nextBelow(prng, 2) === 0);
+  const left = ids.filter(() => nextIntBelow(prng, 2) === 0);
   return pick<RunCommand>(prng, [
     { type: 'partition', groups: [left, ids.filter((id) => !left.includes(id))].filter((group) => group.length > 0) },
-    { type: 'cut', links: links.slice(nextBelow(prng, 2)) },
+    { type: 'cut', links: links.slice(nextIntBelow(prng, 2)) },
     { type: 'heal', links: links.slice(1) },
     { type: 'heal', links: null },
   ]);

@@ -1,5 +1,5 @@
 /** `fuzz --actions`: gives the page's engine random user actions. Each run is then exported, opened again and compared. */
-import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
+import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { ClusterState } from '../../session/contract/cluster.ts';
@@ -190,15 +190,15 @@ function firstAction(prng: Prng): UserAction {
 
 function randomAction(prng: Prng, state: ClusterState): UserAction {
   const { frame } = state;
-  const draw = nextBelow(prng, 100);
+  const draw = nextIntBelow(prng, 100);
   if (draw < 38) return { act: 'command', command: randomCommand(prng, frame), time: hostileTime(prng, state) };
   if (draw < 58) return { act: 'advance', until: hostileTime(prng, state), budgetMs: ENGINE_BUDGET_MS };
-  if (draw < 64) return { act: 'advance', until: frame.time + nextBelow(prng, 100_000) / 1003, budgetMs: ENGINE_BUDGET_MS };
+  if (draw < 64) return { act: 'advance', until: frame.time + nextIntBelow(prng, 100_000) / 1003, budgetMs: ENGINE_BUDGET_MS };
   if (draw < 66) return { act: 'advance', until: Infinity, budgetMs: pick(prng, [0.15, 0.35, 2]) };
   if (draw < 80) return { act: 'step', node: null };
   if (draw < 82) return { act: 'step', node: pick(prng, [null, ...awake(state)]) };
   if (draw < 87)
-    return { act: 'seekEvent', event: nextBelow(prng, frame.endEvents + 2), time: pick(prng, [null, hostileTime(prng, state)]) };
+    return { act: 'seekEvent', event: nextIntBelow(prng, frame.endEvents + 2), time: pick(prng, [null, hostileTime(prng, state)]) };
   if (draw < 92) return { act: 'seekTime', time: hostileTime(prng, state) };
   if (draw < 95) return toTheEnd;
   if (draw < 96) return { act: 'seekEvent', event: 0, time: null };

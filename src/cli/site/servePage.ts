@@ -1,5 +1,5 @@
 /** Starts the page's server for a command, prints its address, and opens the browser. */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Installation } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
@@ -31,7 +31,7 @@ export async function servePage(
   const site = await installation.site();
   const port = await choosePort(options.port ?? (PORT ? PAGE_OPTIONS.port.parse(PORT, 'PORT') : undefined), host);
   const server = await serveSite(site, { port, host }, files).catch((error: unknown) => {
-    throw new UsageError(`Can’t listen at ${printable(host, 60)}, port ${port}: ${errorMessage(error)}`);
+    throw new UsageError(`Can’t listen at ${escapeAndTruncate(host, 60)}, port ${port}: ${errorMessage(error)}`);
   });
   const { here, others } = addressesOf(host, server.port);
   const lines = [`Raft Playground: ${here}${suffix}`, ...others.map((address) => `For others:      ${address}${suffix}`)];

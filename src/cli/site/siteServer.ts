@@ -8,7 +8,7 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import compression from '@polka/compression';
 import sirv from 'sirv';
-import { isLocalName } from '../../base/localName.ts';
+import { isLoopbackHost } from '../../base/localName.ts';
 import { catchingErrors } from './requestErrors.ts';
 
 export interface SiteServer {
@@ -126,7 +126,7 @@ export interface ServedFile {
 
 /** A stranger's page may have its own name lead here, and would read the files as if they were its own. */
 function isForThisMachine({ headers }: IncomingMessage): boolean {
-  return isLocalName((headers.host ?? '').replace(/:\d+$/, ''));
+  return isLoopbackHost((headers.host ?? '').replace(/:\d+$/, ''));
 }
 
 const WATCHED_PATH = '/handed/watched';
@@ -167,7 +167,7 @@ function serveHanded(
   const match = /^\/handed\/(\d*)$/.exec(path);
   if (match === null || files.length === 0) return false;
   response.setHeader('Cache-Control', 'no-store');
-  if (isLocalName(host) && !isForThisMachine(request)) {
+  if (isLoopbackHost(host) && !isForThisMachine(request)) {
     response.writeHead(403).end();
     return true;
   }

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { ExecTransport } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
 
@@ -91,7 +91,7 @@ function endWithChildren(pids: readonly number[]): void {
 function shortened(says: string): string {
   const lines = says.trim().split(/\r?\n/);
   const kept = lines.length > 12 ? [...lines.slice(0, 6), '…', ...lines.slice(-5)] : lines;
-  return kept.map((line) => printable(line.replaceAll('\t', '  '), 200)).join('\n');
+  return kept.map((line) => escapeAndTruncate(line.replaceAll('\t', '  '), 200)).join('\n');
 }
 
 /** `command` is run by the shell in `cwd`, when a node is first asked. */
@@ -119,7 +119,7 @@ export function startPrograms(command: string, cwd: string, laterMs = ANSWER_MS)
       const { status, pid, surplus } = answer;
       const says = shortened(answer.says);
       if (pid !== undefined) endWithChildren([pid]);
-      if (surplus !== undefined) throw new UserCodeError({ kind: 'garbage', text: printable(surplus, 200), line: null });
+      if (surplus !== undefined) throw new UserCodeError({ kind: 'garbage', text: escapeAndTruncate(surplus, 200), line: null });
       throw new UserCodeError(
         status === null ? { kind: 'silent', input, seconds, says, line: null } : { kind: 'exited', status, says, line: null },
       );

@@ -1,5 +1,5 @@
 /** `homework --run-code`: grades answers that are code, one after the other, and prints each row when it has it. */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { homework as words } from '../../i18n/en/homeworkWords.ts';
 import { write } from '../../i18n/en/writeWords.ts';
 import { tableText } from '../../session/homework/batch.ts';
@@ -26,16 +26,16 @@ const isGraded = ({ verdict }: CodeRow): boolean => !NOT_JUDGED.includes(verdict
 function tablePrinter({ task, rows: all }: CodeBatch, terms: GradingTerms, style: Style): RowPrinter {
   const { columns, name, verdict, verdicts, tests, note } = write.homework;
   const widest = (texts: readonly string[]): number =>
-    texts.reduce((most, text) => Math.max(most, printable(text, MAX_CELL_LENGTH).length), 0);
+    texts.reduce((most, text) => Math.max(most, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
   const [nameWidth, verdictWidth] = [widest([columns.name, ...all.map(name)]), widest(verdicts)];
   const rowWidth = widest([columns.row, ...all.map(({ row }) => `${row}`)]);
   const line = (cells: typeof columns): string =>
     [
-      printable(cells.name, MAX_CELL_LENGTH).padEnd(nameWidth),
+      escapeAndTruncate(cells.name, MAX_CELL_LENGTH).padEnd(nameWidth),
       cells.verdict.padEnd(verdictWidth),
       cells.tests.padStart('100 of 100'.length),
       cells.row.padStart(rowWidth),
-      printable(cells.note, 3 * MAX_CELL_LENGTH),
+      escapeAndTruncate(cells.note, 3 * MAX_CELL_LENGTH),
     ]
       .join('  ')
       .trimEnd();
@@ -46,7 +46,7 @@ function tablePrinter({ task, rows: all }: CodeBatch, terms: GradingTerms, style
     foot(marked) {
       const { passed, students, notJudged } = codeTotalsOf(marked);
       const rest = notJudged === 0 ? '' : `, ${notJudged} ${write.homework.notJudged}`;
-      return `\n${printable(task.title, MAX_CELL_LENGTH)}: ${words.answers.of(passed, students)} ${words.answers.passed}${rest}\n`;
+      return `\n${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: ${words.answers.of(passed, students)} ${words.answers.passed}${rest}\n`;
     },
   };
 }

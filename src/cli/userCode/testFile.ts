@@ -1,5 +1,5 @@
 /** The tests of one file, in the child process of `raft-playground test` (codeProcess.ts). What they print goes to the parent. */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
@@ -41,7 +41,7 @@ export type FileTestMessage =
   | { readonly is: 'done'; readonly passed: boolean; readonly runs: readonly { readonly name: string; readonly text: string }[] };
 
 export function problemText(file: SourceFile, { line, says }: CodeProblem): string {
-  return `${line === null ? '' : `${placeIn(file, line)}\n`}${printable(says, 1000)}\n`;
+  return `${line === null ? '' : `${placeIn(file, line)}\n`}${escapeAndTruncate(says, 1000)}\n`;
 }
 
 const problemOf = (slip: CodeSlip): CodeProblem => ({ line: slip.line, says: slipSentence(slip) });

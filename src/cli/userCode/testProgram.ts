@@ -1,5 +1,5 @@
 /** `test --exec`: tests a program in any language. It has no source lines to point at, so what it read and wrote is shown instead. */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { slipSentence } from '../../i18n/en/slips.ts';
@@ -46,7 +46,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
     else {
       report.end(judgement);
       for (const first of failed.slice(0, 1)) {
-        const lines = linesOf(first).map(({ is, text }) => `  ${is === 'read' ? '→' : '←'} ${printable(text, 400)}\n`);
+        const lines = linesOf(first).map(({ is, text }) => `  ${is === 'read' ? '→' : '←'} ${escapeAndTruncate(text, 400)}\n`);
         if (lines.length > 0) print(`The last lines that ${first.node} read (→) and wrote (←):\n${lines.slice(-LINES_SHOWN).join('')}`);
       }
     }
@@ -56,7 +56,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
           .map(({ is, text }) => (is === 'read' ? `${text}\n` : ''))
           .join('');
       const files = failed.map((one) => ({ name: `${one.test}.jsonl`, text: read(one) }));
-      printError(saveRuns(files, runsFolder, (path) => `To give one to your program: ${printable(command, 100)} < ${path}`));
+      printError(saveRuns(files, runsFolder, (path) => `To give one to your program: ${escapeAndTruncate(command, 100)} < ${path}`));
     }
     return isPassed(judgement) ? EXIT.ok : EXIT.failed;
   } catch (error) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
@@ -25,7 +25,7 @@ const stepOf = (id: string): CourseStep => findCourseStep(id) as CourseStep;
 
 function unpassed(stage: CoursePart, text: string): readonly TestVerdict[] {
   const code = { text, ...(usesMixedCluster(stage) && { nodes: ['S2'] }) };
-  return finish(gradeUserCode({ code, stages: [stage], quick: true })).verdicts.filter(
+  return runToCompletion(gradeUserCode({ code, stages: [stage], quick: true })).verdicts.filter(
     ({ status }) => status !== 'passed' && status !== 'skipped',
   );
 }

@@ -4,7 +4,7 @@
  * recombined by their top-level declarations.
  */
 import { parser } from '@lezer/javascript';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import type { CoursePart } from '../testList.ts';
@@ -138,9 +138,9 @@ function baseSource(part: CoursePart): string {
 }
 
 function toStub(source: string, name: string): string {
-  const { from, body } = present(findDeclarationRanges(source).get(name), `the function ${name}`);
-  const lines = present(stubBodies[name], `an empty body of ${name}`).replaceAll(/^/gm, '  ');
-  return `${source.slice(from, present(body, `the body of ${name}`))}{\n${lines}\n  \n}`;
+  const { from, body } = assertDefined(findDeclarationRanges(source).get(name), `the function ${name}`);
+  const lines = assertDefined(stubBodies[name], `an empty body of ${name}`).replaceAll(/^/gm, '  ');
+  return `${source.slice(from, assertDefined(body, `the body of ${name}`))}{\n${lines}\n  \n}`;
 }
 
 /** Returns the step's functions as stubs or with their planted bugs. */

@@ -2,7 +2,7 @@
  * Implements the thread that runs a student's submission during homework grading. It runs the tests only to generate the nodes'
  * inputs, and records each node's reply for the grader thread. Its own verdicts are discarded.
  */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { clonePrng } from '../../base/prng.ts';
 import { failureOf } from '../../hosts/host.ts';
 import { allowCode, type NodeProgram } from '../../hosts/nodeProgram.ts';
@@ -87,7 +87,7 @@ function traitsOf(text: string): SubmissionTraits {
 /** Creates the message handler of the submission thread. Each call runs the tests further, and returns the next batch of reply lines. */
 export function createSubmissionHandler(): (request: SubmissionThreadMessage) => string {
   const writer = new ReplyWriter();
-  let tests: Pieces<unknown, unknown> | null = null;
+  let tests: Resumable<unknown, unknown> | null = null;
   return (request) => {
     if (request !== null) {
       const traits = traitsOf(request.code.text);

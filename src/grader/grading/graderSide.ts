@@ -2,7 +2,7 @@
  * Implements the thread that grades homework. It runs the simulation, disks and checkers and produces the verdicts, but never
  * loads the student's code: nodes act out the replies that the submission thread recorded.
  */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { allowCode, CoreProgram, type NodeProgram } from '../../hosts/nodeProgram.ts';
 import { applyPatch } from '../../hosts/worker/memoryPatch.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
@@ -26,7 +26,7 @@ const NO_OUTCOME: Outcome = { sendNow: [], persist: [], sendAfterPersist: [], re
 /** One pass through the tests. It advances as far as the batches received so far allow. */
 class GradingPass {
   readonly #traits: SubmissionTraits;
-  readonly #tests: Pieces<unknown, CodeGradeResult>;
+  readonly #tests: Resumable<unknown, CodeGradeResult>;
   #reader: ReplyReader;
   /** Why the pass must end. It is stored instead of thrown, because a host treats any exception in a step as the node's own error. */
   #ended: Error | 'outOfMemory' | null = null;

@@ -7,7 +7,7 @@
  * no-op. And a Raft that is slower or sends more than the lab allows gets a remark instead of a failure, provided that it reaches
  * the right result.
  */
-import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
+import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -130,7 +130,7 @@ export class LabCluster extends GraderTestRun {
 
   /** Returns a random integer in [0, bound). */
   random(bound: number): number {
-    return nextBelow(this.#prng, bound);
+    return nextIntBelow(this.#prng, bound);
   }
 
   /** The size of the largest log on any disk, as JSON. */

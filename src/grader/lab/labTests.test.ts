@@ -1,6 +1,6 @@
 /** Runs the MIT lab's tests on the built-in core, which must also stay within the lab's limits on time and messages. */
 import { expect, test } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { type LabTestId, labTestsByPart } from '../testList.ts';
@@ -11,7 +11,7 @@ import { runLabTest } from './playLab.ts';
 const core = { program: programOf({ bugs: [] }) };
 
 function passed(lab: LabTest, seed: number): LabCluster {
-  const { cluster, finding } = finish(runLabTest(lab, core, seed));
+  const { cluster, finding } = runToCompletion(runLabTest(lab, core, seed));
   expect((finding ?? cluster.remark)?.mismatch).toBeUndefined();
   return cluster;
 }

@@ -1,5 +1,5 @@
 /** Runs one test of the MIT lab, and checks that user code is deterministic by replaying such a run. */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
@@ -23,7 +23,7 @@ export function* runLabTest(
   subject: ProgramUnderTest,
   seed = subject.seed ?? 1,
   onEvent?: (event: TraceEvent) => void,
-): Pieces<null, LabTestResult> {
+): Resumable<null, LabTestResult> {
   const cluster = new LabCluster(setup, subject, seed);
   if (onEvent !== undefined) cluster.simulation.onEvent(onEvent);
   try {
@@ -56,7 +56,7 @@ function eventFingerprint({ time, node, sent, persist, replies, error }: TraceEv
  * A run with crashes is replayed from the start, and then resumed from several checkpoints. Resuming reveals what a full replay
  * can't: state kept outside the node, which a checkpoint doesn't contain.
  */
-export function* checkDeterminism(subject: ProgramUnderTest): Pieces<null, TestFinding | null> {
+export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, TestFinding | null> {
   const first: string[] = [];
   const { cluster } = yield* runLabTest(labTests.Persist1, subject, subject.seed, (event) => {
     if (first.length < MAX_COMPARED_EVENTS) first.push(eventFingerprint(event));

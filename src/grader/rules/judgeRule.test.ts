@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
@@ -15,7 +15,7 @@ const exercises = ruleExercises as readonly RuleExercise[];
 const SHORT = { events: sweep(1000, 3000), polish: 0 };
 
 function verdictOn(rule: string, body: string, budget = SHORT): RuleVerdict {
-  return finish(gradeRule({ rule, text: buildRuleSource(findRuleExercise(rule) as RuleExercise, body), shown: null }, budget));
+  return runToCompletion(gradeRule({ rule, text: buildRuleSource(findRuleExercise(rule) as RuleExercise, body), shown: null }, budget));
 }
 
 function wrong(rule: string, body: string, budget = SHORT): Extract<RuleVerdict, { is: 'wrong' }> {

@@ -2,8 +2,8 @@
  * Grades a learner's implementation of a single Raft rule. It compares the function with the reference on a table of cases, and
  * then looks for a run that shows the consequence of any difference. It executes user code, so the page runs it as a sandbox job.
  */
-import { present } from '../../base/assert.ts';
-import type { Pieces } from '../../base/pieces.ts';
+import { assertDefined } from '../../base/assert.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
 import { type FailureKind, isConclusive } from '../../fuzzer/huntFind.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
@@ -75,8 +75,8 @@ const RUNS_PER_UPDATE = 50;
  * Grades a learner's implementation of one rule. If the rule is wrong but no known run shows a failure, it yields provisional
  * verdicts while the fuzzer looks for one. The thread must have called `allowCode`.
  */
-export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Pieces<RuleVerdict | null, RuleVerdict> {
-  const exercise = present(findRuleExercise(request.rule), `the rule ${request.rule}`);
+export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Resumable<RuleVerdict | null, RuleVerdict> {
+  const exercise = assertDefined(findRuleExercise(request.rule), `the rule ${request.rule}`);
   const code: ClusterCode = { text: request.text, rule: exercise.rule };
   if (!checkUserCode(code.text, code.rule).runs) return { is: 'broken' };
   try {

@@ -2,7 +2,7 @@
  * Lists the scenarios in which a learner's rule is tried. They are imported one by one instead of as the whole library, because
  * everything imported here is bundled into the sandbox's script.
  */
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import addNode from '../../scenarios/library/add-node.json' with { type: 'json' };
 import appendRefusedConflict from '../../scenarios/library/append-refused-conflict.json' with { type: 'json' };
 import clientsRetry from '../../scenarios/library/clients-retry.json' with { type: 'json' };
@@ -144,5 +144,5 @@ const extraRuns: Readonly<Record<string, ScenarioDocument>> = {
 
 /** Returns the scenario document of a known run, as the JSON that a file would contain. */
 export function knownRunJson(name: string): string {
-  return JSON.stringify(present(libraryRuns[name] ?? extraRuns[name], `the run ${name}`));
+  return JSON.stringify(assertDefined(libraryRuns[name] ?? extraRuns[name], `the run ${name}`));
 }

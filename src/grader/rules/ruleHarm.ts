@@ -2,7 +2,7 @@
  * Shows the consequences of a learner's rule. Each known scenario is run once with that rule and once with the reference rule,
  * and the two runs are compared.
  */
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { createChecker } from '../../checking/checker.ts';
 import { beginInline, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
@@ -82,7 +82,7 @@ export function findFirstRuleFailure(exercise: RuleExercise, userRule: RuleImple
     if (outcome.harm !== null) return outcome;
     outcomes.push(outcome);
   }
-  return present(outcomes[0], 'a run of the exercise');
+  return assertDefined(outcomes[0], 'a run of the exercise');
 }
 
 function compareWithReference(exercise: RuleExercise, userRule: RuleImplementation, name: string): RuleRunOutcome {

@@ -9,7 +9,7 @@
  * that another node ran. If it passes once all nodes use the code's message format, or if the prepared disk lacks fields that the
  * code needs, it doesn't count against the code.
  */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import type { UserLogEntry } from '../../userCode/ownEntries.ts';
 import { type ProgramUnderTest, TestEndedSignal } from '../judgedRun.ts';
 import { toFormatSkipFinding } from '../messageFormat.ts';
@@ -218,7 +218,7 @@ function allowForPreparedDisk(scene: SpecTestCase, played: CaseResult, context: 
   return mayComeFromPreparedDisk(scene, played.finding, context) ? { ...played, is: 'unsure' } : played;
 }
 
-function* runSpecTest(test: SpecTestId, context: SpecTestContext): Pieces<null, CaseResult | null> {
+function* runSpecTest(test: SpecTestId, context: SpecTestContext): Resumable<null, CaseResult | null> {
   let worst: CaseResult | null = null;
   for (const [scene, each] of specCasesByTest[test].entries()) {
     const seen = runWithFormatFallback(each, context);
@@ -281,7 +281,7 @@ function findTestToBlame(played: Map<SpecTestId, CaseResult | null>): SpecTestId
   );
 }
 
-function* runSpecTests(tests: readonly SpecTestId[], context: SpecTestContext): Pieces<null, Map<SpecTestId, CaseResult | null>> {
+function* runSpecTests(tests: readonly SpecTestId[], context: SpecTestContext): Resumable<null, Map<SpecTestId, CaseResult | null>> {
   const played = new Map<SpecTestId, CaseResult | null>();
   for (const test of tests)
     if (context.takesSnapshots || coursePartOfTest(test) !== 'snapshots') played.set(test, yield* runSpecTest(test, context));
@@ -294,7 +294,7 @@ function* runSpecTests(tests: readonly SpecTestId[], context: SpecTestContext): 
  * parts only to find that out. If every unfinished test has a legal explanation, later parts are ignored, because their functions
  * may not be written yet.
  */
-function* waitsForOtherPart(played: Map<SpecTestId, CaseResult | null>, context: SpecTestContext): Pieces<null, boolean> {
+function* waitsForOtherPart(played: Map<SpecTestId, CaseResult | null>, context: SpecTestContext): Resumable<null, boolean> {
   const open = [...played].filter(([, each]) => each !== null && each.is !== 'remark');
   const [last] = open.at(-1) ?? [];
   if (last === undefined) return false;
@@ -308,7 +308,7 @@ function* waitsForOtherPart(played: Map<SpecTestId, CaseResult | null>, context:
 }
 
 /** Runs the given spec tests and returns their verdicts. Yields after every test case, so that the caller can pause or cancel. */
-export function* gradeSpecTests(tests: readonly SpecTestId[], context: SpecTestContext): Pieces<null, TestVerdict[]> {
+export function* gradeSpecTests(tests: readonly SpecTestId[], context: SpecTestContext): Resumable<null, TestVerdict[]> {
   const played = yield* runSpecTests(tests, context);
   const blamed = findTestToBlame(played);
   const isAnyBroken = blamed !== undefined || (yield* waitsForOtherPart(played, context));

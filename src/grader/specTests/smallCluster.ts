@@ -12,7 +12,7 @@
  *     c.expectRole('S2', 'leader');
  *   });
  */
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/names.ts';
@@ -133,7 +133,7 @@ export class SpecTestCluster extends GraderTestRun {
   // Queries
 
   node(id: NodeId): NodeState {
-    return present(this.observe(id).node, id);
+    return assertDefined(this.observe(id).node, id);
   }
 
   isLeader(id: NodeId): boolean {

@@ -1,5 +1,5 @@
 /** Answers "what would happen if…?" by running a hypothetical event on a copy of the simulation. */
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { foresee, type RuleCall } from '../../raft/foresee.ts';
 import { createNode, type NodeStart } from '../../raft/node.ts';
@@ -40,7 +40,7 @@ export function foretell(
   const events: TraceEvent[] = [];
   copy.onEvent((event) => events.push(event));
   const asked = !byCore && runsCode(copy, work) ? [] : carryOut(copy, work, rules);
-  return { event: present(events[0], 'the event'), asked, copy };
+  return { event: assertDefined(events[0], 'the event'), asked, copy };
 }
 
 /** Runs the work and returns true if it is for a node with user code. Otherwise does nothing and returns false. */
@@ -63,7 +63,7 @@ function runsCode(copy: Simulation, work: NodeWork): boolean {
 function carryOut(copy: Simulation, work: NodeWork, rules: Rules): readonly RuleCall[] {
   if (work.op === 'step') {
     // Nothing else refers to the copy's nodes, and the dry run changes only a clone.
-    const node = present(copy.observed.find(({ id }) => id === work.id)?.node, `process ${work.id}`) as Readonly<RaftNode>;
+    const node = assertDefined(copy.observed.find(({ id }) => id === work.id)?.node, `process ${work.id}`) as Readonly<RaftNode>;
     const { outcome, error, asked, after } = foresee(node, work.input, rules);
     if (outcome === null) copy.fail(error ?? 'it throws');
     else copy.complete(outcome, after);

@@ -4,7 +4,7 @@
  *
  * A worker can die without notice, so a watchdog times every call that is waiting for a response (see watchdogTimer.ts).
  */
-import { assert, present } from '../../base/assert.ts';
+import { assert, assertDefined } from '../../base/assert.ts';
 import type { NodeStart } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -92,11 +92,11 @@ export class WorkerHost implements NodeHost {
 
   async step(id: NodeId, input: NodeInput): Promise<Outcome> {
     const [outcome] = await this.steps(id, [input]);
-    return present(outcome, `an outcome of ${id}`);
+    return assertDefined(outcome, `an outcome of ${id}`);
   }
 
   async steps(id: NodeId, inputs: readonly NodeInput[]): Promise<readonly Outcome[]> {
-    const process = present(this.#processes.get(id), `process ${id}`);
+    const process = assertDefined(this.#processes.get(id), `process ${id}`);
     const answer = await this.#ask(id, process, encodeInputs(inputs, process.known));
     assert(typeof answer === 'string', `${id} was asked for a step and says something else`);
     const stepped = decodeStepped(answer, process.known);
@@ -105,8 +105,8 @@ export class WorkerHost implements NodeHost {
   }
 
   memory(id: NodeId): RaftNode {
-    const process = present(this.#processes.get(id), `process ${id}`);
-    const mirror = present(process.mirror, `memory of ${id}`);
+    const process = assertDefined(this.#processes.get(id), `process ${id}`);
+    const mirror = assertDefined(process.mirror, `memory of ${id}`);
     const next = process.pending.shift();
     if (next !== undefined) applyPatch(mirror, next.outcome, next.patch);
     return mirror;

@@ -1,6 +1,6 @@
 // Defines the messages of the application shell: top bar, menus, panel names, engine failures, progress, form validation and file handling.
 
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { WorkUnderWay } from '../../session/contract/pageState.ts';
 import type { Failure } from '../../session/contract/refused.ts';
@@ -238,8 +238,8 @@ const titles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
 
 /** Formats the progress of a long-running operation: `step 3 of 18, 120,000 events, 4,500 ms of virtual time`. */
 export function progressWords({ step, events, time }: WorkProgress): string {
-  const at = step === null ? '' : `step ${grouped(step.number)} of ${grouped(step.of)}, `;
-  return `${at}${grouped(events)} ${events === 1 ? 'event' : 'events'}, ${grouped(Math.round(time))} ms of virtual time`;
+  const at = step === null ? '' : `step ${formatWithCommas(step.number)} of ${formatWithCommas(step.of)}, `;
+  return `${at}${formatWithCommas(events)} ${events === 1 ? 'event' : 'events'}, ${formatWithCommas(Math.round(time))} ms of virtual time`;
 }
 
 /** Labels of the progress indicator for long-running engine operations. */

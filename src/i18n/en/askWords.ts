@@ -23,9 +23,9 @@ import {
 } from '../../experiments/askSettings.ts';
 import type { AdvisedSystemConfig } from '../../experiments/systemFlags.ts';
 import { usesTimeoutMultiplier, minAdvisedTimeout } from '../../experiments/systems.ts';
-import { present } from '../../base/assert.ts';
-import { grouped } from '../../base/numberText.ts';
-import { printable } from '../../base/quote.ts';
+import { assertDefined } from '../../base/assert.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Text } from '../text.ts';
 import { reasonText, time } from './dotReasons.ts';
 import { agree, capital, counted } from './nouns.ts';
@@ -38,7 +38,7 @@ function about(value: number): string {
 
 function figure(value: number): string {
   const [whole = '', fraction] = String(value).split('.');
-  return grouped(Number(whole)) + (fraction === undefined ? '' : `.${fraction}`);
+  return formatWithCommas(Number(whole)) + (fraction === undefined ? '' : `.${fraction}`);
 }
 
 /** Formats a setting's value the way its field shows and accepts it: `5–95 ms`, `on`. */
@@ -98,7 +98,7 @@ const SETTINGS: Record<ExperimentSettingName, string> = {
 
 /** Returns a column's label on the plot's axis: `300 ms`, `5 nodes, 20 ms`. */
 function column({ columns, question: { varies } }: ExperimentPlan, place: number): string {
-  const { label, settings } = present(columns[place], 'the column');
+  const { label, settings } = assertDefined(columns[place], 'the column');
   const one = (name: ExperimentSettingName): string => {
     const is = settings[name];
     if (name === 'nodes' || name === 'clients') return counted(settings[name], name.slice(0, -1));
@@ -111,7 +111,7 @@ function column({ columns, question: { varies } }: ExperimentPlan, place: number
 function columnNamed(plan: ExperimentPlan, place: number): string {
   const { varies } = plan.question;
   if (varies.length === 0) return `“${column(plan, place)}”`;
-  const { settings } = present(plan.columns[place], 'the column');
+  const { settings } = assertDefined(plan.columns[place], 'the column');
   const one = (name: ExperimentSettingName): string => {
     const is = value(name, settings[name]);
     if (name === 'nodes' || name === 'clients' || name === 'slowNodes') return counted(settings[name], SETTINGS[name].slice(0, -1));
@@ -206,7 +206,7 @@ function edgeOfPlot({ columns, system }: ExperimentPlan, best: number): string {
  * compare timeouts without advising one.
  */
 function belowMinimum(plan: ExperimentPlan, place: number): string {
-  const { values, settings } = present(plan.columns[place], 'the column');
+  const { values, settings } = assertDefined(plan.columns[place], 'the column');
   const minimum = minAdvisedTimeout(settings);
   if (values.timeoutMs === undefined || resolveTiming(settings).nominalMs >= minimum.ms) return '';
   return ` That’s too short for a real cluster: ${minimumRule(null, minimum)}.`;
@@ -216,7 +216,7 @@ function belowMinimum(plan: ExperimentPlan, place: number): string {
 function termsOf(plan: ExperimentPlan, answer: ExperimentResult) {
   const { measure } = plan.question;
   const { dots } = MEASURES[measure];
-  const at = (place: number): ColumnSummary => present(answer.columns[place], 'the column');
+  const at = (place: number): ColumnSummary => assertDefined(answer.columns[place], 'the column');
   const name = (place: number): string => column(plan, place);
   const figures = (place: number): string =>
     `half of the ${dots} are over in ${time(at(place).half)}, and 95 of 100 in ${time(at(place).p95)}`;
@@ -240,7 +240,7 @@ const ADVICE: {
     detail: whyNever(plan, plan.columns.length - 1, at(plan.columns.length - 1)),
   }),
   stallsTooLong(given, { plan }) {
-    const lease = hasLeaderLease(present(plan.columns[0], 'a column').settings)
+    const lease = hasLeaderLease(assertDefined(plan.columns[0], 'a column').settings)
       ? 'The leader steps down when its lease, half of the timeout, ends without answers. '
       : '';
     const limit = plan.system !== null && usesTimeoutMultiplier(plan.system) ? ` ${systemLimit(plan.system)}` : '';
@@ -262,7 +262,7 @@ const ADVICE: {
     };
     const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
     const isUsualTooShort =
-      plan.usual !== null && resolveTiming(present(plan.columns[plan.usual], 'the column').settings).nominalMs < given.minimum.ms;
+      plan.usual !== null && resolveTiming(assertDefined(plan.columns[plan.usual], 'the column').settings).nominalMs < given.minimum.ms;
     const against = other?.trippedByStalls
       ? ', your longest stall can set off an election.'
       : other?.p95 === null
@@ -270,7 +270,7 @@ const ADVICE: {
         : isUsualTooShort
           ? ' the margin is too small.'
           : ` it’s ${time(other?.half ?? null)} and ${time(other?.p95 ?? null)}.`;
-    const { settings } = present(plan.columns[given.column], 'the column');
+    const { settings } = assertDefined(plan.columns[given.column], 'the column');
     const edge = edgeOfPlot(plan, given.best);
     const costMs = Math.max(0, (at(given.column).half ?? 0) - (at(given.best).half ?? 0));
     const best =
@@ -315,7 +315,7 @@ const ADVICE: {
     };
   },
   slowNodes(given, { plan, at, figures }) {
-    const { slowNodes, nodes: all, slowFirst } = present(plan.columns[given.column], 'the column').settings;
+    const { slowNodes, nodes: all, slowFirst } = assertDefined(plan.columns[given.column], 'the column').settings;
     const none = slowFirst === 'leader' ? 'A slow leader slows down every write.' : 'No node may be slow.';
     const more =
       given.next === null
@@ -355,7 +355,7 @@ const ADVICE: {
       detail:
         (stalest === null
           ? 'No read was stale in these runs, but a local read can be.'
-          : `With ${columnNamed(plan, stalest)}, ${grouped(at(stalest).aboveZero)} of ${grouped(at(stalest).dots)} reads were stale, by up to ${time(at(stalest).longest)}.`) +
+          : `With ${columnNamed(plan, stalest)}, ${formatWithCommas(at(stalest).aboveZero)} of ${formatWithCommas(at(stalest).dots)} reads were stale, by up to ${time(at(stalest).longest)}.`) +
         lease,
     };
   },
@@ -405,13 +405,13 @@ const ADVICE: {
  * often.
  */
 function retries(plan: ExperimentPlan, { columns }: ExperimentResult, advised: number): string {
-  const timeoutAt = (place: number): number => resolveTiming(present(plan.columns[place], 'the column').settings).timeout[0];
+  const timeoutAt = (place: number): number => resolveTiming(assertDefined(plan.columns[place], 'the column').settings).timeout[0];
   const shorter = Math.max(
     0,
     plan.columns.findLastIndex((_, place) => 3 * timeoutAt(place) <= timeoutAt(advised)),
   );
   const [there = 0, here = 0] = [shorter, advised].map((place) => {
-    const { causes, dots } = present(columns[place], 'the column');
+    const { causes, dots } = assertDefined(columns[place], 'the column');
     return Math.round(100 - (100 * (causes.firstTry ?? 0)) / dots);
   });
   if (there <= here) return '';
@@ -425,7 +425,7 @@ function advice(plan: ExperimentPlan, answer: ExperimentResult): AdviceText {
 
 /** Explains why the trials of a column never end. */
 function whyNever(plan: ExperimentPlan, place: number, { causes, dots }: ColumnSummary): string {
-  const { settings } = present(plan.columns[place], 'the column');
+  const { settings } = assertDefined(plan.columns[place], 'the column');
   const { roundTrip, write, timeout, heartbeatMs } = resolveTiming(settings);
   if (causes.noMajority === dots) return 'Too few nodes are up to elect a leader.';
   if (2 * (causes.tooLong ?? 0) > dots) return 'These runs need too many events to simulate.';
@@ -477,7 +477,7 @@ function summaryTable(plan: ExperimentPlan, { columns }: ExperimentResult): stri
     ...columns.map((each, place) => [
       column(plan, place),
       ...[each.half, each.p95, ...(isPrinted ? [each.p999] : []), each.longest, each.mean].map(time),
-      grouped(each.never),
+      formatWithCommas(each.never),
       ...(hasFigure ? [each.figure === null ? '' : about(each.figure)] : []),
       ...(isPrinted ? [printed[place] ?? ''] : []),
     ]),
@@ -496,7 +496,7 @@ function varied({ question }: ExperimentPlan): string {
 function dotTable(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): string[][] {
   const { varies } = plan.question;
   const keys = plan.columns.map(({ label, settings }) =>
-    label === null ? varies.map((name) => [settings[name]].flat().join('–')) : [printable(label, 400)],
+    label === null ? varies.map((name) => [settings[name]].flat().join('–')) : [escapeAndTruncate(label, 400)],
   );
   return [
     [...(varies.length === 0 ? ['column'] : varies), 'number', 'ms', 'elections', 'why'],
@@ -522,7 +522,7 @@ export const askWords = {
   why: ({ reason, dot }: Pick<ReplayableTrial, 'reason' | 'dot'>): Text => reasonText(reason, dot.ms),
   /** Names one trial: `failure 841 of 1,000 at 300 ms`. */
   whichDot: (plan: ExperimentPlan, dot: Pick<ExperimentTrial, 'column' | 'number'>): string =>
-    `${MEASURES[plan.question.measure].dot} ${grouped(dot.number)} of ${grouped(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${column(plan, dot.column)}` : `with ${columnNamed(plan, dot.column)}`}`,
+    `${MEASURES[plan.question.measure].dot} ${formatWithCommas(dot.number)} of ${formatWithCommas(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${column(plan, dot.column)}` : `with ${columnNamed(plan, dot.column)}`}`,
   usualLabel,
   leftOut,
   flagNotes,

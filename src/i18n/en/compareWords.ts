@@ -1,5 +1,5 @@
 /** Defines the messages for comparing two clusters side by side: the setup dialog, the panel, and the table of metrics. */
-import { grouped, seconds } from '../../base/numberText.ts';
+import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
 import type { ComparedFigure, Differences, FigureId, FigureValue } from '../../session/facts/comparedFigures.ts';
 import type { Refused } from '../../session/contract/refused.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -31,7 +31,7 @@ export const compare = {
     change: 'Change…',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),
-    refused: (time: number, reason: Refused) => `at ${seconds(time)} s. ${plain(refused(reason))}`,
+    refused: (time: number, reason: Refused) => `at ${formatMsAsSeconds(time)} s. ${plain(refused(reason))}`,
     before: (count: number) => `and ${count} before.`,
   },
   subject,
@@ -87,9 +87,9 @@ function differs(names: readonly string[]): string {
 function figureText(value: FigureValue): string {
   switch (value.kind) {
     case 'count':
-      return grouped(value.count);
+      return formatWithCommas(value.count);
     case 'ms':
-      return `${grouped(value.ms)} ms`;
+      return `${formatWithCommas(value.ms)} ms`;
     case 'term':
       return String(value.term);
     case 'leader':

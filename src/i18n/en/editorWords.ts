@@ -2,7 +2,7 @@
  * Defines the messages of the code editor: its menus, version history and diagnostics, and the annotations on the lines that ran
  * in an event.
  */
-import { grouped, seconds } from '../../base/numberText.ts';
+import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { type MessageKind, messageKind } from '../../session/facts/messageKind.ts';
@@ -128,7 +128,7 @@ export const editor = {
   strip: {
     label: 'The step on show',
     step: stepTitle,
-    time: (time: VirtualMs) => `${seconds(time)} s`,
+    time: (time: VirtualMs) => `${formatMsAsSeconds(time)} s`,
     earlier: (node: NodeId) => `The last time ${node} ran this handler`,
     later: (node: NodeId) => `The next time ${node} runs this handler`,
     none: { earlier: 'This is the first time.', later: 'This is the last time so far.' },
@@ -147,7 +147,8 @@ export const editor = {
     sent: (to: NodeId, kind: MessageKind) => `to ${to}${sentAs[kind] ?? ''}`,
     did,
     returns: 'returns',
-    round: (round: number, rounds: number) => (round === rounds ? `× ${grouped(rounds)}` : `${grouped(round)} of ${grouped(rounds)}`),
+    round: (round: number, rounds: number) =>
+      round === rounds ? `× ${formatWithCommas(rounds)}` : `${formatWithCommas(round)} of ${formatWithCommas(rounds)}`,
     turn: (by: -1 | 1) => (by < 0 ? 'The round before (Alt+,)' : 'The next round (Alt+.)'),
     all: (marks: readonly CodeMark[]) =>
       marks.map((mark) => ('result' in mark && 'text' in mark ? `${mark.text}: ` : '') + markSaid(mark)).join('\n'),

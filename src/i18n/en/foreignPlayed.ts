@@ -2,7 +2,7 @@
  * Narrates a simulated run that replays the elections and crashes found in imported logs. Wherever the replay has to guess, the
  * narration says so.
  */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Deviation, Followed } from '../../session/importedLogs/played/follow.ts';
 import type { Down, NodeNumber, ToldElection, ToldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
 import { agree, counted } from './nouns.ts';
@@ -13,12 +13,12 @@ const [TITLE_MAX, NAME_MAX, WORDS_MAX] = [40, 20, 60];
 const list = new Intl.ListFormat('en-GB', { type: 'conjunction' });
 
 function namesOf({ nodes }: Pick<ToldStory, 'nodes'>, some: readonly NodeNumber[]): string {
-  return list.format(some.map((node) => printable(nodes[node] ?? '', 40)));
+  return list.format(some.map((node) => escapeAndTruncate(nodes[node] ?? '', 40)));
 }
 
 /** Returns the chapter title for an election: `Term 3: n3 wins`. */
 function chapter(story: ToldStory, { term, candidates, hasWinner }: ToldElection): string {
-  return `Term ${term}: ${hasWinner ? `${printable(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX)} wins` : 'no node wins'}`.slice(
+  return `Term ${term}: ${hasWinner ? `${escapeAndTruncate(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX)} wins` : 'no node wins'}`.slice(
     0,
     TITLE_MAX,
   );

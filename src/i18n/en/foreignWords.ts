@@ -1,8 +1,8 @@
 // Defines the page's messages for logs imported from other systems: the labels of their views, a sentence for each event, and the
 // history of client operations.
 
-import { grouped } from '../../base/numberText.ts';
-import { printable } from '../../base/quote.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { DictCall } from '../../checking/linearizability/objectModel.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { LogCheckOutcome } from '../../importers/checks/coverage.ts';
@@ -19,12 +19,12 @@ import { counted } from './nouns.ts';
 const SHOWN = 24;
 
 function value(text: string | null): string {
-  return text === null ? 'nil' : printable(text, SHOWN);
+  return text === null ? 'nil' : escapeAndTruncate(text, SHOWN);
 }
 
 /** Formats a client's name. Jepsen identifies clients by number, so a number gets the prefix `P`. */
 function client(name: string): string {
-  return /^\d+$/.test(name) ? `P${name}` : printable(name, SHOWN);
+  return /^\d+$/.test(name) ? `P${name}` : escapeAndTruncate(name, SHOWN);
 }
 
 /**
@@ -34,7 +34,7 @@ function client(name: string): string {
 function operation({ what, answer, outcome }: ImportedOperation): string {
   const end = outcome === 'refused' || answer === false ? ' ×' : outcome === 'unknown' ? ' ?' : '';
   const heard = outcome === 'ok' ? ` ${value(answer === null ? null : String(answer))}` : '';
-  if (what.of === 'unread') return `${printable(what.words, SHOWN)}${end}`;
+  if (what.of === 'unread') return `${escapeAndTruncate(what.words, SHOWN)}${end}`;
   if (what.of === 'dict') return `${dictCall(what.call)}${'read' in what.call ? heard : ''}${end}`;
   if (what.call.op === 'read') return `read${heard}${end}`;
   return what.call.op === 'write'
@@ -59,7 +59,8 @@ const history = {
   otherKey: 'The wrong answer is about another key.',
   falseDetail: 'No order of the operations explains that answer.',
   key: 'About which key',
-  named: (key: string, isFalse: boolean) => `${key === '' ? 'the register' : printable(key, SHOWN)}${isFalse ? ', not linearizable' : ''}`,
+  named: (key: string, isFalse: boolean) =>
+    `${key === '' ? 'the register' : escapeAndTruncate(key, SHOWN)}${isFalse ? ', not linearizable' : ''}`,
   places: 'The axis shows line numbers.',
   outcomes,
   client,
@@ -74,14 +75,15 @@ const history = {
   small: 'A part that can’t be explained',
   partOf: (part: number, all: number) => `${part} of ${counted(all, 'operation')}`,
   wholeHistory: 'Verdict',
-  upTo: (line: number) => `Up to line ${grouped(line)}`,
-  theLine: (line: number) => `Line ${grouped(line)}`,
-  linesFrom: (from: number, to: number) => `Lines ${grouped(from)}–${grouped(to)}`,
+  upTo: (line: number) => `Up to line ${formatWithCommas(line)}`,
+  theLine: (line: number) => `Line ${formatWithCommas(line)}`,
+  linesFrom: (from: number, to: number) => `Lines ${formatWithCommas(from)}–${formatWithCommas(to)}`,
   ordered: 'can be put in order',
   notOrdered: 'can’t',
   notJudged: 'not judged: nothing after a false answer counts',
   answers: 'Answered',
-  counts: (ok: number, refused: number, unknown: number) => `${grouped(ok)} ok, ${grouped(refused)} refused, ${grouped(unknown)} unknown`,
+  counts: (ok: number, refused: number, unknown: number) =>
+    `${formatWithCommas(ok)} ok, ${formatWithCommas(refused)} refused, ${formatWithCommas(unknown)} unknown`,
   whole: 'Whole history',
   wholeDetail: (operations: number, clients: number, lines: number) =>
     `${counted(operations, 'operation')} of ${counted(clients, 'client')} in ${counted(lines, 'line')}`,
@@ -207,7 +209,7 @@ function title(files: readonly ImportedFile[]): string {
   const [first] = read;
   if (first === undefined) return 'Nothing';
   const format = first.format === null ? '' : importers.formats[first.format];
-  if (read.length === 1) return `${printable(first.name, 60)}, ${format}`;
+  if (read.length === 1) return `${escapeAndTruncate(first.name, 60)}, ${format}`;
   return first.format !== 'expression' && read.every((file) => file.format === first.format)
     ? `${read.length} logs of ${format}`
     : `${read.length} logs`;
@@ -270,14 +272,14 @@ export const foreign = {
     label: 'The logs’ text',
     files: 'Files',
     lines: 'Lines of the file',
-    find: (lines: number) => `Find in ${grouped(lines)} lines`,
+    find: (lines: number) => `Find in ${formatWithCommas(lines)} lines`,
     findLabel: 'Find in the text of all files',
     notFound: 'Nowhere',
     finding: 'Searching',
     shown: 'Which lines',
     all: 'All lines',
     told: 'Raft only',
-    toldOf: (told: number, lines: number) => `${grouped(told)} of ${grouped(lines)} lines are Raft’s`,
+    toldOf: (told: number, lines: number) => `${formatWithCommas(told)} of ${formatWithCommas(lines)} lines are Raft’s`,
     nothing: 'This line says nothing about Raft.',
     sentAt: (type: ImportedMessageType) => `The ${types[type]} was sent at`,
     arrivedAt: (type: ImportedMessageType) => `The ${types[type]} arrived at`,
@@ -292,7 +294,7 @@ export const foreign = {
     violated: 'violated',
     holds: 'holds',
     undecided: 'not decided',
-    more: (count: number) => `and ${grouped(count)} more`,
+    more: (count: number) => `and ${formatWithCommas(count)} more`,
   },
   logs: {
     title: 'Raft logs, from what the lines say',
@@ -306,12 +308,12 @@ export const foreign = {
   steps: {
     back: 'Previous event',
     on: 'Next event',
-    event: (event: number, of: number) => `event ${grouped(event)} of ${grouped(of)}`,
+    event: (event: number, of: number) => `event ${formatWithCommas(event)} of ${formatWithCommas(of)}`,
   },
   again: {
     closed: (names: readonly string[]) =>
       names.length === 1
-        ? `${printable(names[0] ?? '', 60)} is closed: it’s too large to stay open when the page is reloaded. Choose it again to go on.`
+        ? `${escapeAndTruncate(names[0] ?? '', 60)} is closed: it’s too large to stay open when the page is reloaded. Choose it again to go on.`
         : `Your ${names.length} logs are closed: they’re too large to stay open when the page is reloaded. Choose them again to go on.`,
     choose: 'Choose files…',
   },
@@ -325,7 +327,7 @@ export const foreign = {
     cluster: 'Which cluster',
   },
   cluster: (number: number, title: string | null, passed: boolean | null) =>
-    `${title === null ? `Cluster ${number}` : printable(title, 60)}${passed === null ? '' : passed ? ', passed' : ', failed'}`,
+    `${title === null ? `Cluster ${number}` : escapeAndTruncate(title, 60)}${passed === null ? '' : passed ? ', passed' : ', failed'}`,
   tabs: {
     label: 'Views',
     leader: 'Leader',

@@ -2,7 +2,7 @@
  * Defines the messages for homework: the teacher's task form, the student's panel, the verdict on an answer, and the table of
  * graded answers.
  */
-import { grouped, seconds } from '../../base/numberText.ts';
+import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Judged, NoVerdict } from '../../session/homework/batch.ts';
 import { type Duplicate, isCounted } from '../../session/homework/duplicates.ts';
@@ -55,13 +55,14 @@ const notes: Sentences<TaskVerdict | NoVerdict> = {
     const lacks = missing(reached);
     return lacks === undefined ? [] : say`${lacks.first === null ? 'not reached' : 'reached, but undone later'}: ${goal(lacks.goal)}`;
   },
-  overLimit: ({ of, most }) => (of === 'actions' ? say`more than ${counted(most, 'action')}` : say`longer than ${seconds(most)} s`),
+  overLimit: ({ of, most }) =>
+    of === 'actions' ? say`more than ${counted(most, 'action')}` : say`longer than ${formatMsAsSeconds(most)} s`,
   notAllowed: ({ number, action }) => say`action ${number}, “${actionNames[action]}”, isn’t allowed`,
   otherTask: ({ title }) => say`an answer to another task, “${clip(title, 60)}”`,
   otherSeed: ({ of }) => (of === null ? say`the seed doesn’t belong to this name` : say`made with ${called(of)}’s seed`),
   otherStart: () => say`the run was changed before the task begins`,
   otherCore: ({ core }) => say`made by version ${core} of the core, which plays it differently`,
-  tooLong: ({ most }) => say`more than ${grouped(most)} events`,
+  tooLong: ({ most }) => say`more than ${formatWithCommas(most)} events`,
   unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : linkTrouble(trouble).replace(/\.$/, '')],
   missing: () => say`no link`,
 };
@@ -131,12 +132,12 @@ export const homework = {
     Object.values(columns),
     ...rows.map((judged) => {
       const { verdict, name, row } = judged;
-      const counted = 'actions' in verdict ? [verdict.actions, Number(seconds(verdict.ms))] : [null, null];
+      const counted = 'actions' in verdict ? [verdict.actions, Number(formatMsAsSeconds(verdict.ms))] : [null, null];
       return [name ?? nameless(row), rowVerdict(judged), ...counted, note(judged), row];
     }),
   ],
   nameless,
-  time: (ms: VirtualMs) => seconds(ms),
+  time: (ms: VirtualMs) => formatMsAsSeconds(ms),
 
   /** Labels of the form in which the teacher creates a task. */
   form: {
@@ -148,7 +149,7 @@ export const homework = {
     name: 'title',
     text: 'what to do',
     start: 'starts at',
-    at: (ms: VirtualMs, event: EventId) => (event === 0 ? 'the beginning of the run' : `${seconds(ms)} s, event ${event}`),
+    at: (ms: VirtualMs, event: EventId) => (event === 0 ? 'the beginning of the run' : `${formatMsAsSeconds(ms)} s, event ${event}`),
     startHere: 'Start where the run stands now',
     goals: 'passed when, all at once',
     add: 'Add a goal…',
@@ -172,7 +173,7 @@ export const homework = {
       goal: 'Add a goal first.',
       node: 'A goal names a node that isn’t there at the start. Remove that goal, or start at another moment.',
       done: 'All goals are already reached at the start. Start earlier, or add another goal.',
-      long: (most: number) => `A task can begin at most ${grouped(most)} events into a run. Start earlier.`,
+      long: (most: number) => `A task can begin at most ${formatWithCommas(most)} events into a run. Start earlier.`,
       number: 'Enter a limit above 0, or leave the field empty.',
     },
   },
@@ -216,7 +217,8 @@ export const homework = {
     /** Shown for a goal that was reached but no longer holds. */
     was: 'This was done, but it has been undone since.',
     actions: (count: number, most: number | null) => (most === null ? `your actions ${count}` : `your actions ${count} of ${most}`),
-    time: (ms: VirtualMs, most: VirtualMs | null) => (most === null ? `${seconds(ms)} s` : `${seconds(ms)} of ${seconds(most)} s`),
+    time: (ms: VirtualMs, most: VirtualMs | null) =>
+      most === null ? `${formatMsAsSeconds(ms)} s` : `${formatMsAsSeconds(ms)} of ${formatMsAsSeconds(most)} s`,
     allowed: (kinds: readonly ActionKind[], others: readonly ActionKind[]) => {
       if (others.length === 0) return 'You may use everything.';
       return others.length < kinds.length
@@ -234,14 +236,15 @@ export const homework = {
     notMade: 'The run isn’t ready yet. Try again in a moment.',
     answerOf: (name: string) => `${name}’s answer`,
     judging: 'Judging…',
-    firstAt: (ms: VirtualMs) => `${seconds(ms)} s`,
+    firstAt: (ms: VirtualMs) => `${formatMsAsSeconds(ms)} s`,
     goTo: (text: string) => `Go to when this first held: ${text}`,
     all: 'All answers',
   },
   /** Describes the verdict on one answer in full sentences. */
   said: (verdict: TaskVerdict) => {
     const about = plain(told(notes, verdict));
-    if (verdict.kind === 'passed') return `Passed with ${counted(verdict.actions, 'action')}, ${seconds(verdict.ms)} s after the start.`;
+    if (verdict.kind === 'passed')
+      return `Passed with ${counted(verdict.actions, 'action')}, ${formatMsAsSeconds(verdict.ms)} s after the start.`;
     return verdict.kind === 'notYet' ? `Not yet. ${capital(about)}.` : `This doesn’t count: ${about}.`;
   },
   noTask: 'The task in this link can’t be started. Ask your teacher for the link again.',

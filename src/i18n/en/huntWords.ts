@@ -2,7 +2,7 @@
  * Defines the fuzzer's messages for the page and the command line: descriptions of failures and counterexamples, progress, and
  * the labels of its panel.
  */
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import {
   type ClusterLag,
   type Divergence,
@@ -55,7 +55,7 @@ function lagText(lag: ClusterLag): Text {
 const harms: Sentences<FailureKind> = {
   violated: (of) => violation(of.violation.detail),
   stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${slipSentence(of.slip)}` : `: ${of.error}`}`,
-  overlong: (of) => say`After ${grouped(of.events)} events the run still goes on.`,
+  overlong: (of) => say`After ${formatWithCommas(of.events)} events the run still goes on.`,
   storm: () => say`Everything works again, but the nodes keep answering each other without a pause.`,
   restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
   noLeader: ({ core, timeouts }) =>
@@ -182,15 +182,15 @@ function label({ harm, property }: FuzzCounterexample): string {
   return harm.kind === 'stopped' ? 'A node stops' : 'No progress';
 }
 
-const runs = (count: number): string => `${grouped(count)} ${agree(count, 'run', 'runs')}`;
+const runs = (count: number): string => `${formatWithCommas(count)} ${agree(count, 'run', 'runs')}`;
 const steps = ({ scenario }: FuzzCounterexample): string => counted(scenario.steps?.length ?? 0, 'step');
 
 /** Summarises a fuzzing session that found no counterexample, and says whether that result is conclusive. */
 export function noFind(evidence: FuzzRunCounts): string {
   const { runs: all, incomplete, unreproduced } = evidence;
   if (unreproduced > 0) return `No verdict: ${runs(unreproduced)} went wrong, but not again as a scenario.`;
-  if (!isConclusive(evidence)) return `No verdict: ${runs(incomplete)} of ${grouped(all)} couldn’t be checked to the end.`;
-  return `Nothing wrong: ${runs(all - incomplete)}.${incomplete === 0 ? '' : ` ${grouped(incomplete)} more couldn’t be checked to the end.`}`;
+  if (!isConclusive(evidence)) return `No verdict: ${runs(incomplete)} of ${formatWithCommas(all)} couldn’t be checked to the end.`;
+  return `Nothing wrong: ${runs(all - incomplete)}.${incomplete === 0 ? '' : ` ${formatWithCommas(incomplete)} more couldn’t be checked to the end.`}`;
 }
 
 /** Summarises a cancelled fuzzing session. `isShrinking` means that a run had failed and was still being shrunk. */
@@ -208,7 +208,7 @@ export const hunting = {
   moment,
   blame,
   origin: (find: FuzzCounterexample) =>
-    `Random run ${grouped(find.origin.run)} broke after ${grouped(find.origin.events)} events. It’s down to ${steps(find)}.`,
+    `Random run ${formatWithCommas(find.origin.run)} broke after ${formatWithCommas(find.origin.events)} events. It’s down to ${steps(find)}.`,
   noFind,
   testName: (find: FuzzCounterexample) => `Never again: ${plain(told(titles, find.harm))}`,
   runTitle: (find: FuzzCounterexample) => `Found: ${label(find)}`,

@@ -1,7 +1,7 @@
 // Defines the messages about importing and checking other systems' logs that the page and the command line share.
 
-import { grouped } from '../../base/numberText.ts';
-import { printable, quote, quoteList } from '../../base/quote.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
+import { escapeAndTruncate, quote, quoteList } from '../../base/quote.ts';
 import { ARCHIVE_LIMITS } from '../../importers/archiveKind.ts';
 import type {
   LogCheckId,
@@ -108,7 +108,7 @@ const PATH_SHOWN = 60;
 /** Shortens a long path to its end, which is the part that distinguishes it from other paths. */
 function fileName(path: string): string {
   const end = path.length > PATH_SHOWN ? `…${path.slice(-PATH_SHOWN).replace(/^[^\\/]*(?=[\\/])/, '')}` : path;
-  return printable(end, 2 * PATH_SHOWN);
+  return escapeAndTruncate(end, 2 * PATH_SHOWN);
 }
 
 /** Formats a position in a file: `n1.log:163`. */
@@ -119,14 +119,14 @@ function place({ files }: Files, { file, line }: LineRef): string {
 function trouble(trace: Files, { kind, count, format, ms, archive, field, ...at }: ImportWarning): string {
   const where = place(trace, at);
   const file = fileName(trace.files[at.file]?.name ?? '');
-  const more = count > 1 ? `, and ${grouped(count - 1)} more like it` : '';
+  const more = count > 1 ? `, and ${formatWithCommas(count - 1)} more like it` : '';
   switch (kind) {
     case 'unknownFormat':
       return `${file}: no format fits any line of this file, so it’s left out.`;
     case 'archive':
       if (archive === 'journal') return `${file} is a binary journal. Save it as text with journalctl --file, then open that.`;
       if (archive === 'tooManyEntries')
-        return `${file} wasn’t opened in full: the limit for archives is ${grouped(ARCHIVE_LIMITS.entries)} entries in all, folders included. Unpack it, then open only the logs.`;
+        return `${file} wasn’t opened in full: the limit for archives is ${formatWithCommas(ARCHIVE_LIMITS.entries)} entries in all, folders included. Unpack it, then open only the logs.`;
       if (archive === 'tooLarge')
         return `${file} is left out: the limit for archives is ${ARCHIVE_LIMITS.bytes / 1e9} GB unpacked in all, and a .tar.gz counts twice. Unpack it, then open the logs.`;
       if (archive === 'tooDeep')
@@ -183,7 +183,7 @@ function duration(ms = 0): string {
 function expressionFault(found: ExpressionError): string {
   switch (found.fault) {
     case 'invalid':
-      return `This is no regular expression: ${printable(found.why, 100)}.`;
+      return `This is no regular expression: ${escapeAndTruncate(found.why, 100)}.`;
     case 'unknownGroup':
       return `There is no group ${quote(found.group)}. ${found.meant === null ? `There are ${quoteList(EXPRESSION_GROUP_NAMES)}.` : `Did you mean ${quote(found.meant)}?`}`;
     case 'noGroup':
@@ -200,7 +200,7 @@ function verdict(verdict: CheckVerdict): string {
     case 'holds':
       return `Holds${verdict.isPartial === true ? ' in the lines that were read' : ''}: ${basis(verdict)}.${assumed(verdict.initial)}`;
     case 'violated':
-      return `Violated ${verdict.count === 1 ? 'once' : `${grouped(verdict.count)} times`}: ${counted(verdict.asked, ...restsOn[verdict.check])}.`;
+      return `Violated ${verdict.count === 1 ? 'once' : `${formatWithCommas(verdict.count)} times`}: ${counted(verdict.asked, ...restsOn[verdict.check])}.`;
     case 'undecided':
       return undecided[verdict.why](basis(verdict));
     case 'unasked':
@@ -407,7 +407,7 @@ function answer({ answer, what }: ImportedOperation): string {
 
 /** Truncates and sanitises a name from a log, which may have any length and contain any characters. */
 function name(text: string): string {
-  return printable(text, 40);
+  return escapeAndTruncate(text, 40);
 }
 
 export const importers = {
@@ -457,8 +457,8 @@ export const reading = {
   openDetail: 'Choose another format to read them again.',
   failed: (why: string) => `Reading stopped: ${why}`,
   size,
-  line: (line: number) => `line ${grouped(line)}`,
-  format: (name: string) => `Format of ${printable(name, 60)}`,
+  line: (line: number) => `line ${formatWithCommas(line)}`,
+  format: (name: string) => `Format of ${escapeAndTruncate(name, 60)}`,
   noFormat: 'Not recognised',
   change: 'See how the files were read, or choose another format',
   unknown: 'no format fits its lines',
@@ -468,14 +468,14 @@ export const reading = {
   cancel: 'Cancel',
   close: 'Close',
   expression: {
-    title: (name: string) => `Read ${printable(name, 40)} with an expression`,
+    title: (name: string) => `Read ${escapeAndTruncate(name, 40)} with an expression`,
     detail: 'Use named groups to pick out the node, its term and its role. They can match anywhere in a line, in any order.',
     label: 'Regular expression',
     groups,
     trying: 'Looking at the first lines',
     /** Says how many lines match the expression. `isWhole` means that the whole file was searched, not only its first lines. */
     found: (told: number, lines: number, isWhole: boolean) =>
-      `${told === 0 ? 'None' : grouped(told)} of ${isWhole ? '' : 'the first '}${lines === 1 ? '1 line' : `${grouped(lines)} lines`} ${told === 1 ? 'tells' : 'tell'} something of a node.`,
+      `${told === 0 ? 'None' : formatWithCommas(told)} of ${isWhole ? '' : 'the first '}${lines === 1 ? '1 line' : `${formatWithCommas(lines)} lines`} ${told === 1 ? 'tells' : 'tell'} something of a node.`,
     preview: 'The first lines, with what was found',
     read: 'Read the log',
     back: 'Back',
@@ -483,7 +483,7 @@ export const reading = {
   range: {
     title: 'Which part do you want to read?',
     detail: (bytes: number, lines: number, mostBytes: number, mostLines: number) =>
-      `These are ${size(bytes)} and ${grouped(lines)} lines. At most ${size(mostBytes)} and ${grouped(mostLines)} lines can be read at once.`,
+      `These are ${size(bytes)} and ${formatWithCommas(lines)} lines. At most ${size(mostBytes)} and ${formatWithCommas(mostLines)} lines can be read at once.`,
     from: { time: 'From', line: 'From line' },
     to: { time: 'to', line: 'to line' },
     whole: (from: string, to: string) => `The logs go from ${from} to ${to}. The newest part that fits is selected.`,

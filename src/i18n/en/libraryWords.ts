@@ -1,6 +1,6 @@
 // Defines the messages of the library, which lists the built-in runs and the runs saved in this browser.
 
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import type { RunFacts } from '../../session/page/storage/keptRow.ts';
 import type { StoryLevel } from '../../trace/scenario.ts';
 import { capital, counted } from './nouns.ts';
@@ -72,7 +72,7 @@ const recent = {
       counted(nodes, 'node', 'nodes'),
       ...(branches === 1 ? [] : [`${branches} branches`]),
       ...(compared ? ['side by side'] : []),
-      `${grouped(events)} ${events === 1 ? 'event' : 'events'}`,
+      `${formatWithCommas(events)} ${events === 1 ? 'event' : 'events'}`,
       atEnd ? 'at the end' : `at ${place}`,
     ].join(', '),
   open: 'open',

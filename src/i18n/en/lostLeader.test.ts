@@ -1,7 +1,7 @@
 // Tests the diagnosis of leader changes on logs that show only part of what happened (importers/samples/partial.txt). The
 // expected answers are model-labelled.
 import { describe, expect, it } from 'vitest';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import {
   decode,
   loadExcerpts,
@@ -15,8 +15,8 @@ import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import { lostLeader as words } from './lostLeader.ts';
 
 const cases = loadExcerpts('partial.txt');
-const traceOf = (name: string) => importNamedTexts(present(cases.get(name), name));
-const reportOf = (name: string): LeaderReport => present(traceOf(name).why[0], 'a report');
+const traceOf = (name: string) => importNamedTexts(assertDefined(cases.get(name), name));
+const reportOf = (name: string): LeaderReport => assertDefined(traceOf(name).why[0], 'a report');
 const answer = (report: LeaderReport): string => `${words.headline(report)} ${words.summary(report)}`;
 const kindsOf = ({ changes }: LeaderReport): string[] => changes.flatMap(({ went, wasnt }) => [...went, ...wasnt].map(({ kind }) => kind));
 const containing = (fields: object): unknown => expect.arrayContaining([expect.objectContaining(fields)]);
@@ -167,9 +167,9 @@ describe('a log that grep -v has thinned out', () => {
 });
 
 it('reads the output of tail for several files as it reads the files', () => {
-  const files = present(cases.get('tail-of-three'), 'the files').map(([name, text]): NamedText => [name.replace(/.*\//, ''), text]);
+  const files = assertDefined(cases.get('tail-of-three'), 'the files').map(([name, text]): NamedText => [name.replace(/.*\//, ''), text]);
   const stream = files.map(([name, text]) => `==> /var/log/${name} <==\n${text}`).join('\n');
-  const [apart, together] = [importNamedTexts(files), importTexts(stream)].map(({ why }) => present(why[0], 'a report'));
+  const [apart, together] = [importNamedTexts(files), importTexts(stream)].map(({ why }) => assertDefined(why[0], 'a report'));
   expect(together).toMatchObject({ changes: [{ from: 'n1', to: 'n2', cause: 'stalled' }] });
   expect(together && answer(together)).toBe(apart && answer(apart));
 });
@@ -207,8 +207,11 @@ describe('the answer', () => {
   });
 
   it('names the terms between two excerpts, and neither counts nor times what happened in them', () => {
-    const report = present(importNamedTexts(present(loadExcerpts().get('etcd33-systemd-no-prefix'), 'the logs')).why[0], 'a report');
-    const change = present(report.changes[1], 'a change');
+    const report = assertDefined(
+      importNamedTexts(assertDefined(loadExcerpts().get('etcd33-systemd-no-prefix'), 'the logs')).why[0],
+      'a report',
+    );
+    const change = assertDefined(report.changes[1], 'a change');
     expect(change).toMatchObject({ isDated: false, withoutLeaderMs: [0, 16_499_000], wasnt: [] });
     expect(change.went.map(({ kind }) => kind)).toEqual(['led', 'termsSkipped', 'elected']);
     expect(`${words.headline(report, change)} ${words.summary(report)}`).toMatch(/don’t show for how long.*at least once.*12255 to 12275/);
@@ -224,14 +227,14 @@ describe('the answer', () => {
   it('mentions an election whose outcome the log doesn’t have', () => {
     const lines = ['raft.node: b2 elected leader a1 at term 2', 'b2 became follower at term 3'];
     const text = lines.map((line, i) => `2026-06-01 10:0${i}:00.000000 I | raft: ${line}\n`).join('');
-    expect(answer(present(importTexts(text).why[0], 'a report'))).toContain('saw an election in term 3');
+    expect(answer(assertDefined(importTexts(text).why[0], 'a report'))).toContain('saw an election in term 3');
   });
 
   it('names the missing and the filtered logs, and what they leave open', () => {
     expect(words.absent(reportOf('cut-off-leader-alone'))).toMatch(/b2b2… and c3c3… are missing.*can be a majority/);
     expect(words.absent(reportOf('won-line-only'))).toMatch(/Only n1’s own log/);
     expect(words.absent(reportOf('grep-leader'))).toMatch(/n1 and n2 have no ordinary lines/);
-    expect(words.absent(present(importSamples(...[1, 2, 3].map((n) => `etcd-faults/killed/n${n}.log`)).why[0], 'a report'))).toBe('');
+    expect(words.absent(assertDefined(importSamples(...[1, 2, 3].map((n) => `etcd-faults/killed/n${n}.log`)).why[0], 'a report'))).toBe('');
   });
 
   it('guesses no cause and gives no advice for two leaders, or for a single server', () => {
@@ -239,7 +242,7 @@ describe('the answer', () => {
   });
 
   it('shows no time without a leader in the table or on the timeline that one member can’t vouch for', () => {
-    const change = present(reportOf('cut-off-leader-alone').changes[0], 'a change');
+    const change = assertDefined(reportOf('cut-off-leader-alone').changes[0], 'a change');
     expect([words.gap(change), words.band(change), words.fromTo(change)]).toEqual(['unknown', 'no leader shown', 'n1 → ?']);
   });
 

@@ -5,8 +5,8 @@
  * may settle it, and a note on missing logs. Logs are often incomplete, so the wording separates what the lines prove from what
  * is only probable. The sentences for single statements and causes are in lostLeaderClauses.ts.
  */
-import { grouped } from '../../base/numberText.ts';
-import { printable } from '../../base/quote.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import { clockKindOf } from '../../importers/stamps.ts';
 import {
   isInitialElection,
@@ -88,7 +88,7 @@ function openingHeadline(report: LeaderReport, change: LeaderChange): string {
   const [least = 0] = withoutLeaderMs ?? [];
   const gap = least < 1 ? '' : `No node led for at least ${length(least)}.`;
   if (to !== null) {
-    const won = `${printable(to, 40)} became leader${term === null ? '' : ` in term ${term}`}.`;
+    const won = `${escapeAndTruncate(to, 40)} became leader${term === null ? '' : ` in term ${term}`}.`;
     return joined(won, gap, cause === 'unknown' ? 'No line says who led before, or why it stopped.' : sentence(why(change)));
   }
   const asked = has(change, 'stood') ? ' and asked for votes' : '';
@@ -103,7 +103,7 @@ function headline(report: LeaderReport, change = report.changes[report.main]): s
   if (change === undefined) return twoLeadersOf(report) || joined(quietHeadline(report));
   const { from, certain, loss, went } = change;
   if (from === null) return openingHeadline(report, change);
-  const leader = printable(from, 40);
+  const leader = escapeAndTruncate(from, 40);
   if (loss === 'inferred') {
     const told = (['slowSync', 'lateHeartbeat'] as const).flatMap((kind) => went.find((each) => each.kind === kind) ?? []);
     const lost = 'That is longer than followers wait, so it probably lost the lead. No line shows the election.';
@@ -316,7 +316,7 @@ export const lostLeader = {
   length,
   gap,
   fromTo: ({ from, to, leaderlessUntil }: LeaderChange) =>
-    `${printable(from ?? '?', 40)} → ${printable(to ?? (leaderlessUntil === null ? '?' : 'none'), 40)}`,
+    `${escapeAndTruncate(from ?? '?', 40)} → ${escapeAndTruncate(to ?? (leaderlessUntil === null ? '?' : 'none'), 40)}`,
   group,
   band: (change: LeaderChange) =>
     change.to !== null && change.withoutLeaderMs !== null
@@ -342,12 +342,12 @@ export const lostLeader = {
     leader: 'leader',
     why: 'why',
     gap: 'no leader for',
-    all: (count: number) => `Show all ${grouped(count)}`,
+    all: (count: number) => `Show all ${formatWithCommas(count)}`,
     byCause: 'Group by cause',
   },
   lines: {
     title: 'The lines behind it',
-    of: (lines: number, files: number) => `of ${grouped(lines)} in ${counted(files, 'file')}`,
+    of: (lines: number, files: number) => `of ${formatWithCommas(lines)} in ${counted(files, 'file')}`,
     shown: 'Which lines',
     only: 'Only these',
     around: 'All around',
@@ -355,7 +355,7 @@ export const lostLeader = {
     keys: '↑ ↓ choose a change, 1–9 a sentence. Enter or A shows the lines around it. Times with a zone are shown in UTC.',
   },
   otherTimeout: ({ electionTimeout: { ms, isLogged } }: LeaderReport, change: LeaderChange | undefined) => ({
-    text: `${isLogged ? 'The election timeout is' : 'No line names the election timeout. It’s probably'} ${grouped(Math.round(ms))} ms.`,
+    text: `${isLogged ? 'The election timeout is' : 'No line names the election timeout. It’s probably'} ${formatWithCommas(Math.round(ms))} ms.`,
     ask: ['disk', 'cpu', 'stalled', 'blocked', 'timeouts'].includes(change?.cause ?? '')
       ? 'Would a longer timeout help?'
       : 'Would a shorter timeout do?',

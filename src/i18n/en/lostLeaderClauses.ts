@@ -2,8 +2,8 @@
  * Provides the building blocks of the report on lost leaders (lostLeader.ts): a sentence for each fact found in the logs, and a
  * clause for each possible cause.
  */
-import { grouped } from '../../base/numberText.ts';
-import { printable } from '../../base/quote.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { LeaderChange, LogStatement, LeaderLossCause, StatementKind } from '../../importers/why/leaderReport.ts';
 import { plain } from '../text.ts';
 import { agree, inWords, listed } from './nouns.ts';
@@ -15,7 +15,7 @@ export function names(all: readonly string[], otherwise = 'a member'): string {
   const shown = all
     .toSorted()
     .slice(0, NAMES_MAX)
-    .map((name) => printable(name, 40));
+    .map((name) => escapeAndTruncate(name, 40));
   return all.length === 0 ? otherwise : plain(listed(all.length > NAMES_MAX ? [...shown, `${all.length - NAMES_MAX} more`] : shown));
 }
 
@@ -104,10 +104,14 @@ const statements: Readonly<Record<StatementKind, (parts: StatementParts) => stri
   badCertificate: ({ who }) => `Connections of ${who} failed in the TLS handshake.`,
   noContact: ({ who, whom, took }) => `${who} had no answer from ${whom} for ${took}.`,
   slowSync: ({ who, took, count }) =>
-    count > 1 ? `${who} had ${grouped(count)} slow writes to disk. The longest took ${took}.` : `One write to ${who}’s disk took ${took}.`,
+    count > 1
+      ? `${who} had ${formatWithCommas(count)} slow writes to disk. The longest took ${took}.`
+      : `One write to ${who}’s disk took ${took}.`,
   lateHeartbeat: ({ who, took }) => `${who} sent no heartbeat for ${took}.`,
   slowRequest: ({ who, took, count }) =>
-    count > 1 ? `${grouped(count)} requests to ${who} were slow. The longest took ${took}.` : `One request to ${who} took ${took}.`,
+    count > 1
+      ? `${formatWithCommas(count)} requests to ${who} were slow. The longest took ${took}.`
+      : `One request to ${who} took ${took}.`,
   chore: ({ who, took }) => `${who} spent ${took} on a snapshot, a compaction or a defragmentation.`,
   clockJump: ({ who, took }) => `The clock of ${who} jumped by ${took}.`,
   full: ({ who }) => `${who} reported that space has run out. Writes fail then, even with a leader.`,
@@ -163,7 +167,7 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
       ? `${who} began to hand over${has(change, 'handOverFailed') ? ', and that failed' : ', as asked'}`
       : `${who} handed over${heir(change)}, as asked`,
   members: (who, change) => (has(change, 'removed') ? `${who} was removed from the cluster` : `the new voter ${who} didn’t answer`),
-  disturbed: (who, { from }) => `${who} came back with a later term, so ${printable(from ?? '', 40)} stepped down`,
+  disturbed: (who, { from }) => `${who} came back with a later term, so ${escapeAndTruncate(from ?? '', 40)} stepped down`,
   address: (who) => `the address of ${who} led nowhere`,
   timeouts: () => 'the election timeout is too short for this cluster',
   certificate: () => 'a certificate was refused',
@@ -171,7 +175,7 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
   unknown: () => 'no line says why',
 };
 
-const heir = ({ to }: LeaderChange): string => (to === null ? '' : ` to ${printable(to, 40)}`);
+const heir = ({ to }: LeaderChange): string => (to === null ? '' : ` to ${escapeAndTruncate(to, 40)}`);
 
 function handOver(change: LeaderChange): string {
   if (has(change, 'handOverFailed')) return ', and the hand-over failed';

@@ -1,7 +1,7 @@
 // Provides the building blocks of English sentences: clickable references to nodes, terms and entries, plurals, lists, durations,
 // and citations of the Raft paper.
 
-import { seconds } from '../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../base/numberText.ts';
 import type { Configuration, LogIndex, NodeId, ReadMode, RequestOp, Role, Term } from '../../raft/types.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import type { TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
@@ -163,7 +163,7 @@ export const requestNouns: Record<RequestOp, string> = {
 
 /** Formats a position on the timeline, whose axis is either time or events: `12.480 s` or `event 12`. */
 export function placeText(axis: TimelineAxis, at: number): string {
-  return axis === 'time' ? `${seconds(at)} s` : `event ${Math.round(at)}`;
+  return axis === 'time' ? `${formatMsAsSeconds(at)} s` : `event ${Math.round(at)}`;
 }
 
 // Counts of votes and copies, compared with the majority (paper §5.2 and §6).

@@ -5,7 +5,7 @@ import type { MeasureName } from '../../experiments/askQuestion.ts';
 import type { ExperimentSettingName, ExperimentSettings } from '../../experiments/askSettings.ts';
 import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import type { LogQuestionWords } from '../../session/experiments/askOfLogs.ts';
 import type { ValueOrigin } from '../../session/experiments/asking.ts';
@@ -73,10 +73,10 @@ export const numbers = {
   count: {
     label: 'Runs made',
     soFar: (plan: ExperimentPlan, made: number) =>
-      `${grouped(made)} of ${grouped(plan.question.times * plan.columns.length)} ${dotsOf(plan)}`,
+      `${formatWithCommas(made)} of ${formatWithCommas(plan.question.times * plan.columns.length)} ${dotsOf(plan)}`,
     all: (plan: ExperimentPlan, made: number, ms: number) =>
-      `${grouped(made)} ${dotsOf(plan)}, run in this page in ${time(Number(ms.toPrecision(2)))}`,
-    fewer: (times: number) => `The file asks for ${grouped(times)} in each column. The command line makes them all.`,
+      `${formatWithCommas(made)} ${dotsOf(plan)}, run in this page in ${time(Number(ms.toPrecision(2)))}`,
+    fewer: (times: number) => `The file asks for ${formatWithCommas(times)} in each column. The command line makes them all.`,
     stop: 'Stop',
     goOn: 'Continue',
     again: 'Try again',
@@ -116,8 +116,9 @@ export const numbers = {
       `${measures[plan.question.measure].axis}, and how many of the ${dotsOf(plan)} were over by then.`,
     half: 'half',
     p95: '95 of 100',
-    longer: (count: number) => `${grouped(count)} longer`,
-    never: ({ question }: ExperimentPlan, count: number) => `${grouped(count)} ${question.measure === 'read' ? 'unanswered' : 'never'}`,
+    longer: (count: number) => `${formatWithCommas(count)} longer`,
+    never: ({ question }: ExperimentPlan, count: number) =>
+      `${formatWithCommas(count)} ${question.measure === 'read' ? 'unanswered' : 'never'}`,
     percent: (share: number) => `${Math.round(100 * share)} %`,
     published: (figure: string, ms: number) => `published: ${figure} ${time(ms)}`,
     thisOne: (ms: number | null) => (ms === null ? 'This one never ended. Below is why.' : `This one: ${time(ms)}. Below is why.`),

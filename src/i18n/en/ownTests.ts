@@ -2,7 +2,7 @@
  * Puts the results of grading user code into words, for the page and the command line: what each failed test expected and
  * observed, how severe that is, and the overall score.
  */
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import { isSpecTest, type CoursePart, type GraderTestId } from '../../grader/testList.ts';
 import {
   type FindingSeverity,
@@ -59,9 +59,9 @@ const inSeconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 const limits = {
   ms: (amount: number) => `${Math.ceil(amount / 100) / 10} s for a command`,
   electionMs: (amount: number) => `${Math.ceil(amount / 100) / 10} s for an election`,
-  bytes: (amount: number) => `${grouped(amount)} bytes of messages`,
+  bytes: (amount: number) => `${formatWithCommas(amount)} bytes of messages`,
   requests: (amount: number) => counted(amount, 'request'),
-  logBytes: (amount: number) => `${grouped(amount)} bytes of log`,
+  logBytes: (amount: number) => `${formatWithCommas(amount)} bytes of log`,
 };
 
 const unfitReasons: Readonly<Record<TestSkipReason, string>> = {
@@ -159,7 +159,7 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
 
   property: (of) => [say`${of.violation.property} should hold.`, violation(of.violation.detail)],
   stopped: (of) => [[], say`${node(of.node)} stops. ${of.slip === null ? of.error : slipSentence(of.slip)}`],
-  endless: (of) => [say`The nodes should come to rest.`, say`After ${grouped(of.events)} events they still answer each other.`],
+  endless: (of) => [say`The nodes should come to rest.`, say`After ${formatWithCommas(of.events)} events they still answer each other.`],
   otherFormat: (of) => [[], joined([say`It goes wrong among our nodes, but not when all nodes run your code.`, ...formatReasons(of)])],
   hunted: (of) => [[], harmText(of.found)],
   inconclusive: (of) => [[], [noFind(of.evidence)]],

@@ -1,6 +1,6 @@
 // Explains why something was refused or failed: a run command, a scenario step, a client's request, or a run that reached a limit.
 
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import type { ReplyReason } from '../../raft/notes.ts';
 import type { StepFault } from '../../scenarios/decodedScenario.ts';
 import type { Failure, Refused, RequestRefusal } from '../../session/contract/refused.ts';
@@ -83,7 +83,8 @@ const sentences: Sentences<Refused> = {
   noProbability: (of) => say`${capital(settings[of.setting])} has to be a probability from 0 to 1, not ${of.value}.`,
 
   emptyKey: () => say`The key is empty; give it a name, such as x.`,
-  tooLong: (of) => say`The ${parts[of.part]} is ${grouped(of.length)} characters long; at most ${grouped(of.most)} are allowed.`,
+  tooLong: (of) =>
+    say`The ${parts[of.part]} is ${formatWithCommas(of.length)} characters long; at most ${formatWithCommas(of.most)} are allowed.`,
 
   timeStandsStill: (of) =>
     say`Virtual time stands still at ${of.now} ms: ${of.events} events have followed one another in that one moment.`,

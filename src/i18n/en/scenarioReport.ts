@@ -1,5 +1,5 @@
 /** Formats the problems found while running a scenario as lines of text, for the terminal and for the errors of a Playwright test. */
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { NodeStop, StepReport, UncheckedPath } from '../../scenarios/runner.ts';
 import type { ScenarioState } from '../../trace/scenario.ts';
 import { plain } from '../text.ts';
@@ -43,7 +43,7 @@ export function uncheckedLine({ step, path }: UncheckedPath, steps: number): str
 
 /** Formats the line for a node that stopped with an error. */
 export function stopLine({ node, reason, slip }: NodeStop): string {
-  return printable(`${node} stopped by itself: ${reason}${slip === undefined ? '' : `. ${slipSentence(slip)}`}`, REPORT_LINE_MAX);
+  return escapeAndTruncate(`${node} stopped by itself: ${reason}${slip === undefined ? '' : `. ${slipSentence(slip)}`}`, REPORT_LINE_MAX);
 }
 
 export function violationLine({ property, time, event, detail }: ScenarioState['violations'][number]): string {

@@ -1,6 +1,6 @@
 // Defines the messages for sharing a run as a link, as an image, or as HTML to embed in another page.
 
-import { grouped, seconds } from '../../base/numberText.ts';
+import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { AuthorView, LinkTrouble } from '../../session/links/linkContents.ts';
@@ -22,7 +22,7 @@ const troubles: Sentences<LinkTrouble> = {
     say`This link was made by a later version of the page (its format is ${version}). Reload the page to get that version.`,
   cutOff: () => say`This link was cut off: its end is missing. Copy the whole link again.`,
   altered: () => say`Some characters of this link were changed on the way. Copy it again.`,
-  tooLarge: ({ most }) => say`This link is too large. The page reads at most ${grouped(most)} characters.`,
+  tooLarge: ({ most }) => say`This link is too large. The page reads at most ${formatWithCommas(most)} characters.`,
   impossible: ({ defect }) => say`This link isn’t valid. ${defect}.`,
 };
 
@@ -39,11 +39,12 @@ export const share = {
   send: 'Send…',
   length: {
     label: 'Length of the link',
-    of: (most: number) => `of ${grouped(most)} characters`,
+    of: (most: number) => `of ${formatWithCommas(most)} characters`,
     fits: 'fits a QR code',
     tooLong: 'too long for some chats',
-    without: (length: number) => `without branches ${grouped(length)}`,
-    noCode: (length: number) => `A QR code has room for 2,953 characters, and this link has ${grouped(length)}. Send the link instead.`,
+    without: (length: number) => `without branches ${formatWithCommas(length)}`,
+    noCode: (length: number) =>
+      `A QR code has room for 2,953 characters, and this link has ${formatWithCommas(length)}. Send the link instead.`,
   },
   code: {
     label: 'QR code of the link',
@@ -62,7 +63,7 @@ export const share = {
   /** `time` is null if the run has no clock and counts events instead. */
   moment: (event: EventId, time: VirtualMs | null) => {
     if (event === 0 && (time ?? 0) === 0) return 'the beginning';
-    return `${time === null ? '' : `${seconds(time)} s, `}event ${event}`;
+    return `${time === null ? '' : `${formatMsAsSeconds(time)} s, `}event ${event}`;
   },
   view: (panel: string | null, selected: string | null, speed: number, compared: boolean) =>
     [panel, selected === null ? null : `${selected} selected`, transport.speedText(speed), compared ? 'second cluster' : null]
@@ -107,8 +108,8 @@ export const pictures = {
   themes: { light: 'Light', dark: 'Dark' },
   width: 'Width',
   /** Formats the image's height, which is shown beside the width field. */
-  height: (height: number) => `× ${grouped(height)} px`,
-  wrongWidth: (least: number, most: number) => `Expected ${grouped(least)} to ${grouped(most)} px.`,
+  height: (height: number) => `× ${formatWithCommas(height)} px`,
+  wrongWidth: (least: number, most: number) => `Expected ${formatWithCommas(least)} to ${formatWithCommas(most)} px.`,
   format: 'Format',
   code: 'QR code',
   noCode: 'This link’s QR code needs a wider picture.',

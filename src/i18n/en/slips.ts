@@ -1,5 +1,5 @@
 /** Defines the error and warning messages for user code. Each message says what happened, and then how to fix it. */
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import type { CodeSlip, SyntaxProblem, WantedValue } from '../../trace/code.ts';
 
 const meant = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);
@@ -56,7 +56,7 @@ const fieldsMean: Readonly<Record<string, string>> = {
 const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { readonly kind: Kind }) => string } = {
   syntax: ({ problem, token }) => syntax[problem](token),
   tooLarge: ({ length, most }) =>
-    `This text has ${grouped(length)} characters, and at most ${grouped(most)} can run. A whole Raft needs about 7,000. Is it the right file?`,
+    `This text has ${formatWithCommas(length)} characters, and at most ${formatWithCommas(most)} can run. A whole Raft needs about 7,000. Is it the right file?`,
   imports: () => 'A node’s code is one file and can’t import another. Copy what you need into this one.',
   unsupported: ({ what }) => unsupported[what],
   async: ({ name }) =>
@@ -87,7 +87,7 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
   outOfMemory: ({ megabytes }) =>
     `The code used too much memory: more than ${megabytes} MB in one step or in one node. Check for a list that keeps growing.`,
   flood: ({ messages }) =>
-    `The node sent more than ${grouped(messages)} messages in a tenth of a second. Check for a loop, or for answers that each cause several new messages.`,
+    `The node sent more than ${formatWithCommas(messages)} messages in a tenth of a second. Check for a loop, or for answers that each cause several new messages.`,
   chance: ({ name }) => `With ${name}, every run would be different. Use node.random(), which gives the same numbers each time.`,
   clock: ({ name }) =>
     `A node can’t read a clock, so it can’t use ${name}. Time reaches it through onElectionTimeout and onHeartbeatTimeout.`,

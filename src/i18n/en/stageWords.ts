@@ -1,6 +1,6 @@
 // Defines the text on the stage, the picture of the cluster: the labels of nodes, messages and clients, the toolbar, and the context menus.
 
-import { seconds } from '../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../base/numberText.ts';
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { ClientDoing, ClientView } from '../../session/facts/clientFacts.ts';
@@ -296,7 +296,7 @@ export const stage = {
   },
   cut: {
     drag: 'Drag to change the cut',
-    since: (at: VirtualMs) => `cut at ${seconds(at)}`,
+    since: (at: VirtualMs) => `cut at ${formatMsAsSeconds(at)}`,
     /** Says how many of the links that a cut line crosses are cut. */
     links: (cut: number, crossed: number) => (cut === crossed ? counted(cut, 'link') : `${cut} of ${crossed} links`),
   },

@@ -13,10 +13,10 @@ import {
   systemProfiles,
   type MinAdvisedTimeout,
 } from '../../experiments/systems.ts';
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import { time } from './dotReasons.ts';
 
-const ms = (count: number): string => `${grouped(count)} ms`;
+const ms = (count: number): string => `${formatWithCommas(count)} ms`;
 
 /** Cites the source of the minimum recommended timeout, as a clause: `etcd’s tuning guide asks for at least ten round trips, 1,300 ms`. */
 export function minimumRule(system: ModelledSystem | null, minimum: MinAdvisedTimeout): string {

@@ -2,7 +2,7 @@
  * Defines the labels of the lesson player, the course overview and presentation mode. The text of each lesson or story is in its
  * own file.
  */
-import { seconds } from '../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../base/numberText.ts';
 import type { LessonStep } from '../../scenarios/lesson/lessonDocument.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { homework } from './homeworkWords.ts';
@@ -71,8 +71,8 @@ const lesson = {
   /** Labels the entries that a log has lost. Of the `count` lost entries, only `shown` fit on screen. */
   gone: (count: number, shown: number, until: VirtualMs) =>
     count === 1
-      ? `was here until ${seconds(until)}`
-      : `${shown < count ? `${shown} of ${count} entries that ` : ''}were here until ${seconds(until)}`,
+      ? `was here until ${formatMsAsSeconds(until)}`
+      : `${shown < count ? `${shown} of ${count} entries that ` : ''}were here until ${formatMsAsSeconds(until)}`,
   of: 'of',
   /** Shown for a goal that was reached but no longer holds. */
   was: 'This was done, but it has been undone since.',

@@ -1,5 +1,5 @@
 /** Defines the labels of the playback controls: play, step, speed, the clock and branches. */
-import { seconds, twoDigits } from '../../base/numberText.ts';
+import { formatMsAsSeconds, roundToSignificantDigits } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { Grain } from '../../trace/grain.ts';
@@ -85,14 +85,14 @@ function branchName({ id, begunBy }: BranchName): string {
  * that would otherwise have the same text.
  */
 function branchLine(branch: Pick<BranchInfo, 'id' | 'begunBy' | 'partedAt' | 'endTime'>, repeat: number): string {
-  const parted = branch.id === 0 ? '' : ` at ${seconds(branch.partedAt)} s`;
-  return `${branchName(branch)}${parted}, until ${seconds(branch.endTime)} s${repeat === 1 ? '' : ` (${repeat})`}`;
+  const parted = branch.id === 0 ? '' : ` at ${formatMsAsSeconds(branch.partedAt)} s`;
+  return `${branchName(branch)}${parted}, until ${formatMsAsSeconds(branch.endTime)} s${repeat === 1 ? '' : ` (${repeat})`}`;
 }
 
 /** Formats a playback speed as a factor: `1/20×`, `2.5×`, `max`. */
 function speedText(speed: number): string {
   if (speed === Infinity) return 'max';
-  return speed < 1 ? `1/${twoDigits(1 / speed)}×` : `${twoDigits(speed)}×`;
+  return speed < 1 ? `1/${roundToSignificantDigits(1 / speed)}×` : `${roundToSignificantDigits(speed)}×`;
 }
 
 /** Formats a playback speed in words: `1/20 speed`, `full speed`, `10× speed`. */
@@ -109,15 +109,15 @@ function speedSentence(speed: number, latencyMs: number): string {
       ? 'virtual time runs like real time'
       : speed < 1
         ? `one virtual second takes ${duration(1000 / speed)}`
-        : `each second shows ${twoDigits(speed)} virtual seconds`;
-  const flight = `a ${twoDigits(latencyMs)} ms message flies for ${duration(latencyMs / speed)}`;
+        : `each second shows ${roundToSignificantDigits(speed)} virtual seconds`;
+  const flight = `a ${roundToSignificantDigits(latencyMs)} ms message flies for ${duration(latencyMs / speed)}`;
   return `${speedText(speed)}: ${clock}; ${flight}.`;
 }
 
 /** Formats a wall-clock duration, roughly: `3 ms`, `0.6 s`, `20 seconds`, `17 minutes`. */
 export function duration(ms: number): string {
-  if (ms < 95) return `${twoDigits(ms)} ms`;
-  if (ms < 9950) return `${twoDigits(ms / 1000)} s`;
+  if (ms < 95) return `${roundToSignificantDigits(ms)} ms`;
+  if (ms < 9950) return `${roundToSignificantDigits(ms / 1000)} s`;
   if (ms < 120_000) return `${Math.round(ms / 1000)} seconds`;
-  return `${twoDigits(ms / 60_000)} minutes`;
+  return `${roundToSignificantDigits(ms / 60_000)} minutes`;
 }

@@ -1,5 +1,5 @@
 import { expect, it, test } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { scenarioPieces } from '../../scenarios/runner.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
@@ -67,7 +67,7 @@ it('tells no bug of the zoo as code', () => {
   const said = zooScenarios.flatMap(({ text }) => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
-    finish(scenarioPieces(scenario, world, kindsOnly));
+    runToCompletion(scenarioPieces(scenario, world, kindsOnly));
     return world.violations().map(({ detail }) => plain(breach(detail)));
   });
   expect(said.length).toBeGreaterThanOrEqual(zooScenarios.length - 4);

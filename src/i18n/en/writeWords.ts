@@ -2,7 +2,7 @@
  * Defines the messages of the course "Write Raft": its navigation and test list, the verdict on a single-rule exercise, and
  * homework in which students submit code.
  */
-import { grouped } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberText.ts';
 import { stepsOfPart } from '../../grader/course/courseSteps.ts';
 import type { RuleFuzzProgress, RuleExampleRun } from '../../grader/rules/judgeRule.ts';
 import type { RuleCase } from '../../grader/rules/ruleCases.ts';
@@ -39,9 +39,9 @@ const harms: Sentences<NonNullable<RuleExampleRun['harm']>> = {
 
 function harmOfRule({ harm }: RuleExampleRun, hunted: RuleFuzzProgress | null): Text {
   if (harm !== null) return told(harms, harm);
-  if (hunted?.isOver !== true) return say`Looking for a run in which that does harm: ${grouped(hunted?.runs ?? 0)} tried.`;
+  if (hunted?.isOver !== true) return say`Looking for a run in which that does harm: ${formatWithCommas(hunted?.runs ?? 0)} tried.`;
   if (hunted.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the paper’s rule.`;
-  return say`That did no harm in ${grouped(hunted.runs)} random runs. It still isn’t the paper’s rule.`;
+  return say`That did no harm in ${formatWithCommas(hunted.runs)} random runs. It still isn’t the paper’s rule.`;
 }
 
 const MONTHS = 'January February March April May June July August September October November December'.split(' ');
@@ -225,7 +225,7 @@ export const write = {
     },
     gives: ({ gives, wanted }: RuleCase) => `Your rule gives ${gives}, and should give ${wanted}.`,
     cases: (right: number, of: number) =>
-      right === of ? `right in all ${grouped(of)} cases` : `right in ${grouped(right)} of ${grouped(of)} cases`,
+      right === of ? `right in all ${formatWithCommas(of)} cases` : `right in ${formatWithCommas(right)} of ${formatWithCommas(of)} cases`,
     clean: 'In the run on the stage, every property holds.',
     harm: harmOfRule,
     seenIn: (count: number) =>

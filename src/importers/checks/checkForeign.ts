@@ -5,7 +5,7 @@
 // example, a node that logs term 7, crashes and restarts in term 6 may simply not have synced its disk. It violates a rule only
 // if another line proves that term 7 was durable.
 
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../foreignTrace.ts';
 import { NodeStateTracker } from '../known.ts';
@@ -56,7 +56,7 @@ const EVENTS_PER_YIELD = 20_000;
 const MAX_CLOCK_SKEW_MS = 1000;
 
 /** Runs all checks on the trace and returns their verdicts. Yields the fraction of the work that is done. */
-export function* checkImportedTrace(trace: ImportedTrace): Pieces<number, readonly CheckVerdict[]> {
+export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, readonly CheckVerdict[]> {
   const checker = new EventChecker(trace);
   for (let i = 0; i < trace.events.length; i += 1) {
     const event = trace.events[i];

@@ -5,7 +5,7 @@
 // completes, then `write 2` completes, and then a read returns 1, the read is that response. The shrinker then removes the
 // operations that the violation doesn't need.
 
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
 import { dictModel, type Model } from '../../checking/linearizability/objectModel.ts';
 import type { ImportedFile, ImportedOperation, ImportedTrace, HistoryPosition, VersionedRegisterCall } from '../foreignTrace.ts';
@@ -17,7 +17,7 @@ import { jepsenRegisterModel } from './historyRegister.ts';
 const STEPS_PER_YIELD = 200;
 
 /** Checks the client operations of a trace for linearizability and returns the verdict. Yields its progress. */
-export function* checkClientHistories(trace: ImportedTrace): Pieces<number, CheckVerdict> {
+export function* checkClientHistories(trace: ImportedTrace): Resumable<number, CheckVerdict> {
   const { operations, files } = trace;
   const check = 'linearizability';
   if (operations.length === 0) return { check, result: 'unasked', why: 'notSaid' };
@@ -88,7 +88,7 @@ function* inferInitialValue(
   history: readonly IndexedOperation<VersionedRegisterCall>[],
   beginning: ImportedFile['beginning'],
   modelOf: (start: string | null) => Model<VersionedRegisterCall>,
-): Pieces<number, string | null> {
+): Resumable<number, string | null> {
   const steps = stepsOf(history);
   const written = new Set<string>();
   const values = new Set<string | null>([null]);
@@ -120,7 +120,7 @@ function* checkHistory<Call>(
   model: Model<Call>,
   numbered: readonly IndexedOperation<Call>[],
   held: (steps: readonly HistoryStep<Call>[], fromLine: number) => NonLinearizableHistory['held'],
-): Pieces<number, NonLinearizableHistory | 'undecided' | null> {
+): Resumable<number, NonLinearizableHistory | 'undecided' | null> {
   const steps = stepsOf(numbered);
   const check = createLinearizability(model);
   for (const [i, step] of steps.entries()) {
@@ -240,7 +240,7 @@ function* shrinkHistory<Call>(
   model: Model<Call>,
   history: readonly IndexedOperation<Call>[],
   failing: IndexedOperation<Call>,
-): Pieces<number, ShrunkHistory<Call>> {
+): Resumable<number, ShrunkHistory<Call>> {
   const kept = new Set<IndexedOperation<Call>>([failing, ...findExplainingOperations(model, history, failing)]);
   let part = history;
   let work = 0;

@@ -3,7 +3,7 @@
  * the node, term, role and so on. It is applied repeatedly along each line, so `(?<node>S\d)|term (?<term>\d+)` finds both values
  * in either order. The first match of each group counts. See docs/foreign-traces.md.
  */
-import { nearest } from '../../base/nearest.ts';
+import { closestWord } from '../../base/nearest.ts';
 import type { MessageEndpoint, LineFormat, LineReader, LogRecorder } from '../recorder.ts';
 import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
 import { parseTimestamp } from '../stamps.ts';
@@ -41,7 +41,7 @@ export function validateExpression(source: string): ExpressionError | null {
     return { fault: 'invalid', why: error instanceof Error ? error.message.replace(/^.*: /s, '') : '' };
   }
   const unknown = groups.find((group) => !isGroup(group));
-  if (unknown !== undefined) return { fault: 'unknownGroup', group: unknown, meant: nearest(unknown, EXPRESSION_GROUP_NAMES) };
+  if (unknown !== undefined) return { fault: 'unknownGroup', group: unknown, meant: closestWord(unknown, EXPRESSION_GROUP_NAMES) };
   return groups.some((group) => group !== 'time' && group !== 'node') ? null : { fault: 'noGroup' };
 }
 

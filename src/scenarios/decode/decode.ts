@@ -1,6 +1,6 @@
 // Parses and validates a scenario document. The result is either a `Scenario` or a one-sentence error that says what is wrong and where.
 
-import { allOf, type KeyOf } from '../../base/typeLevel.ts';
+import { listUnionMembers, type KeysOfUnion } from '../../base/typeLevel.ts';
 import { bugNames } from '../../bugs/registry.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import { CLIENTS_MAX } from '../../trace/inputLimits.ts';
@@ -100,9 +100,9 @@ function readSteps(place: DocumentValue, context: StepContext): ScenarioStep[] {
 
 // The story, which narrates the run: `cites`, `level`, `speed`, `chapters` and `ending`.
 
-const STORY_KEYS = allOf<keyof StoryDocument>({ cites: true, level: true, speed: true, chapters: true, ending: true });
-const LOOKS = allOf<Exclude<KeyOf<StoryPointer>, 'text'>>({ node: true, entry: true, link: true });
-const TRIES = allOf<Exclude<KeyOf<NextRun>, 'text'>>({ scenario: true, bug: true, comparison: true, withoutBug: true });
+const STORY_KEYS = listUnionMembers<keyof StoryDocument>({ cites: true, level: true, speed: true, chapters: true, ending: true });
+const LOOKS = listUnionMembers<Exclude<KeysOfUnion<StoryPointer>, 'text'>>({ node: true, entry: true, link: true });
+const TRIES = listUnionMembers<Exclude<KeysOfUnion<NextRun>, 'text'>>({ scenario: true, bug: true, comparison: true, withoutBug: true });
 
 /** The facts about a run that its story's references are validated against. */
 interface StoryContext {

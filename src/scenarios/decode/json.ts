@@ -2,7 +2,7 @@
  * A JSON parser (RFC 8259, plus comments) that reports errors with line and column. `JSON.parse` isn't used because its messages
  * differ between engines and sometimes lack a position, and because it silently accepts duplicate keys.
  */
-import { printable, quote } from '../../base/quote.ts';
+import { escapeAndTruncate, quote } from '../../base/quote.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { describe, ScenarioDefect } from './reader.ts';
 
@@ -127,7 +127,7 @@ function readNumber(cursor: Cursor): number {
   const digits = NUMBER.exec(cursor.text)?.[0];
   if (digits === undefined) return fail(cursor, 'a value');
   const value = Number(digits);
-  if (!Number.isFinite(value)) fail(cursor, 'a number that fits', printable(digits, NUMBER_SHOWN));
+  if (!Number.isFinite(value)) fail(cursor, 'a number that fits', escapeAndTruncate(digits, NUMBER_SHOWN));
   cursor.at += digits.length;
   return value;
 }

@@ -1,5 +1,5 @@
 /** Reads the message filter of a scenario step, which selects the messages in flight to deliver, drop, duplicate, hold or delay. */
-import { allOf } from '../../base/typeLevel.ts';
+import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { MessageType } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
@@ -16,7 +16,7 @@ import {
 } from './reader.ts';
 import type { MessageFilter } from '../decodedScenario.ts';
 
-export const MESSAGE_TYPES = allOf<MessageType>({
+export const MESSAGE_TYPES = listUnionMembers<MessageType>({
   RequestVote: true,
   RequestVoteReply: true,
   PreVote: true,
@@ -28,7 +28,7 @@ export const MESSAGE_TYPES = allOf<MessageType>({
   TimeoutNow: true,
 });
 
-export const FILTER_KEYS = allOf<keyof FilterDocument>({
+export const FILTER_KEYS = listUnionMembers<keyof FilterDocument>({
   id: true,
   from: true,
   to: true,

@@ -2,7 +2,7 @@
 
 import { didYouMean } from '../../base/nearest.ts';
 import { quoteList } from '../../base/quote.ts';
-import { allOf, type KeyOf } from '../../base/typeLevel.ts';
+import { listUnionMembers, type KeysOfUnion } from '../../base/typeLevel.ts';
 import { bugNames } from '../../bugs/registry.ts';
 import { findBug } from '../../bugs/zoo.ts';
 import { paperRules } from '../../raft/rules.ts';
@@ -36,12 +36,12 @@ import {
 // Log commands: the client commands `set`, `delete`, `cas` and `append`, each with an optional session, and the other kinds of entry.
 
 type SessionKey = keyof SessionStamp;
-type CommandKey = Exclude<KeyOf<DictCommand>, SessionKey>;
+type CommandKey = Exclude<KeysOfUnion<DictCommand>, SessionKey>;
 
-export const COMMAND_KEYS = allOf<CommandKey>({ set: true, delete: true, cas: true, append: true });
-export const READ_MODES = allOf<ReadMode>({ readIndex: true, lease: true, log: true, local: true });
-export const SESSION_KEYS = allOf<SessionKey>({ client: true, seq: true });
-const LOG_ONLY_KEYS = allOf<Exclude<KeyOf<NonNullable<Command>>, SessionKey | CommandKey>>({ read: true, config: true });
+export const COMMAND_KEYS = listUnionMembers<CommandKey>({ set: true, delete: true, cas: true, append: true });
+export const READ_MODES = listUnionMembers<ReadMode>({ readIndex: true, lease: true, log: true, local: true });
+export const SESSION_KEYS = listUnionMembers<SessionKey>({ client: true, seq: true });
+const LOG_ONLY_KEYS = listUnionMembers<Exclude<KeysOfUnion<NonNullable<Command>>, SessionKey | CommandKey>>({ read: true, config: true });
 /** All keys allowed in the command of a log entry. */
 const LOG_COMMAND_KEYS = [...COMMAND_KEYS, ...LOG_ONLY_KEYS, ...SESSION_KEYS] as const;
 
@@ -131,7 +131,7 @@ function readValue(place: DocumentValue): string {
 // The `cluster` section: the nodes, their initial state, and the Raft options.
 
 const TERM_MAX = COUNT_MAX;
-const MEMBERSHIPS = allOf<RaftOptions['membership']>({ joint: true, single: true });
+const MEMBERSHIPS = listUnionMembers<RaftOptions['membership']>({ joint: true, single: true });
 /** Timers need at least 1 ms. A timer of zero would fire for ever without time advancing. */
 const TIMER_MS = { low: 1, high: COUNT_MAX };
 
@@ -310,8 +310,8 @@ const readers: { readonly [K in keyof Required<LinkSettings>]: (place: DocumentV
   reorder: readBoolean,
 };
 export const LINK_KEYS = Object.keys(readers) as (keyof typeof readers)[];
-const MODES = allOf<NetworkSettings['mode']>({ timed: true, manual: true });
-const DISK_KEYS = allOf<keyof DiskSettings>({ fsyncMs: true, mode: true });
+const MODES = listUnionMembers<NetworkSettings['mode']>({ timed: true, manual: true });
+const DISK_KEYS = listUnionMembers<keyof DiskSettings>({ fsyncMs: true, mode: true });
 
 function readNetwork(place: DocumentValue): NetworkSettings {
   if (place.value === undefined) return network1;
@@ -335,7 +335,7 @@ export function readDisk(place: DocumentValue): DiskSettings {
 }
 
 /** The top-level keys of a document that `readSetup` reads. */
-export const SETUP_KEYS = allOf<keyof RunSetup>({ seed: true, cluster: true, network: true, disk: true });
+export const SETUP_KEYS = listUnionMembers<keyof RunSetup>({ seed: true, cluster: true, network: true, disk: true });
 const SEED = { low: Number.MIN_SAFE_INTEGER, high: Number.MAX_SAFE_INTEGER };
 
 export function readSetup(fields: DocumentFields): RunSetup {

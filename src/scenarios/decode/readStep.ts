@@ -3,7 +3,7 @@
 
 import { didYouMean } from '../../base/nearest.ts';
 import { quoteList } from '../../base/quote.ts';
-import { allOf } from '../../base/typeLevel.ts';
+import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { Configuration, NodeId, ReadMode } from '../../raft/types.ts';
 import { timePasses } from '../../simulation/clients.ts';
 import type { ClientSettings } from '../../trace/client.ts';
@@ -53,7 +53,7 @@ import {
 
 // The `startClient` step, which starts a client that sends requests automatically. Omitted settings come from `defaultClientV1`.
 
-const DOES = allOf<ClientSettings['does']>({ append: true, set: true, mixed: true });
+const DOES = listUnionMembers<ClientSettings['does']>({ append: true, set: true, mixed: true });
 
 function readStartClient(place: DocumentValue): RunCommand {
   const fields = readFields(place, ['client', ...Object.keys(client1), 'remembers'], 'a client (an object)');
@@ -84,7 +84,7 @@ function readClientName(place: DocumentValue): string {
 
 // The `expect` step. Its keys are validated here, so that a typo is reported as an invalid document and not as a failed run.
 
-const STATE_KEYS = allOf<keyof ScenarioState>({
+const STATE_KEYS = listUnionMembers<keyof ScenarioState>({
   time: true,
   nodes: true,
   inFlight: true,
@@ -95,7 +95,7 @@ const STATE_KEYS = allOf<keyof ScenarioState>({
   core: true,
   traceHash: true,
 });
-const NODE_KEYS = allOf<keyof NodeState>({
+const NODE_KEYS = listUnionMembers<keyof NodeState>({
   up: true,
   role: true,
   term: true,
@@ -116,7 +116,7 @@ const NODE_KEYS = allOf<keyof NodeState>({
   nextIndex: true,
   matchIndex: true,
 });
-const CONFIG_KEYS = allOf<keyof Configuration>({ voters: true, votersOutgoing: true, learners: true });
+const CONFIG_KEYS = listUnionMembers<keyof Configuration>({ voters: true, votersOutgoing: true, learners: true });
 
 /** Validates the keys of an `expect` step and returns its value unchanged. */
 function checkExpectation(place: DocumentValue, ids: readonly NodeId[]): Json {
@@ -300,7 +300,7 @@ type Decoder = (place: DocumentValue, context: StepContext, step: DocumentFields
 
 const RUN_MS = { low: 0, high: COUNT_MAX };
 const NOTE_MAX = 2000;
-const TIMERS = allOf<TimerKind>({ due: true, election: true, heartbeat: true, clock: true });
+const TIMERS = listUnionMembers<TimerKind>({ due: true, election: true, heartbeat: true, clock: true });
 
 const command = (run: RunCommand): ScenarioAction => ({ kind: 'command', command: run });
 const onNode =
@@ -366,11 +366,11 @@ const isAction = (key: string): key is ActionName => ACTION_NAMES.includes(key);
 const COMPANIONS: {
   readonly [Action in ActionName as [Companion<Action>] extends [never] ? never : Action]: readonly Companion<Action>[];
 } = {
-  advance: allOf<Companion<'advance'>>({ node: true, look: true }),
-  resume: allOf<Companion<'resume'>>({ inbox: true }),
-  runEvents: allOf<Companion<'runEvents'>>({ until: true }),
-  take: allOf<Companion<'take'>>({ nth: true }),
-  timer: allOf<Companion<'timer'>>({ which: true }),
+  advance: listUnionMembers<Companion<'advance'>>({ node: true, look: true }),
+  resume: listUnionMembers<Companion<'resume'>>({ inbox: true }),
+  runEvents: listUnionMembers<Companion<'runEvents'>>({ until: true }),
+  take: listUnionMembers<Companion<'take'>>({ nth: true }),
+  timer: listUnionMembers<Companion<'timer'>>({ which: true }),
 };
 
 /** Reads and validates one step of a scenario, and updates `context` for the next one. */

@@ -5,7 +5,7 @@
 // never decrease, node ids must exist, one action per step) and because the wording of the errors matters.
 
 import { didYouMean } from '../../base/nearest.ts';
-import { printable, quote, quoteList } from '../../base/quote.ts';
+import { escapeAndTruncate, quote, quoteList } from '../../base/quote.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { NODE_ID_MAX } from '../../trace/inputLimits.ts';
 import type { Json } from '../../trace/scenario.ts';
@@ -187,15 +187,15 @@ export class ScenarioDefect extends Error {
     readonly expected: string,
     readonly found: string,
   ) {
-    super(`${shortPath(path)}: expected ${printable(expected, EXPECTED_MAX)}, found ${printable(found, FOUND_MAX)}`);
+    super(`${shortPath(path)}: expected ${escapeAndTruncate(expected, EXPECTED_MAX)}, found ${escapeAndTruncate(found, FOUND_MAX)}`);
   }
 }
 
 /** Shortens a long path to its beginning and its end. */
 function shortPath(path: string): string {
-  if (path.length <= PATH_MAX) return printable(path, PATH_MAX);
+  if (path.length <= PATH_MAX) return escapeAndTruncate(path, PATH_MAX);
   const half = PATH_MAX / 2;
-  return `${printable(path.slice(0, half), half)}…${printable(path.slice(-half), half)}`;
+  return `${escapeAndTruncate(path.slice(0, half), half)}…${escapeAndTruncate(path.slice(-half), half)}`;
 }
 
 const TEXT_SHOWN = 60;
@@ -209,7 +209,7 @@ export function describe(value: unknown): string {
   if (Array.isArray(value)) {
     // A list with more elements than this can't fit, so don't bother to serialise it.
     const text = value.length > TEXT_SHOWN / 2 ? null : JSON.stringify(value);
-    return text === null || text.length > TEXT_SHOWN ? `a list of ${value.length}` : printable(text, 2 * TEXT_SHOWN);
+    return text === null || text.length > TEXT_SHOWN ? `a list of ${value.length}` : escapeAndTruncate(text, 2 * TEXT_SHOWN);
   }
   if (typeof value === 'object' && value !== null) {
     const keys = Object.keys(value);

@@ -1,6 +1,6 @@
 // Reads the conditions, event patterns and measured numbers in a lesson document. `../lessons/README.md` describes their syntax.
 
-import { allOf } from '../../base/typeLevel.ts';
+import { listUnionMembers } from '../../base/typeLevel.ts';
 import { invariants } from '../../checking/invariants.ts';
 import type { NoteKind } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -135,7 +135,7 @@ function readWanted(place: DocumentValue): ExpectedValue {
 
 // The names that a condition may use. They are validated so that a typo isn't mistaken for something that never happened.
 
-const noteKinds = allOf<NoteKind>({
+const noteKinds = listUnionMembers<NoteKind>({
   electionStarted: true,
   campaignIgnored: true,
   becameLeader: true,
@@ -209,7 +209,7 @@ const noteKinds = allOf<NoteKind>({
   sessionRefused: true,
 });
 
-export const commandTypes = allOf<CommandType>({
+export const commandTypes = listUnionMembers<CommandType>({
   campaign: true,
   heartbeat: true,
   crash: true,
@@ -243,7 +243,7 @@ export const commandTypes = allOf<CommandType>({
   advance: true,
 });
 
-const factNames = allOf<keyof NodeSight>({
+const factNames = listUnionMembers<keyof NodeSight>({
   up: true,
   paused: true,
   role: true,

@@ -1,7 +1,7 @@
 // Supports writing a schedule: tracks which messages will be in flight when the schedule is replayed, finds readable filters that
 // select given messages, and reorders independent events so that fewer steps are needed.
 
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
@@ -103,13 +103,13 @@ export class Flight {
   /** Records that one copy of the message has reached its receiver. */
   arrived(id: MessageId): void {
     const origin = this.#originOf(id);
-    this.#needed.set(origin, present(this.#needed.get(origin), `a need of message ${id}`) - 1);
+    this.#needed.set(origin, assertDefined(this.#needed.get(origin), `a need of message ${id}`) - 1);
   }
 
   /** Adds another copy of the message, and returns the filter for the `duplicate` step. */
   copy(id: MessageId): FilterDocument {
     const original = this.#first(id);
-    const { filter } = present(meansExactly(this.#flying, [original]), 'a filter of one');
+    const { filter } = assertDefined(meansExactly(this.#flying, [original]), 'a filter of one');
     this.#add(original.origin, original.message);
     return filter;
   }
@@ -124,7 +124,7 @@ export class Flight {
 
   #first(id: MessageId): InFlight {
     const origin = this.#originOf(id);
-    return present(
+    return assertDefined(
       this.#flying.find((each) => each.origin === origin),
       `message ${origin} in flight`,
     );
@@ -292,7 +292,7 @@ class Gathering {
 
   /** Emits the event at index `at`, followed by the completions of its disk writes where possible. */
   #tell(at: number): void {
-    const happening = present(this.#happenings[at], 'a happening');
+    const happening = assertDefined(this.#happenings[at], 'a happening');
     const { node, message, kind, id } = happening.event;
     this.#done[at] = true;
     this.#toldAt.set(id, this.#told.length);
@@ -346,7 +346,7 @@ class Gathering {
 
   /** Returns the message that leaves the network in the event at index `at`, or null. */
   #arriving(at: number): Message | null {
-    const { kind, message } = present(this.#happenings[at], 'a happening').event;
+    const { kind, message } = assertDefined(this.#happenings[at], 'a happening').event;
     if (message === null || (kind !== 'deliver' && kind !== 'inbox')) return null;
     return this.#inboxed.has(message.id) ? null : message.message;
   }

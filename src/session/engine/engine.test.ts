@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -144,7 +144,7 @@ describe('the end and the beginning', () => {
   it('is the newest moment also where time had run on and somebody acted before that', async () => {
     await page.play(1000);
     const { nextEventAt, eventCount } = page.state.frame;
-    const quiet = present(nextEventAt, 'an event') - 0.002;
+    const quiet = assertDefined(nextEventAt, 'an event') - 0.002;
     await page.play(quiet);
     page.take(await page.engine.seekTime(quiet - 0.001));
     await page.command({ type: 'heal', links: null }, quiet - 0.001);
@@ -235,9 +235,9 @@ describe('acting in the past', () => {
     const writes = page.state.events.findIndex(
       ({ persist, time }, i) => persist.length > 0 && page.state.events[i + 1]?.kind === 'disk' && page.state.events[i + 1]?.time === time,
     );
-    const { id, time, node } = present(page.state.events[writes], 'an event whose write is done at once');
+    const { id, time, node } = assertDefined(page.state.events[writes], 'an event whose write is done at once');
     page.take(await page.engine.seekEvent(id));
-    await page.command({ type: 'crash', node: present(node, 'its node') }, time);
+    await page.command({ type: 'crash', node: assertDefined(node, 'its node') }, time);
     expect(page.state.events.find((event) => event.id === id + 1)).toMatchObject({ kind: 'command', time, command: { type: 'crash' } });
     const { workers, inline } = page.verify();
     expect(workers).toBe(inline);
@@ -254,7 +254,7 @@ describe('acting in the past', () => {
   it('later than what is shown is looked at on a copy first: when it is refused, nothing was played', async () => {
     await page.play(2000);
     const sends = page.state.events.findLast(({ sent }) => sent.length > 0);
-    const { id, sent } = present(sends, 'an event that sends');
+    const { id, sent } = assertDefined(sends, 'an event that sends');
     const message = sent[0]?.id ?? 0;
     for (const look of [() => page.engine.seekEvent(id), () => page.engine.advance(0, Infinity)]) {
       // First a moment of the past, then the same with its nodes on the host.
@@ -306,7 +306,7 @@ describe('what a run is', () => {
   it('is the same when a command comes less than a clock can tell before the next event', async () => {
     for (let i = 0; i < 40; i += 1) {
       const { time, nextEventAt } = page.state.frame;
-      const due = present(nextEventAt, 'an event');
+      const due = assertDefined(nextEventAt, 'an event');
       await page.command({ type: 'clockRate', node: 'S1', rate: 1 + i / 100 }, due - 1e-10);
       expect(page.state.frame.time).toBeCloseTo(due === time ? due : due - 0.001, 9);
       page.take(await page.engine.step(null));

@@ -10,8 +10,8 @@
 // Seeking switches to replaying. Playing or applying a command hands the replayed state back to the host. For example, if the
 // user seeks to event 40 of 100 and crashes a node, the engine starts a new branch after event 40 and keeps the old one.
 
-import { present } from '../../base/assert.ts';
-import { finish } from '../../base/pieces.ts';
+import { assertDefined } from '../../base/assert.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { driveOne, EventLost } from '../../hosts/drive.ts';
 import type { NodeHost } from '../../hosts/host.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
@@ -252,7 +252,7 @@ export class Engine {
    */
   played(): PlayedRun {
     const { commands, endTime, endEvents, inLastInstant: endInInstant } = this.#run.history;
-    return { setup: present(this.#setup, 'a run'), title: this.#title, commands, endTime, endEvents, endInInstant };
+    return { setup: assertDefined(this.#setup, 'a run'), title: this.#title, commands, endTime, endEvents, endInInstant };
   }
 
   /**
@@ -339,7 +339,7 @@ function ahead(simulation: Simulation, time: VirtualMs, commands: readonly Recor
   if ((simulation.nextEventAt() ?? Infinity) > time) return simulation;
   const host = InlineHost.of(simulation.setup.cluster);
   const copy = restoreInline(simulation.checkpoint(), host, commands);
-  finish(replayPieces(copy, host, { events: Infinity, time }));
+  runToCompletion(replayPieces(copy, host, { events: Infinity, time }));
   return copy;
 }
 

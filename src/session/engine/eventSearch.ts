@@ -2,7 +2,7 @@
  * Searches a run for the next or previous event that matches a step unit, such as the next commit or the previous election. The
  * search simulates a copy on this thread, so the run being shown does not change.
  */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import type { Checker } from '../../checking/checker.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
@@ -38,7 +38,7 @@ export function* firstAfter(
   commands: readonly RecordedCommand[],
   grain: Grain,
   last: EventId,
-): Pieces<WorkProgress, EventSearchResult> {
+): Resumable<WorkProgress, EventSearchResult> {
   if (grain !== 'auto') return yield* look(from, commands, grain, last, true);
   const copy = copyOf(from.state, commands);
   const horizon = copy.simulation.now + nearMs(from.state);
@@ -56,7 +56,7 @@ export function* firstAfter(
  * Finds the last event before the current event of `shown` that matches the step unit, searching backwards one checkpoint at a
  * time. Null if there is none.
  */
-export function* lastBefore(history: History, grain: Grain, shown: Simulation): Pieces<WorkProgress, EventId | null> {
+export function* lastBefore(history: History, grain: Grain, shown: Simulation): Resumable<WorkProgress, EventId | null> {
   const before = shown.eventCount;
   if (grain === 'auto') return yield* lastNear(history, before - 1, shown.now - nearMs(shown));
   for (let end = before - 1; end > 0;) {
@@ -74,7 +74,7 @@ function nearMs({ setup }: Pick<Simulation, 'setup'>): VirtualMs {
   return NEAR_HEARTBEATS * setup.cluster.options.heartbeatMs;
 }
 
-function* lastNear(history: History, last: EventId, since: VirtualMs): Pieces<WorkProgress, EventId | null> {
+function* lastNear(history: History, last: EventId, since: VirtualMs): Resumable<WorkProgress, EventId | null> {
   if (last < 1) return null;
   const { state } = history.checkpointBefore(({ eventCount, time }) => eventCount === 0 || (eventCount < last && time < since));
   const copy = copyOf(state, history.commands);
@@ -93,7 +93,7 @@ function* look(
   grain: Exclude<Grain, 'auto'>,
   last: EventId,
   first: boolean,
-): Pieces<WorkProgress, EventSearchResult> {
+): Resumable<WorkProgress, EventSearchResult> {
   const copy = copyOf(state, commands);
   const { simulation } = copy;
   const checker = grain === 'violation' ? known.clone() : null;
@@ -124,7 +124,7 @@ function copyOf(state: SimulationState, commands: readonly RecordedCommand[]): R
  * Simulates until event `last`, or until `shouldStop` returns true. Returns the virtual time reached, or null if the run had no
  * more events.
  */
-function* playOn({ simulation, host }: RunCopy, last: EventId, enough: () => boolean): Pieces<WorkProgress, VirtualMs | null> {
+function* playOn({ simulation, host }: RunCopy, last: EventId, enough: () => boolean): Resumable<WorkProgress, VirtualMs | null> {
   let more = true;
   try {
     for (let done = 1; more && simulation.eventCount < last && !enough(); done += 1) {

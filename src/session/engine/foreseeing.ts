@@ -5,7 +5,7 @@
 // could lead afterwards. `replayEventWithBug` answers a related question about a past event. Both share this lazily loaded file
 // because two small chunks would cost more than one.
 
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { foretell, type Foretold } from '../../hosts/inline/foretell.ts';
 import { InlineHost, restoreInline, runEvents } from '../../hosts/inline/inlineHost.ts';
@@ -66,7 +66,7 @@ export function foresee(simulation: Simulation, what: Supposition, time: Virtual
 }
 
 function stoodOf(simulation: Simulation, id: NodeId): Stood {
-  const place = present(
+  const place = assertDefined(
     simulation.observed.find((each) => each.id === id),
     id,
   );
@@ -116,11 +116,11 @@ function otherwise(simulation: Simulation, what: Supposition, time: VirtualMs, r
 
 /** Works out what a crash of node `id` would lose, by comparing its memory with its simulated disk, and who could lead afterwards. */
 function lossOf(simulation: Simulation, id: NodeId, { copy }: Foretold, rules: Rules): { loss: Loss; polls: readonly Poll[] } {
-  const before = present(
+  const before = assertDefined(
     simulation.observed.find((each) => each.id === id),
     id,
   );
-  const { disk } = present(
+  const { disk } = assertDefined(
     copy.observed.find((each) => each.id === id),
     id,
   );

@@ -1,7 +1,7 @@
 // Dispatches the page's requests to the engine, and turns results and errors into replies. src/engineWorker.ts and
 // src/sandboxWorker.ts connect it to a worker's messages.
 
-import { assert, reportOf, unreachable } from '../../base/assert.ts';
+import { assert, formatErrorWithStack, unreachable } from '../../base/assert.ts';
 import type { Wording } from '../../scenarios/decodedScenario.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -62,7 +62,7 @@ async function answerOne(
     if (error instanceof Cancelled) return { call, cancelled: true };
     if (error instanceof Refusal) return { call, refused: error.reason };
     if (error instanceof LimitReached) return { call, refused: error.limit };
-    return { call, failed: reportOf(error) };
+    return { call, failed: formatErrorWithStack(error) };
   }
 }
 

@@ -2,7 +2,7 @@
  * Finds out which lines of the user's code ran in a given event, by replaying a copy of the run up to that event and tracing the
  * step. This file also dispatches the requests that only a sandboxed engine supports.
  */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
 import { traceUserStep } from '../../userCode/traceCode.ts';
@@ -36,7 +36,7 @@ const REACH = 10_000;
 const GATED_EVENTS = 1000;
 const EVENTS_OF_PIECE = 64;
 
-function* handlerRun(history: History, of: HandlerQuestion): Pieces<WorkProgress, HandlerRun | null> {
+function* handlerRun(history: History, of: HandlerQuestion): Resumable<WorkProgress, HandlerRun | null> {
   const event = 'event' in of ? of.event : yield* makerOf(history, of.message);
   if (event < 1 || event > history.endEvents) return null;
   const found: { step?: { memory: RaftNode; input: NodeInput }; later?: EventId } = {};
@@ -66,7 +66,7 @@ function handlerOf({ id, role }: RaftNode, input: NodeInput): string {
  * Finds the last call of `handler` at or before event `end`. Searches backwards one checkpoint at a time, and gives up on
  * reaching event `first`.
  */
-function* lastRunOf(handler: string, history: History, end: EventId, first: EventId): Pieces<WorkProgress, EventId | null> {
+function* lastRunOf(handler: string, history: History, end: EventId, first: EventId): Resumable<WorkProgress, EventId | null> {
   let last: EventId | null = null;
   const hear: StepListener = (at, memory, input) => {
     if (handlerOf(memory, input) === handler) last = at;
@@ -80,7 +80,7 @@ function* lastRunOf(handler: string, history: History, end: EventId, first: Even
 }
 
 /** Finds the event in which a node created this message. That is earlier than `sentBy` if the message had to wait for a disk write. */
-function* makerOf(history: History, { id, sentBy, copyOf }: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'>): Pieces<WorkProgress, EventId> {
+function* makerOf(history: History, { id, sentBy, copyOf }: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'>): Resumable<WorkProgress, EventId> {
   const replay = new WatchedReplay(history, sentBy - GATED_EVENTS, () => undefined);
   let maker = sentBy;
   replay.simulation.onEvent(({ sent }) => {
@@ -117,7 +117,7 @@ class WatchedReplay {
     this.simulation = restoreInline(state, this.#host, history.commands);
   }
 
-  *playTo(event: EventId, enough = (): boolean => false): Pieces<WorkProgress, void> {
+  *playTo(event: EventId, enough = (): boolean => false): Resumable<WorkProgress, void> {
     while (this.#events < event && !enough() && runOne(this.simulation, this.#host, Infinity)) {
       this.#events = this.simulation.eventCount;
       if (this.#events % EVENTS_OF_PIECE === 0) yield progressOf(this.simulation);

@@ -2,7 +2,7 @@
  * Answers the queries that tests and other programs send to the engine (see contract/inspection.ts). Steps and expectations go
  * through the scenario runner on a copy of the run, so they behave as they do in the `scenario` command.
  */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { Wording } from '../../scenarios/decodedScenario.ts';
@@ -16,7 +16,7 @@ import type { Engine } from './engine.ts';
 import { createInlineWorld } from './inlineWorld.ts';
 import { progressOf } from './replay.ts';
 
-type Work<T> = Pieces<WorkProgress, T>;
+type Work<T> = Resumable<WorkProgress, T>;
 
 /** Answers one query about the engine's run, without changing the run. */
 export async function inspect(engine: Engine, { of, given }: Inspection, words: () => Promise<Wording>): Promise<InspectionAnswer> {

@@ -1,6 +1,6 @@
 /** Exports a saved run as a scenario document without using an engine, so that it works even when the engine's worker is dead. */
-import { finish } from '../../base/pieces.ts';
-import { present } from '../../base/assert.ts';
+import { runToCompletion } from '../../base/pieces.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { beginInline } from '../../hosts/inline/inlineHost.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
 import { exportedRun } from '../../scenarios/export/exportedRun.ts';
@@ -9,12 +9,12 @@ import { replayPieces } from './replay.ts';
 
 /** Replays a saved run on this thread up to its cursor, and returns it as the text of a scenario document. */
 export function keptText({ setup, title, branches, branch, time, events }: KeptRun): string {
-  const { commands } = present(
+  const { commands } = assertDefined(
     branches.find(({ id }) => id === branch),
     `branch ${branch}`,
   );
   const { simulation, host } = beginInline(setup, commands);
-  finish(replayPieces(simulation, host, { events, time: Infinity }));
-  finish(replayPieces(simulation, host, { events, time }));
+  runToCompletion(replayPieces(simulation, host, { events, time: Infinity }));
+  runToCompletion(replayPieces(simulation, host, { events, time }));
   return printScenario(exportScenario(exportedRun(simulation, title)));
 }

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -98,7 +98,7 @@ describe('what takes long', () => {
     expect(desk.heard.at(-1)).toMatchObject({ step: { number: 2, of: 2 } });
     expect(await desk.shown()).toEqual(before);
     await desk.ask({ op: 'advance', until: 61_000, budgetMs: Infinity });
-    const { workers, inline } = finish(compareTraces(desk.engine.played().setup, desk.engine.history));
+    const { workers, inline } = runToCompletion(compareTraces(desk.engine.played().setup, desk.engine.history));
     expect(workers).toBe(inline);
   });
 

@@ -6,7 +6,7 @@
 //
 //   await work.runToEnd(replayResumably(simulation, host, bound)); // throws WorkCancelledError if cancelled
 
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Refused } from '../contract/refused.ts';
 
@@ -101,7 +101,7 @@ export class LongWork {
    * Runs a resumable computation to completion, pausing whenever a time slice is used up.
    * @throws WorkCancelledError
    */
-  async all<T>(pieces: Pieces<WorkProgress, T>): Promise<T> {
+  async all<T>(pieces: Resumable<WorkProgress, T>): Promise<T> {
     for (;;) {
       const next = pieces.next();
       if (next.done === true) return next.value;

@@ -3,8 +3,8 @@
  * whenever it does.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { present } from '../../base/assert.ts';
-import { createPrng, nextBelow } from '../../base/prng.ts';
+import { assertDefined } from '../../base/assert.ts';
+import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
 import { keptText } from './keptText.ts';
@@ -45,7 +45,7 @@ describe('a process that is lost in the middle of a step', () => {
     page.take(update);
     expect(update.lost).toEqual([{ node: lost, reason, wasUp: true }]);
     expect(page.node(lost)).toMatchObject({ status: 'down', error: reason });
-    const crash = present(page.state.events.at(-1), 'an event');
+    const crash = assertDefined(page.state.events.at(-1), 'an event');
     expect(crash).toMatchObject({ kind: 'command', command: { type: 'crash', node: lost, reason }, error: null });
     expect(page.state.frame.branches).toHaveLength(1);
     await page.play(3000);
@@ -103,14 +103,15 @@ describe('a process that is lost in the middle of a step', () => {
     const prng = createPrng(8);
     for (let round = 0; round < 40; round += 1) {
       const { time, nodes } = page.state.frame;
-      const node = `S${1 + nextBelow(prng, 3)}`;
+      const node = `S${1 + nextIntBelow(prng, 3)}`;
       const isDown = nodes.find(({ id }) => id === node)?.status === 'down';
       // Times that are not on any microsecond.
-      const until = time + nextBelow(prng, 200_000) / 1777;
+      const until = time + nextIntBelow(prng, 200_000) / 1777;
       if (isDown) await page.command({ type: 'restart', node }, time);
-      else if (nextBelow(prng, 2) === 0) page.host.lose(node, `${reason}, ${round}`);
+      else if (nextIntBelow(prng, 2) === 0) page.host.lose(node, `${reason}, ${round}`);
       else await page.command(set(`k${round}`, 'v', node), time);
-      if (nextBelow(prng, 4) === 0) page.take(await page.engine.seekEvent(Math.max(0, page.state.frame.eventCount - nextBelow(prng, 30))));
+      if (nextIntBelow(prng, 4) === 0)
+        page.take(await page.engine.seekEvent(Math.max(0, page.state.frame.eventCount - nextIntBelow(prng, 30))));
       page.take(await page.engine.advance(until, Infinity));
     }
     expect(page.state.events.filter(({ command }) => command?.type === 'crash' && command.reason !== undefined).length).toBeGreaterThan(5);
@@ -184,7 +185,7 @@ it('a run that the page has kept opens in another engine as it was, with its bra
   take(await page.engine.commands([{ command: { type: 'crash', node: 'S3' }, time: 1200 }]));
   take(await page.engine.seekTime(1150));
   take(await page.engine.advance(1160.5, Infinity));
-  const kept = present(keeper.kept(page.state, page.state.frame.time), 'a kept run');
+  const kept = assertDefined(keeper.kept(page.state, page.state.frame.time), 'a kept run');
   const again = new TestPage();
   again.take(await again.engine.reopen(structuredClone(kept)));
   expect(again.state.frame).toEqual(page.state.frame);

@@ -1,7 +1,7 @@
 // Test helpers that run an engine and a minimal page on one thread.
 
-import { present } from '../../base/assert.ts';
-import { finish, type Pieces } from '../../base/pieces.ts';
+import { assertDefined } from '../../base/assert.ts';
+import { runToCompletion, type Resumable } from '../../base/pieces.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import { beginInline, InlineHost } from '../../hosts/inline/inlineHost.ts';
 import { type NodeProgram, programOf } from '../../hosts/nodeProgram.ts';
@@ -73,7 +73,7 @@ export class MirrorHost implements NodeHost {
     const reason = this.#lost.get(id);
     if (reason !== undefined) throw new ProcessLost(id, reason);
     const outcome = this.#nodes.step(id, input);
-    present(this.#coming.get(id), id).push(cloneNode(this.#nodes.memory(id)));
+    assertDefined(this.#coming.get(id), id).push(cloneNode(this.#nodes.memory(id)));
     return outcome;
   }
 
@@ -87,7 +87,7 @@ export class MirrorHost implements NodeHost {
   }
 
   memory(id: NodeId): RaftNode {
-    const mirror = present(this.#mirrors.get(id), id);
+    const mirror = assertDefined(this.#mirrors.get(id), id);
     const next = this.#coming.get(id)?.shift();
     return next === undefined ? mirror : Object.assign(mirror, next);
   }
@@ -163,7 +163,7 @@ export class TestPage {
   /** Replays the run on one thread, and returns the hashes of both traces for comparison. */
   verify(): Verified {
     const { engine } = this;
-    return finish(compareTraces(engine.played().setup, engine.history));
+    return runToCompletion(compareTraces(engine.played().setup, engine.history));
   }
 
   node(id: string): NodeFrame {
@@ -196,7 +196,7 @@ export interface Verified {
 }
 
 /** Replays an entire branch on this thread, and returns the hashes of the original and the replayed trace. */
-export function* compareTraces(setup: RunSetup, history: History): Pieces<WorkProgress, Verified> {
+export function* compareTraces(setup: RunSetup, history: History): Resumable<WorkProgress, Verified> {
   const events = history.endEvents;
   const [marker, made, again] = [new TraceMarker(), createTraceHash(), createTraceHash()];
   for (const event of history.newest) hashEvent(made, event);

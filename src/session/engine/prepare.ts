@@ -1,7 +1,7 @@
 // Builds runs on this thread before they are shown, so that the previous run stays on screen until the new one is complete. Also
 // advances a run to the moment that corresponds to one in another run with the same commands.
 
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { beginInline, type InlineHost } from '../../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
@@ -57,7 +57,7 @@ export function prepare(setup: RunSetup, commands: readonly RecordedCommand[], h
 export function* playKnown(
   { world, host, history }: PreparedRun,
   until: { readonly time: VirtualMs; readonly events: EventId },
-): Pieces<WorkProgress, void> {
+): Resumable<WorkProgress, void> {
   const { simulation } = world;
   yield* replayPieces(simulation, host, { events: until.events, time: Infinity });
   // A different version of the core may produce more events than the one that recorded the run, and so reach the same commands

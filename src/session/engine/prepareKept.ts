@@ -2,7 +2,7 @@
  * Replays every branch of a saved run on this thread before the run is shown, and detects whether it plays differently from when
  * it was saved.
  */
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { partingOf, type Parting } from '../../trace/traceMarks.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
 import { History } from './history.ts';
@@ -31,7 +31,7 @@ export async function prepareKept({ setup, branches, branch }: KeptRun, work: Lo
       await work.all(playKnown(prepared, { time: endTime, events: endEvents }));
       histories.push(prepared.history);
     }
-    const shown = present(
+    const shown = assertDefined(
       histories.find(({ id }) => id === branch),
       `branch ${branch}`,
     );

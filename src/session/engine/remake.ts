@@ -7,7 +7,7 @@
  * leader, crashes whichever node leads at that time in the new run, and a later "restart S2" restarts that node. Commands that no
  * longer apply are left out and reported.
  */
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { runOne } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { unlessAtLimit } from '../../simulation/limits.ts';
@@ -49,7 +49,7 @@ export async function remake(engine: Engine, request: RemakeRequest): Promise<En
     throw new Refusal({ kind: 'notMade', error: error instanceof Error ? error.message : String(error) });
   }
   const histories = made.map(({ history }) => history);
-  const shown = present(
+  const shown = assertDefined(
     made.find(({ history }) => history.id === run.branch),
     `branch ${run.branch}`,
   );

@@ -1,8 +1,8 @@
 // Recomputes the past of a run on this thread, starting from a checkpoint: either the state at some moment or a range of events.
 // Also attaches the checker, the metrics counter and history recording to a simulation, whether live or replayed.
 
-import { present } from '../../base/assert.ts';
-import type { Pieces } from '../../base/pieces.ts';
+import { assertDefined } from '../../base/assert.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { type Checker, createChecker } from '../../checking/checker.ts';
 import { InlineHost, restoreInline, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
@@ -72,7 +72,7 @@ export function segmentOf(history: History, from: EventId, to: EventId, made: Re
 /** Recomputes a branch's trace hashes up to its end, starting from the last checkpoint that has them. */
 export function markerUpTo(history: History): TraceMarker {
   const { marker, eventCount } = history.checkpointBefore((point) => point.marker !== null);
-  const onward = present(marker, 'the marks of a run at its start').clone();
+  const onward = assertDefined(marker, 'the marks of a run at its start').clone();
   for (const event of segmentOf(history, eventCount + 1, history.endEvents, null).events) onward.add(event);
   return onward;
 }
@@ -162,7 +162,7 @@ export interface Bound {
 }
 
 /** Replays up to `bound`, yielding its progress regularly. Stops early, without an error, if the run reaches a simulation limit. */
-export function* replayPieces(simulation: Simulation, host: InlineHost, bound: Bound): Pieces<WorkProgress, void> {
+export function* replayPieces(simulation: Simulation, host: InlineHost, bound: Bound): Resumable<WorkProgress, void> {
   const from = { events: simulation.eventCount, time: simulation.now };
   try {
     for (let done = 1; simulation.eventCount < bound.events && runOne(simulation, host, bound.time); done += 1) {

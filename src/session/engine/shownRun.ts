@@ -2,8 +2,8 @@
 // checkpoints on this thread. `LiveNodes` runs the nodes on the host when the run plays forwards, and records a node worker's
 // death as a crash.
 
-import { present } from '../../base/assert.ts';
-import { finish } from '../../base/pieces.ts';
+import { assertDefined } from '../../base/assert.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { drive, driveOne, EventLost, restore } from '../../hosts/drive.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -49,7 +49,7 @@ export class ShownRun {
 
   /** The simulation at the cursor, whether replayed or live. */
   get world(): World {
-    return present(this.replay ?? this.live, 'a run');
+    return assertDefined(this.replay ?? this.live, 'a run');
   }
 
   /** Listener for the events of the simulation being shown. */
@@ -147,7 +147,7 @@ export class ShownRun {
       this.runReplay(bound);
       return;
     }
-    const { simulation, host } = present(this.replay, 'a replay');
+    const { simulation, host } = assertDefined(this.replay, 'a replay');
     try {
       await this.#work.all(replayPieces(simulation, host, bound));
     } catch (error) {
@@ -159,8 +159,8 @@ export class ShownRun {
 
   /** Advances the current replay to `bound` synchronously. The run must not be live. */
   runReplay(bound: Bound): void {
-    const { simulation, host } = present(this.replay, 'a replay');
-    finish(replayPieces(simulation, host, bound));
+    const { simulation, host } = assertDefined(this.replay, 'a replay');
+    runToCompletion(replayPieces(simulation, host, bound));
   }
 }
 
@@ -181,7 +181,7 @@ export class LiveNodes {
   }
 
   get host(): NodeHost {
-    return present(this.#host, 'a host');
+    return assertDefined(this.#host, 'a host');
   }
 
   /**
@@ -210,7 +210,7 @@ export class LiveNodes {
    * reproducible.
    */
   crashOf({ loss, stood }: EventLost): void {
-    const commands = present(this.#shown.live, 'a run').simulation.run().commands.slice(0, stood.commands);
+    const commands = assertDefined(this.#shown.live, 'a run').simulation.run().commands.slice(0, stood.commands);
     this.#shown.live = null;
     if (stood.events >= this.#shown.history.endEvents) this.#shown.history.commands = commands;
     this.#shown.standAt(stood.events, stood.time);
@@ -220,7 +220,7 @@ export class LiveNodes {
 
   /** Records a crash of the node at the cursor, which must be in a replay. */
   #crash({ node, message: reason }: ProcessLost): void {
-    const { simulation } = present(this.#shown.replay, 'a replay');
+    const { simulation } = assertDefined(this.#shown.replay, 'a replay');
     const command: RunCommand = { type: 'crash', node, reason };
     const wasUp = simulation.whyNot(command) === null;
     this.host.stop(node);

@@ -3,7 +3,7 @@ import { type ExperimentTrial, runTrials } from '../../experiments/askDots.ts';
 import { experimentDocuments } from '../../experiments/askLibrary.ts';
 import { importSamples } from '../../importers/read.testkit.ts';
 import { mostSevereReport } from '../../importers/why/leaderReport.ts';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { course } from '../../scenarios/course.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { packLink } from '../links/link.ts';
@@ -123,7 +123,7 @@ describe('counting dots', () => {
 
 describe('a question from elsewhere', () => {
   const ofLogs = (...files: string[]): Asking =>
-    askOfLogs(present(mostSevereReport(importSamples(...files).why), 'a report'), { timeout: 'yours', caveat: 'Short logs.' });
+    askOfLogs(assertDefined(mostSevereReport(importSamples(...files).why), 'a report'), { timeout: 'yours', caveat: 'Short logs.' });
 
   it('has what logs show, and assumes the rest', () => {
     const asking = ofLogs('etcd-zap/n1.log', 'etcd-zap/n2.log', 'etcd-zap/n3.log');
@@ -134,7 +134,7 @@ describe('a question from elsewhere', () => {
   });
 
   it('has the cluster’s own timeout as a column, however far that is from the advice', () => {
-    const report = present(mostSevereReport(importSamples('etcd-zap/n1.log').why), 'a report');
+    const report = assertDefined(mostSevereReport(importSamples('etcd-zap/n1.log').why), 'a report');
     const { columns, usual } = planOf(
       askOfLogs({ ...report, electionTimeout: { ms: 7777, isLogged: true } }, { timeout: 'yours', caveat: 'Short.' }),
     );

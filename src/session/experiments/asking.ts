@@ -13,7 +13,7 @@ import {
 } from '../../experiments/askQuestion.ts';
 import type { ExperimentSettingName, SettingValues } from '../../experiments/askSettings.ts';
 import { MODELLED_SYSTEMS, type ModelledSystem } from '../../experiments/systems.ts';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { type DocumentValue, nullable, readInteger, readList, readWord } from '../../scenarios/decode/reader.ts';
 import type { CardQuestion } from '../../scenarios/lesson/lessonDocument.ts';
 import type { Json } from '../../trace/scenario.ts';
@@ -54,7 +54,7 @@ export const FIRST_QUESTION = 'election-timeout';
 export function askingOf(source: Json): Asking {
   const question =
     typeof source === 'string'
-      ? present(builtInExperiment(readWord({ path: 'question', value: source }, Object.keys(experimentDocuments))), 'the question')
+      ? assertDefined(builtInExperiment(readWord({ path: 'question', value: source }, Object.keys(experimentDocuments))), 'the question')
       : readExperiment(source);
   return { source, question, values: {}, origins: null, dot: null };
 }

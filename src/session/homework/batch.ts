@@ -2,8 +2,8 @@
 // text or a CSV export, grades each one, and flags answers that may have been copied.
 
 import { dsvFormat } from 'd3';
-import { present } from '../../base/assert.ts';
-import type { Pieces } from '../../base/pieces.ts';
+import { assertDefined } from '../../base/assert.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { kindOf } from '../links/link.ts';
 import { LinkDefect, type LinkTrouble } from '../links/linkContents.ts';
 import { beginningWith, isSeedOf, nameKey } from './beginning.ts';
@@ -52,7 +52,7 @@ export interface Batch {
  * Grades all answers found in `text`, against the task `given` if there is one. Yields its progress before each answer, so that
  * the caller can pause or cancel.
  */
-export function* judgeAll(text: string, given: Task | null): Pieces<{ readonly done: number; readonly of: number }, Batch> {
+export function* judgeAll(text: string, given: Task | null): Resumable<{ readonly done: number; readonly of: number }, Batch> {
   const { handed, tasks } = findAnswers(text);
   const read = handed.map(readHanded);
   const answers = read.flatMap(({ answer }) => (answer === null ? [] : [answer]));
@@ -62,7 +62,7 @@ export function* judgeAll(text: string, given: Task | null): Pieces<{ readonly d
   for (const each of read) {
     yield { done: rows.length, of: read.length };
     if (each.answer === null) rows.push({ ...each, ...LIKE_NOBODY });
-    else rows.push(judgeOne(each, each.answer, present(task, 'the task of some answer'), answers, before));
+    else rows.push(judgeOne(each, each.answer, assertDefined(task, 'the task of some answer'), answers, before));
   }
   return { task, rows: markDuplicates(rows) };
 }

@@ -7,7 +7,7 @@
 // leads term 1 in the teacher's run, a seed with which S3 wins is skipped. If no seed fits, the student gets the teacher's seed.
 // From the start onwards, timers and latencies differ between students.
 
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
 import { beginInline, commandNow, runOne } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
@@ -178,7 +178,7 @@ function marked(
  */
 export function endedNow({ run, made }: HeldRun, commands: number): HeldRun {
   const { time, events } = run;
-  const shown = present(
+  const shown = assertDefined(
     run.branches.find(({ id }) => id === run.branch),
     'the branch on show',
   );

@@ -1,5 +1,5 @@
 /** Fixtures for homework tests: a sample task, and simulated students who solve it through a real engine. */
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { TestPage } from '../engine/page.testkit.ts';
@@ -23,14 +23,14 @@ export class Desk extends TestPage {
   /** The run up to the cursor, as the page would submit it. */
   get run(): HeldRun {
     const { frame, events } = this.state;
-    const run = present(this.#keeper.kept({ frame, story: null }, frame.time), 'a run');
+    const run = assertDefined(this.#keeper.kept({ frame, story: null }, frame.time), 'a run');
     return endedNow({ run, made: { core: RUN_VERSION, seen: seenOf(frame, events) } }, frame.moment.commands);
   }
 
   /** Opens the task for the student called `name`. */
   static async begin(task: Task, name: string): Promise<Desk> {
     const desk = new Desk();
-    desk.take(await desk.engine.reopen(present(keptTask(task, writeTask(task), name), 'its beginning')));
+    desk.take(await desk.engine.reopen(assertDefined(keptTask(task, writeTask(task), name), 'its beginning')));
     return desk;
   }
 

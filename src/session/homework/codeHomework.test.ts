@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepTexts.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { LinkDefect } from '../links/linkContents.ts';
@@ -55,7 +55,7 @@ describe('many answers', () => {
   it('are no batch of code when most are runs, and one among those is never run', () => {
     const text = ['#v1.a.AAAAAAAA', '#v1.a.BBBBBBBB', link('Ann')].join('\n');
     expect(codeBatchOf(text, null)).toBeNull();
-    expect(finish(judgeAll(text, null)).rows[2]?.verdict).toEqual({ kind: 'unreadable', trouble: null });
+    expect(runToCompletion(judgeAll(text, null)).rows[2]?.verdict).toEqual({ kind: 'unreadable', trouble: null });
   });
 });
 

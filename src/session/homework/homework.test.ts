@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { finish } from '../../base/pieces.ts';
-import { createPrng, nextBelow } from '../../base/prng.ts';
+import { runToCompletion } from '../../base/pieces.ts';
+import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { LinkDefect } from '../links/linkContents.ts';
 import { sealed } from '../links/link.ts';
 import { findAnswers, judgeAll, tableText } from './batch.ts';
@@ -122,8 +122,8 @@ describe('an answer that isn’t one', () => {
     const found = new Set<string>();
     for (let i = 0; i < 100; i += 1) {
       const characters = Array.from(body);
-      for (let changes = 1 + nextBelow(prng, 3); changes > 0; changes -= 1) {
-        characters.splice(nextBelow(prng, characters.length), nextBelow(prng, 3), 'AZaz09-_'[nextBelow(prng, 8)] ?? '');
+      for (let changes = 1 + nextIntBelow(prng, 3); changes > 0; changes -= 1) {
+        characters.splice(nextIntBelow(prng, characters.length), nextIntBelow(prng, 3), 'AZaz09-_'[nextIntBelow(prng, 8)] ?? '');
       }
       try {
         found.add(judge(readAnswer(head + sealed(characters.join(''))), task).kind);
@@ -177,7 +177,7 @@ describe('many answers', () => {
       `Ada Lovelace,${linkTo(ada)}`,
       'Mei,none',
     ].join('\n');
-    const { task: asked, rows } = finish(judgeAll(text, null));
+    const { task: asked, rows } = runToCompletion(judgeAll(text, null));
     expect(asked).toEqual(fixed);
     expect(rows.map(({ name, verdict, linkNames, same }) => [name, verdict.kind, linkNames, same])).toEqual([
       ['Amina', 'passed', null, null],
@@ -199,7 +199,7 @@ describe('many answers', () => {
         for (const node of ['S1', 'S2', 'S3'].slice(0, actions)) await desk.act({ type: 'pause', node });
         links.push(linkTo({ task, name, run: desk.run }));
       }
-      return finish(judgeAll(links.join('\n'), task)).rows.map(({ mayBeCopied }) => mayBeCopied);
+      return runToCompletion(judgeAll(links.join('\n'), task)).rows.map(({ mayBeCopied }) => mayBeCopied);
     };
     expect(await suspects([0, 0, 40, 40])).toEqual([false, false, false, true]);
     expect(await suspects([0, 0, 40], 3)).toEqual([false, true, true]);
@@ -207,7 +207,7 @@ describe('many answers', () => {
 
   it('name whose seed somebody has used', async () => {
     const ben = await answerOf(task, 'Ben');
-    const { rows } = finish(judgeAll([ada, ben, { ...ada, name: 'Hugo' }].map(linkTo).join('\n'), task));
+    const { rows } = runToCompletion(judgeAll([ada, ben, { ...ada, name: 'Hugo' }].map(linkTo).join('\n'), task));
     expect(rows.map(({ verdict }) => verdict)).toMatchObject([
       { kind: 'passed' },
       { kind: 'passed' },

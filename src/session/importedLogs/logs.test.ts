@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { checkImportedTrace } from '../../importers/checks/checkForeign.ts';
 import type { LineRef } from '../../importers/stamps.ts';
 import { importSamples, importTexts, sampleBytes } from '../../importers/read.testkit.ts';
@@ -11,7 +11,7 @@ const trace = importSamples(...names);
 const logs = new ForeignLogs({
   trace,
   texts: names.map(sampleBytes),
-  verdicts: finish(checkImportedTrace(trace)),
+  verdicts: runToCompletion(checkImportedTrace(trace)),
   signs: [],
   axis: axisOf(trace),
   terms: new Int32Array(),
@@ -41,7 +41,7 @@ it('goes by event through all files, and to another file at the same moment', ()
 });
 
 it('finds text in any case, on through the files and round', () => {
-  const found = (text: string, from: LineRef, step: -1 | 1): LineRef | null => finish(findLine(logs, [text], from, step));
+  const found = (text: string, from: LineRef, step: -1 | 1): LineRef | null => runToCompletion(findLine(logs, [text], from, step));
   expect(found('BECAME leader', n1(1), 1)).toEqual(n1(69));
   expect(found('became leader', n1(165), 1)).toMatchObject({ file: 2 });
   expect(found('became leader', n1(69), -1)).toMatchObject({ file: 2 });

@@ -1,7 +1,7 @@
 // Gives the page access to imported logs: the text of each line, its events and violations, and each node's known state at that
 // point. It also has text search, and helpers that shorten lines for display.
 
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import { linesOfViolation } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importers/foreignTrace.ts';
 import { asName, parseJsonObject } from '../../importers/jsonFields.ts';
@@ -223,7 +223,7 @@ const PIECE = 5000;
  * Finds the next line after `from` (or before it, if `step` is -1) that contains any of the `wanted` strings, ignoring case. The
  * search continues through all files and wraps around. Returns null if no line matches.
  */
-export function* findLine(logs: ForeignLogs, wanted: readonly string[], from: LineRef, step: -1 | 1): Pieces<null, LineRef | null> {
+export function* findLine(logs: ForeignLogs, wanted: readonly string[], from: LineRef, step: -1 | 1): Resumable<null, LineRef | null> {
   const needles = wanted.map((text) => text.toLowerCase());
   const count = logs.read.trace.files.length;
   let all = 0;

@@ -1,7 +1,7 @@
 // Prepares files for `importLogs`: detects each file's format and loads the selected range of its bytes. The page and the command
 // line share this code. It also previews a user's regular expression.
 
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { detectArchiveKind } from '../../importers/archiveKind.ts';
 import { LogLineRegex } from '../../importers/formats/expression.ts';
 import { scanLines, detectEncoding } from '../../importers/lines.ts';
@@ -103,6 +103,6 @@ export function tryLines(bytes: Uint8Array, source: string, begin: (line: number
     if (text !== '' && shown.length < SHOWN_LINES)
       shown.push({ text: text.slice(0, SHOWN_LENGTH), finds: finds.filter(({ to }) => to <= SHOWN_LENGTH) });
   };
-  finish(scanLines(bytes, detectEncoding(bytes), decodeBytes, { line, warn: () => undefined }));
+  runToCompletion(scanLines(bytes, detectEncoding(bytes), decodeBytes, { line, warn: () => undefined }));
   return { lines, told, shown };
 }

@@ -1,6 +1,6 @@
 // Evaluates the conditions and numeric expressions of lesson documents against the state of a run. Homework goals use the same conditions.
 
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import type {
   ConditionClause,
   EventPattern,
@@ -119,7 +119,7 @@ export function fits(wanted: ExpectedValue, actual: unknown): boolean {
 
 function sightIn({ nodes }: SeenMoment, id: string): NodeSight {
   return sightOf(
-    present(
+    assertDefined(
       nodes.find((node) => node.id === id),
       `node ${id}`,
     ),

@@ -1,7 +1,7 @@
 // Simulates parts of a lesson's run on the calling thread, to evaluate the lesson's conditions and to turn a step into a run that
 // the page can open.
 
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import type { CourseLesson } from '../../scenarios/course.ts';
 import { kindsOnly, type Scenario, type ScenarioStep } from '../../scenarios/decodedScenario.ts';
 import { scenarioPieces } from '../../scenarios/runner.ts';
@@ -35,7 +35,7 @@ function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
   const known = runs.get(scenario);
   if (known !== undefined) return known;
   const world = createInlineWorld(scenario.setup);
-  const { commands } = finish(scenarioPieces(scenario, world, kindsOnly)).run;
+  const { commands } = runToCompletion(scenarioPieces(scenario, world, kindsOnly)).run;
   runs.set(scenario, commands);
   return commands;
 }
@@ -63,7 +63,7 @@ function play(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: read
   const begun = events.findIndex(({ kind, time }) => kind === 'command' && time >= from);
   const first = begun === -1 ? events.length : begun;
   runTo(world, until);
-  const { reports } = finish(scenarioPieces({ ...scenario, steps }, world, kindsOnly));
+  const { reports } = runToCompletion(scenarioPieces({ ...scenario, steps }, world, kindsOnly));
   return {
     nodes: simulation.observed.map((observed) => nodeFrame(simulation, observed, null)),
     events: events.slice(first),

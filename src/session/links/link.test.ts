@@ -7,7 +7,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { fullOnly, sweep } from '../../testing/sweep.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import type { LinkContents } from './linkContents.ts';
-import { createPrng, nextBelow } from '../../base/prng.ts';
+import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import type { Json } from '../../trace/scenario.ts';
@@ -154,23 +154,23 @@ describe('whatever stands in an address', () => {
 
   /** `value` with something in it exchanged, left out or said twice. */
   function mutated(value: Json): Json {
-    if (nextBelow(prng, 6) === 0 || typeof value !== 'object' || value === null) {
-      return typeof value === 'number' && nextBelow(prng, 2) === 0
-        ? value * (nextBelow(prng, 7) - 2)
-        : (strange[nextBelow(prng, strange.length)] ?? null);
+    if (nextIntBelow(prng, 6) === 0 || typeof value !== 'object' || value === null) {
+      return typeof value === 'number' && nextIntBelow(prng, 2) === 0
+        ? value * (nextIntBelow(prng, 7) - 2)
+        : (strange[nextIntBelow(prng, strange.length)] ?? null);
     }
     if (!Array.isArray(value)) {
       const entries = Object.entries(value);
-      const at = nextBelow(prng, entries.length + 1);
+      const at = nextIntBelow(prng, entries.length + 1);
       return Object.fromEntries(
-        entries.flatMap(([key, each], i) => (i !== at ? [[key, each]] : nextBelow(prng, 4) === 0 ? [] : [[key, mutated(each)]])),
+        entries.flatMap(([key, each], i) => (i !== at ? [[key, each]] : nextIntBelow(prng, 4) === 0 ? [] : [[key, mutated(each)]])),
       );
     }
     const list = value.slice() as Json[];
-    const at = nextBelow(prng, list.length + 1);
+    const at = nextIntBelow(prng, list.length + 1);
     const part = list[at];
     if (part === undefined) list.push(list[0] ?? 0);
-    else list.splice(at, 1, ...(nextBelow(prng, 8) === 0 ? [part, part] : [mutated(part)]));
+    else list.splice(at, 1, ...(nextIntBelow(prng, 8) === 0 ? [part, part] : [mutated(part)]));
     return list;
   }
 
@@ -178,7 +178,7 @@ describe('whatever stands in an address', () => {
     let runs = 0;
     for (let i = 0; i < TRIES; i += 1) {
       let json = parseJson(goldenJson);
-      for (let changes = 1 + nextBelow(prng, 3); changes > 0; changes -= 1) json = mutated(json);
+      for (let changes = 1 + nextIntBelow(prng, 3); changes > 0; changes -= 1) json = mutated(json);
       try {
         readVersion1({ path: 'link', value: json });
         runs += 1;
@@ -195,8 +195,8 @@ describe('whatever stands in an address', () => {
     const found = new Set<string>();
     for (let i = 0; i < TRIES; i += 1) {
       const body = Array.from(golden.slice(HEAD.length + 4));
-      for (let changes = nextBelow(prng, 4); changes >= 0; changes -= 1) {
-        body.splice(nextBelow(prng, body.length), nextBelow(prng, 3), characters[nextBelow(prng, characters.length)] ?? '');
+      for (let changes = nextIntBelow(prng, 4); changes >= 0; changes -= 1) {
+        body.splice(nextIntBelow(prng, body.length), nextIntBelow(prng, 3), characters[nextIntBelow(prng, characters.length)] ?? '');
       }
       // Half of them claim to be whole.
       const rest = body.join('');

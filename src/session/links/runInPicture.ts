@@ -4,7 +4,7 @@
  * an image, which then no longer contains the run.
  */
 import { strFromU8, strToU8, unzlibSync } from 'fflate';
-import { xmlText } from '../../base/xmlText.ts';
+import { replaceInvalidXmlChars } from '../../base/xmlText.ts';
 
 const SIGNATURE = Uint8Array.of(137, 80, 78, 71, 13, 10, 26, 10);
 /** The keyword of the PNG text chunk that holds the run. */
@@ -27,7 +27,7 @@ export function withRun(png: Uint8Array, run: string, description: string): Uint
   const parts = [
     png.subarray(0, AFTER_HEADER),
     textPart(KEYWORD, run),
-    textPart('Description', xmlText(description)),
+    textPart('Description', replaceInvalidXmlChars(description)),
     png.subarray(AFTER_HEADER),
   ];
   const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));

@@ -1,6 +1,6 @@
 // Fixtures for link tests: builds realistic runs on a real engine, and checks that a run survives being encoded as a link and reopened.
 
-import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
+import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { comparisons } from '../../scenarios/comparisons.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { library } from '../../scenarios/library.ts';
@@ -60,7 +60,7 @@ export async function linkOfLesson(): Promise<LinkContents> {
   const lastsMs = (15 * 60_000) / 20;
   const acts = 60;
   for (let act = 1; act <= acts; act += 1) {
-    await page.play((lastsMs * (act - nextBelow(prng, 1000) / 1000)) / acts);
+    await page.play((lastsMs * (act - nextIntBelow(prng, 1000) / 1000)) / acts);
     // The lecturer goes back in time once, half-way through.
     if (act === acts / 2) page.take(await page.engine.seekEvent(page.state.frame.eventCount - 40));
     await page.command(nextAct(page, prng, act), page.state.frame.time);
@@ -70,7 +70,7 @@ export async function linkOfLesson(): Promise<LinkContents> {
 
 /** Picks a typical action for a demonstration: a write, crash, restart, dropped message, partition or heal. */
 function nextAct({ state: { frame } }: KeepingPage, prng: Prng, act: number): RunCommand {
-  const node = frame.nodes[nextBelow(prng, frame.nodes.length)]?.id ?? 'S1';
+  const node = frame.nodes[nextIntBelow(prng, frame.nodes.length)]?.id ?? 'S1';
   const down = frame.nodes.find(({ status }) => status === 'down');
   const message = frame.inFlight[0];
   if (down !== undefined) return { type: 'restart', node: down.id };

@@ -6,7 +6,7 @@
 // The setup and the commands use the scenario format, so the same parser validates both. This version must stay readable for
 // ever: new fields may be appended, but an incompatible change needs a new version in its own file.
 
-import { allOf } from '../../base/typeLevel.ts';
+import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
   COUNT_MAX,
@@ -115,7 +115,7 @@ export function elements(place: DocumentValue, what: string, most: number): Elem
 // The view settings: `[speed, panel, selection, comparison]`.
 
 const PANEL_MAX = 40;
-const SELECTIONS = allOf<Selection['kind']>({ node: true, message: true, entry: true, event: true, link: true });
+const SELECTIONS = listUnionMembers<Selection['kind']>({ node: true, message: true, entry: true, event: true, link: true });
 
 function writeView({ speed, panel, selection, compared }: LinkView): readonly unknown[] {
   return trimmed([writeSpeed(speed), panel, selection === null ? null : writeSelection(selection), compared], null);

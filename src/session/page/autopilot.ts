@@ -2,7 +2,7 @@
  * The autopilot issues random client writes, crashes, freezes and partitions at a chosen pace, and repairs the faults again. It
  * uses only ordinary commands, so the run can be exported, replayed and inspected like any other.
  */
-import { createPrng, nextBelow, nextUnit, type Prng } from '../../base/prng.ts';
+import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Frame } from '../contract/frame.ts';
@@ -28,7 +28,7 @@ export function nextTrouble(frame: Frame, prng: Prng, number: number): readonly 
   const down = frame.nodes.filter(({ status }) => status === 'down');
   const leader = newestLeader(frame);
   const spare = up.length > votesNeeded((leader ?? frame.nodes[0])?.config ?? { voters: [], votersOutgoing: [], learners: [] });
-  const one = <T>(list: readonly T[]): T | undefined => list[nextBelow(prng, Math.max(1, list.length))];
+  const one = <T>(list: readonly T[]): T | undefined => list[nextIntBelow(prng, Math.max(1, list.length))];
   const to = (list: typeof up, type: 'crash' | 'restart' | 'pause' | 'resume') => (): RunCommand[] => {
     const node = one(list);
     return node === undefined ? [] : [{ type, node: node.id }];
@@ -54,7 +54,7 @@ export function nextTrouble(frame: Frame, prng: Prng, number: number): readonly 
 }
 
 function chosen(prng: Prng, choices: readonly WeightedAction[]): readonly RunCommand[] {
-  let at = nextUnit(prng) * choices.reduce((sum, [weight]) => sum + weight, 0);
+  let at = nextFloat(prng) * choices.reduce((sum, [weight]) => sum + weight, 0);
   for (const [weight, make] of choices) {
     at -= weight;
     if (at < 0) return make();
@@ -89,6 +89,6 @@ export class Autopilot {
   }
 
   #wait(): number {
-    return this.#meanMs * (0.3 + 1.4 * nextUnit(this.#prng));
+    return this.#meanMs * (0.3 + 1.4 * nextFloat(this.#prng));
   }
 }

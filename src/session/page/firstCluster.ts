@@ -2,7 +2,7 @@
 // of a comparison only follows. This file also batches commands and supervises that engine.
 
 import type { StoreApi } from 'zustand/vanilla';
-import { reportOf } from '../../base/assert.ts';
+import { formatErrorWithStack } from '../../base/assert.ts';
 import { BEAT_MS } from '../../hosts/worker/pulse.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -112,7 +112,7 @@ export class FirstCluster extends EngineCluster {
     } catch (error) {
       this.page.pause();
       if (!(error instanceof RefusedError || error instanceof CancelledError || error instanceof EngineGone)) {
-        this.#care.died(error instanceof EngineFailure ? error.report : reportOf(error));
+        this.#care.died(error instanceof EngineFailure ? error.report : formatErrorWithStack(error));
       }
       throw error;
     }

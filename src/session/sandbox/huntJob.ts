@@ -1,5 +1,5 @@
 /** Defines the sandbox jobs that fuzz user code and that recheck a counterexample after the code has changed. */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/pieces.ts';
 import type { BlameContext } from '../../fuzzer/blame.ts';
 import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
@@ -32,7 +32,7 @@ export interface HuntOrder {
 const TELL_MS = 200;
 
 /** Runs the fuzzer as a sandbox job. It reports a new phase or counterexample at once, and throttles other progress. */
-export function* huntJob({ target, seed, budget, clean }: HuntOrder, now: () => number): Pieces<FuzzProgress | null, FuzzProgress> {
+export function* huntJob({ target, seed, budget, clean }: HuntOrder, now: () => number): Resumable<FuzzProgress | null, FuzzProgress> {
   const pieces = runFuzzer(target, seed, budget, codeLens(clean));
   let told: { readonly at: number; readonly progress: FuzzProgress } | null = null;
   for (let next = pieces.next(); ; next = pieces.next()) {

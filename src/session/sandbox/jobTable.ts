@@ -2,8 +2,8 @@
  * Lists the background jobs that the page can run in the sandbox, and implements the worker's side of running them. The page's
  * side is in jobs.ts.
  */
-import type { Pieces } from '../../base/pieces.ts';
-import { reportOf } from '../../base/assert.ts';
+import type { Resumable } from '../../base/pieces.ts';
+import { formatErrorWithStack } from '../../base/assert.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { gradeRule, type RuleGradeRequest } from '../../grader/rules/judgeRule.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
@@ -17,7 +17,10 @@ import { checkUserCode } from '../../userCode/runCode.ts';
  * Every value that it yields reaches the page in order, except null and undefined, which only signal that it is alive. A job must
  * yield often: it can be cancelled only at a yield, and after a few seconds of silence it counts as stuck.
  */
-export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (input: Input, now: () => number) => Pieces<Progress, Result>;
+export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (
+  input: Input,
+  now: () => number,
+) => Resumable<Progress, Result>;
 
 /** The jobs that a sandbox worker can run, by name. The page starts them with `startJob`. */
 export const jobTable = {
@@ -66,7 +69,7 @@ const PIECE_MS = 10;
 /** Creates the worker's handler for the page's requests to start and cancel jobs. */
 export function serveJobs(table: Readonly<Record<string, SandboxJob>>, { say, now, breathe }: JobThread): (order: JobOrder) => void {
   let current = { cancelled: false };
-  async function work(pieces: Pieces<unknown, unknown>, job: typeof current): Promise<JobReport> {
+  async function work(pieces: Resumable<unknown, unknown>, job: typeof current): Promise<JobReport> {
     for (let pausedAt = now(); !job.cancelled;) {
       const { done, value } = pieces.next();
       if (done === true) return { is: 'done', result: value };
@@ -85,7 +88,7 @@ export function serveJobs(table: Readonly<Record<string, SandboxJob>>, { say, no
       if (job === undefined) throw new Error(`There is no job ${name}.`);
       say(await work(job(input as never, now), current));
     } catch (error) {
-      say({ is: 'failed', error: reportOf(error) });
+      say({ is: 'failed', error: formatErrorWithStack(error) });
     }
   }
   return (order) => {

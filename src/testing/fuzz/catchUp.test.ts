@@ -1,6 +1,6 @@
 /** The check that followers catch up while writes continue: it reaches a verdict, and it finds a leader that doesn't keep its log. */
 import { describe, expect, it } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { firstFailure } from '../../cli/fuzz/firstFailure.ts';
 import { runLoadArm } from '../../fuzzer/catchUp.ts';
 import { armForSeed, fuzzSeed } from '../../fuzzer/fuzzRun.ts';
@@ -24,7 +24,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
   fullOnly(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
     const found = firstFailure(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
     expect(found.finding.property).toBe(PROPERTY);
-    const trial = finish(shrinkFailedRun({ ...createFuzzTarget({}), rules }, found));
+    const trial = runToCompletion(shrinkFailedRun({ ...createFuzzTarget({}), rules }, found));
     expect(trial?.wait?.for).toBe('catchUp');
     expect(trial?.moves.length).toBeLessThan(found.waiting?.commands ?? 0);
   });

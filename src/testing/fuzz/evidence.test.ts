@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';
@@ -65,7 +65,7 @@ it('a find isn’t fixed by code with which its steps don’t end, or can’t be
   const steps = [{ campaign: 'S1' }, { settle: true } as const];
   const scenario = { version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2'] }, steps } as const;
   const find = { kept: { scenario, wait: null, property: 'Election Safety' }, origin: { run: 1, events: 1 } };
-  const again = (text: string): unknown => finish(recheckCounterexample(find, { text }, codeLens()));
+  const again = (text: string): unknown => runToCompletion(recheckCounterexample(find, { text }, codeLens()));
   expect(again(WHOLE_RAFT)).toBeNull();
   const endless = WHOLE_RAFT.replace(/function onAppendEntriesReply\(.*\{\n/, '$&  sendEntries(node, node.peers[0]);\n');
   expect(again(endless)).toBe('unknown');
@@ -78,7 +78,7 @@ it('a kept test doesn’t pass when linearizability is undecided', () => {
   const scenario = { version: 1, cluster: { nodes: ['S1', 'S2'] }, steps: [{ campaign: 'S1' }, { run: 100 }] } as const;
   const kept = [{ name: 'Kept', find: { scenario, wait: null, property: 'Linearizability' } }];
   const statuses = (): string[] =>
-    finish(gradeUserCode({ code: { text: WHOLE_RAFT }, stages: [], kept })).verdicts.map(({ status }) => status);
+    runToCompletion(gradeUserCode({ code: { text: WHOLE_RAFT }, stages: [], kept })).verdicts.map(({ status }) => status);
   expect(statuses()).toEqual(['passed']);
   giveUpLinearizability();
   expect(statuses()).toEqual(['skipped']);

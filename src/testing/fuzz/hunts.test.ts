@@ -3,8 +3,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { present } from '../../base/assert.ts';
-import { finish } from '../../base/pieces.ts';
+import { assertDefined } from '../../base/assert.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { huntCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
@@ -29,7 +29,7 @@ allowCode(createUserCodeProgram);
 const { runFuzzer: hunt } = hunts;
 
 function found(target: FuzzTargetSpec, budget: FuzzBudget = {}, lens = codeLens()): FuzzCounterexample {
-  return present(finish(hunt(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).counterexample, 'a find');
+  return assertDefined(runToCompletion(hunt(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).counterexample, 'a find');
 }
 
 function violatedBy(text: string): string[] {
@@ -80,7 +80,7 @@ describe('a bug of the zoo', () => {
   it('isn’t found without the trouble that it needs, and a given cluster stays as it is', () => {
     const bugs = ['returns-with-empty-disk'];
     const runs = sweep(8, 40);
-    expect(finish(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({ runs, counterexample: null });
+    expect(runToCompletion(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({ runs, counterexample: null });
     const setup = { cluster: freshCluster(4, { preVote: true }), network: defaultNetwork, disk: defaultDisk };
     const { nodes, options } = found({ bugs, setup }).run.cluster;
     expect([nodes.length, options]).toEqual([4, setup.cluster.options]);
@@ -94,8 +94,10 @@ describe('somebody’s code', () => {
     const line = lineWith(WHOLE_RAFT, 'isFree && isUpToDate');
     expect(find).toMatchObject({ property: 'Leader Completeness', blame: { line, by: 'change' }, similarBug: 'votes-blindly' });
     expect(find.moments.find(({ part }) => part === 'mistake')).toMatchObject({ line, divergence: { aspect: 'grants', paper: false } });
-    expect(finish(recheckCounterexample(find, { text: `\n\n${code.text}` }, codeLens()))).toMatchObject({ blame: { line: line + 2 } });
-    expect(finish(recheckCounterexample(find, { text: WHOLE_RAFT }, codeLens()))).toBeNull();
+    expect(runToCompletion(recheckCounterexample(find, { text: `\n\n${code.text}` }, codeLens()))).toMatchObject({
+      blame: { line: line + 2 },
+    });
+    expect(runToCompletion(recheckCounterexample(find, { text: WHOLE_RAFT }, codeLens()))).toBeNull();
   });
 
   it('has its line named by the first step that differs from the paper’s, where no right text is like it', () => {
@@ -130,7 +132,7 @@ describe('somebody’s code', () => {
       1,
     ),
   )('is never condemned when it’s right: %s', (_name, text) => {
-    expect(finish(hunt({ code: { text } }, 3, { events: sweep(1000, 12_000) })).counterexample).toBeNull();
+    expect(runToCompletion(hunt({ code: { text } }, 3, { events: sweep(1000, 12_000) })).counterexample).toBeNull();
   });
 });
 

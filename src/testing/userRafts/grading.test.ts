@@ -1,6 +1,6 @@
 /** Both sides of a grading on this thread, with the lines between them in reach. src/cli/commands/homework.test.ts has real processes. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { createSubmissionHandler } from '../../grader/grading/answerSide.ts';
 import { createGraderHandler } from '../../grader/grading/graderSide.ts';
@@ -36,7 +36,7 @@ const statuses = (report: GraderReport | ReturnType<typeof direct>): string[] =>
 
 function direct(request: GradeRequest) {
   allowCode(createUserCodeProgram);
-  return finish(gradeUserCode(request, { ...javaScriptInspector, lens: null }));
+  return runToCompletion(gradeUserCode(request, { ...javaScriptInspector, lens: null }));
 }
 
 describe('the grader, without the code', () => {

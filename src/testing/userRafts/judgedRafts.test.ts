@@ -1,6 +1,6 @@
 /** The judge on right and wrong Rafts. The quick tier has a few of each, and leaves out the lab and random faults. */
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
@@ -24,7 +24,7 @@ import { commonMistakes, subtleMistakes, type WrongRaft } from './wrongRafts.ts'
 allowCode(createUserCodeProgram);
 
 const judged = (text: string, more: Partial<GradeRequest> = {}): CodeGradeResult =>
-  finish(gradeUserCode({ code: { text }, quick: true, ...more }));
+  runToCompletion(gradeUserCode({ code: { text }, quick: true, ...more }));
 const failed = ({ verdicts }: CodeGradeResult): TestVerdict[] => verdicts.filter(({ status }) => status === 'failed');
 const notPassed = ({ verdicts }: CodeGradeResult): string[] =>
   verdicts.filter(({ status }) => status === 'failed' || status === 'waiting').map((each) => `${each.test}: ${said(each)}`);
@@ -69,7 +69,8 @@ describe('the first test that fails names the rule', () => {
     expect(failed(judgement)[0]?.finding?.line).toBeGreaterThan(0);
     if (wrong.breaks !== true || ['unsafe', 'losesData'].includes(judgement.worst?.finding?.harm ?? '')) return;
     expect(
-      finish(runFuzzer({ code: { text: wrong.text }, safetyOnly: true }, 1, { events: 70_000, polish: 0 })).counterexample?.harm.kind,
+      runToCompletion(runFuzzer({ code: { text: wrong.text }, safetyOnly: true }, 1, { events: 70_000, polish: 0 })).counterexample?.harm
+        .kind,
     ).toBe('violated');
   });
 
@@ -166,7 +167,7 @@ test('the first stages pass while the later functions are unwritten', () => {
 
 test('a kept run fails until its mistake is mended', () => {
   const text = mistake('votes for all who ask');
-  const { counterexample } = finish(runFuzzer({ code: { text } }, 1, { polish: 0 }));
+  const { counterexample } = runToCompletion(runFuzzer({ code: { text } }, 1, { polish: 0 }));
   const kept = [{ name: 'two votes', find: counterexample?.kept ?? expect.unreachable() }];
   expect(judged(text, { stages: [], kept }).verdicts).toMatchObject([{ name: 'two votes', status: 'failed' }]);
   expect(judged(WHOLE_RAFT, { stages: [], kept }).verdicts).toMatchObject([{ status: 'passed' }]);
@@ -181,7 +182,7 @@ test('state outside the node shows from a checkpoint, or in the second run', () 
       const outcome = core.step(node, input);
       return steps % 7 === 0 && input.kind === 'timer' ? { ...outcome, sendNow: [] } : outcome;
     };
-    return finish(checkDeterminism({ program: { create: (start) => core.create(start), step } }))?.mismatch;
+    return runToCompletion(checkDeterminism({ program: { create: (start) => core.create(start), step } }))?.mismatch;
   };
   let shared = 0;
   expect(madeWith(new WeakMap())).toEqual({ kind: 'unsteady', made: 'fromCheckpoint' });

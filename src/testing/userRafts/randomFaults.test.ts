@@ -1,6 +1,6 @@
 /** The test with random faults passes, and `test` says "Nothing broke", only on the evidence of its runs. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
@@ -24,7 +24,7 @@ function tested(end: Partial<FuzzProgress>, quick = false): { status: string | u
   vi.spyOn(hunts, 'runFuzzer').mockReturnValue(giving({ ...clean, ...end }));
   vi.spyOn(lab, 'runLabTest').mockImplementation(() => giving({ cluster: { remark: null }, finding: null } as never));
   vi.spyOn(lab, 'checkDeterminism').mockReturnValue(giving(null));
-  const judgement = finish(gradeUserCode({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], quick }));
+  const judgement = runToCompletion(gradeUserCode({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], quick }));
   let printed = '';
   const wishes = { verbose: false, links: true };
   const report = new TestReport({ name: 'raft.js', text: '' }, wishes, (more) => void (printed += more));
@@ -47,7 +47,7 @@ it.each([{ incomplete: 5 }, { unreproduced: 1 }])('is skipped, and says why, wit
 });
 
 it('claims nothing when a run broke, or when none was made', () => {
-  const { counterexample } = finish(hunts.runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
+  const { counterexample } = runToCompletion(hunts.runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
   expect(tested({ counterexample })).toEqual({ status: 'failed', printed: withoutClaim });
   expect(tested({}, true)).toEqual({ status: undefined, printed: expect.not.stringContaining('Nothing broke') as string });
 });

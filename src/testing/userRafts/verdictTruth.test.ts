@@ -1,6 +1,6 @@
 /** A verdict says no more than its run has shown: no pass without a check, no harm that didn't happen, and no failure for what is harmless. */
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
@@ -20,7 +20,8 @@ import { commonMistakes, subtleMistakes } from './wrongRafts.ts';
 
 allowCode(createUserCodeProgram);
 
-const judged = (text: string, ...stages: CoursePart[]): CodeGradeResult => finish(gradeUserCode({ code: { text }, quick: true, stages }));
+const judged = (text: string, ...stages: CoursePart[]): CodeGradeResult =>
+  runToCompletion(gradeUserCode({ code: { text }, quick: true, stages }));
 const legal = (name: string): string => legalVariants[name] ?? expect.unreachable(name);
 const wrong = (name: string): string =>
   [...commonMistakes, ...subtleMistakes].find(({ does }) => does === name)?.text ?? expect.unreachable(name);
@@ -70,7 +71,7 @@ describe('a harmless deviation is a remark', () => {
     ),
   )('in the lab: %s', (name, id) => {
     const code = { text: legal(name) };
-    expect(finish(runLabTest(labTests[id], { code, program: programOf({ bugs: [], code }) })).finding).toBeNull();
+    expect(runToCompletion(runLabTest(labTests[id], { code, program: programOf({ bugs: [], code }) })).finding).toBeNull();
   });
 
   test.each(
@@ -85,7 +86,7 @@ describe('a harmless deviation is a remark', () => {
     ),
   )('under random faults: %s', (name) => {
     expect(
-      finish(runFuzzer({ code: { text: legal(name) } }, 1, { events: sweep(3000, 25_000), polish: 0 })).counterexample?.harm,
+      runToCompletion(runFuzzer({ code: { text: legal(name) } }, 1, { events: sweep(3000, 25_000), polish: 0 })).counterexample?.harm,
     ).toBeUndefined();
   });
 });
@@ -143,7 +144,7 @@ describe('a test that didn’t ask its question is no pass', () => {
 
 describe('among our nodes, code with other messages', () => {
   const amongOurs = (text: string, ...stages: CoursePart[]): CodeGradeResult =>
-    finish(gradeUserCode({ code: { text, nodes: ['S2'] }, quick: true, stages }));
+    runToCompletion(gradeUserCode({ code: { text, nodes: ['S2'] }, quick: true, stages }));
 
   test.each(
     sampleOf(

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { PageState, ThemeChoice } from '../../session/contract/pageState.ts';
 import { documentTitle } from '../../session/facts/clusterFacts.ts';
@@ -147,7 +147,7 @@ function Whole({ children }: { children: ReactNode }) {
   const types = useClusterState(({ story }) => story?.task?.forbidden);
   const forbidden = useMemo(() => (types === undefined ? null : { types, reason: ui.forbiddenByTask }), [types, ui]);
   if (phase === 'failed') {
-    const sentence = printable(failure?.split('\n')[0] ?? words.noReason, SENTENCE_MAX);
+    const sentence = escapeAndTruncate(failure?.split('\n')[0] ?? words.noReason, SENTENCE_MAX);
     return <Failure what={words.engine} sentence={sentence} details={failure} words={words} />;
   }
   return <ForbiddenCommands value={forbidden}>{children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />)}</ForbiddenCommands>;

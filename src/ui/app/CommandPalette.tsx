@@ -1,6 +1,6 @@
 import { Search } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useMemo, useState, type KeyboardEvent } from 'react';
-import { searchIn } from '../../base/search.ts';
+import { createSearch } from '../../base/search.ts';
 import { BarWindow } from '../components/AtButton.tsx';
 import { Kbd } from '../components/Button.tsx';
 import { Meaning } from '../components/Meaning.tsx';
@@ -28,7 +28,7 @@ function useOffers(query: string, explain: (word: GlossaryWord) => void): readon
   }, [tools]);
   const search = useMemo(() => {
     const all = [...listed.flatMap(({ offers }) => offers), ...unlistedOffers(tools, frame, explain), ...(library ?? [])];
-    return searchIn(all.map(searchable), tools.asked.find.vocabulary);
+    return createSearch(all.map(searchable), tools.asked.find.vocabulary);
   }, [tools, frame, listed, library, explain]);
   const { items, guessed } = useMemo(() => search(query), [search, query]);
   if (query.trim() === '') return listed;

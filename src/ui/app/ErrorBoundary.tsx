@@ -1,7 +1,7 @@
 // A part of the page that has thrown: caught, and said in its place.
 
 import { Component, type ErrorInfo, type ReactNode, useState } from 'react';
-import { reportOf } from '../../base/assert.ts';
+import { formatErrorWithStack } from '../../base/assert.ts';
 import type { Words } from '../../i18n/catalogue.ts';
 import { Button } from '../components/Button.tsx';
 import { toClipboard } from '../state/files.ts';
@@ -89,7 +89,7 @@ function Broken({ error, stack, part, onRetry }: { error: {}; stack: string; par
   const { failure: words } = useWords();
   const message = error instanceof Error ? error.message : String(error);
   const isMissing = isMissingPart(error);
-  const shared = { sentence: isMissing ? words.missing : message, details: `${reportOf(error)}\n${stack}`, words };
+  const shared = { sentence: isMissing ? words.missing : message, details: `${formatErrorWithStack(error)}\n${stack}`, words };
   const what = part === null ? words.page : words.part(part);
   // What could not be fetched is not asked for again before the page is loaded again.
   return part === null || isMissing ? <Failure {...shared} what={what} /> : <Failure {...shared} what={what} onRetry={onRetry} />;

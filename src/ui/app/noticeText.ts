@@ -1,4 +1,4 @@
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Notice } from '../../session/contract/pageState.ts';
 import type { NoticeWords } from '../../i18n/catalogue.ts';
 
@@ -7,5 +7,5 @@ const TEXT_MAX = 500;
 
 /** What a notice says: what can't be seen is spelled out. */
 export function noticeText({ told }: Pick<Notice, 'told'>, words: NoticeWords): string {
-  return printable(typeof told === 'string' ? told : words.text(told), TEXT_MAX);
+  return escapeAndTruncate(typeof told === 'string' ? told : words.text(told), TEXT_MAX);
 }

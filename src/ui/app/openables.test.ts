@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { searchIn } from '../../base/search.ts';
+import { createSearch } from '../../base/search.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { en } from '../../i18n/en/en.ts';
 import { openables } from './openables.ts';
@@ -7,6 +7,6 @@ import { openables } from './openables.ts';
 test('every synonym leads to a run, a lesson or an action that exists', () => {
   const named = openables({ page: {} as Page, asked: en }, en).map(({ label, also }) => ({ texts: [label, also?.[0] ?? ''] }));
   const all = [...named, ...Object.values(en.actions.names).map((name) => ({ texts: [name] }))];
-  const isLost = (meant: string) => searchIn(all, { fillers: [], synonyms: [{ typed: ['qq'], means: [meant] }] })('qq').guessed;
+  const isLost = (meant: string) => createSearch(all, { fillers: [], synonyms: [{ typed: ['qq'], means: [meant] }] })('qq').guessed;
   expect(en.find.vocabulary.synonyms.flatMap(({ means }) => means).filter(isLost)).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { prerender } from 'react-dom/static';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { finish } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
@@ -172,7 +172,7 @@ describe('a hunt without a find', () => {
     [null, true],
     ['unknown', false],
   ])('in the background, when the steps of a find come to %s, calls it fixed: %s', async (findAgain, isFixed) => {
-    const { counterexample } = finish(runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
+    const { counterexample } = runToCompletion(runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
     await inBackground(`${findAgain}`, 'wrong', { hunt: { ...clean, counterexample } });
     await inBackground(`${findAgain}`, 'changed', { hunt: clean, findAgain });
     expect(backgroundStore.getState()).toMatchObject({ find: null, mended: isFixed ? counterexample : null });
@@ -183,7 +183,7 @@ describe('Write Raft', () => {
   beforeEach(() => {
     vi.spyOn(addressBar, 'rename').mockReturnValue();
     vi.spyOn(jobs, 'startJob').mockImplementation((job, input) =>
-      Promise.resolve({ is: 'done', result: finish((jobTable[job] as SandboxJob)(input as never, () => 0)) as never }),
+      Promise.resolve({ is: 'done', result: runToCompletion((jobTable[job] as SandboxJob)(input as never, () => 0)) as never }),
     );
   });
   afterEach(() => until(() => expect(page.store.getState().pending).toBe(0)));

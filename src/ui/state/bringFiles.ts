@@ -1,7 +1,7 @@
 // Takes in files that are no scenario: a picture with a run in it, a run as the browser keeps it, answers to homework, or logs of other
 // systems.
 
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { fileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findAnswers } from '../../session/homework/batch.ts';
@@ -27,7 +27,7 @@ async function bringKept(page: Page, file: File): Promise<boolean> {
   const failure = 'run' in kept ? await openLeft(page, kept) : kept;
   if (failure !== null) {
     const reason = typeof failure === 'string' ? { kind: 'notMade' as const, error: failure } : failure;
-    page.notify('bad', { kind: 'documentRefused', document: printable(file.name, NAME_SHOWN), reason });
+    page.notify('bad', { kind: 'documentRefused', document: escapeAndTruncate(file.name, NAME_SHOWN), reason });
   }
   return true;
 }
@@ -84,7 +84,7 @@ async function bringQuestion(page: Page, file: File): Promise<boolean> {
   // A scenario has none of these keys, and a question with a slip in one still has another.
   if (!/^\s*(?:(?:```|~~~).*\s*)?\{/.test(text) || !/"(?:measure|vary|leavesOut)"\s*:/.test(text) || /"cluster"\s*:/.test(text))
     return false;
-  await (await import('./experiments/askStore.ts')).openQuestionFile(page, printable(file.name, NAME_SHOWN), text);
+  await (await import('./experiments/askStore.ts')).openQuestionFile(page, escapeAndTruncate(file.name, NAME_SHOWN), text);
   return true;
 }
 

@@ -1,6 +1,6 @@
 // Forms as somebody types them: half-typed numbers and options, and what is wrong with them.
 
-import { printable } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { optionBook, type OptionEntry } from '../../session/facts/optionBook.ts';
 import type { AskedWords, Words } from '../../i18n/catalogue.ts';
@@ -42,7 +42,7 @@ export class FormRemarks<F extends string> {
     const { low, high, whole, unit } = bounds;
     const value = /^[+-]?(\d+\.?\d*|\.\d+)$/.test(text.trim()) ? Number(text) : Number.NaN;
     if (value >= low && value <= high && (!whole || Number.isInteger(value))) return value;
-    const found = text.trim() === '' ? null : printable(text.trim(), 24);
+    const found = text.trim() === '' ? null : escapeAndTruncate(text.trim(), 24);
     const top = high === Number.MAX_SAFE_INTEGER ? null : high;
     this.errors.push({ field, text: this.#words.number({ where, low, high: top, whole, unit, found }) });
     return Number.NaN;

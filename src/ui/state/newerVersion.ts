@@ -1,5 +1,5 @@
 /** The page and its versions: this browser keeps the site once it has nothing else to do, and a newer one is offered, never taken. */
-import { isLocalName } from '../../base/localName.ts';
+import { isLoopbackHost } from '../../base/localName.ts';
 import { forgetSite, keepSite, keptSite, takeNewer } from '../../session/offline/keptSite.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { browserIdle } from '../../session/page/idle.ts';
@@ -9,7 +9,7 @@ const SOON_MS = 2000;
 
 export async function followVersions(page: Page): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
-  if (isLocalName(location.hostname)) return forgetSite();
+  if (isLoopbackHost(location.hostname)) return forgetSite();
   if (savesData()) return;
   // What the open page waits for comes first.
   do await browserIdle(SOON_MS);

@@ -1,7 +1,7 @@
 // Every story that ships is played to its ending with *Next* alone, on the page's own session code and without a browser.
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { present } from '../../base/assert.ts';
+import { assertDefined } from '../../base/assert.ts';
 import { comparisons } from '../../scenarios/comparisons.ts';
 import { library } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
@@ -32,7 +32,7 @@ afterEach(() => {
 
 async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: Bench; page: Page; story: RunStory }> {
   vi.stubGlobal('matchMedia', () => ({ matches: reducedMotion }));
-  const { text, options } = present(
+  const { text, options } = assertDefined(
     stories.find((each) => each.id === id),
     id,
   );
@@ -41,7 +41,7 @@ async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: B
   expect(await page.openScenario(text, id)).toBe(true);
   if (options !== undefined) expect(await page.compare({ options })).toBe(true);
   page.setSpeed(Infinity);
-  return { bench, page, story: present(page.first.store.getState().story, 'a story') };
+  return { bench, page, story: assertDefined(page.first.store.getState().story, 'a story') };
 }
 
 function momentOf(page: Page): StoryMoment {
@@ -109,7 +109,7 @@ describe('a chapter that ends at the time of the next command', () => {
     const { bench, page, story } = await openStory(lab, true);
     await pressNext(bench, page);
     const reloaded = createPageWith(new Bench());
-    expect(await reloaded.openKept(present(page.kept(), 'the saved run'))).toBeNull();
+    expect(await reloaded.openKept(assertDefined(page.kept(), 'the saved run'))).toBeNull();
     expect(momentOf(reloaded)).toEqual(story.chapters[0]?.until);
   });
 
@@ -131,7 +131,7 @@ it.each([false, true])('gets past a chapter end that was saved by a version with
   const { bench, page, story } = await openStory(lab, reduced);
   // Three events earlier at the same time: no moment of this run is like that.
   const chapters = story.chapters.map((chapter) => ({ ...chapter, until: { ...chapter.until, event: chapter.until.event - 3 } }));
-  await page.openKept({ ...present(page.kept(), 'the saved run'), story: { ...story, chapters } });
+  await page.openKept({ ...assertDefined(page.kept(), 'the saved run'), story: { ...story, chapters } });
   page.setSpeed(Infinity);
   for (let presses = 0; presses <= chapters.length; presses += 1) await pressNext(bench, page);
   expect(isToldOut(page.first.store.getState())).toBe(true);

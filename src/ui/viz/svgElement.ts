@@ -1,5 +1,5 @@
 /** Creates DOM elements for exported SVG files, sanitising their text so that the file is always well-formed XML. */
-import { xmlText } from '../../base/xmlText.ts';
+import { replaceInvalidXmlChars } from '../../base/xmlText.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -12,6 +12,6 @@ export function svgElement(name: string, attributes: Attributes = {}, text = '')
   for (const [key, value] of Object.entries(attributes)) {
     if (value !== null) element.setAttribute(key, typeof value === 'number' ? String(Math.round(value * 100) / 100) : value);
   }
-  if (text !== '') element.textContent = xmlText(text);
+  if (text !== '') element.textContent = replaceInvalidXmlChars(text);
   return element;
 }

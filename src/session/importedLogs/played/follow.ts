@@ -6,7 +6,7 @@
  * The scenario is therefore run, and each result is compared with the logs. For example, if the logged winner of the third
  * election gets no majority here, the scenario is rebuilt with only the first two, and the reason is reported.
  */
-import { finish } from '../../../base/pieces.ts';
+import { runToCompletion } from '../../../base/pieces.ts';
 import { lastIndex, lastTerm } from '../../../raft/log.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import { isUpToDate } from '../../../raft/upToDate.ts';
@@ -242,7 +242,7 @@ function firstDeviation(document: ScenarioDocument, story: ToldStory, checks: re
     const why = deviation(told, story.nodes, world.simulation.observed);
     if (why !== null) found = { election, why };
   };
-  finish(scenarioPieces(scenario, world, kindsOnly, look));
+  runToCompletion(scenarioPieces(scenario, world, kindsOnly, look));
   return found;
 }
 

@@ -2,7 +2,7 @@
  * The entry point of the Web Worker that imports logs, previews a regular expression or replays elections. It handles one
  * request, after which the page terminates it.
  */
-import type { Pieces } from '../../../base/pieces.ts';
+import type { Resumable } from '../../../base/pieces.ts';
 import { checkImportedTrace } from '../../../importers/checks/checkForeign.ts';
 import { type ImportProgress, importLogs } from '../../../importers/read.ts';
 import { axisOf } from '../axis.ts';
@@ -60,7 +60,7 @@ function say(answer: ReaderAnswer | TrialAnswer | FollowedAnswer, given: Transfe
  * Runs a resumable computation to its end, and calls `onProgress` at intervals. With `reportsEveryStep` it reports every step,
  * because the watchdog for a regular expression must know where the work stopped.
  */
-function told<P extends ImportProgress | number, T>(pieces: Pieces<P, T>, ofEvery: boolean, tell: (progress: P) => void): T {
+function told<P extends ImportProgress | number, T>(pieces: Resumable<P, T>, ofEvery: boolean, tell: (progress: P) => void): T {
   let last = performance.now();
   for (;;) {
     const next = pieces.next();

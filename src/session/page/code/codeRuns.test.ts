@@ -3,7 +3,7 @@
  * e2e/sandbox.spec.ts.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { present } from '../../../base/assert.ts';
+import { assertDefined } from '../../../base/assert.ts';
 import { allowCode } from '../../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
@@ -150,7 +150,7 @@ describe('consent', () => {
   it('leaves the page as it was when the reader says no, or opens something else', async () => {
     const bench = await CodeBench.playing();
     const text = unknownText();
-    const run = { ...present(bench.page.kept(), 'a run'), setup: setupWith(text) };
+    const run = { ...assertDefined(bench.page.kept(), 'a run'), setup: setupWith(text) };
     const declined = bench.page.openKept(run);
     (await bench.held())?.drop();
     expect([await declined, bench.opened]).toEqual([{ kind: 'codeNotRun' }, 0]);
@@ -311,7 +311,7 @@ describe('the lines that ran', () => {
       .flatMap(({ sent }) => sent)
       .find(({ message }) => message.type === 'RequestVoteReply' && message.from === asked?.node);
     expect(vote?.sentBy).toBeGreaterThan(asked?.id ?? Infinity);
-    const ran = await first.handlerRun({ message: present(vote, 'a vote') });
+    const ran = await first.handlerRun({ message: assertDefined(vote, 'a vote') });
     expect([ran?.event, ran?.trace.handlers.at(-1), ran?.earlier, ran?.later]).toEqual([asked?.id, 'onRequestVote', null, null]);
     expect(await first.handlerRun({ event: vote?.sentBy ?? 0 })).toBeNull();
 

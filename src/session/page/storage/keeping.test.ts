@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { present } from '../../../base/assert.ts';
+import { assertDefined } from '../../../base/assert.ts';
 import type { KeptRun } from '../../contract/engineProtocol.ts';
 import { trio } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
@@ -312,7 +312,7 @@ it('what had to go for another run is named, and had back by Undo for good', asy
   await page.newRun({ ...trio, seed: 9 });
   await pass(1000);
   expect([browser.rows.size, browser.rows.has(oldest)]).toEqual([3, false]);
-  const notice = present(page.store.getState().notices.at(-1), 'notice');
+  const notice = assertDefined(page.store.getState().notices.at(-1), 'notice');
   expect(notice).toMatchObject({ told: { kind: 'runsLetGo' }, action: { kind: 'undo' } });
   page.noticeAction(notice.id);
   await pass(0);
@@ -347,7 +347,7 @@ it('what another version has written is listed apart, and can be saved, deleted 
   const id = browser.last ?? '';
   const later = { id: 'z', title: 'later', usedAt: 1, size: 10, contents: 'x' };
   browser.rows.set('z', later as unknown as KeptRow);
-  browser.rows.set('y', { ...present(browser.rows.get(id), 'row'), version: 2 } as KeptRow);
+  browser.rows.set('y', { ...assertDefined(browser.rows.get(id), 'row'), version: 2 } as KeptRow);
   browser.texts.set('y', '{"version":2,"runs":[]}');
   await keeping.runs.refresh();
   expect(keeping.runs.store.getState()).toMatchObject({
@@ -360,7 +360,7 @@ it('what another version has written is listed apart, and can be saved, deleted 
   expect(await keeping.runs.file('z')).toBe(JSON.stringify(later));
   expect(await keeping.runs.file('y')).toBe('{"version":2,"runs":[]}');
   expect(await keeping.open('y')).toEqual({ kind: 'keptByNewer' });
-  const removed = present(await keeping.runs.remove('z'), 'removed');
+  const removed = assertDefined(await keeping.runs.remove('z'), 'removed');
   expect(keeping.runs.store.getState().unread).toHaveLength(1);
   await keeping.runs.putBack(removed);
   expect(browser.rows.get('z')).toEqual(later);
@@ -389,7 +389,7 @@ it('says from where on a run plays differently than when it was kept', async () 
   };
   expect(await told(text)).toEqual([]);
   // As if another core had drawn another number between events 48 and 64.
-  const { every, marks } = present((JSON.parse(text) as { run: KeptRun }).run.branches[0]?.marks, 'marks');
+  const { every, marks } = assertDefined((JSON.parse(text) as { run: KeptRun }).run.branches[0]?.marks, 'marks');
   expect([every, marks.length]).toEqual([16, 6]);
   const others = marks.map((mark, i) => (i < 3 ? mark : mark + 1));
   expect(await told(text.replace(JSON.stringify(marks), JSON.stringify(others)))).toEqual([
@@ -402,7 +402,7 @@ it('a page that comes back from the browser’s memory leaves its run to the tab
   await first.page.newRun(trio);
   await act(first.page);
   await pass(1000);
-  const id = present(browser.last, 'the run is kept');
+  const id = assertDefined(browser.last, 'the run is kept');
   first.close();
 
   const second = browser.tab();

@@ -1,6 +1,6 @@
 /** Every run that comes with the page, and some of the fuzzer's: setup, commands, and how far it goes. */
-import { present } from '../../../base/assert.ts';
-import { finish } from '../../../base/pieces.ts';
+import { assertDefined } from '../../../base/assert.ts';
+import { runToCompletion } from '../../../base/pieces.ts';
 import { fuzzSeed } from '../../../fuzzer/fuzzRun.ts';
 import { challenges, course, findTheBug } from '../../../scenarios/course.ts';
 import { comparisons } from '../../../scenarios/comparisons.ts';
@@ -31,7 +31,7 @@ export interface NamedRun {
 /** The run that a scenario makes. */
 export function runOf(scenario: Scenario): MadeRun {
   const world = createInlineWorld(scenario.setup);
-  const { commands } = finish(scenarioPieces(scenario, world, kindsOnly)).run;
+  const { commands } = runToCompletion(scenarioPieces(scenario, world, kindsOnly)).run;
   return { setup: scenario.setup, commands, events: world.simulation.eventCount };
 }
 
@@ -80,7 +80,7 @@ export function fuzzedRun(seed: number, bugs: readonly string[] = []): NamedRun 
     make: () => {
       let made: Simulation | null = null;
       fuzzSeed(seed, { bugs, watch: (simulation) => (made = simulation) });
-      const simulation = present<Simulation>(made, 'a run');
+      const simulation = assertDefined<Simulation>(made, 'a run');
       return { setup: simulation.setup, commands: simulation.run().commands, events: simulation.eventCount };
     },
   };

@@ -1,5 +1,5 @@
 /** What may keep a cluster from making progress, as lines for the error of a wait that failed. */
-import { printable } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { HiddenFaults } from '../../../session/contract/inspection.ts';
@@ -27,7 +27,7 @@ export function noLeaderLine(frame: Frame): string {
 }
 
 export function requestName(request: RequestRecord): string {
-  return `${printable(subjectOf(request), COMMAND_MAX)} at ${request.to}`;
+  return `${escapeAndTruncate(subjectOf(request), COMMAND_MAX)} at ${request.to}`;
 }
 
 function subjectOf(request: RequestRecord): string {

@@ -5,7 +5,7 @@
  * that it made there are then given to the page like a person's. So the step means what it means in a file, and the nodes' workers, undo
  * and a comparison's second cluster all take part as usual.
  */
-import { present } from '../../../base/assert.ts';
+import { assertDefined } from '../../../base/assert.ts';
 import { readStep } from '../../../scenarios/decode/readStep.ts';
 import type { ScenarioAction } from '../../../scenarios/decodedScenario.ts';
 import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
@@ -119,7 +119,7 @@ export class StepPlayer {
     // Where the step begins with events and not with a command, these must not be the recorded ones.
     if (eventCount < Math.min(endEvents, commands[0]?.afterEvents ?? endEvent)) await leaveFuture(page);
     for (const batch of byInstant(commands)) {
-      await this.#playToEvent(present(batch[0], 'a command').afterEvents);
+      await this.#playToEvent(assertDefined(batch[0], 'a command').afterEvents);
       await said(page, async () => !(await Promise.all(batch.map(({ command }) => page.first.command(command)))).includes(null));
     }
     await this.#playToEvent(endEvent);

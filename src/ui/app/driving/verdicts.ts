@@ -1,5 +1,5 @@
 /** Playing a scenario to its end, and the verdict on a run. A run holds only if all of it was played and every check had an answer. */
-import { printable } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/quote.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
 import { setupDocument } from '../../../scenarios/export/writeRun.ts';
 import type { RunAudit } from '../../../session/contract/inspection.ts';
@@ -69,7 +69,7 @@ function failureLines({ steps, reports }: NonNullable<RunAudit['scenario']>): st
     .flatMap((report) =>
       stepLines(report, steps).map((line) => (report.kind === 'mismatch' ? `${line} (after event ${report.event})` : line)),
     )
-    .map((line) => printable(line, REPORT_LINE_MAX));
+    .map((line) => escapeAndTruncate(line, REPORT_LINE_MAX));
 }
 
 /** Lessons and homework have a story too, but no document. */

@@ -1,6 +1,6 @@
 /** Playing until something is so. A wait that fails says what it waited for, and what stood in the way. */
-import { present } from '../../../base/assert.ts';
-import { printable } from '../../../base/quote.ts';
+import { assertDefined } from '../../../base/assert.ts';
+import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
 import { describe, readKnownId } from '../../../scenarios/decode/reader.ts';
 import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
@@ -34,14 +34,14 @@ export function waitForCondition(
   name: string,
   within?: VirtualMs,
 ): Promise<void> {
-  const source = printable(name.replace(/\s+/g, ' '), NAME_MAX);
+  const source = escapeAndTruncate(name.replace(/\s+/g, ' '), NAME_MAX);
   return waitFor(page, { name: `the condition ${source}`, isReached: (frame) => condition(nowOf(frame)), missing: () => [] }, within);
 }
 
 export async function waitForLeader(page: Page, within?: VirtualMs): Promise<NodeId> {
   const isReached = (frame: Frame): boolean => workingLeader(frame) !== null;
   await waitFor(page, { name: 'a leader that can commit', isReached, missing: (frame) => [noLeaderLine(frame)] }, within);
-  return present(workingLeader(frameOf(page)), 'a leader').id;
+  return assertDefined(workingLeader(frameOf(page)), 'a leader').id;
 }
 
 export function waitForAgreement(page: Page, nodes: readonly NodeId[], within?: VirtualMs): Promise<void> {
@@ -81,9 +81,9 @@ export async function request(
   send: (to: NodeId) => Promise<CommandResult | null>,
 ): Promise<Answer> {
   const deadline = within === undefined ? null : frameOf(page).time + checked(within);
-  const id: RequestId = present((await send(node ?? (await waitForLeader(page, within))))?.request, 'a request');
+  const id: RequestId = assertDefined((await send(node ?? (await waitForLeader(page, within))))?.request, 'a request');
   const record = async ({ requests }: Frame): Promise<RequestRecord> =>
-    requests.findLast((each) => each.id === id) ?? present(await inspect(page, 'request', id), 'the request');
+    requests.findLast((each) => each.id === id) ?? assertDefined(await inspect(page, 'request', id), 'the request');
   const goal: Goal = {
     name: `the answer to ${requestName(await record(frameOf(page)))}`,
     isReached: async (frame) => (await record(frame)).status !== 'pending',

@@ -8,7 +8,7 @@ import { builtInExperiment, experimentDocuments } from '../../../experiments/ask
 import { advisesTimeout, type ExperimentField, reproducesPublication, parseFieldInput } from '../../../experiments/askQuestion.ts';
 import type { SettingValue } from '../../../experiments/askSettings.ts';
 import { MODELLED_SYSTEMS } from '../../../experiments/systems.ts';
-import { present } from '../../../base/assert.ts';
+import { assertDefined } from '../../../base/assert.ts';
 import { askingAfter } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
@@ -22,7 +22,7 @@ export function QuestionHead({ onFile }: { onFile: () => void }) {
   const { source, question } = useAsk((state) => state.asking);
   const entries = (): MenuEntry[] => {
     const all = Object.keys(experimentDocuments).flatMap((id) => {
-      const other = present(builtInExperiment(id), id);
+      const other = assertDefined(builtInExperiment(id), id);
       const run = (): void => ask(askingAfter(askStore.getState().asking, id));
       return { published: reproducesPublication(other), label: pageTranslation(other.name), checked: id === source, run };
     });

@@ -3,7 +3,7 @@
 
 import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
-import { seconds } from '../../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../../base/numberText.ts';
 import type { Bug } from '../../../bugs/zoo.ts';
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import { ruleRuns } from '../../../scenarios/ruleRuns.ts';
@@ -82,7 +82,7 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Fir
         <IconButton label={words.before} disabledReason={before === null ? words.noneBefore : null} onClick={go(before)}>
           <ArrowLeft size={14} />
         </IconButton>
-        <span className={styles.time}>{words.at(timed ? seconds(time) : null, id)}</span>
+        <span className={styles.time}>{words.at(timed ? formatMsAsSeconds(time) : null, id)}</span>
         <IconButton label={words.after} disabledReason={after === null ? words.noneAfter : null} onClick={go(after)}>
           <ArrowRight size={14} />
         </IconButton>
@@ -232,7 +232,7 @@ const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
     const firing = firings[rule];
     if (firing === undefined) return null;
     if (firing.event === eventCount && firing.time === time) return words.now;
-    return axisOf(state) === 'time' ? seconds(firing.time) : `#${firing.event}`;
+    return axisOf(state) === 'time' ? formatMsAsSeconds(firing.time) : `#${firing.event}`;
   });
   return (
     <li>

@@ -4,7 +4,7 @@
  */
 import { Check } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { grouped } from '../../../base/numberText.ts';
+import { formatWithCommas } from '../../../base/numberText.ts';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
 import {
   DEFAULT_FUZZ_EVENT_BUDGET,
@@ -201,9 +201,9 @@ function Figures({ hunt: { progress, seconds } }: { hunt: PanelHunt }) {
   const { runs = 0, events = 0 } = progress ?? {};
   const figures = [
     [words.seconds, seconds.toFixed(1)],
-    [words.runs, grouped(runs)],
-    [words.events, grouped(events)],
-    [words.pace, grouped(Math.round(events / Math.max(seconds, 0.1) / 100) * 100)],
+    [words.runs, formatWithCommas(runs)],
+    [words.events, formatWithCommas(events)],
+    [words.pace, formatWithCommas(Math.round(events / Math.max(seconds, 0.1) / 100) * 100)],
   ];
   return (
     <dl className={styles.figures}>
@@ -250,8 +250,8 @@ function Arms({ progress: { arms } }: { progress: FuzzProgress }) {
                 </span>
                 <span className={styles.share}>{share} %</span>
               </td>
-              <td>{grouped(runs)}</td>
-              {departs && <td>{grouped(departed)}</td>}
+              <td>{formatWithCommas(runs)}</td>
+              {departs && <td>{formatWithCommas(departed)}</td>}
             </tr>
           );
         })}

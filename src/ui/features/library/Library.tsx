@@ -2,7 +2,7 @@
 
 import { Search as Lens, X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { searchIn } from '../../../base/search.ts';
+import { createSearch } from '../../../base/search.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
@@ -132,7 +132,7 @@ export function Library({ onFile }: { onFile: () => void }) {
   const asked = query.trim();
   const search = useMemo(
     () =>
-      searchIn(
+      createSearch(
         steps.flatMap(({ items }) => items),
         vocabulary,
       ),

@@ -1,6 +1,6 @@
 /** Opens files and pasted text, and exports the current run as a file or to the clipboard. Nothing leaves the user's machine. */
 import { useMemo } from 'react';
-import { printable } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/quote.ts';
 import { CancelledError, failureOf } from '../../../session/page/channel/engineClient.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -42,7 +42,7 @@ async function openFiles(page: Page, words: FileWords, given: readonly File[], e
   const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
   const [file] = files;
   if (file === undefined || (await others?.bringOthers(page, files).catch(() => false)) === true) return;
-  await openText(page, words, printable(file.name, NAME_SHOWN), file.size, () => others?.fileText(file) ?? file.text());
+  await openText(page, words, escapeAndTruncate(file.name, NAME_SHOWN), file.size, () => others?.fileText(file) ?? file.text());
 }
 
 /** Opens the files of a drop or paste, or else its text. Returns whether there was anything to open. */

@@ -2,7 +2,7 @@
 
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
-import { grouped } from '../../../base/numberText.ts';
+import { formatWithCommas } from '../../../base/numberText.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isLink } from '../../../session/links/link.ts';
@@ -39,7 +39,7 @@ function Length({ link, withoutBranches }: { link: string; withoutBranches: numb
     <p className={styles.length} data-long={long || undefined}>
       <meter className={styles.bar} aria-label={words.label} min={0} max={LENGTH_MAX} value={Math.min(LENGTH_MAX, link.length)} />
       <span>
-        <strong>{grouped(link.length)}</strong> {words.of(LENGTH_MAX)}
+        <strong>{formatWithCommas(link.length)}</strong> {words.of(LENGTH_MAX)}
         {said !== null && `: ${said}`}
         {long && withoutBranches !== null && `; ${words.without(withoutBranches)}`}
       </span>
@@ -133,13 +133,13 @@ function HeldParts({ held, onChange, named, lengthOf }: HeldPartsProps) {
         </tr>
       </thead>
       <tbody>
-        <Row name={share.parts.run} content={contents.run} cost={grouped(lengthOf(nothing))} checked why={share.always} />
+        <Row name={share.parts.run} content={contents.run} cost={formatWithCommas(lengthOf(nothing))} checked why={share.always} />
         {rows.map((part) => (
           <Row
             key={part}
             name={share.parts[part]}
             content={contents[part]}
-            cost={`+ ${grouped(costOf(part))}`}
+            cost={`+ ${formatWithCommas(costOf(part))}`}
             checked={held[part]}
             onChange={(checked) => onChange({ ...held, [part]: checked })}
           />

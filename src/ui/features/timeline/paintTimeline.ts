@@ -1,7 +1,7 @@
 // One whole drawing of the timeline, back to front.
 
 import { ticks } from 'd3';
-import { seconds } from '../../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../../base/numberText.ts';
 import { type CauseEdge, type CausePoint, shareOf } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import type { ShownMessages } from '../../state/timelineStore.ts';
@@ -290,7 +290,7 @@ function axisTicks(scene: TimelineScene): PlacedTick[] {
     return places.filter(Number.isInteger).map((at) => ({ px: view.applyX(at), label: String(at), isStrong: strong(at) }));
   }
   const decimals = Math.min(6, Math.max(0, Math.ceil(3 - Math.log10(step) - 1e-9)));
-  return places.map((at) => ({ px: view.applyX(at), label: seconds(at, decimals), isStrong: strong(at) }));
+  return places.map((at) => ({ px: view.applyX(at), label: formatMsAsSeconds(at, decimals), isStrong: strong(at) }));
 }
 
 /** What is right of the playhead hasn't happened yet at the cursor: its ground is sunk. */
@@ -319,7 +319,7 @@ function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: TimelineS
 }
 
 export function playheadOf({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
-  return { px: view.applyX(cursor), text: timeline.axis === 'time' ? seconds(cursor) : `#${Math.round(cursor)}` };
+  return { px: view.applyX(cursor), text: timeline.axis === 'time' ? formatMsAsSeconds(cursor) : `#${Math.round(cursor)}` };
 }
 
 // The messages as lines between lanes. Lines of one colour and strength are one path; when more are in view than the eye can tell apart,

@@ -2,7 +2,7 @@
 
 import { ChevronsRight, GitBranch } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
-import { seconds, twoDigits } from '../../../base/numberText.ts';
+import { formatMsAsSeconds, roundToSignificantDigits } from '../../../base/numberText.ts';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { SPEED_MAX, SPEED_MIN } from '../../../session/contract/pageState.ts';
@@ -82,7 +82,7 @@ export function Clock() {
   useMotion((now) => {
     const place = figures.current;
     if (place === null || axisOf(store.getState()) === 'events') return;
-    const text = seconds(now);
+    const text = formatMsAsSeconds(now);
     const { firstChild } = place;
     if (!(firstChild instanceof Text) || firstChild.data === text) return;
     if (firstChild.length !== text.length) place.style.width = widthOf(text);
@@ -97,8 +97,8 @@ export function Clock() {
   }
   return (
     <span className={styles.clock} data-testid="clock" title={words.clockTitle}>
-      <span ref={figures} className={styles.figures} style={{ width: widthOf(seconds(clock.now())) }}>
-        {seconds(clock.now())}
+      <span ref={figures} className={styles.figures} style={{ width: widthOf(formatMsAsSeconds(clock.now())) }}>
+        {formatMsAsSeconds(clock.now())}
       </span>
       <span className={styles.unit}> s</span>
     </span>
@@ -265,5 +265,5 @@ export function sliderOf(speed: number): number {
 export function speedAt(slider: number): number {
   if (slider > SLIDER_MAX - 2) return Infinity;
   const speed = 10 ** (Math.min(slider, SLIDER_MAX - 3) / STEPS_PER_DECADE);
-  return speed < 1 ? 1 / twoDigits(1 / speed) : twoDigits(speed);
+  return speed < 1 ? 1 / roundToSignificantDigits(1 / speed) : roundToSignificantDigits(speed);
 }

@@ -1,5 +1,5 @@
 /** The ways into "Write Raft" and out of it: its address, a file that is brought, a file that is watched. */
-import { printable } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/quote.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -86,7 +86,7 @@ const NAME_SHOWN = 60;
 /** The file becomes the text that is open, or the reader's own Raft. What was there stays as a version. */
 export async function bringCode(page: Page, file: File): Promise<void> {
   const { files: words } = await loadWords('editor');
-  const name = printable(file.name, NAME_SHOWN);
+  const name = escapeAndTruncate(file.name, NAME_SHOWN);
   if (file.size > FILE_MAX) return page.notify('bad', words.tooLarge(name, file.size));
   const read = await fileText(file).catch(() => null);
   if (read === null || read.includes('\0')) return page.notify('bad', words.noText(name));
