@@ -19,7 +19,7 @@ const HOUR_MS = 3_600_000;
  * The rule override of each bug, keyed by the name used in scenario files and links. A bug's number is its position here, so add
  * new bugs at the end.
  */
-export const wrongRules = {
+export const bugOverrides = {
   'commits-old-term': { mayCommit: () => true },
   'forgets-its-vote': { hardStateWrites: (state) => [{ ...state, votedFor: null }] },
   'writes-term-and-vote-apart': {
@@ -34,7 +34,7 @@ export const wrongRules = {
   'believes-every-ack': { matchAfterAck: (_matchIndex, acked) => acked },
   'reads-before-no-op': { mayServeReads: () => true },
   'restarts-timer-on-every-request': { resetsElectionTimer: () => true },
-  'keeps-timer-on-grant': { resetsElectionTimer: (occasion) => occasion === 'leaderHeard' },
+  'keeps-timer-on-grant': { resetsElectionTimer: (trigger) => trigger === 'leaderHeard' },
   'changes-members-too-early': { mayChangeMembers: () => true },
   'drops-stale-pre-votes': { answersStalePreVote: () => false },
   'keeps-tail-after-snapshot': { keepsTail: () => true },
@@ -55,22 +55,22 @@ export const wrongRules = {
   'keeps-old-keys': { restoredDict: (snapshots, own) => new Map([...own, ...snapshots]) },
   'leaving-leader-counts-itself': { copiesThatCount: (voters, leader) => (voters.includes(leader) ? voters : [...voters, leader]) },
   'candidates-drop-pre-votes': { answersPreVote: (isAsking) => !isAsking },
-  'keeps-timer-on-refusal': { resetsElectionTimer: (occasion, logsDiffer) => occasion !== 'voteRefused' && logsDiffer !== true },
+  'keeps-timer-on-refusal': { resetsElectionTimer: (trigger, logsDiffer) => trigger !== 'voteRefused' && logsDiffer !== true },
   'new-voters-count-at-once': { isCaughtUp: () => true },
 } satisfies Record<string, Partial<Rules>>;
 
 /** The names of all known bugs, in the order of their numbers. */
-export const bugNames: readonly string[] = Object.keys(wrongRules);
+export const bugNames: readonly string[] = Object.keys(bugOverrides);
 
 /**
  * Returns the paper's rules with the given bugs enabled. Each bug is identified by its name or its number.
  * @throws RangeError for an unknown bug
  */
-export function rulesWith(bugs: readonly string[]): Rules {
+export function rulesWithBugs(bugs: readonly string[]): Rules {
   if (bugs.length === 0) return paperRules;
   return bugs.reduce<Rules>((rules, name) => {
-    const wrong = Object.entries(wrongRules).find(([known], i) => known === name || String(i + 1) === name)?.[1];
-    if (wrong === undefined) throw new RangeError(`There is no bug named ${JSON.stringify(name)} in the zoo.`);
-    return { ...rules, ...wrong };
+    const override = Object.entries(bugOverrides).find(([known], i) => known === name || String(i + 1) === name)?.[1];
+    if (override === undefined) throw new RangeError(`There is no bug named ${JSON.stringify(name)} in the zoo.`);
+    return { ...rules, ...override };
   }, paperRules);
 }

@@ -6,7 +6,7 @@
  * invariant with the bug, and doesn't without it.
  */
 import type { Rules } from '../raft/rules.ts';
-import { wrongRules } from './registry.ts';
+import { bugOverrides } from './registry.ts';
 
 /** The identifier of a bug in scenario files and links, such as `commits-old-term`. */
 export type BugName = string;
@@ -26,7 +26,7 @@ export interface Bug {
   readonly override: Partial<Rules>;
 }
 
-const told: Record<keyof typeof wrongRules, Pick<Bug, 'does' | 'breaks' | 'seenIn'>> = {
+const descriptions: Record<keyof typeof bugOverrides, Pick<Bug, 'does' | 'breaks' | 'seenIn'>> = {
   'commits-old-term': {
     does: 'commits an entry from an earlier term by counting its copies',
     breaks: 'Commit Rule',
@@ -150,10 +150,10 @@ const told: Record<keyof typeof wrongRules, Pick<Bug, 'does' | 'breaks' | 'seenI
 };
 
 /** All known bugs, in the order of their numbers. */
-export const bugZoo: readonly Bug[] = Object.entries(wrongRules).map(([name, override], i) => ({
+export const bugZoo: readonly Bug[] = Object.entries(bugOverrides).map(([name, override], i) => ({
   number: i + 1,
   name,
-  ...told[name as keyof typeof wrongRules],
+  ...descriptions[name as keyof typeof bugOverrides],
   rule: Object.keys(override)[0] as keyof Rules,
   override,
 }));

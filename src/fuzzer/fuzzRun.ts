@@ -3,7 +3,7 @@
  * (arms), and usually a liveness check at the end.
  */
 import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
-import { rulesWith } from '../bugs/registry.ts';
+import { rulesWithBugs } from '../bugs/registry.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/names.ts';
@@ -230,7 +230,7 @@ function branchAtDivergence(before: CheckedRun, prng: Prng, options: FuzzRunOpti
 export function branchRun(before: Run, from: EventId, prng: Prng, options: FuzzRunOptions, useScripts = false): CheckedRun {
   const { commands, version: _version, ...setup } = before;
   const given = commands.filter(({ afterEvents }) => afterEvents < from);
-  const run = new CheckedRun(setup, options.rules ?? rulesWith(setup.cluster.bugs), given, options);
+  const run = new CheckedRun(setup, options.rules ?? rulesWithBugs(setup.cluster.bugs), given, options);
   while (run.simulation.eventCount < from && run.finding === null) if (!run.step(Infinity)) break;
   options.watch?.(run.simulation);
   if (useScripts) runFaultScripts(run, prng, 1, 2);
@@ -240,7 +240,7 @@ export function branchRun(before: Run, from: EventId, prng: Prng, options: FuzzR
 }
 
 function startRun(generated: RunSetup, options: FuzzRunOptions): CheckedRun {
-  const { bugs = [], rules = rulesWith(bugs), adaptSetup, watch } = options;
+  const { bugs = [], rules = rulesWithBugs(bugs), adaptSetup, watch } = options;
   const run = new CheckedRun(adaptSetup?.(generated) ?? { ...generated, cluster: { ...generated.cluster, bugs } }, rules, [], options);
   watch?.(run.simulation);
   return run;

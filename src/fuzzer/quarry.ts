@@ -2,7 +2,7 @@
  * Configures the fuzzer for one target: which clusters to generate, which faults to inject, and which failures to report. Also
  * ranks failures by severity.
  */
-import { rulesWith } from '../bugs/registry.ts';
+import { rulesWithBugs } from '../bugs/registry.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
 import { type ClusterCode, freshCluster, type RunSetup } from '../trace/run.ts';
@@ -50,7 +50,7 @@ export function createFuzzTarget(spec: FuzzTargetSpec): FuzzTarget {
   const faults = (spec.faults ?? FAULT_CATEGORIES).filter((fault) => !unsupportedFaults.includes(fault));
   const disabledCommands = new Set(FAULT_CATEGORIES.filter((fault) => !faults.includes(fault)).flatMap((fault) => commandsByFault[fault]));
   return {
-    rules: rulesWith(bugs),
+    rules: rulesWithBugs(bugs),
     adaptSetup(generated) {
       const chosen =
         setup === undefined

@@ -2,7 +2,7 @@
  * Defines `NodeProgram`, the code that a node's process runs, and chooses between the built-in Raft and user code. Hosts depend
  * on Raft only through this interface.
  */
-import { rulesWith } from '../bugs/registry.ts';
+import { rulesWithBugs } from '../bugs/registry.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { createNode, step, type NodeStart } from '../raft/node.ts';
 import type { Rules } from '../raft/rules.ts';
@@ -53,7 +53,7 @@ export function allowCode(runner: CodeRunner): void {
  * @throws Error if the cluster has user code and this thread hasn't called `allowUserCode`
  */
 export function programOf({ bugs, code }: ProgramChoice): NodeProgram {
-  const rules = rulesWith(bugs);
+  const rules = rulesWithBugs(bugs);
   if (code === undefined) return new CoreProgram(rules);
   if (codeRunner === null) throw new Error('This run has code of its own, and this thread may not run it.');
   return codeRunner(code, rules);

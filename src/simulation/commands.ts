@@ -1,7 +1,7 @@
 /** Executes run commands, such as crashes, partitions and client requests, on the state of the simulation. */
 import { assertDefined, unreachable } from '../base/assert.ts';
 import { heapPush, heapRemoveWhere } from '../base/heap.ts';
-import { rulesWith } from '../bugs/registry.ts';
+import { rulesWithBugs } from '../bugs/registry.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import { cloneLog } from '../raft/log.ts';
 import { clockDeadline } from '../raft/step.ts';
@@ -213,7 +213,7 @@ function request(state: SimulationState, draft: EventDraft, command: RequestComm
 
 /** Returns the disk as a restarting node finds it: unchanged, unless an enabled bug overrides the `recover` rule. */
 function recovered(state: SimulationState, disk: Disk): Disk {
-  const found = rulesWith(state.setup.cluster.bugs).recover(disk);
+  const found = rulesWithBugs(state.setup.cluster.bugs).recover(disk);
   return found === disk ? disk : { ...found, log: cloneLog(found.log) };
 }
 

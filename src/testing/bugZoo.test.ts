@@ -4,7 +4,7 @@
  * rule back the same schedule violates nothing.
  */
 import { describe, expect, it } from 'vitest';
-import { rulesWith } from '../bugs/registry.ts';
+import { rulesWithBugs } from '../bugs/registry.ts';
 import { findBug, bugZoo } from '../bugs/zoo.ts';
 import { lastIndex } from '../raft/log.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
@@ -66,7 +66,7 @@ describe('the zoo', () => {
 
   it.each(bugZoo)('$number: $name overrides $rule and nothing else', ({ name, rule, override }) => {
     expect(Object.keys(override)).toEqual([rule]);
-    const rules = rulesWith([name]);
+    const rules = rulesWithBugs([name]);
     const changed = (Object.keys(rules) as (keyof Rules)[]).filter((key) => rules[key] !== paperRules[key]);
     expect(changed).toEqual([rule]);
   });
@@ -74,8 +74,8 @@ describe('the zoo', () => {
   it('is found by name and by number, and knows no others', () => {
     expect(findBug('half-is-enough')?.number).toBe(21);
     expect(findBug('21')?.name).toBe('half-is-enough');
-    expect(() => rulesWith(['nobody'])).toThrow('no bug named "nobody"');
-    expect(rulesWith([])).toBe(paperRules);
+    expect(() => rulesWithBugs(['nobody'])).toThrow('no bug named "nobody"');
+    expect(rulesWithBugs([])).toBe(paperRules);
   });
 });
 

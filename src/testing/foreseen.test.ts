@@ -6,7 +6,7 @@
  * a restart, a timer that fires now.
  */
 import { describe, expect, it } from 'vitest';
-import { rulesWith } from '../bugs/registry.ts';
+import { rulesWithBugs } from '../bugs/registry.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { beginInline, type InlineHost } from '../hosts/inline/inlineHost.ts';
 import { foretell } from '../hosts/inline/foretell.ts';
@@ -79,7 +79,7 @@ class Again {
   constructor(made: Run, bugs: readonly string[], told: Told) {
     this.#bugs = bugs;
     this.#told = told;
-    ({ simulation: this.#simulation, host: this.#host } = beginInline(made, made.commands, rulesWith(bugs)));
+    ({ simulation: this.#simulation, host: this.#host } = beginInline(made, made.commands, rulesWithBugs(bugs)));
     this.#simulation.onEvent((event) => {
       this.#happened = event;
       hashEvent(this.#hash, event);
@@ -113,7 +113,7 @@ class Again {
       return null;
     }
     const node = this.#host.memory(work.id);
-    const foreseen = foresee(node, work.input, rulesWith(this.#bugs));
+    const foreseen = foresee(node, work.input, rulesWithBugs(this.#bugs));
     this.#told.add(work.input.kind);
     return this.#step(work.id, work.input, foreseen);
   }

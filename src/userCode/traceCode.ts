@@ -8,7 +8,7 @@ import type { NodeInput } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
-import { rulesWith } from '../bugs/registry.ts';
+import { rulesWithBugs } from '../bugs/registry.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { CodeMark, CodeSlip, CodeTrace, CodeValue } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
@@ -363,7 +363,7 @@ export function traceNextEvent(simulation: Simulation): CodeTrace | null {
   const work = copy.next(Infinity);
   if (work?.op !== 'step') return null;
   const node = copy.observed.find(({ id }) => id === work.id)?.node as RaftNode;
-  return traceUserStep(node, work.input, rulesWith(simulation.setup.cluster.bugs));
+  return traceUserStep(node, work.input, rulesWithBugs(simulation.setup.cluster.bugs));
 }
 
 /**

@@ -1,7 +1,7 @@
 // How fast mistakes are searched for: through all states, in random runs, and in a history.
 
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
-import { rulesWith } from '../../bugs/registry.ts';
+import { rulesWithBugs } from '../../bugs/registry.ts';
 import { createLinearizability } from '../../checking/linearizability/linearizability.ts';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import { fuzzSeed } from '../../fuzzer/fuzzRun.ts';
@@ -59,7 +59,7 @@ export function benchShortRuns(firstSeed: number, runs: number): ShortRunFigures
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
     const prng = createPrng(seed, 2);
-    const run = new CheckedRun(randomSetup(prng, seed, SMALL_CLUSTER_SIZES), rulesWith([]));
+    const run = new CheckedRun(randomSetup(prng, seed, SMALL_CLUSTER_SIZES), rulesWithBugs([]));
     runSwarm(run, prng, randomCommandMix(prng), randomIntBetween(prng, 150, 300));
     if (run.finding !== null) throw new Error(`seed ${seed}, while measuring: ${run.finding.property}`);
     events += run.simulation.eventCount;

@@ -1,6 +1,6 @@
 /** Answers "what would happen if…?" by running a hypothetical event on a copy of the simulation. */
 import { assertDefined } from '../../base/assert.ts';
-import { rulesWith } from '../../bugs/registry.ts';
+import { rulesWithBugs } from '../../bugs/registry.ts';
 import { foresee, type RuleCall } from '../../raft/foresee.ts';
 import { createNode, type NodeStart } from '../../raft/node.ts';
 import type { Rules } from '../../raft/rules.ts';
@@ -33,7 +33,7 @@ export function foretell(
   simulation: Simulation,
   what: Supposition,
   at: VirtualMs,
-  rules: Rules = rulesWith(simulation.setup.cluster.bugs),
+  rules: Rules = rulesWithBugs(simulation.setup.cluster.bugs),
   byCore = false,
 ): Foretold {
   const { copy, work } = simulation.suppose(what, at);

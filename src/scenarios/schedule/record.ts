@@ -1,7 +1,7 @@
 // Replays a run and records each event with the extra context needed to write a schedule. Also counts message copies, and
 // captures the state by which a schedule is compared with its run.
 
-import { rulesWith } from '../../bugs/registry.ts';
+import { rulesWithBugs } from '../../bugs/registry.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { clockDeadline } from '../../raft/step.ts';
 import type { LocalMs, NodeId, RequestId } from '../../raft/types.ts';
@@ -38,7 +38,7 @@ export interface Happening {
 /** Runs `world` up to the event with id `last`, and returns all events with their context. The world must not have run any events yet. */
 export function record(world: ScenarioWorld, last: EventId): Happening[] {
   const { simulation } = world;
-  const rules = rulesWith(simulation.setup.cluster.bugs);
+  const rules = rulesWithBugs(simulation.setup.cluster.bugs);
   const nodes = new Map<NodeId, NodeBefore>();
   for (const seen of simulation.observed) nodes.set(seen.id, standing(seen, rules));
   const happenings: Happening[] = [];

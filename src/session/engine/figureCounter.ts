@@ -2,7 +2,7 @@
 // scanned again.
 
 import type { Mutable } from '../../base/typeLevel.ts';
-import { rulesWith } from '../../bugs/registry.ts';
+import { rulesWithBugs } from '../../bugs/registry.ts';
 import type { RuleId } from '../../raft/ruleBook.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Configuration, Term } from '../../raft/types.ts';
@@ -197,7 +197,7 @@ function ranked({ id, status, node, disk }: ObservedNode): Ranked {
 
 /** Returns the quorum size that nodes with these bugs use, indexed by the number of voters. Null if they use the paper's majority rule. */
 export function enoughFor(bugs: readonly string[]): number[] | null {
-  const { quorumSize } = rulesWith(bugs);
+  const { quorumSize } = rulesWithBugs(bugs);
   if (quorumSize === paperRules.quorumSize) return null;
   return Array.from({ length: NODES_MAX + 1 }, (_, voters) => quorumSize(voters));
 }

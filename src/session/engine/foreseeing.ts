@@ -6,7 +6,7 @@
 // because two small chunks would cost more than one.
 
 import { assertDefined } from '../../base/assert.ts';
-import { rulesWith } from '../../bugs/registry.ts';
+import { rulesWithBugs } from '../../bugs/registry.ts';
 import { foretell, type Foretold } from '../../hosts/inline/foretell.ts';
 import { InlineHost, restoreInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
@@ -40,7 +40,7 @@ export function foresee(simulation: Simulation, what: Supposition, time: Virtual
   const id = what.kind === 'command' ? what.command.node : what.envelope.message.to;
   if (!simulation.observed.some((each) => each.id === id)) return null;
   if (what.kind === 'command' && simulation.whyNot(what.command) !== null) return null;
-  const rules = rulesWith(simulation.setup.cluster.bugs);
+  const rules = rulesWithBugs(simulation.setup.cluster.bugs);
   const first = foretell(simulation, what, time, rules);
   const waits = first.event.kind === 'inbox';
   const heard: Supposition = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;

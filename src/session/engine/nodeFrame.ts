@@ -1,7 +1,7 @@
 // Converts a simulated node's state into the immutable `NodeFrame` that the UI displays, translating the node's local clock
 // readings into virtual time.
 
-import { rulesWith } from '../../bugs/registry.ts';
+import { rulesWithBugs } from '../../bugs/registry.ts';
 import { configAt } from '../../raft/configAt.ts';
 import { leaseSince } from '../../raft/leadership.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
@@ -202,7 +202,7 @@ function leaseOf(simulation: Simulation, node: Memory): Pick<NodeFrame, 'leaseSi
   const { quorumDeadline } = node;
   const quorumAt = quorumDeadline === null ? null : dueAt(simulation, node, quorumDeadline);
   const { checkQuorum, clockDriftBound, electionTimeoutMs } = node.options;
-  const rules = rulesWith(simulation.setup.cluster.bugs);
+  const rules = rulesWithBugs(simulation.setup.cluster.bugs);
   const mayRead = rules.mayServeReads(termAt(node.log, node.commitIndex) ?? 0, node.currentTerm);
   // This doesn't modify the node. The step object is only needed because the core's functions take one.
   const since = checkQuorum && rules.keepsLease(node.leaseVoid) && mayRead ? leaseSince(beginStep(node as RaftNode, rules, 0)) : null;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
-import { rulesWith } from '../../bugs/registry.ts';
+import { rulesWithBugs } from '../../bugs/registry.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';
 import { parseArguments } from '../../cli/parser/options.ts';
@@ -112,7 +112,10 @@ it('fuzz has no verdict when linearizability is undecided', () => {
 it('fuzz --schedules fails when the run breaks a property with no bug asked for', () => {
   const bugs = ['half-is-enough'];
   const seed = [1, 2, 3, 4, 5, 6, 7, 8].find((each) => fuzzSeed(each, { bugs, arm: 'broad' }).finding?.harm.kind === 'violated') ?? 0;
-  const brokenCore: FuzzRunOptions = { rules: rulesWith(bugs), adaptSetup: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, bugs } }) };
+  const brokenCore: FuzzRunOptions = {
+    rules: rulesWithBugs(bugs),
+    adaptSetup: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, bugs } }),
+  };
   expect(fuzzSchedules(seed, { bugs, arm: 'broad' }, 0).finding).toBeNull();
   expect(fuzzSchedules(seed, { ...brokenCore, arm: 'broad' }, 0).finding).toMatchObject({ property: 'Election Safety' });
 });

@@ -1,6 +1,6 @@
 // Explains why a log entry is committed, is not committed yet, or never will be (paper §5.3, §5.4.2).
 
-import { rulesWith } from '../../../bugs/registry.ts';
+import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
 import { allVoters } from '../../../raft/quorum.ts';
 import { paperRules } from '../../../raft/rules.ts';
@@ -265,7 +265,7 @@ function aboutSession({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIn
     if (before > had) [latest, had] = [at, before];
   }
   if (had < seq) return NOTHING;
-  const refused = rulesWith(bugs).isRepeated(seq, had);
+  const refused = rulesWithBugs(bugs).isRepeated(seq, had);
   const value = { left: seq, is: '≤', right: had } as const;
   return {
     checks: [rule('isRepeated', 'decides', value)],

@@ -1,7 +1,7 @@
 // Explains the state of a follower or learner: why it follows the leader or not, why it is behind, and why there is no leader.
 // Also explains nodes that are paused or down (paper §5.2, §5.3, §5.4.1, §7).
 
-import { rulesWith } from '../../../bugs/registry.ts';
+import { rulesWithBugs } from '../../../bugs/registry.ts';
 import { allVoters } from '../../../raft/quorum.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
@@ -246,7 +246,7 @@ export function whyNotUp(frame: Frame, events: Events, node: NodeFrame): Why {
           node: id,
           error,
           disk,
-          recovers: rulesWith(frame.bugs ?? []).recover === paperRules.recover,
+          recovers: rulesWithBugs(frame.bugs ?? []).recover === paperRules.recover,
           up: up.length,
           voters: all.length,
           majority: up.some(reachesMajority),

@@ -1,5 +1,5 @@
 /** Can a leader commit something now? Tried with the core itself, on copies of the nodes: nobody's word is taken for it. */
-import { rulesWith } from '../../../bugs/registry.ts';
+import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeInput } from '../../../raft/contract.ts';
 import { step } from '../../../raft/node.ts';
@@ -22,7 +22,7 @@ type Timeless = NodeInput extends infer Input ? (Input extends NodeInput ? Omit<
  */
 export function canCommit(simulation: Simulation, leader: NodeId): boolean {
   const { slots, network, setup } = simulation.checkpoint();
-  const rules = rulesWith(setup.cluster.bugs);
+  const rules = rulesWithBugs(setup.cluster.bugs);
   const slotOf = (id: NodeId): Slot | undefined => slots.find((slot) => slot.id === id);
   const memory = slotOf(leader)?.node ?? null;
   if (memory === null || slotOf(leader)?.status !== 'up') return false;

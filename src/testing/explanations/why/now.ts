@@ -1,5 +1,5 @@
 /** One moment as the simulation has it. Nothing here is asked of the page, or of what it works out from a frame. */
-import { rulesWith } from '../../../bugs/registry.ts';
+import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { RaftNode } from '../../../raft/state.ts';
 import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.ts';
@@ -129,7 +129,7 @@ export class Now {
 
   /** The same as these nodes count, bugs included. */
   isEnough({ voters, votersOutgoing }: Configuration, agrees: (id: NodeId) => boolean): boolean {
-    const { quorumSize } = rulesWith(this.simulation.setup.cluster.bugs);
+    const { quorumSize } = rulesWithBugs(this.simulation.setup.cluster.bugs);
     return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(agrees).length >= quorumSize(half.length));
   }
 

@@ -1,5 +1,5 @@
 /** What somebody could do is done, to a copy of the run, and what was foretold of it is held against what has happened there. */
-import { rulesWith } from '../../../bugs/registry.ts';
+import { rulesWithBugs } from '../../../bugs/registry.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { SupposedStep } from '../../../session/facts/why/whyQuestions.ts';
@@ -17,7 +17,7 @@ export function comesOf(step: SupposedStep, foresight: Foresight, now: Now): Cla
   const happened = carriedOut(trial, step, event);
   const then = new Now(now.run, trial.simulation);
   const byPaper =
-    rulesWith(now.simulation.setup.cluster.bugs) === paperRules ? null : carriedOut(new Trial(now.simulation, paperRules), step, event);
+    rulesWithBugs(now.simulation.setup.cluster.bugs) === paperRules ? null : carriedOut(new Trial(now.simulation, paperRules), step, event);
   return {
     'that node stands so': same(stoodOf(now, before.node), before),
     'it happens like that': happened !== null && same(toldOf(happened), toldOf(event)),

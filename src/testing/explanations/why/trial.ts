@@ -1,5 +1,5 @@
 /** The cluster of a moment, in which nothing happens by itself: no time passes, no message arrives and no write is done before somebody says so. */
-import { rulesWith } from '../../../bugs/registry.ts';
+import { rulesWithBugs } from '../../../bugs/registry.ts';
 import { commandNow, InlineHost, restoreInline, runOne } from '../../../hosts/inline/inlineHost.ts';
 import { CoreProgram } from '../../../hosts/nodeProgram.ts';
 import type { Message } from '../../../raft/messages.ts';
@@ -30,7 +30,7 @@ export class Trial {
   readonly #host: InlineHost;
   readonly events: TraceEvent[] = [];
 
-  constructor(of: Simulation, rules: Rules = rulesWith(of.setup.cluster.bugs)) {
+  constructor(of: Simulation, rules: Rules = rulesWithBugs(of.setup.cluster.bugs)) {
     this.#host = new InlineHost(new CoreProgram(rules));
     this.simulation = restoreInline(stoodStill(of.checkpoint()), this.#host, []);
     this.simulation.onEvent((event) => this.events.push(event));
