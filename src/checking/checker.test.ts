@@ -1,11 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { traceEvent } from '../trace/event.testkit.ts';
 import { invariants } from './invariants.ts';
-import { campaign, committed, elected, lead, logOf, properties, sync, TestWatch } from './watch.testkit.ts';
+import {
+  becomeCandidate,
+  clusterWithCommit,
+  clusterWithLeader,
+  becomeLeader,
+  logWithTerms,
+  violatedProperties,
+  syncToDisk,
+  CheckedCluster,
+} from './watch.testkit.ts';
 
 describe('createChecker', () => {
   it('gives the same empty list for every event that breaks nothing', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     const first = watch.event('S1', () => undefined);
     expect(first).toEqual([]);
     expect(watch.event('S2', () => undefined)).toBe(first);
@@ -13,7 +22,7 @@ describe('createChecker', () => {
   });
 
   it('says when and where', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event(
       'S1',
       (node) => {
@@ -42,7 +51,7 @@ describe('createChecker', () => {
   });
 
   it('tells what goes on being wrong once, and no more than ten of a kind', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     for (let i = 0; i < 40; i += 1) {
       watch.event('S1', (node) => {
         node.lastApplied = 3 + (i % 30);
@@ -54,67 +63,67 @@ describe('createChecker', () => {
   });
 
   it('goes on from a clone as from the original, and neither disturbs the other', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     const before = watch.quick.clone();
     const wrong = (): void => {
       watch.event('S3', (node, disk) => {
-        campaign(node);
+        becomeCandidate(node);
         node.currentTerm = 3;
-        sync(node, disk);
+        syncToDisk(node, disk);
       });
-      watch.votes('S3', 'S2');
-      watch.event('S3', (node) => lead(node, 'S1', 'S2'));
+      watch.grantVotes('S3', 'S2');
+      watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'));
     };
     wrong();
-    expect(properties(watch.quick.violations)).toEqual(['Leader Completeness']);
+    expect(violatedProperties(watch.quick.violations)).toEqual(['Leader Completeness']);
     expect(before.violations).toEqual([]);
     // The clone sees the same end state in one event and remembers the commit from before.
     const found = before.afterEvent(traceEvent({ node: 'S3' }), watch.slots);
-    expect(properties(found)).toEqual(['Leader Completeness']);
+    expect(violatedProperties(found)).toEqual(['Leader Completeness']);
     expect(watch.quick.clone().violations).toEqual(watch.quick.violations);
   });
 
   it('follows a cluster that grows, and so does a clone of before', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     const before = watch.quick.clone();
     expect(watch.join('S4')).toEqual([]);
     watch.event('S4', (node, disk) => {
       node.currentTerm = 2;
       node.votedFor = 'S1';
-      sync(node, disk);
+      syncToDisk(node, disk);
     });
     const second = watch.event('S4', (node) => {
       node.votedFor = 'S2';
     });
-    expect(properties(second)).toEqual(['One Vote']);
+    expect(violatedProperties(second)).toEqual(['One Vote']);
     watch.crash('S4');
     watch.restart('S4');
     expect(watch.quick.violations).toHaveLength(1);
-    expect(properties(watch.thorough.violations)).toEqual(['One Vote']);
+    expect(violatedProperties(watch.thorough.violations)).toEqual(['One Vote']);
     expect(before.afterEvent(traceEvent({ node: 'S4' }), watch.slots)).toEqual([]);
     watch.join('S5');
     const wrong = watch.event('S5', (node) => {
       node.currentTerm = 2;
       node.votedFor = 'S5';
-      lead(node, 'S1');
+      becomeLeader(node, 'S1');
     });
-    expect(properties(wrong)).toEqual(['Election Safety']);
-    expect(properties(before.afterEvent(traceEvent({ node: 'S5' }), watch.slots))).toEqual(['Election Safety']);
+    expect(violatedProperties(wrong)).toEqual(['Election Safety']);
+    expect(violatedProperties(before.afterEvent(traceEvent({ node: 'S5' }), watch.slots))).toEqual(['Election Safety']);
   });
 
   it('looks at the start, whether a node is up or down', () => {
-    const watch = new TestWatch([{ log: logOf(1), term: 1, commitIndex: 2 }, { log: logOf(2), term: 1, up: false }, {}]);
+    const watch = new CheckedCluster([{ log: logWithTerms(1), term: 1, commitIndex: 2 }, { log: logWithTerms(2), term: 1, up: false }, {}]);
     expect(watch.quick.violations.map(({ property, event, nodes }) => [property, event, nodes])).toEqual([['State Order', 0, ['S1']]]);
-    expect(properties(watch.restart('S2'))).toEqual(['State Order']);
+    expect(violatedProperties(watch.restart('S2'))).toEqual(['State Order']);
   });
 
   it('reads the list of nodes afresh each time', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     const slots = structuredClone(watch.slots);
     const node = slots[1]?.node;
     if (node === null || node === undefined) throw new Error('S2 is up');
     node.commitIndex = 9;
-    expect(properties(watch.quick.afterEvent(traceEvent({ node: 'S2' }), slots))).toEqual(['State Order']);
+    expect(violatedProperties(watch.quick.afterEvent(traceEvent({ node: 'S2' }), slots))).toEqual(['State Order']);
   });
 });
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { CowArray, CowMap, CowSeries } from './cow.ts';
+import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './cow.ts';
 
 describe('CowArray', () => {
   it('keeps what is put in, across chunks and with holes', () => {
-    const array = new CowArray<number>();
+    const array = new CopyOnWriteArray<number>();
     array.set(700, 7);
     array.set(1, 1);
     expect([array.get(700), array.get(1), array.get(2), array.get(9000), array.length]).toEqual([7, 1, undefined, undefined, 701]);
   });
 
   it('lets a copy and its original go separate ways, whichever writes first', () => {
-    const first = new CowArray<string>();
+    const first = new CopyOnWriteArray<string>();
     for (let i = 0; i < 600; i += 1) first.set(i, 'old');
     const second = first.clone();
     const third = second.clone();
@@ -25,7 +25,7 @@ describe('CowArray', () => {
 
 describe('CowSeries', () => {
   it('keeps what is put in, however far apart', () => {
-    const series = new CowSeries<string>();
+    const series = new CopyOnWriteIntMap<string>();
     const numbers = [-3, 0, 255, 256, 1_000_000_000, 2 ** 40];
     for (const at of numbers) series.set(at, `${at}`);
     expect([...series.entries()]).toEqual(numbers.map((at) => [at, `${at}`]));
@@ -35,7 +35,7 @@ describe('CowSeries', () => {
   });
 
   it('lets a copy and its original go separate ways, whichever writes first', () => {
-    const first = new CowSeries<number>();
+    const first = new CopyOnWriteIntMap<number>();
     for (let at = 0; at < 600; at += 1) first.set(at, 1);
     const second = first.clone();
     const third = second.clone();
@@ -52,7 +52,7 @@ describe('CowSeries', () => {
 
 describe('CowMap', () => {
   it('lets a copy and its original go separate ways, whichever writes first', () => {
-    const first = new CowMap<string, number>();
+    const first = new CopyOnWriteMap<string, number>();
     first.set('a', 1);
     const second = first.clone();
     const third = first.clone();

@@ -13,7 +13,7 @@ interface Chunk<T> {
 }
 
 /** A growable copy-on-write array, stored in chunks of 256 items. `get` and `set` are O(1); `clone` copies one pointer per chunk. */
-export class CowArray<T> {
+export class CopyOnWriteArray<T> {
   #owner: object = {};
   #chunks: Chunk<T>[] = [];
   #length = 0;
@@ -41,8 +41,8 @@ export class CowArray<T> {
   }
 
   /** Returns an independent copy. */
-  clone(): CowArray<T> {
-    const copy = new CowArray<T>();
+  clone(): CopyOnWriteArray<T> {
+    const copy = new CopyOnWriteArray<T>();
     copy.#chunks = this.#chunks.slice();
     copy.#length = this.#length;
     // Give up ownership, so that both the original and the copy must copy a chunk before writing to it.
@@ -55,7 +55,7 @@ export class CowArray<T> {
  * A copy-on-write map for integer keys that mostly increase, such as terms. Keys are grouped in chunks of 256. A write after a
  * clone copies only the chunk that it touches, so older chunks stay shared.
  */
-export class CowSeries<V> {
+export class CopyOnWriteIntMap<V> {
   #owner: object = {};
   #chunks = new Map<number, Chunk<V>>();
 
@@ -64,11 +64,11 @@ export class CowSeries<V> {
   }
 
   set(at: number, value: V): void {
-    this.#own(at).items[at - chunkOf(at) * CHUNK_SIZE] = value;
+    this.#writableChunk(at).items[at - chunkOf(at) * CHUNK_SIZE] = value;
   }
 
   delete(at: number): void {
-    if (this.get(at) !== undefined) this.#own(at).items[at - chunkOf(at) * CHUNK_SIZE] = undefined;
+    if (this.get(at) !== undefined) this.#writableChunk(at).items[at - chunkOf(at) * CHUNK_SIZE] = undefined;
   }
 
   *entries(): Generator<[number, V]> {
@@ -78,20 +78,20 @@ export class CowSeries<V> {
   }
 
   /** Returns an independent copy. */
-  clone(): CowSeries<V> {
-    const copy = new CowSeries<V>();
+  clone(): CopyOnWriteIntMap<V> {
+    const copy = new CopyOnWriteIntMap<V>();
     copy.#chunks = new Map(this.#chunks);
     // Give up ownership, so that both the original and the copy must copy a chunk before writing to it.
     this.#owner = {};
     return copy;
   }
 
-  #own(at: number): Chunk<V> {
+  #writableChunk(at: number): Chunk<V> {
     const known = this.#chunks.get(chunkOf(at));
     if (known?.owner === this.#owner) return known;
-    const own = { owner: this.#owner, items: known?.items.slice() ?? [] };
-    this.#chunks.set(chunkOf(at), own);
-    return own;
+    const writable = { owner: this.#owner, items: known?.items.slice() ?? [] };
+    this.#chunks.set(chunkOf(at), writable);
+    return writable;
   }
 }
 
@@ -101,7 +101,7 @@ function chunkOf(at: number): number {
 }
 
 /** A copy-on-write map. Cloning is O(1); afterwards the original and the clone each copy the whole map on their first write. */
-export class CowMap<K, V> {
+export class CopyOnWriteMap<K, V> {
   #map = new Map<K, V>();
   #shared = false;
 
@@ -118,27 +118,27 @@ export class CowMap<K, V> {
   }
 
   set(key: K, value: V): void {
-    this.#own();
+    this.#copyIfShared();
     this.#map.set(key, value);
   }
 
   /** Removes `key`, and returns whether it was present. */
   delete(key: K): boolean {
     if (!this.#map.has(key)) return false;
-    this.#own();
+    this.#copyIfShared();
     return this.#map.delete(key);
   }
 
   /** Returns an independent copy. */
-  clone(): CowMap<K, V> {
-    const copy = new CowMap<K, V>();
+  clone(): CopyOnWriteMap<K, V> {
+    const copy = new CopyOnWriteMap<K, V>();
     copy.#map = this.#map;
     copy.#shared = true;
     this.#shared = true;
     return copy;
   }
 
-  #own(): void {
+  #copyIfShared(): void {
     if (!this.#shared) return;
     this.#map = new Map(this.#map);
     this.#shared = false;

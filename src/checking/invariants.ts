@@ -5,7 +5,7 @@
 import type { Invariant } from '../trace/verdict.ts';
 
 /** The name of a Raft invariant, as it appears in the `property` field of a `Violation`. */
-export type Property =
+export type InvariantName =
   | 'Election Safety'
   | 'One Vote'
   | 'Leader Append-Only'
@@ -23,7 +23,7 @@ export type Property =
   | 'Linearizability'
   | 'Won Elections';
 
-const byProperty: Readonly<Record<Property, Omit<Invariant, 'property'>>> = {
+const byProperty: Readonly<Record<InvariantName, Omit<Invariant, 'property'>>> = {
   'Election Safety': {
     number: 1,
     section: 'P5.2, Figure 3',
@@ -126,6 +126,6 @@ const byProperty: Readonly<Record<Property, Omit<Invariant, 'property'>>> = {
 };
 
 /** All invariants that `createChecker` checks, sorted by number. */
-export const invariants: readonly Invariant[] = (Object.keys(byProperty) as Property[])
+export const invariants: readonly Invariant[] = (Object.keys(byProperty) as InvariantName[])
   .map((property) => ({ property, ...byProperty[property] }))
   .sort((a, b) => a.number - b.number);

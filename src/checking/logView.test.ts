@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { hasQuorum, overlap, type SeenConfig } from './logView.ts';
+import { hasQuorum, quorumsOverlap, type ObservedConfig } from './logView.ts';
 
 const names = (text: string): string[] => [...text];
-const config = (voters: string, outgoing = ''): SeenConfig => ({
+const config = (voters: string, outgoing = ''): ObservedConfig => ({
   voters: names(voters),
   votersOutgoing: names(outgoing),
   learners: ['z'],
@@ -23,16 +23,16 @@ describe('overlap', () => {
     ['ab', 'cd', false],
     ['abcdefghi', 'abcdefgh', true],
   ])('of %s and %s: %s', (a, b, meets) => {
-    expect(overlap(config(a), config(b))).toBe(meets);
-    expect(overlap(config(b), config(a))).toBe(meets);
+    expect(quorumsOverlap(config(a), config(b))).toBe(meets);
+    expect(quorumsOverlap(config(b), config(a))).toBe(meets);
   });
 
   it('of a joint configuration is that of either half', () => {
-    expect(overlap(config('abc'), config('def', 'abc'))).toBe(true);
-    expect(overlap(config('def', 'abc'), config('def'))).toBe(true);
-    expect(overlap(config('def', 'abc'), config('ghi', 'def'))).toBe(true);
-    expect(overlap(config('def', 'abc'), config('ghi', 'jkl'))).toBe(false);
-    expect(overlap(config('def', 'abc'), config('ghi'))).toBe(false);
+    expect(quorumsOverlap(config('abc'), config('def', 'abc'))).toBe(true);
+    expect(quorumsOverlap(config('def', 'abc'), config('def'))).toBe(true);
+    expect(quorumsOverlap(config('def', 'abc'), config('ghi', 'def'))).toBe(true);
+    expect(quorumsOverlap(config('def', 'abc'), config('ghi', 'jkl'))).toBe(false);
+    expect(quorumsOverlap(config('def', 'abc'), config('ghi'))).toBe(false);
   });
 
   it('says the same as a look at every pair of majorities', () => {
@@ -44,17 +44,17 @@ describe('overlap', () => {
         const meets = some.every((left) =>
           some.every((right) => !quorum(left, a) || !quorum(right, b) || left.some((id) => right.includes(id))),
         );
-        expect(overlap(config(a.join('')), config(b.join(''))), `${a.join('')} ${b.join('')}`).toBe(meets);
+        expect(quorumsOverlap(config(a.join('')), config(b.join(''))), `${a.join('')} ${b.join('')}`).toBe(meets);
       }
     }
   });
 
   it('takes no time for as many as there may be', () => {
     const many = (from: number, to: number): string[] => Array.from({ length: to - from }, (_, i) => `S${from + i}`);
-    const of = (voters: string[], votersOutgoing: string[] = []): SeenConfig => ({ voters, votersOutgoing, learners: [] });
-    expect(overlap(of(many(0, 40), many(24, 64)), of(many(0, 40)))).toBe(true);
-    expect(overlap(of(many(0, 64)), of(many(1, 64)))).toBe(true);
-    expect(overlap(of(many(0, 64)), of(many(2, 64)))).toBe(true);
-    expect(overlap(of(many(0, 64)), of(many(3, 64)))).toBe(false);
+    const of = (voters: string[], votersOutgoing: string[] = []): ObservedConfig => ({ voters, votersOutgoing, learners: [] });
+    expect(quorumsOverlap(of(many(0, 40), many(24, 64)), of(many(0, 40)))).toBe(true);
+    expect(quorumsOverlap(of(many(0, 64)), of(many(1, 64)))).toBe(true);
+    expect(quorumsOverlap(of(many(0, 64)), of(many(2, 64)))).toBe(true);
+    expect(quorumsOverlap(of(many(0, 64)), of(many(3, 64)))).toBe(false);
   });
 });

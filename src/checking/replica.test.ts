@@ -4,7 +4,7 @@ import { paperRules } from '../raft/rules.ts';
 import { encodeState } from '../raft/snapshotState.ts';
 import { nodeOf } from '../raft/node.testkit.ts';
 import type { Command } from '../raft/types.ts';
-import { Replica } from './replica.ts';
+import { ReferenceState } from './replica.ts';
 
 const config = { voters: ['S1'], votersOutgoing: [], learners: [] };
 const next = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
@@ -31,7 +31,7 @@ const commands: Command[] = [
 
 describe('Replica', () => {
   it('comes to the state that nodes come to, entry by entry', () => {
-    const replica = new Replica(config, 2);
+    const replica = new ReferenceState(config, 2);
     const node = nodeOf({ options: { maxSessions: 2 } });
     let inForce = { config, configIndex: 0 };
     commands.forEach((command, i) => {
@@ -40,12 +40,12 @@ describe('Replica', () => {
       replica.apply(entry);
       if (command !== null && 'config' in command) inForce = { config: command.config as typeof config, configIndex: i + 1 };
       const { dict, sessions } = node;
-      expect(replica.text(), `after ${JSON.stringify(command)}`).toBe(encodeState({ dict, sessions, ...inForce }));
+      expect(replica.toSnapshotData(), `after ${JSON.stringify(command)}`).toBe(encodeState({ dict, sessions, ...inForce }));
     });
   });
 
   it('says what each entry did', () => {
-    const replica = new Replica(config, 2);
+    const replica = new ReferenceState(config, 2);
     const effects = commands.map((command, i) => replica.apply({ index: i + 1, command }));
     expect(effects.flatMap(({ again }, i) => (again === null ? [] : [i + 1]))).toEqual([5, 6, 13]);
     expect(effects[3]).toEqual({ key: 'list', value: { length: 1, last: '1' }, again: null });
@@ -53,12 +53,12 @@ describe('Replica', () => {
   });
 
   it('goes on from a copy without disturbing the original', () => {
-    const replica = new Replica(config, null);
+    const replica = new ReferenceState(config, null);
     replica.apply({ index: 1, command: { set: ['x', '1'], client: 'a', seq: 1 } });
-    const before = replica.text();
+    const before = replica.toSnapshotData();
     const copy = replica.clone();
     copy.apply({ index: 2, command: { delete: 'x', client: 'a', seq: 2 } });
-    expect([replica.text(), replica.index, copy.index]).toEqual([before, 1, 2]);
-    expect(copy.text()).not.toBe(before);
+    expect([replica.toSnapshotData(), replica.index, copy.index]).toEqual([before, 1, 2]);
+    expect(copy.toSnapshotData()).not.toBe(before);
   });
 });

@@ -5,14 +5,14 @@
  */
 import type { ClientId, Configuration, DictCommand, DictValue, LogIndex } from '../raft/types.ts';
 import type { ValueMark } from '../trace/verdict.ts';
-import { CowMap } from './cow.ts';
-import type { SeenCommand, SeenConfig, SeenEntry } from './logView.ts';
+import { CopyOnWriteMap } from './cow.ts';
+import type { ObservedCommand, ObservedConfig, ObservedEntry } from './logView.ts';
 
 /** The result of applying a log entry, as it is returned to the client. */
 export type EntryResult = DictValue | number | boolean | null;
 
 /** The effect that applying one committed entry had on the dictionary. */
-export interface Effect {
+export interface EntryEffect {
   /** The key that the entry writes; null if it writes none. */
   readonly key: string | null;
   /** The key's value after the entry (for a list, its length and last item); null if the key is absent. */
@@ -25,7 +25,7 @@ export interface Effect {
 }
 
 /** One client's session: its latest sequence number, that command's result, and the log index at which it was last used. */
-export interface ReplicaSession {
+export interface ReferenceSession {
   readonly seq: number;
   readonly result: EntryResult;
   readonly usedAt: LogIndex;
@@ -33,27 +33,27 @@ export interface ReplicaSession {
 }
 
 /** A client command that writes to the dictionary, as opposed to a no-op, a read or a configuration. */
-type Writing = Exclude<SeenCommand, null | { readonly read: string } | { readonly config: Configuration }>;
+type WriteCommand = Exclude<ObservedCommand, null | { readonly read: string } | { readonly config: Configuration }>;
 
-const NO_EFFECT: Effect = { key: null, value: null, again: null };
+const NO_EFFECT: EntryEffect = { key: null, value: null, again: null };
 
 /** The state that a correct node has after applying the committed entries up to `index`. */
-export class Replica {
+export class ReferenceState {
   /** The index of the last applied entry. */
   index: LogIndex = 0;
-  dict = new CowMap<string, DictValue>();
-  sessions = new CowMap<ClientId, ReplicaSession>();
-  config: SeenConfig;
+  dict = new CopyOnWriteMap<string, DictValue>();
+  sessions = new CopyOnWriteMap<ClientId, ReferenceSession>();
+  config: ObservedConfig;
   configIndex: LogIndex = 0;
   readonly #maxSessions: number | null;
 
-  constructor(config: SeenConfig, maxSessions: number | null) {
+  constructor(config: ObservedConfig, maxSessions: number | null) {
     this.config = config;
     this.#maxSessions = maxSessions;
   }
 
   /** Applies the next entry and returns its effect. Entries must be applied in index order. */
-  apply({ command, index }: Pick<SeenEntry, 'command' | 'index'>): Effect {
+  apply({ command, index }: Pick<ObservedEntry, 'command' | 'index'>): EntryEffect {
     this.index = index;
     if (command === null || 'read' in command) return NO_EFFECT;
     if ('config' in command) {
@@ -61,18 +61,19 @@ export class Replica {
       this.configIndex = index;
       return NO_EFFECT;
     }
-    const key = keyOfWriting(command);
+    const key = keyWrittenBy(command);
     const value = this.dict.get(key);
-    if (!this.#takesEffect(command, index)) return { key, value: markOf(value), again: { value: markOf(changed(command, value)[0]) } };
-    const [next, result] = changed(command, value);
+    if (!this.#takesEffect(command, index))
+      return { key, value: summarizeValue(value), again: { value: summarizeValue(applyWrite(command, value)[0]) } };
+    const [next, result] = applyWrite(command, value);
     if (next === undefined) this.dict.delete(key);
     else if (next !== value) this.dict.set(key, next);
-    if (command.client !== undefined) this.#use(command.client, command.seq ?? 0, result, index);
-    return { key, value: markOf(next), again: null };
+    if (command.client !== undefined) this.#updateSession(command.client, command.seq ?? 0, result, index);
+    return { key, value: summarizeValue(next), again: null };
   }
 
   /** Returns this state as snapshot data, in the same JSON format that the nodes write. */
-  text(): string {
+  toSnapshotData(): string {
     return JSON.stringify({
       config: this.config,
       configIndex: this.configIndex,
@@ -82,8 +83,8 @@ export class Replica {
   }
 
   /** Returns an independent copy. */
-  clone(): Replica {
-    const copy = new Replica(this.config, this.#maxSessions);
+  clone(): ReferenceState {
+    const copy = new ReferenceState(this.config, this.#maxSessions);
     copy.index = this.index;
     copy.dict = this.dict.clone();
     copy.sessions = this.sessions.clone();
@@ -91,7 +92,7 @@ export class Replica {
     return copy;
   }
 
-  #takesEffect({ client, seq = 0 }: Writing, index: LogIndex): boolean {
+  #takesEffect({ client, seq = 0 }: WriteCommand, index: LogIndex): boolean {
     const session = client === undefined ? undefined : this.sessions.get(client);
     if (client === undefined || session === undefined) return true;
     if (session.expired) return false;
@@ -99,12 +100,12 @@ export class Replica {
     return seq > session.seq;
   }
 
-  #use(client: ClientId, seq: number, result: EntryResult, index: LogIndex): void {
+  #updateSession(client: ClientId, seq: number, result: EntryResult, index: LogIndex): void {
     const isNew = this.sessions.get(client) === undefined;
     this.sessions.set(client, { seq, result, usedAt: index, expired: false });
     if (!isNew || this.#maxSessions === null) return;
     let open = 0;
-    let oldest: readonly [ClientId, ReplicaSession] | null = null;
+    let oldest: readonly [ClientId, ReferenceSession] | null = null;
     for (const each of this.sessions.entries()) {
       if (each[1].expired) continue;
       open += 1;
@@ -117,7 +118,7 @@ export class Replica {
 }
 
 /** Returns the key's new value and the client's result when `command` is applied to a key that holds `value`. */
-function changed(command: Writing, value: DictValue | undefined): [next: DictValue | undefined, result: EntryResult] {
+function applyWrite(command: WriteCommand, value: DictValue | undefined): [next: DictValue | undefined, result: EntryResult] {
   if ('set' in command) return [command.set[1], null];
   if ('delete' in command) return [undefined, value !== undefined];
   if ('cas' in command) {
@@ -130,21 +131,21 @@ function changed(command: Writing, value: DictValue | undefined): [next: DictVal
 }
 
 /** Returns the dictionary key that a command writes. */
-export function keyOfWriting(command: DictCommand | Writing): string {
+export function keyWrittenBy(command: DictCommand | WriteCommand): string {
   if ('set' in command) return command.set[0];
   if ('delete' in command) return command.delete;
   return 'cas' in command ? command.cas[0] : command.append[0];
 }
 
 /** Returns a constant-size summary of a dictionary value: a string itself, a list's length and last item, or null for an absent key. */
-export function markOf(value: DictValue | undefined): ValueMark | null {
+export function summarizeValue(value: DictValue | undefined): ValueMark | null {
   if (value === undefined) return null;
   return typeof value === 'string' ? value : { length: value.length, last: value[value.length - 1] };
 }
 
 /** Returns true if `value` matches a summary made by `summarizeValue`. O(1). */
-export function fits(value: DictValue | undefined, mark: ValueMark | null): boolean {
-  if (mark === null || typeof mark === 'string') return (value ?? null) === mark;
+export function matchesSummary(value: DictValue | undefined, summary: ValueMark | null): boolean {
+  if (summary === null || typeof summary === 'string') return (value ?? null) === summary;
   if (value === undefined || typeof value === 'string') return false;
-  return value.length === mark.length && value[value.length - 1] === mark.last;
+  return value.length === summary.length && value[value.length - 1] === summary.last;
 }

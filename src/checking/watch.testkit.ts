@@ -18,7 +18,7 @@ import type { Violation } from '../trace/verdict.ts';
 import { type Checker, createChecker } from './checker.ts';
 
 /** One node of a `CheckedCluster`, with its status, memory and disk open for a test to change. */
-export interface TestSlot {
+export interface MutableTestNode {
   readonly id: NodeId;
   status: ObservedNode['status'];
   error: string | null;
@@ -28,33 +28,33 @@ export interface TestSlot {
 }
 
 /** Returns a log entry that sets the key `x` to `value`, or a no-op entry if no value is given. */
-export function entry(index: number, term: Term, value?: string): Entry {
+export function makeEntry(index: number, term: Term, value?: string): Entry {
   return { index, term, command: value === undefined ? null : { set: ['x', value] } };
 }
 
 /** Returns a log of no-op entries with the given terms, starting at index 1. */
-export function logOf(...terms: Term[]): Entry[] {
-  return terms.map((term, i) => entry(i + 1, term));
+export function logWithTerms(...terms: Term[]): Entry[] {
+  return terms.map((term, i) => makeEntry(i + 1, term));
 }
 
 /** Creates the memory of a process that has just started from `disk`. */
-function processOf(id: NodeId, cluster: ClusterSetup, disk: Disk): RaftNode {
+function startProcess(id: NodeId, cluster: ClusterSetup, disk: Disk): RaftNode {
   const { voters, learners, options } = cluster;
   const start = { id, options, disk, commitIndex: 0, restarted: false, prng: createPrng(1, 1), now: 0 };
   return createNode({ ...start, config: { voters, votersOutgoing: [], learners } }, paperRules);
 }
 
 /** Creates a prepared node's initial memory. Its `commitIndex` is taken as given, even if it is invalid. */
-function memoryOf({ id, commitIndex }: PreparedNode, cluster: ClusterSetup, disk: Disk): RaftNode {
-  const node = processOf(id, cluster, disk);
-  if (commitIndex > 0) commit(node, commitIndex);
+function initialMemoryOf({ id, commitIndex }: PreparedNode, cluster: ClusterSetup, disk: Disk): RaftNode {
+  const node = startProcess(id, cluster, disk);
+  if (commitIndex > 0) commitUpTo(node, commitIndex);
   return node;
 }
 
 const copyOf = (log: Log): Log => ({ ...log, entries: log.entries.slice() });
 
 /** Returns a leader's replication progress for a follower that holds every entry up to `matchIndex`. */
-export function progress(matchIndex: number, nextIndex = matchIndex + 1): Progress {
+export function makeProgress(matchIndex: number, nextIndex = matchIndex + 1): Progress {
   return {
     matchIndex,
     nextIndex,
@@ -71,8 +71,8 @@ export function progress(matchIndex: number, nextIndex = matchIndex + 1): Progre
 }
 
 /** A cluster that tests change directly. Every event goes to two checkers: the normal incremental one (`quick`) and a `thorough` one. */
-export class TestWatch {
-  readonly slots: TestSlot[];
+export class CheckedCluster {
+  readonly slots: MutableTestNode[];
   readonly quick: Checker;
   readonly thorough: Checker;
   readonly requests: RequestRecord[] = [];
@@ -89,7 +89,7 @@ export class TestWatch {
     this.slots = cluster.nodes.map((prepared) => {
       const log = { entries: prepared.log.slice(), snapshotIndex: 0, snapshotTerm: 0 };
       const disk = { currentTerm: prepared.term, votedFor: prepared.votedFor, log, snapshot: null };
-      const node = prepared.up ? memoryOf(prepared, cluster, disk) : null;
+      const node = prepared.up ? initialMemoryOf(prepared, cluster, disk) : null;
       return { id: prepared.id, status: prepared.up ? 'up' : 'down', error: null, node, disk, clockRate: 1 };
     });
     this.quick = createChecker(cluster, this.slots);
@@ -99,13 +99,13 @@ export class TestWatch {
   /** Adds a node with an empty disk, and returns the violations found. */
   join(id: NodeId): readonly Violation[] {
     const disk = emptyDisk();
-    const node = processOf(id, this.#cluster, disk);
+    const node = startProcess(id, this.#cluster, disk);
     this.slots.push({ id, status: 'up', error: null, node, disk, clockRate: 1 });
     return this.emit(id, { kind: 'command' });
   }
 
   /** Returns the node with this id. Throws if there is none. */
-  slot(id: NodeId): TestSlot {
+  slot(id: NodeId): MutableTestNode {
     const slot = this.slots.find((s) => s.id === id);
     if (slot === undefined) throw new RangeError(`no node ${id}`);
     return slot;
@@ -122,20 +122,20 @@ export class TestWatch {
   event(
     id: NodeId,
     change: (node: RaftNode, disk: Disk) => void,
-    is: Partial<Omit<TraceEvent, 'sent'>> & { readonly sent?: readonly Message[] } = {},
+    fields: Partial<Omit<TraceEvent, 'sent'>> & { readonly sent?: readonly Message[] } = {},
   ): readonly Violation[] {
     const slot = this.slot(id);
     if (slot.node !== null) change(slot.node, slot.disk);
-    return this.emit(id, is);
+    return this.emit(id, fields);
   }
 
   /** Makes the candidate's term and vote durable, and has each of `voters` durably vote for it. */
-  votes(candidate: NodeId, ...voters: NodeId[]): void {
+  grantVotes(candidate: NodeId, ...voters: NodeId[]): void {
     const term = this.node(candidate).currentTerm;
     this.event(candidate, (node, disk) => Object.assign(disk, { currentTerm: term, votedFor: node.votedFor }));
     for (const voter of voters) {
       this.event(voter, (node, disk) => {
-        follow(node, term, candidate);
+        becomeFollower(node, term, candidate);
         Object.assign(disk, { currentTerm: term, votedFor: candidate });
       });
     }
@@ -153,20 +153,23 @@ export class TestWatch {
   restart(id: NodeId, change: (node: RaftNode) => void = () => undefined): readonly Violation[] {
     const slot = this.slot(id);
     slot.status = 'up';
-    slot.node = processOf(id, this.#cluster, slot.disk);
+    slot.node = startProcess(id, this.#cluster, slot.disk);
     change(slot.node);
     return this.emit(id, { kind: 'command' });
   }
 
   /** Copies a node's memory to its disk, as a separate event. */
   fsync(id: NodeId): readonly Violation[] {
-    return this.event(id, (node, disk) => sync(node, disk), { kind: 'disk' });
+    return this.event(id, (node, disk) => syncToDisk(node, disk), { kind: 'disk' });
   }
 
-  emit(id: NodeId, { sent = [], ...is }: Partial<Omit<TraceEvent, 'sent'>> & { readonly sent?: readonly Message[] }): readonly Violation[] {
+  emit(
+    id: NodeId,
+    { sent = [], ...fields }: Partial<Omit<TraceEvent, 'sent'>> & { readonly sent?: readonly Message[] },
+  ): readonly Violation[] {
     this.#events += 1;
     const event = traceEvent({
-      ...is,
+      ...fields,
       id: this.#events,
       node: id,
       sent: sent.map((message) => envelopeOf(message)),
@@ -178,12 +181,12 @@ export class TestWatch {
 }
 
 /** Returns the fields that mark a trace event as the delivery of `message`. */
-export function arrival(message: Message): Pick<TraceEvent, 'kind' | 'message'> {
+export function deliveryOf(message: Message): Pick<TraceEvent, 'kind' | 'message'> {
   return { kind: 'deliver', message: envelopeOf(message) };
 }
 
 /** Copies the node's term, vote, log and snapshot to `disk`. */
-export function sync(node: RaftNode, disk: Disk): void {
+export function syncToDisk(node: RaftNode, disk: Disk): void {
   disk.currentTerm = node.currentTerm;
   disk.votedFor = node.votedFor;
   disk.log = copyOf(node.log);
@@ -196,30 +199,30 @@ export function emptyDisk(): Disk {
 }
 
 /** Returns the `persist` field of an event that truncates the log from `truncateFrom`, if given, and then appends `entries`. */
-export function write(entries: readonly Entry[], truncateFrom: number | null = null): TraceEvent['persist'] {
+export function makeDiskWrite(entries: readonly Entry[], truncateFrom: number | null = null): TraceEvent['persist'] {
   return [{ id: 1, hardState: null, truncateFrom, snapshot: null, append: entries }];
 }
 
 /** Appends `entries` to the node's in-memory log. */
-export function append(node: RaftNode, ...entries: Entry[]): void {
+export function appendToLog(node: RaftNode, ...entries: Entry[]): void {
   node.log.entries.push(...entries);
 }
 
 /** Makes the node a candidate in the next term, voting for itself. */
-export function campaign(node: RaftNode): void {
+export function becomeCandidate(node: RaftNode): void {
   node.currentTerm += 1;
   node.votedFor = node.id;
   node.role = 'candidate';
 }
 
 /** Makes the node leader of its current term, with a `matchIndex` of 0 for each of `peers`. */
-export function lead(node: RaftNode, ...peers: NodeId[]): void {
+export function becomeLeader(node: RaftNode, ...peers: NodeId[]): void {
   node.role = 'leader';
-  node.progress = Object.fromEntries(peers.map((peer) => [peer, progress(0, node.log.entries.length + 1)]));
+  node.progress = Object.fromEntries(peers.map((peer) => [peer, makeProgress(0, node.log.entries.length + 1)]));
 }
 
 /** Makes the node a follower in `term` that has voted for `votedFor`. */
-export function follow(node: RaftNode, term: Term, votedFor: NodeId | null): void {
+export function becomeFollower(node: RaftNode, term: Term, votedFor: NodeId | null): void {
   node.currentTerm = term;
   node.votedFor = votedFor;
   node.role = 'follower';
@@ -227,7 +230,7 @@ export function follow(node: RaftNode, term: Term, votedFor: NodeId | null): voi
 }
 
 /** Sets the node's `commitIndex` to `index` and applies the entries of its log up to there. */
-export function commit(node: RaftNode, index: number): void {
+export function commitUpTo(node: RaftNode, index: number): void {
   for (const each of node.log.entries) {
     if (each.index > node.lastApplied && each.index <= index) applyEntry({ node, rules: paperRules, notes: null }, each);
   }
@@ -236,11 +239,11 @@ export function commit(node: RaftNode, index: number): void {
 }
 
 /** Replaces the node's entries up to `index`, whose term is `term`, with a snapshot of its current state. */
-export function compact(node: RaftNode, index: number, term: Term): void {
+export function compactUpTo(node: RaftNode, index: number, term: Term): void {
   const { config, index: configIndex } = configAt(node.log, node.snapshot, node.bootConfig, Math.min(index, node.lastApplied));
   const { dict, sessions } = node;
   const data = encodeState({ dict, sessions, config, configIndex });
-  restore(
+  replaceLogWithSnapshot(
     node,
     { lastIncludedIndex: index, lastIncludedTerm: term, data },
     node.log.entries.filter((each) => each.index > index),
@@ -248,18 +251,18 @@ export function compact(node: RaftNode, index: number, term: Term): void {
 }
 
 /** Replaces the node's log with `snapshot` followed by `entries`. Leaves its dictionary and indexes unchanged. */
-export function restore(node: RaftNode, snapshot: Snapshot, entries: readonly Entry[] = []): void {
+export function replaceLogWithSnapshot(node: RaftNode, snapshot: Snapshot, entries: readonly Entry[] = []): void {
   const { lastIncludedIndex: snapshotIndex, lastIncludedTerm: snapshotTerm } = snapshot;
   node.snapshot = snapshot;
   node.log = { entries: entries.slice(), snapshotIndex, snapshotTerm };
 }
 
 /** Appends a configuration entry with these voters, makes it the node's active configuration, and returns the entry. */
-export function configure(node: RaftNode, voters: readonly NodeId[], votersOutgoing: readonly NodeId[] = []): Entry {
+export function appendConfiguration(node: RaftNode, voters: readonly NodeId[], votersOutgoing: readonly NodeId[] = []): Entry {
   const config: Configuration = { voters, votersOutgoing, learners: [] };
   const index = node.log.snapshotIndex + node.log.entries.length + 1;
   const added: Entry = { index, term: node.currentTerm, command: { config } };
-  append(node, added);
+  appendToLog(node, added);
   node.config = config;
   node.configIndex = index;
   return added;
@@ -269,48 +272,48 @@ export function configure(node: RaftNode, voters: readonly NodeId[], votersOutgo
  * Returns a cluster of three nodes that each hold two no-op entries of term 1. S1 leads term 2 with S2's vote and has appended a
  * no-op at index 3, which only its own disk holds.
  */
-export function elected(): TestWatch {
-  const start = { term: 1, log: logOf(1, 1) };
-  const watch = new TestWatch([start, start, start]);
-  watch.event('S1', (node, disk) => {
-    campaign(node);
-    sync(node, disk);
+export function clusterWithLeader(): CheckedCluster {
+  const start = { term: 1, log: logWithTerms(1, 1) };
+  const cluster = new CheckedCluster([start, start, start]);
+  cluster.event('S1', (node, disk) => {
+    becomeCandidate(node);
+    syncToDisk(node, disk);
   });
-  watch.event('S2', (node, disk) => {
-    follow(node, 2, 'S1');
-    sync(node, disk);
+  cluster.event('S2', (node, disk) => {
+    becomeFollower(node, 2, 'S1');
+    syncToDisk(node, disk);
   });
-  watch.event(
+  cluster.event(
     'S1',
     (node, disk) => {
-      lead(node, 'S2', 'S3');
-      append(node, entry(3, 2));
-      sync(node, disk);
+      becomeLeader(node, 'S2', 'S3');
+      appendToLog(node, makeEntry(3, 2));
+      syncToDisk(node, disk);
     },
-    { persist: write([entry(3, 2)]) },
+    { persist: makeDiskWrite([makeEntry(3, 2)]) },
   );
-  return watch;
+  return cluster;
 }
 
 /** Returns the cluster of `clusterWithLeader` after S2 has stored entry 3 and S1 has committed it. */
-export function committed(): TestWatch {
-  const watch = elected();
-  watch.event(
+export function clusterWithCommit(): CheckedCluster {
+  const cluster = clusterWithLeader();
+  cluster.event(
     'S2',
     (node, disk) => {
-      append(node, entry(3, 2));
-      sync(node, disk);
+      appendToLog(node, makeEntry(3, 2));
+      syncToDisk(node, disk);
     },
-    { persist: write([entry(3, 2)]) },
+    { persist: makeDiskWrite([makeEntry(3, 2)]) },
   );
-  watch.event('S1', (node) => {
-    node.progress['S2'] = progress(3);
-    commit(node, 3);
+  cluster.event('S1', (node) => {
+    node.progress['S2'] = makeProgress(3);
+    commitUpTo(node, 3);
   });
-  return watch;
+  return cluster;
 }
 
 /** Returns the names of the violated properties without duplicates, in order of first occurrence. */
-export function properties(violations: readonly Violation[]): string[] {
+export function violatedProperties(violations: readonly Violation[]): string[] {
   return [...new Set(violations.map(({ property }) => property))];
 }

@@ -2,7 +2,7 @@
  * Checks that a cluster recovers at the end of a fuzz run. All faults are repaired; then a leader must emerge, all members must
  * converge on the same log and data, and every reply that a client received must agree with that log.
  */
-import type { SeenNode } from '../checking/logView.ts';
+import type { ObservedMemory } from '../checking/logView.ts';
 import { applyEntry } from '../raft/replicatedState.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import { paperRules } from '../raft/rules.ts';
@@ -92,12 +92,12 @@ function shutDownNonMembers(run: CheckedRun): void {
   }
 }
 
-function nodeWithMax(observed: readonly ObservedNode[], measure: (node: SeenNode) => number): SeenNode | null {
+function nodeWithMax(observed: readonly ObservedNode[], measure: (node: ObservedMemory) => number): ObservedMemory | null {
   const nodes = observed.flatMap(({ node }) => (node === null ? [] : [node]));
-  return nodes.reduce<SeenNode | null>((max, node) => (max === null || measure(node) > measure(max) ? node : max), null);
+  return nodes.reduce<ObservedMemory | null>((max, node) => (max === null || measure(node) > measure(max) ? node : max), null);
 }
 
-function isMember({ config }: SeenNode, id: NodeId): boolean {
+function isMember({ config }: ObservedMemory, id: NodeId): boolean {
   return config.voters.includes(id) || config.votersOutgoing.includes(id) || config.learners.includes(id);
 }
 
@@ -235,7 +235,7 @@ export function newestLeader(run: CheckedRun): ObservedNode | null {
  * Returns whether `node` follows `leader`. For user code only the terms are compared, because it may store the leader's id under
  * any name, or not at all.
  */
-export function followsLeader(run: Pick<CheckedRun, 'runsUserCode'>, node: SeenNode | null, leader: SeenNode): boolean {
+export function followsLeader(run: Pick<CheckedRun, 'runsUserCode'>, node: ObservedMemory | null, leader: ObservedMemory): boolean {
   return node?.currentTerm === leader.currentTerm && (run.runsUserCode || node.leaderId === leader.id);
 }
 

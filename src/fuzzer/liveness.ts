@@ -7,7 +7,7 @@
  * and must elect a leader without S2 and S5. This finds bugs that repairing the whole cluster would hide.
  */
 import type { Prng } from '../base/prng.ts';
-import type { SeenNode } from '../checking/logView.ts';
+import type { ObservedMemory } from '../checking/logView.ts';
 import { InlineHost, restoreInline, runOne } from '../hosts/inline/inlineHost.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -63,7 +63,7 @@ export function requireLeaderInMajority(run: CheckedRun, majority: readonly Node
   const hasNewest = members.some((node) => nodes.every((other) => compareLogs(node, other) >= 0));
   const absent = absentVoters(simulation.observed);
   const withoutAbsent = (half: readonly NodeId[]): NodeId[] => half.filter((id) => !absent.includes(id));
-  const couldLead = ({ config }: SeenNode): boolean =>
+  const couldLead = ({ config }: ObservedMemory): boolean =>
     [config.voters, config.votersOutgoing].every((half) => isMajority(withoutAbsent(half), majority));
   if (members.length < majority.length || !hasNewest || !members.every(couldLead)) return;
   const { cuts } = simulation.conditions;
@@ -121,7 +121,8 @@ function awaitLeader(run: CheckedRun, majority: readonly NodeId[], keepCondition
  */
 function requireCommit(run: CheckedRun, majority: readonly NodeId[]): void {
   const { simulation } = run;
-  const nodes = (): SeenNode[] => simulation.observed.flatMap(({ id, node }) => (node !== null && majority.includes(id) ? [node] : []));
+  const nodes = (): ObservedMemory[] =>
+    simulation.observed.flatMap(({ id, node }) => (node !== null && majority.includes(id) ? [node] : []));
   const longest = Math.max(...nodes().map(({ log }) => lastIndex(log)));
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
   let proposedInTerm = 0;
@@ -164,20 +165,20 @@ export function chooseElectableMajority(prng: Prng, observed: readonly ObservedN
   }
 }
 
-function compareLogs(a: SeenNode, b: SeenNode): number {
+function compareLogs(a: ObservedMemory, b: ObservedMemory): number {
   return lastTerm(a.log) - lastTerm(b.log) || lastIndex(a.log) - lastIndex(b.log);
 }
 
-function voters({ config }: SeenNode): readonly NodeId[] {
+function voters({ config }: ObservedMemory): readonly NodeId[] {
   return [...config.voters, ...config.votersOutgoing];
 }
 
 /** Returns the voters of each half of a (possibly joint) configuration that has no majority among `ids` yet. */
-function votersShortOfMajority({ config }: SeenNode, ids: readonly NodeId[]): readonly NodeId[] {
+function votersShortOfMajority({ config }: ObservedMemory, ids: readonly NodeId[]): readonly NodeId[] {
   return [config.voters, config.votersOutgoing].filter((half) => !isMajority(half, ids)).flat();
 }
 
-function hasQuorum(node: SeenNode, ids: readonly NodeId[]): boolean {
+function hasQuorum(node: ObservedMemory, ids: readonly NodeId[]): boolean {
   return votersShortOfMajority(node, ids).length === 0;
 }
 

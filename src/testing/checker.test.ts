@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { createChecker, type Checker } from '../checking/checker.ts';
-import type { Property } from '../checking/invariants.ts';
+import type { InvariantName } from '../checking/invariants.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { PreparedNode } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
@@ -25,7 +25,7 @@ interface WatchOptions {
   readonly size?: number;
   readonly nodes?: readonly PreparedNode[];
   /** Stop here; otherwise at the first violation. */
-  readonly until?: Property;
+  readonly until?: InvariantName;
 }
 
 /** Runs `seed` under both checkers. */
@@ -94,7 +94,7 @@ describe('the paper’s rules, from the paper’s figures', () => {
 interface Mistake {
   readonly name: string;
   readonly rules: Partial<Rules>;
-  readonly breaks: Property;
+  readonly breaks: InvariantName;
   readonly size?: number;
 }
 

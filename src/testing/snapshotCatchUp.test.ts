@@ -1,7 +1,7 @@
 /** A follower catches up from a snapshot while a client keeps writing, and the log that its leader keeps for it is bounded. P7 */
 import { describe, expect, it } from 'vitest';
 import { CheckedRun } from '../fuzzer/watchedRun.ts';
-import type { SeenNode } from '../checking/logView.ts';
+import type { ObservedMemory } from '../checking/logView.ts';
 import type { NoteKind, NoteValues } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeId, RaftOptions } from '../raft/types.ts';
@@ -81,7 +81,7 @@ class BusyCluster {
     return this.do({ type: 'network', link: { from: 'S4', to: 'S1' }, settings });
   }
 
-  node(id: NodeId): SeenNode {
+  node(id: NodeId): ObservedMemory {
     return this.#run.simulation.observed.find((each) => each.id === id)?.node ?? expect.fail(`${id} is down`);
   }
 

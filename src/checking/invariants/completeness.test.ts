@@ -2,47 +2,47 @@ import { describe, expect, it } from 'vitest';
 import { snapshotOf } from '../../raft/node.testkit.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
-  append,
-  campaign,
-  commit,
-  committed,
-  compact,
-  configure,
-  elected,
-  entry,
-  follow,
-  lead,
-  logOf,
-  progress,
-  properties,
-  sync,
-  TestWatch,
-  write,
+  appendToLog,
+  becomeCandidate,
+  commitUpTo,
+  clusterWithCommit,
+  compactUpTo,
+  appendConfiguration,
+  clusterWithLeader,
+  makeEntry,
+  becomeFollower,
+  becomeLeader,
+  logWithTerms,
+  makeProgress,
+  violatedProperties,
+  syncToDisk,
+  CheckedCluster,
+  makeDiskWrite,
 } from '../watch.testkit.ts';
 
 describe('Leader Completeness', () => {
   it('holds for a leader with every committed entry', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S2', (node, disk) => {
-      campaign(node);
-      sync(node, disk);
+      becomeCandidate(node);
+      syncToDisk(node, disk);
     });
-    watch.votes('S2', 'S3');
-    watch.event('S2', (node) => lead(node, 'S1', 'S3'));
+    watch.grantVotes('S2', 'S3');
+    watch.event('S2', (node) => becomeLeader(node, 'S1', 'S3'));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken by a later leader without one', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S3', (node, disk) => {
-      follow(node, 2, null);
-      campaign(node);
-      sync(node, disk);
+      becomeFollower(node, 2, null);
+      becomeCandidate(node);
+      syncToDisk(node, disk);
     });
-    watch.votes('S3', 'S2');
-    const found = watch.event('S3', (node) => lead(node, 'S1', 'S2'));
-    expect(properties(found)).toEqual(['Leader Completeness']);
+    watch.grantVotes('S3', 'S2');
+    const found = watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'));
+    expect(violatedProperties(found)).toEqual(['Leader Completeness']);
     expect(found[0]).toMatchObject({
       index: 3,
       nodes: ['S1', 'S3'],
@@ -51,16 +51,16 @@ describe('Leader Completeness', () => {
   });
 
   it('is broken by a later leader with another entry in its place', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S3', (node, disk) => {
-      follow(node, 2, null);
-      campaign(node);
-      sync(node, disk);
+      becomeFollower(node, 2, null);
+      becomeCandidate(node);
+      syncToDisk(node, disk);
     });
-    watch.votes('S3', 'S2');
+    watch.grantVotes('S3', 'S2');
     const found = watch.event('S3', (node) => {
-      lead(node, 'S1', 'S2');
-      append(node, entry(3, 3));
+      becomeLeader(node, 'S1', 'S2');
+      appendToLog(node, makeEntry(3, 3));
     });
     expect(found[0]?.detail).toEqual({
       kind: 'leaderLacks',
@@ -75,79 +75,79 @@ describe('Leader Completeness', () => {
   });
 
   it('lets a leader lack what was committed after its election, in its own term or a later one', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node, disk) => {
       node.currentTerm = 2;
-      campaign(node);
-      append(node, entry(3, 2));
-      sync(node, disk);
+      becomeCandidate(node);
+      appendToLog(node, makeEntry(3, 2));
+      syncToDisk(node, disk);
     });
-    watch.votes('S3', 'S2');
+    watch.grantVotes('S3', 'S2');
     watch.event('S3', (node, disk) => {
-      lead(node, 'S1', 'S2');
-      append(node, entry(4, 3));
-      sync(node, disk);
+      becomeLeader(node, 'S1', 'S2');
+      appendToLog(node, makeEntry(4, 3));
+      syncToDisk(node, disk);
     });
     watch.event('S2', (node, disk) => {
-      follow(node, 3, 'S3');
-      append(node, entry(3, 2), entry(4, 3));
-      sync(node, disk);
+      becomeFollower(node, 3, 'S3');
+      appendToLog(node, makeEntry(3, 2), makeEntry(4, 3));
+      syncToDisk(node, disk);
     });
     watch.event('S3', (node) => {
-      node.progress['S2'] = progress(4);
-      commit(node, 4);
+      node.progress['S2'] = makeProgress(4);
+      commitUpTo(node, 4);
     });
     // S1 still leads term 2 and has heard of none of it.
-    watch.event('S1', (node) => append(node, entry(4, 2)));
+    watch.event('S1', (node) => appendToLog(node, makeEntry(4, 2)));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('lets an old leader commit what the later one has, though it appended it after its own election', () => {
-    const watch = elected();
-    const both = [entry(3, 2), entry(4, 2)];
+    const watch = clusterWithLeader();
+    const both = [makeEntry(3, 2), makeEntry(4, 2)];
     watch.event('S1', (node, disk) => {
-      append(node, entry(4, 2));
-      sync(node, disk);
+      appendToLog(node, makeEntry(4, 2));
+      syncToDisk(node, disk);
     });
     for (const id of ['S2', 'S3']) {
       watch.event(id, (node, disk) => {
-        follow(node, 2, node.votedFor);
-        append(node, ...both);
-        sync(node, disk);
+        becomeFollower(node, 2, node.votedFor);
+        appendToLog(node, ...both);
+        syncToDisk(node, disk);
       });
     }
-    watch.event('S3', campaign);
-    watch.votes('S3', 'S2');
-    watch.event('S3', (node) => lead(node, 'S1', 'S2'));
-    watch.event('S1', (node) => commit(node, 4));
+    watch.event('S3', becomeCandidate);
+    watch.grantVotes('S3', 'S2');
+    watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'));
+    watch.event('S1', (node) => commitUpTo(node, 4));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken when an old leader commits what a later one did not have when elected', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
-      append(node, entry(3, 2));
-      sync(node, disk);
+      appendToLog(node, makeEntry(3, 2));
+      syncToDisk(node, disk);
     });
     watch.event('S3', (node, disk) => {
       node.currentTerm = 2;
-      campaign(node);
-      sync(node, disk);
+      becomeCandidate(node);
+      syncToDisk(node, disk);
     });
-    watch.votes('S3', 'S2');
+    watch.grantVotes('S3', 'S2');
     watch.event('S3', (node) => {
-      lead(node, 'S1', 'S2');
-      append(node, entry(3, 3));
+      becomeLeader(node, 'S1', 'S2');
+      appendToLog(node, makeEntry(3, 3));
     });
     watch.crash('S3');
     expect(watch.quick.violations).toEqual([]);
     const found = watch.event('S1', (node) => {
-      node.progress['S2'] = progress(3);
-      commit(node, 3);
+      node.progress['S2'] = makeProgress(3);
+      commitUpTo(node, 3);
     });
-    expect(properties(found)).toEqual(['Leader Completeness']);
+    expect(violatedProperties(found)).toEqual(['Leader Completeness']);
     expect(found[0]?.detail).toEqual({
       kind: 'leaderLacks',
       node: 'S3',
@@ -162,64 +162,64 @@ describe('Leader Completeness', () => {
   });
 
   it('counts what a prepared start has committed', () => {
-    const watch = new TestWatch([
-      { log: logOf(1, 1), term: 1, commitIndex: 2 },
-      { log: logOf(1, 1), term: 1 },
-      { log: logOf(1), term: 1 },
+    const watch = new CheckedCluster([
+      { log: logWithTerms(1, 1), term: 1, commitIndex: 2 },
+      { log: logWithTerms(1, 1), term: 1 },
+      { log: logWithTerms(1), term: 1 },
     ]);
-    watch.event('S3', campaign);
-    watch.votes('S3', 'S2');
-    expect(properties(watch.event('S3', (node) => lead(node, 'S1', 'S2')))).toEqual(['Leader Completeness']);
+    watch.event('S3', becomeCandidate);
+    watch.grantVotes('S3', 'S2');
+    expect(violatedProperties(watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2')))).toEqual(['Leader Completeness']);
   });
 
   it('lets Figure 8 begin, where nothing is committed', () => {
-    const watch = new TestWatch([
-      { log: logOf(1, 2), term: 2 },
-      { log: logOf(1, 2), term: 2 },
-      { log: logOf(1), term: 2 },
-      { log: logOf(1), term: 2 },
-      { log: logOf(1, 3), term: 3 },
+    const watch = new CheckedCluster([
+      { log: logWithTerms(1, 2), term: 2 },
+      { log: logWithTerms(1, 2), term: 2 },
+      { log: logWithTerms(1), term: 2 },
+      { log: logWithTerms(1), term: 2 },
+      { log: logWithTerms(1, 3), term: 3 },
     ]);
-    watch.event('S5', campaign);
-    watch.votes('S5', 'S3', 'S4');
-    watch.event('S5', (node) => lead(node, 'S1', 'S2', 'S3', 'S4'));
+    watch.event('S5', becomeCandidate);
+    watch.grantVotes('S5', 'S3', 'S4');
+    watch.event('S5', (node) => becomeLeader(node, 'S1', 'S2', 'S3', 'S4'));
     expect(watch.thorough.violations).toEqual([]);
     expect(watch.quick.violations).toEqual([]);
   });
 });
 
 /** Figure 8 (c): S1 leads term 4 and has copied entry 2 of term 2 to a majority. */
-function figure8c(): TestWatch {
-  const watch = new TestWatch([
-    { log: logOf(1, 2), term: 3 },
-    { log: logOf(1, 2), term: 3 },
-    { log: logOf(1, 2), term: 3 },
-    { log: logOf(1), term: 3 },
-    { log: logOf(1, 3), term: 3 },
+function figure8c(): CheckedCluster {
+  const watch = new CheckedCluster([
+    { log: logWithTerms(1, 2), term: 3 },
+    { log: logWithTerms(1, 2), term: 3 },
+    { log: logWithTerms(1, 2), term: 3 },
+    { log: logWithTerms(1), term: 3 },
+    { log: logWithTerms(1, 3), term: 3 },
   ]);
   watch.event('S1', (node, disk) => {
-    campaign(node);
-    sync(node, disk);
+    becomeCandidate(node);
+    syncToDisk(node, disk);
   });
-  watch.votes('S1', 'S2', 'S3');
+  watch.grantVotes('S1', 'S2', 'S3');
   watch.event('S1', (node, disk) => {
-    lead(node, 'S2', 'S3', 'S4', 'S5');
-    append(node, entry(3, 4));
-    sync(node, disk);
+    becomeLeader(node, 'S2', 'S3', 'S4', 'S5');
+    appendToLog(node, makeEntry(3, 4));
+    syncToDisk(node, disk);
   });
   return watch;
 }
 
 describe('Commit Rule', () => {
   it('holds for an entry of the leader’s term on a majority of disks', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken by committing an old term’s entry by counting (Figure 8)', () => {
-    const found = figure8c().event('S1', (node) => commit(node, 2));
-    expect(properties(found)).toEqual(['Commit Rule']);
+    const found = figure8c().event('S1', (node) => commitUpTo(node, 2));
+    expect(violatedProperties(found)).toEqual(['Commit Rule']);
     expect(found[0]?.detail).toEqual({ kind: 'commitsOfOldTerm', node: 'S1', currentTerm: 4, from: 0, index: 2, term: 2 });
   });
 
@@ -228,17 +228,17 @@ describe('Commit Rule', () => {
     for (const id of ['S2', 'S3']) {
       watch.event(id, (node, disk) => {
         node.currentTerm = 4;
-        append(node, entry(3, 4));
-        sync(node, disk);
+        appendToLog(node, makeEntry(3, 4));
+        syncToDisk(node, disk);
       });
     }
-    watch.event('S1', (node) => commit(node, 3));
+    watch.event('S1', (node) => commitUpTo(node, 3));
     expect(watch.quick.violations).toEqual([]);
   });
 
   it('is broken without a majority', () => {
-    const found = elected().event('S1', (node) => commit(node, 3));
-    expect(properties(found)).toEqual(['Commit Rule']);
+    const found = clusterWithLeader().event('S1', (node) => commitUpTo(node, 3));
+    expect(violatedProperties(found)).toEqual(['Commit Rule']);
     expect(found[0]?.detail).toEqual({
       kind: 'commitsWithoutQuorum',
       node: 'S1',
@@ -251,44 +251,44 @@ describe('Commit Rule', () => {
   });
 
   it('is broken when the majority holds it only in memory', () => {
-    const watch = elected();
-    watch.event('S2', (node) => append(node, entry(3, 2)), { persist: write([entry(3, 2)]) });
-    expect(properties(watch.event('S1', (node) => commit(node, 3)))).toEqual(['Commit Rule']);
+    const watch = clusterWithLeader();
+    watch.event('S2', (node) => appendToLog(node, makeEntry(3, 2)), { persist: makeDiskWrite([makeEntry(3, 2)]) });
+    expect(violatedProperties(watch.event('S1', (node) => commitUpTo(node, 3)))).toEqual(['Commit Rule']);
   });
 
   it('is broken by half of an even cluster', () => {
-    const start = { term: 1, log: logOf(1) };
-    const watch = new TestWatch([start, start, start, start]);
+    const start = { term: 1, log: logWithTerms(1) };
+    const watch = new CheckedCluster([start, start, start, start]);
     for (const id of ['S1', 'S2']) {
       watch.event(id, (node, disk) => {
         node.currentTerm = 2;
-        append(node, entry(2, 2));
-        sync(node, disk);
+        appendToLog(node, makeEntry(2, 2));
+        syncToDisk(node, disk);
       });
     }
     watch.event('S1', (node) => {
       node.votedFor = 'S1';
-      lead(node, 'S2', 'S3', 'S4');
+      becomeLeader(node, 'S2', 'S3', 'S4');
     });
-    expect(properties(watch.event('S1', (node) => commit(node, 2)))).toEqual(['Commit Rule']);
+    expect(violatedProperties(watch.event('S1', (node) => commitUpTo(node, 2)))).toEqual(['Commit Rule']);
   });
 
   it('asks for both majorities of a joint configuration', () => {
     /** S1 has committed 3 and appended the joint configuration at 4; `holders` besides S1 have it on disk. */
     const joint = (...holders: NodeId[]): string[] => {
-      const watch = committed();
+      const watch = clusterWithCommit();
       watch.event('S1', (node, disk) => {
-        configure(node, ['S1', 'S2', 'S3'], ['S1', 'S3']);
-        sync(node, disk);
+        appendConfiguration(node, ['S1', 'S2', 'S3'], ['S1', 'S3']);
+        syncToDisk(node, disk);
       });
       for (const id of holders) {
         watch.event(id, (node, disk) => {
           node.currentTerm = 2;
           node.log.entries = watch.node('S1').log.entries.slice();
-          sync(node, disk);
+          syncToDisk(node, disk);
         });
       }
-      return properties(watch.event('S1', (node) => commit(node, 4)));
+      return violatedProperties(watch.event('S1', (node) => commitUpTo(node, 4)));
     };
     expect(joint('S2')).toEqual(['Commit Rule']);
     expect(joint('S3')).toEqual([]);
@@ -297,10 +297,10 @@ describe('Commit Rule', () => {
 
   it('does not count a leader that is not in its configuration', () => {
     const without = (...holders: NodeId[]): string[] => {
-      const watch = committed();
+      const watch = clusterWithCommit();
       watch.event('S1', (node, disk) => {
-        configure(node, ['S2', 'S3']);
-        sync(node, disk);
+        appendConfiguration(node, ['S2', 'S3']);
+        syncToDisk(node, disk);
       });
       for (const id of holders) {
         watch.event(id, (node, disk) => {
@@ -308,37 +308,37 @@ describe('Commit Rule', () => {
           node.log.entries = watch.node('S1').log.entries.slice();
           node.config = watch.node('S1').config;
           node.configIndex = 4;
-          sync(node, disk);
+          syncToDisk(node, disk);
         });
       }
-      return properties(watch.event('S1', (node) => commit(node, 4)));
+      return violatedProperties(watch.event('S1', (node) => commitUpTo(node, 4)));
     };
     expect(without('S2')).toEqual(['Commit Rule']);
     expect(without('S2', 'S3')).toEqual([]);
   });
 
   it('judges a leader that steps down in the step in which it commits', () => {
-    const found = elected().event('S1', (node) => {
-      commit(node, 3);
+    const found = clusterWithLeader().event('S1', (node) => {
+      commitUpTo(node, 3);
       node.role = 'follower';
       node.progress = {};
     });
-    expect(properties(found)).toEqual(['Commit Rule']);
+    expect(violatedProperties(found)).toEqual(['Commit Rule']);
   });
 
   it('lets the configuration that was in force before the step decide', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S2', (node, disk) => {
-      append(node, entry(4, 2));
-      sync(node, disk);
+      appendToLog(node, makeEntry(4, 2));
+      syncToDisk(node, disk);
     });
     watch.event('S1', (node, disk) => {
-      append(node, entry(4, 2));
-      sync(node, disk);
+      appendToLog(node, makeEntry(4, 2));
+      syncToDisk(node, disk);
     });
     watch.event('S1', (node) => {
-      commit(node, 4);
-      configure(node, ['S1', 'S3']);
+      commitUpTo(node, 4);
+      appendConfiguration(node, ['S1', 'S3']);
     });
     expect(watch.quick.violations).toEqual([]);
   });
@@ -348,30 +348,30 @@ describe('Commit Rule', () => {
       [2, []],
       [1, ['Commit Rule']],
     ] as const) {
-      const watch = elected();
+      const watch = clusterWithLeader();
       watch.event('S2', (_, disk) => {
         disk.log = { entries: [], snapshotIndex: 3, snapshotTerm };
         disk.snapshot = snapshotOf(3, snapshotTerm);
       });
-      expect(properties(watch.event('S1', (node) => commit(node, 3)))).toEqual(expected);
+      expect(violatedProperties(watch.event('S1', (node) => commitUpTo(node, 3)))).toEqual(expected);
     }
   });
 
   it('is broken by an old term’s entry that is compacted in the same step', () => {
     const found = figure8c().event('S1', (node) => {
-      commit(node, 2);
-      compact(node, 2, 2);
+      commitUpTo(node, 2);
+      compactUpTo(node, 2, 2);
     });
-    expect(properties(found)).toEqual(['Commit Rule']);
+    expect(violatedProperties(found)).toEqual(['Commit Rule']);
   });
 
   it('asks nothing of a follower’s commit or a prepared one', () => {
-    const watch = new TestWatch([{ log: logOf(1, 1), term: 5, commitIndex: 2 }, {}, {}]);
+    const watch = new CheckedCluster([{ log: logWithTerms(1, 1), term: 5, commitIndex: 2 }, {}, {}]);
     watch.event('S2', (node) => {
       node.currentTerm = 5;
-      append(node, ...logOf(1, 1));
+      appendToLog(node, ...logWithTerms(1, 1));
     });
-    watch.event('S2', (node) => commit(node, 1));
+    watch.event('S2', (node) => commitUpTo(node, 1));
     expect(watch.quick.violations).toEqual([]);
   });
 });

@@ -1,9 +1,9 @@
 // Checks the two invariants about committed entries: Leader Completeness (5) and the Commit Rule (9).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { CommittedEntry, Ghost, LedTerm } from '../ghost.ts';
-import { hasQuorum, type SeenLog, type SeenNode, termAt } from '../logView.ts';
-import type { Scene, Shadow } from '../shadow.ts';
+import type { CommittedEntry, GhostState, ElectedLeader } from '../ghost.ts';
+import { hasQuorum, type ObservedLog, type ObservedMemory, termAt } from '../logView.ts';
+import type { CheckContext, PreviousNodeState } from '../shadow.ts';
 
 // Invariant 5: Leader Completeness (paper §5.4.3, Figure 3).
 //
@@ -11,17 +11,17 @@ import type { Scene, Shadow } from '../shadow.ts';
 // except in thorough mode.
 
 /** Checks that a newly elected leader holds the entries committed in earlier terms. */
-export function checkElected(scene: Scene, n: SeenNode): void {
-  const { committed } = scene.ghost;
+export function checkLeaderCompleteness(context: CheckContext, node: ObservedMemory): void {
+  const { committed } = context.ghost;
   for (let index = committed.length - 1; index > 0; index -= 1) {
     const entry = committed.get(index);
-    if (entry === undefined || entry.commitTerm >= n.currentTerm) continue;
-    if (!holds(n.log, index, entry.entry.term)) {
-      const has = termAt(n.log, index);
-      reportMissing(scene, n.id, n.currentTerm, entry, index, has);
+    if (entry === undefined || entry.commitTerm >= node.currentTerm) continue;
+    if (!holds(node.log, index, entry.entry.term)) {
+      const has = termAt(node.log, index);
+      reportMissing(context, node.id, node.currentTerm, entry, index, has);
       return;
     }
-    if (!scene.thorough) return;
+    if (!context.thorough) return;
   }
 }
 
@@ -29,31 +29,31 @@ export function checkElected(scene: Scene, n: SeenNode): void {
  * Checks that the leaders of all terms after `commitTerm` held the entry at `index` when they were elected. Needed because a node
  * in an old term can commit an entry after a later leader has already been elected.
  */
-export function checkLaterLeaders(scene: Scene, index: LogIndex, commitTerm: Term): void {
-  const { ghost } = scene;
+export function checkLaterLeaders(context: CheckContext, index: LogIndex, commitTerm: Term): void {
+  const { ghost } = context;
   if (commitTerm >= ghost.highestLedTerm) return;
   const entry = ghost.committed.get(index);
   if (entry === undefined) return;
   for (const [term, leader] of ghost.leaders.entries()) {
     if (term <= commitTerm) continue;
     const had = ghost.termInLog(leader, index);
-    if (had !== entry.entry.term) reportMissing(scene, leader.node, term, entry, index, had);
+    if (had !== entry.entry.term) reportMissing(context, leader.node, term, entry, index, had);
   }
 }
 
 /** Checks every leader of the run so far against every committed entry. Used only in thorough mode. */
-export function checkEveryLeader(scene: Scene): void {
-  const { ghost } = scene;
+export function checkEveryLeader(context: CheckContext): void {
+  const { ghost } = context;
   for (const [term, leader] of ghost.leaders.entries()) {
     const missing = firstMissing(ghost, term, leader);
     if (missing === null) continue;
     const entry = ghost.committed.get(missing);
     const had = ghost.termInLog(leader, missing);
-    if (entry !== undefined) reportMissing(scene, leader.node, term, entry, missing, had);
+    if (entry !== undefined) reportMissing(context, leader.node, term, entry, missing, had);
   }
 }
 
-function firstMissing(ghost: Ghost, term: Term, leader: LedTerm): LogIndex | null {
+function firstMissing(ghost: GhostState, term: Term, leader: ElectedLeader): LogIndex | null {
   for (let index = 1; index < ghost.committed.length; index += 1) {
     const entry = ghost.committed.get(index);
     if (entry === undefined || entry.commitTerm >= term) continue;
@@ -62,14 +62,21 @@ function firstMissing(ghost: Ghost, term: Term, leader: LedTerm): LogIndex | nul
   return null;
 }
 
-function holds(log: SeenLog, index: LogIndex, term: Term): boolean {
+function holds(log: ObservedLog, index: LogIndex, term: Term): boolean {
   return index < log.snapshotIndex || termAt(log, index) === term;
 }
 
-function reportMissing(scene: Scene, leader: NodeId, term: Term, missing: CommittedEntry, index: LogIndex, has: Term | null): void {
-  const now = scene.observed[scene.ids.indexOf(leader)]?.node;
+function reportMissing(
+  context: CheckContext,
+  leader: NodeId,
+  term: Term,
+  missing: CommittedEntry,
+  index: LogIndex,
+  has: Term | null,
+): void {
+  const now = context.observed[context.ids.indexOf(leader)]?.node;
   const isPast = now?.role !== 'leader' || now.currentTerm !== term || termAt(now.log, index) !== has;
-  scene.report(
+  context.report(
     'Leader Completeness',
     {
       kind: 'leaderLacks',
@@ -96,42 +103,47 @@ function reportMissing(scene: Scene, leader: NodeId, term: Term, missing: Commit
  * Checks that a leader that has advanced its `commitIndex` did so to an entry of its own term that a quorum has on disk. Does
  * nothing for other nodes.
  */
-export function checkCommitRule(scene: Scene, s: Shadow, n: SeenNode): void {
-  const leads = n.role === 'leader' || (s.role === 'leader' && s.currentTerm === n.currentTerm);
+export function checkCommitRule(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+  const leads = node.role === 'leader' || (previous.role === 'leader' && previous.currentTerm === node.currentTerm);
   if (!leads) return;
-  const index = n.commitIndex;
+  const index = node.commitIndex;
   // If the entry was compacted in the same step, this is the snapshot's term.
-  const term = termAt(n.log, index);
+  const term = termAt(node.log, index);
   if (term === null) return;
-  const holders = holdersOf(scene, index, term);
-  if (term !== n.currentTerm && !(s.isOwn && isSafeAnyway(scene, n, term, holders))) {
-    scene.report(
+  const holders = holdersOf(context, index, term);
+  if (term !== node.currentTerm && !(previous.runsUserCode && isOldTermCommitSafe(context, node, term, holders))) {
+    context.report(
       'Commit Rule',
-      { kind: 'commitsOfOldTerm', node: n.id, currentTerm: n.currentTerm, from: s.commitIndex, index, term },
-      [n.id],
+      { kind: 'commitsOfOldTerm', node: node.id, currentTerm: node.currentTerm, from: previous.commitIndex, index, term },
+      [node.id],
       index,
     );
   }
   // The step that commits may also switch to the next configuration, but the quorum is that of the configuration before the step.
-  const config = s.config ?? n.config;
+  const config = previous.config ?? node.config;
   const { voters, votersOutgoing } = config;
   if (hasQuorum(config, (id) => holders.includes(id))) return;
-  scene.report('Commit Rule', { kind: 'commitsWithoutQuorum', node: n.id, index, term, voters, votersOutgoing, holders }, [n.id], index);
+  context.report(
+    'Commit Rule',
+    { kind: 'commitsWithoutQuorum', node: node.id, index, term, voters, votersOutgoing, holders },
+    [node.id],
+    index,
+  );
 }
 
 /**
  * Returns true if committing an entry of an earlier term is safe: either every voter has it (paper §5.4.2), or it is already
  * committed, which the leader may have learned from a follower. The built-in Raft uses neither case, but user code may.
  */
-function isSafeAnyway({ ghost }: Scene, n: SeenNode, term: Term, holders: readonly NodeId[]): boolean {
-  const committed = ghost.committed.get(n.commitIndex);
-  if (committed?.entry.term === term && committed.commitTerm <= n.currentTerm) return true;
-  return n.config.voters.every((id) => holders.includes(id));
+function isOldTermCommitSafe({ ghost }: CheckContext, node: ObservedMemory, term: Term, holders: readonly NodeId[]): boolean {
+  const committed = ghost.committed.get(node.commitIndex);
+  if (committed?.entry.term === term && committed.commitTerm <= node.currentTerm) return true;
+  return node.config.voters.every((id) => holders.includes(id));
 }
 
-function holdersOf(scene: Scene, index: number, term: Term): NodeId[] {
+function holdersOf(context: CheckContext, index: number, term: Term): NodeId[] {
   const holders: NodeId[] = [];
-  for (const { id, disk } of scene.observed) {
+  for (const { id, disk } of context.observed) {
     if (index < disk.log.snapshotIndex || termAt(disk.log, index) === term) holders.push(id);
   }
   return holders;

@@ -5,17 +5,25 @@
  * other log has the same entries before it. Quorums are counted independently of the rules under test.
  */
 import type { LogIndex, NodeId } from '../../raft/types.ts';
-import { lastEntryOf, lastIndexOf, overlap, type SeenConfig, type SeenEntry, type SeenNode, termAt } from '../logView.ts';
-import type { Scene, Shadow } from '../shadow.ts';
+import {
+  lastEntryOf,
+  lastIndexOf,
+  quorumsOverlap,
+  type ObservedConfig,
+  type ObservedEntry,
+  type ObservedMemory,
+  termAt,
+} from '../logView.ts';
+import type { CheckContext, PreviousNodeState } from '../shadow.ts';
 
-interface InForce {
-  readonly config: SeenConfig;
+interface ActiveConfig {
+  readonly config: ObservedConfig;
   /** The index of the entry that introduced the configuration; 0 for the initial configuration. */
   readonly index: LogIndex;
 }
 
 /** Returns the cluster configuration in a log entry, or null if it isn't a configuration entry. */
-export function configOf({ command }: SeenEntry): SeenConfig | null {
+export function configOf({ command }: ObservedEntry): ObservedConfig | null {
   return command !== null && 'config' in command ? command.config : null;
 }
 
@@ -23,9 +31,9 @@ export function configOf({ command }: SeenEntry): SeenConfig | null {
  * Marks the configuration entries of a prepared initial log as checked. They can't be checked, since it is unknown what was
  * committed when they were appended.
  */
-export function noteConfigurations(scene: Scene, id: NodeId, entries: readonly SeenEntry[]): void {
+export function recordPreparedConfigurations(context: CheckContext, id: NodeId, entries: readonly ObservedEntry[]): void {
   for (const entry of entries) {
-    if (configOf(entry) !== null) scene.ghost.configurations.set(nameOf(entry), id);
+    if (configOf(entry) !== null) context.ghost.configurations.set(entryKey(entry), id);
   }
 }
 
@@ -33,43 +41,49 @@ export function noteConfigurations(scene: Scene, id: NodeId, entries: readonly S
  * Checks the new configuration entries in a node's log, and that the node uses the latest one. Call it when the node's log,
  * snapshot or configuration has changed. Linear in the length of the log.
  */
-export function checkConfigurations(scene: Scene, s: Shadow, n: SeenNode): void {
-  let before = atSnapshot(scene, n);
-  for (const entry of n.log.entries) {
+export function checkConfigurations(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+  let before = configAtSnapshot(context, node);
+  for (const entry of node.log.entries) {
     const config = configOf(entry);
     if (config === null) continue;
-    if (scene.ghost.configurations.get(nameOf(entry)) === undefined) {
-      scene.ghost.configurations.set(nameOf(entry), n.id);
-      checkAlone(scene, n, before, config, entry);
-      checkOwnTermCommit(scene, s, n, config, entry);
-      checkOverlap(scene, n, before, config, entry);
+    if (context.ghost.configurations.get(entryKey(entry)) === undefined) {
+      context.ghost.configurations.set(entryKey(entry), node.id);
+      checkOneChangeAtATime(context, node, before, config, entry);
+      checkOwnTermCommit(context, previous, node, config, entry);
+      checkOverlap(context, node, before, config, entry);
     }
     before = { config, index: entry.index };
   }
-  checkInForce(scene, n, before);
+  checkUsesLatest(context, node, before);
 }
 
-function nameOf({ index, term }: SeenEntry): string {
+function entryKey({ index, term }: ObservedEntry): string {
   return `${index}.${term}`;
 }
 
 /** Returns the configuration that applies before the node's first log entry: its snapshot's, or else the initial one. */
-function atSnapshot(scene: Scene, n: SeenNode): InForce {
-  const known = n.log.snapshotIndex > 0 ? scene.ghost.snapshots.get(n.log.snapshotIndex) : undefined;
-  if (known === undefined) return { config: n.bootConfig, index: 0 };
+function configAtSnapshot(context: CheckContext, node: ObservedMemory): ActiveConfig {
+  const known = node.log.snapshotIndex > 0 ? context.ghost.snapshots.get(node.log.snapshotIndex) : undefined;
+  if (known === undefined) return { config: node.bootConfig, index: 0 };
   return { config: known.config, index: known.configIndex };
 }
 
 /** Checks that the previous configuration was committed before the next one was appended. */
-function checkAlone(scene: Scene, n: SeenNode, before: InForce, config: SeenConfig, entry: SeenEntry): void {
-  if (before.index <= n.log.snapshotIndex) return;
-  const committed = scene.ghost.committed.get(before.index);
-  const term = termAt(n.log, before.index);
-  if (committed?.entry.term === term || before.index <= n.commitIndex) return;
-  scene.report(
+function checkOneChangeAtATime(
+  context: CheckContext,
+  node: ObservedMemory,
+  before: ActiveConfig,
+  config: ObservedConfig,
+  entry: ObservedEntry,
+): void {
+  if (before.index <= node.log.snapshotIndex) return;
+  const committed = context.ghost.committed.get(before.index);
+  const term = termAt(node.log, before.index);
+  if (committed?.entry.term === term || before.index <= node.commitIndex) return;
+  context.report(
     'Configurations',
-    { kind: 'twoChanges', node: n.id, index: entry.index, term: entry.term, config, before },
-    [n.id],
+    { kind: 'twoChanges', node: node.id, index: entry.index, term: entry.term, config, before },
+    [node.id],
     entry.index,
   );
 }
@@ -78,47 +92,59 @@ function checkAlone(scene: Scene, n: SeenNode, before: InForce, config: SeenConf
  * Checks that a leader commits an entry of its own term before it changes the membership. Until then it can't know which
  * configuration is committed (the bug that Ongaro described on raft-dev in 2015).
  */
-function checkOwnTermCommit(scene: Scene, s: Shadow, n: SeenNode, config: SeenConfig, entry: SeenEntry): void {
-  const led = n.role === 'leader' || s.role === 'leader';
-  if (!led || entry.term !== n.currentTerm) return;
-  const commitTerm = termAt(n.log, n.commitIndex);
+function checkOwnTermCommit(
+  context: CheckContext,
+  previous: PreviousNodeState,
+  node: ObservedMemory,
+  config: ObservedConfig,
+  entry: ObservedEntry,
+): void {
+  const isLeader = node.role === 'leader' || previous.role === 'leader';
+  if (!isLeader || entry.term !== node.currentTerm) return;
+  const commitTerm = termAt(node.log, node.commitIndex);
   if (commitTerm === entry.term) return;
-  scene.report(
+  context.report(
     'Configurations',
     {
       kind: 'changedTooSoon',
-      node: n.id,
+      node: node.id,
       index: entry.index,
       term: entry.term,
       config,
-      commitIndex: n.commitIndex,
+      commitIndex: node.commitIndex,
       commitTerm: commitTerm ?? 0,
     },
-    [n.id],
+    [node.id],
     entry.index,
   );
 }
 
-function checkOverlap(scene: Scene, n: SeenNode, before: InForce, config: SeenConfig, { index }: SeenEntry): void {
+function checkOverlap(
+  context: CheckContext,
+  node: ObservedMemory,
+  before: ActiveConfig,
+  config: ObservedConfig,
+  { index }: ObservedEntry,
+): void {
   if (config.voters.length === 0) {
-    scene.report('Configurations', { kind: 'noVoter', node: n.id, index }, [n.id], index);
-  } else if (!overlap(before.config, config)) {
-    scene.report('Configurations', { kind: 'quorumsApart', node: n.id, index, config, before: before.config }, [n.id], index);
+    context.report('Configurations', { kind: 'noVoter', node: node.id, index }, [node.id], index);
+  } else if (!quorumsOverlap(before.config, config)) {
+    context.report('Configurations', { kind: 'quorumsApart', node: node.id, index, config, before: before.config }, [node.id], index);
   }
 }
 
 /** Checks that the node uses the latest configuration in its log, whether that is committed or not. */
-function checkInForce(scene: Scene, n: SeenNode, latest: InForce): void {
-  if (n.configIndex === latest.index && sameConfig(n.config, latest.config)) return;
-  const lastIndex = lastEntryOf(n.log)?.index ?? lastIndexOf(n.log);
-  scene.report(
+function checkUsesLatest(context: CheckContext, node: ObservedMemory, latest: ActiveConfig): void {
+  if (node.configIndex === latest.index && sameConfig(node.config, latest.config)) return;
+  const lastIndex = lastEntryOf(node.log)?.index ?? lastIndexOf(node.log);
+  context.report(
     'Configurations',
-    { kind: 'goesByOther', node: n.id, goesBy: { config: n.config, index: n.configIndex }, latest, lastIndex },
-    [n.id],
+    { kind: 'goesByOther', node: node.id, goesBy: { config: node.config, index: node.configIndex }, latest, lastIndex },
+    [node.id],
     latest.index,
   );
 }
 
-function sameConfig(a: SeenConfig, b: SeenConfig): boolean {
+function sameConfig(a: ObservedConfig, b: ObservedConfig): boolean {
   return a === b || JSON.stringify([a.voters, a.votersOutgoing, a.learners]) === JSON.stringify([b.voters, b.votersOutgoing, b.learners]);
 }

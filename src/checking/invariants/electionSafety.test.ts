@@ -3,80 +3,90 @@ import type { RequestVote, RequestVoteReply } from '../../raft/messages.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import { preVote, preVoteReply, timeoutNow } from '../../raft/node.testkit.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { arrival, campaign, committed, elected, follow, lead, properties, sync, TestWatch } from '../watch.testkit.ts';
+import {
+  deliveryOf,
+  becomeCandidate,
+  clusterWithCommit,
+  clusterWithLeader,
+  becomeFollower,
+  becomeLeader,
+  violatedProperties,
+  syncToDisk,
+  CheckedCluster,
+} from '../watch.testkit.ts';
 
 describe('Election Safety', () => {
   it('holds when another node leads a later term', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node, disk) => {
-      follow(node, 2, null);
-      campaign(node);
+      becomeFollower(node, 2, null);
+      becomeCandidate(node);
       node.log.entries = watch.node('S1').log.entries.slice();
-      sync(node, disk);
+      syncToDisk(node, disk);
     });
-    watch.votes('S3', 'S2');
-    watch.event('S3', (node) => lead(node, 'S1', 'S2'));
+    watch.grantVotes('S3', 'S2');
+    watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'));
     expect(watch.thorough.violations).toEqual([]);
     expect(watch.quick.violations).toEqual([]);
   });
 
   it('is broken by a second leader of the same term', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node, disk) => {
-      campaign(node);
-      sync(node, disk);
+      becomeCandidate(node);
+      syncToDisk(node, disk);
     });
-    const found = watch.event('S3', (node) => lead(node, 'S1', 'S2'));
-    expect(properties(found)).toEqual(['Election Safety']);
+    const found = watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'));
+    expect(violatedProperties(found)).toEqual(['Election Safety']);
     expect(found[0]?.detail).toEqual({ kind: 'secondLeader', node: 'S3', term: 2, first: 'S1' });
     expect(found[0]?.nodes).toEqual(['S1', 'S3']);
     expect(watch.thorough.violations).toEqual(watch.quick.violations);
   });
 
   it('is all that a second leader breaks that lacks what the first has committed in the same term', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S3', (node) => {
-      campaign(node);
-      lead(node, 'S1', 'S2');
+      becomeCandidate(node);
+      becomeLeader(node, 'S1', 'S2');
     });
-    expect(properties(watch.quick.violations)).toEqual(['Election Safety']);
-    expect(properties(watch.thorough.violations)).toEqual(['Election Safety']);
+    expect(violatedProperties(watch.quick.violations)).toEqual(['Election Safety']);
+    expect(violatedProperties(watch.thorough.violations)).toEqual(['Election Safety']);
   });
 
   it('counts a leader that moves on to a later term in one step', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S1', (node) => {
       node.currentTerm = 3;
     });
-    watch.event('S3', (node) => follow(node, 2, null));
+    watch.event('S3', (node) => becomeFollower(node, 2, null));
     const found = watch.event('S3', (node) => {
-      campaign(node);
-      lead(node, 'S1', 'S2');
+      becomeCandidate(node);
+      becomeLeader(node, 'S1', 'S2');
     });
-    expect(properties(found)).toEqual(['Election Safety']);
+    expect(violatedProperties(found)).toEqual(['Election Safety']);
   });
 
   it('is broken by a second leader long after the first is gone', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.crash('S1');
     watch.event('S3', (node, disk) => {
-      campaign(node);
-      sync(node, disk);
+      becomeCandidate(node);
+      syncToDisk(node, disk);
     });
-    expect(properties(watch.event('S3', (node) => lead(node, 'S1', 'S2')))).toEqual(['Election Safety']);
+    expect(violatedProperties(watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2')))).toEqual(['Election Safety']);
   });
 });
 
 describe('a leader', () => {
   it('has the votes of a quorum, as disks and messages show them', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node, disk) => {
       node.currentTerm = 2;
-      campaign(node);
-      sync(node, disk);
+      becomeCandidate(node);
+      syncToDisk(node, disk);
     });
-    const found = watch.event('S3', (node) => lead(node, 'S1', 'S2'));
-    expect(properties(found)).toEqual(['Election Safety']);
+    const found = watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'));
+    expect(violatedProperties(found)).toEqual(['Election Safety']);
     expect(found[0]?.detail).toEqual({
       kind: 'electedWithoutQuorum',
       node: 'S3',
@@ -87,31 +97,31 @@ describe('a leader', () => {
   });
 
   it('may count its own vote before it is durable: that is Persist Before Send’s to tell', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node) => {
       node.currentTerm = 2;
-      campaign(node);
+      becomeCandidate(node);
     });
     watch.event('S2', (node, disk) => {
-      follow(node, 3, 'S3');
-      sync(node, disk);
+      becomeFollower(node, 3, 'S3');
+      syncToDisk(node, disk);
     });
-    expect(watch.event('S3', (node) => lead(node, 'S1', 'S2'))).toEqual([]);
+    expect(watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'))).toEqual([]);
   });
 
   it('has votes that were given and are over by now', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node, disk) => {
       node.currentTerm = 2;
-      campaign(node);
-      sync(node, disk);
+      becomeCandidate(node);
+      syncToDisk(node, disk);
     });
-    watch.votes('S3', 'S2');
+    watch.grantVotes('S3', 'S2');
     watch.event('S2', (node, disk) => {
-      follow(node, 7, null);
-      sync(node, disk);
+      becomeFollower(node, 7, null);
+      syncToDisk(node, disk);
     });
-    watch.event('S3', (node) => lead(node, 'S1', 'S2'));
+    watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'));
     expect(watch.quick.violations).toEqual([]);
   });
 
@@ -119,10 +129,10 @@ describe('a leader', () => {
     const joint = (voters: NodeId[], outgoing: NodeId[], ...granted: NodeId[]): string[] => {
       const config = { voters, votersOutgoing: outgoing, learners: [] };
       const start = { term: 1, log: [{ index: 1, term: 1, command: { config } }] };
-      const watch = new TestWatch([start, start, start, start, start]);
-      watch.event('S1', campaign);
-      watch.votes('S1', ...granted);
-      return properties(watch.event('S1', (node) => lead(node)));
+      const watch = new CheckedCluster([start, start, start, start, start]);
+      watch.event('S1', becomeCandidate);
+      watch.grantVotes('S1', ...granted);
+      return violatedProperties(watch.event('S1', (node) => becomeLeader(node)));
     };
     expect(joint(['S1', 'S4', 'S5'], ['S1', 'S2', 'S3'], 'S2', 'S4')).toEqual([]);
     expect(joint(['S1', 'S4', 'S5'], ['S1', 'S2', 'S3'], 'S2', 'S3')).toEqual(['Election Safety']);
@@ -133,26 +143,26 @@ describe('a leader', () => {
 
 describe('Votes For Oneself', () => {
   it('is broken by a leader whose vote is somebody else’s', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node) => {
-      follow(node, 3, null);
+      becomeFollower(node, 3, null);
       node.role = 'candidate';
     });
-    watch.votes('S3', 'S1', 'S2');
+    watch.grantVotes('S3', 'S1', 'S2');
     watch.event('S3', (node) => {
       node.votedFor = 'S2';
     });
-    const found = watch.event('S3', (node) => lead(node, 'S1', 'S2'));
-    expect(properties(found)).toEqual(['Votes For Oneself']);
+    const found = watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'));
+    expect(violatedProperties(found)).toEqual(['Votes For Oneself']);
     expect(found[0]?.detail).toEqual({ kind: 'leadsWithoutOwnVote', node: 'S3', term: 3, votedFor: 'S2' });
   });
 
   it('is broken by a leader that clears its vote while it leads', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     const found = watch.event('S1', (node) => {
       node.votedFor = null;
     });
-    expect(properties(found)).toEqual(['One Vote', 'Votes For Oneself']);
+    expect(violatedProperties(found)).toEqual(['One Vote', 'Votes For Oneself']);
   });
 });
 
@@ -163,8 +173,8 @@ const asks = (node: RaftNode): void => {
 const asked = (round: number) => ({ kind: 'timer', sent: [preVote({ from: 'S1', to: 'S2', round })] }) as const;
 
 /** S1 of five asks for pre-votes. */
-function asking(): TestWatch {
-  const watch = new TestWatch([{}, {}, {}, {}, {}], { preVote: true });
+function asking(): CheckedCluster {
+  const watch = new CheckedCluster([{}, {}, {}, {}, {}], { preVote: true });
   watch.event('S1', asks, asked(1));
   return watch;
 }
@@ -174,8 +184,8 @@ const nothing = (): void => undefined;
 describe('pre-votes', () => {
   it('may change role and nothing else, until a majority makes a candidate', () => {
     const watch = asking();
-    watch.event('S1', nothing, arrival(preVoteReply()));
-    watch.event('S1', campaign, arrival(preVoteReply({ from: 'S3' })));
+    watch.event('S1', nothing, deliveryOf(preVoteReply()));
+    watch.event('S1', becomeCandidate, deliveryOf(preVoteReply({ from: 'S3' })));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
@@ -188,47 +198,47 @@ describe('pre-votes', () => {
       preVoteReply({ from: 'S3', round: 0 }),
     ]) {
       const watch = asking();
-      watch.event('S1', nothing, arrival(preVoteReply()));
-      const found = watch.event('S1', campaign, arrival(second));
-      expect(properties(found)).toEqual(['Votes For Oneself']);
+      watch.event('S1', nothing, deliveryOf(preVoteReply()));
+      const found = watch.event('S1', becomeCandidate, deliveryOf(second));
+      expect(violatedProperties(found)).toEqual(['Votes For Oneself']);
       expect(found[0]?.detail).toEqual({ kind: 'campaignsUnasked', node: 'S1', term: 1, voters: ['S1', 'S2'] });
     }
   });
 
   it('are forgotten when the node has asked no more in between', () => {
     const watch = asking();
-    watch.event('S1', nothing, arrival(preVoteReply()));
+    watch.event('S1', nothing, deliveryOf(preVoteReply()));
     watch.event('S1', (node) => {
       node.role = 'follower';
     });
     watch.event('S1', asks, asked(2));
-    const last = arrival(preVoteReply({ from: 'S3', round: 2 }));
-    expect(properties(watch.event('S1', campaign, last))).toEqual(['Votes For Oneself']);
+    const last = deliveryOf(preVoteReply({ from: 'S3', round: 2 }));
+    expect(violatedProperties(watch.event('S1', becomeCandidate, last))).toEqual(['Votes For Oneself']);
   });
 
   it('are forgotten when the node asks anew', () => {
     const watch = asking();
-    watch.event('S1', nothing, arrival(preVoteReply()));
+    watch.event('S1', nothing, deliveryOf(preVoteReply()));
     watch.event('S1', nothing, asked(2));
-    const last = arrival(preVoteReply({ from: 'S3', round: 2 }));
-    expect(properties(watch.event('S1', campaign, last))).toEqual(['Votes For Oneself']);
+    const last = deliveryOf(preVoteReply({ from: 'S3', round: 2 }));
+    expect(violatedProperties(watch.event('S1', becomeCandidate, last))).toEqual(['Votes For Oneself']);
   });
 
   it('are asked of nobody when the leader hands over, or where PreVote is off', () => {
-    const watch = new TestWatch([{}, {}, {}], { preVote: true });
-    watch.event('S1', campaign, arrival(timeoutNow()));
+    const watch = new CheckedCluster([{}, {}, {}], { preVote: true });
+    watch.event('S1', becomeCandidate, deliveryOf(timeoutNow()));
     expect(watch.quick.violations).toEqual([]);
-    const off = new TestWatch([{}, {}, {}]);
-    off.event('S1', campaign, { kind: 'timer' });
+    const off = new CheckedCluster([{}, {}, {}]);
+    off.event('S1', becomeCandidate, { kind: 'timer' });
     expect(off.quick.violations).toEqual([]);
-    const on = new TestWatch([{}, {}, {}], { preVote: true });
-    expect(properties(on.event('S1', campaign, { kind: 'timer' }))).toEqual(['Votes For Oneself']);
+    const on = new CheckedCluster([{}, {}, {}], { preVote: true });
+    expect(violatedProperties(on.event('S1', becomeCandidate, { kind: 'timer' }))).toEqual(['Votes For Oneself']);
   });
 
   it('answered must leave term and vote alone', () => {
-    const watch = new TestWatch([{}, {}, {}], { preVote: true });
-    const found = watch.event('S1', (node) => follow(node, 1, 'S2'), arrival(preVote()));
-    expect(properties(found)).toEqual(['Votes For Oneself']);
+    const watch = new CheckedCluster([{}, {}, {}], { preVote: true });
+    const found = watch.event('S1', (node) => becomeFollower(node, 1, 'S2'), deliveryOf(preVote()));
+    expect(violatedProperties(found)).toEqual(['Votes For Oneself']);
     expect(found[0]?.detail).toEqual({
       kind: 'preVoteBinds',
       node: 'S1',
@@ -236,23 +246,25 @@ describe('pre-votes', () => {
       before: { term: 0, votedFor: null },
       after: { term: 1, votedFor: 'S2' },
     });
-    const raised = new TestWatch([{}, {}, {}], { preVote: true });
-    expect(properties(raised.event('S1', (node) => follow(node, 1, null), arrival(preVote())))).toEqual(['Votes For Oneself']);
+    const raised = new CheckedCluster([{}, {}, {}], { preVote: true });
+    expect(violatedProperties(raised.event('S1', (node) => becomeFollower(node, 1, null), deliveryOf(preVote())))).toEqual([
+      'Votes For Oneself',
+    ]);
   });
 
   it('that are refused may make the node a follower again, as in etcd', () => {
     const watch = asking();
-    const givesUp = watch.event('S1', (node) => void (node.role = 'follower'), arrival(preVoteReply({ voteGranted: false })));
+    const givesUp = watch.event('S1', (node) => void (node.role = 'follower'), deliveryOf(preVoteReply({ voteGranted: false })));
     expect(givesUp).toEqual([]);
-    expect(asking().event('S1', (node) => void (node.role = 'follower'), arrival(preVote()))).toEqual([]);
+    expect(asking().event('S1', (node) => void (node.role = 'follower'), deliveryOf(preVote()))).toEqual([]);
   });
 
   it('may teach a later term, and no other', () => {
     const watch = asking();
-    watch.event('S1', (node) => follow(node, 4, null), arrival(preVoteReply({ term: 4, voteGranted: false })));
+    watch.event('S1', (node) => becomeFollower(node, 4, null), deliveryOf(preVoteReply({ term: 4, voteGranted: false })));
     expect(watch.quick.violations).toEqual([]);
-    const wrong = asking().event('S1', (node) => follow(node, 5, null), arrival(preVoteReply({ term: 4 })));
-    expect(properties(wrong)).toEqual(['Votes For Oneself']);
+    const wrong = asking().event('S1', (node) => becomeFollower(node, 5, null), deliveryOf(preVoteReply({ term: 4 })));
+    expect(violatedProperties(wrong)).toEqual(['Votes For Oneself']);
   });
 });
 
@@ -267,84 +279,84 @@ const reply = (from: string, to: string, term: number): RequestVoteReply => ({
 
 describe('One Vote', () => {
   it('holds when the vote goes to another candidate in a later term', () => {
-    const watch = new TestWatch([{}, {}, {}]);
+    const watch = new CheckedCluster([{}, {}, {}]);
     for (const [term, candidate] of [
       [1, 'S1'],
       [2, 'S3'],
       [3, 'S1'],
     ] as const) {
       watch.event('S2', (node, disk) => {
-        follow(node, term, candidate);
-        sync(node, disk);
+        becomeFollower(node, term, candidate);
+        syncToDisk(node, disk);
       });
     }
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken by another vote in the same term, even if the first never reached the disk', () => {
-    const watch = new TestWatch([{}, {}, {}]);
-    watch.event('S2', (node) => follow(node, 1, 'S1'));
-    const found = watch.event('S2', (node) => follow(node, 1, 'S3'));
-    expect(properties(found)).toEqual(['One Vote']);
+    const watch = new CheckedCluster([{}, {}, {}]);
+    watch.event('S2', (node) => becomeFollower(node, 1, 'S1'));
+    const found = watch.event('S2', (node) => becomeFollower(node, 1, 'S3'));
+    expect(violatedProperties(found)).toEqual(['One Vote']);
     expect(found[0]?.detail).toEqual({ kind: 'secondVote', node: 'S2', term: 1, first: 'S1', second: 'S3', shown: 'memory' });
   });
 
   it('is broken by a vote after the first was cleared in the same term', () => {
-    const watch = new TestWatch([{}, {}, {}]);
-    watch.event('S2', (node) => follow(node, 1, 'S2'));
-    const [cleared] = watch.event('S2', (node) => follow(node, 1, null));
+    const watch = new CheckedCluster([{}, {}, {}]);
+    watch.event('S2', (node) => becomeFollower(node, 1, 'S2'));
+    const [cleared] = watch.event('S2', (node) => becomeFollower(node, 1, null));
     expect(cleared?.detail).toEqual({ kind: 'voteTakenBack', node: 'S2', term: 1, votedFor: 'S2' });
-    expect(properties(watch.event('S2', (node) => follow(node, 1, 'S3')))).toEqual(['One Vote']);
+    expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
   it('lets a vote that was only in memory be another after a crash', () => {
-    const watch = new TestWatch([{}, {}, {}]);
-    watch.event('S2', (node) => follow(node, 1, 'S1'));
+    const watch = new CheckedCluster([{}, {}, {}]);
+    watch.event('S2', (node) => becomeFollower(node, 1, 'S1'));
     watch.crash('S2');
     watch.restart('S2');
     watch.event('S2', (node, disk) => {
-      follow(node, 1, 'S3');
-      sync(node, disk);
+      becomeFollower(node, 1, 'S3');
+      syncToDisk(node, disk);
     });
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken when a durable vote is another after a crash', () => {
-    const watch = new TestWatch([{}, {}, {}]);
+    const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S2', (node, disk) => {
-      follow(node, 1, 'S1');
-      sync(node, disk);
+      becomeFollower(node, 1, 'S1');
+      syncToDisk(node, disk);
     });
     watch.crash('S2');
-    expect(properties(watch.restart('S2', (node) => follow(node, 1, null)))).toEqual(['One Vote']);
-    expect(properties(watch.event('S2', (node) => follow(node, 1, 'S3')))).toEqual(['One Vote']);
+    expect(violatedProperties(watch.restart('S2', (node) => becomeFollower(node, 1, null)))).toEqual(['One Vote']);
+    expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
   it('is told once, though memory and disk both come to show it', () => {
-    const watch = new TestWatch([{ term: 1, votedFor: 'S1' }, {}, {}]);
-    watch.event('S1', (node) => follow(node, 1, 'S3'));
+    const watch = new CheckedCluster([{ term: 1, votedFor: 'S1' }, {}, {}]);
+    watch.event('S1', (node) => becomeFollower(node, 1, 'S3'));
     watch.fsync('S1');
     expect(watch.quick.violations).toHaveLength(1);
   });
 
   it('is broken when a vote that was sent is another after a crash', () => {
-    const watch = new TestWatch([{}, {}, {}]);
-    watch.event('S2', (node) => follow(node, 1, 'S1'), { sent: [reply('S2', 'S1', 1)] });
+    const watch = new CheckedCluster([{}, {}, {}]);
+    watch.event('S2', (node) => becomeFollower(node, 1, 'S1'), { sent: [reply('S2', 'S1', 1)] });
     watch.crash('S2');
     watch.restart('S2');
-    expect(properties(watch.event('S2', (node) => follow(node, 1, 'S3')))).toEqual(['One Vote']);
+    expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
   it('is kept in the next term by nobody, and void there', () => {
-    const watch = new TestWatch([{}, {}, {}]);
-    watch.event('S2', (node) => follow(node, 1, 'S1'));
-    watch.event('S2', (node) => follow(node, 2, null));
+    const watch = new CheckedCluster([{}, {}, {}]);
+    watch.event('S2', (node) => becomeFollower(node, 1, 'S1'));
+    watch.event('S2', (node) => becomeFollower(node, 2, null));
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken when a candidate that has asked for votes votes for another after a crash', () => {
-    const watch = new TestWatch([{}, {}, {}]);
+    const watch = new CheckedCluster([{}, {}, {}]);
     const request: RequestVote = {
       type: 'RequestVote',
       from: 'S2',
@@ -354,26 +366,26 @@ describe('One Vote', () => {
       lastLogTerm: 0,
       transfer: false,
     };
-    watch.event('S2', campaign, { sent: [request] });
+    watch.event('S2', becomeCandidate, { sent: [request] });
     watch.crash('S2');
     watch.restart('S2');
-    expect(properties(watch.event('S2', (node) => follow(node, 1, 'S3')))).toEqual(['One Vote']);
+    expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
   it('is broken by a disk whose term and vote were written apart', () => {
-    const watch = new TestWatch([{ term: 1, votedFor: 'S1' }, {}, {}]);
+    const watch = new CheckedCluster([{ term: 1, votedFor: 'S1' }, {}, {}]);
     const found = watch.event('S1', (_, disk) => {
       disk.votedFor = 'S3';
     });
-    expect(properties(found)).toEqual(['One Vote']);
+    expect(violatedProperties(found)).toEqual(['One Vote']);
   });
 
   it('counts a refusal as no vote', () => {
-    const watch = new TestWatch([{}, {}, {}]);
+    const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S2', () => undefined, { sent: [{ ...reply('S2', 'S1', 1), voteGranted: false }] });
     watch.event('S2', (node, disk) => {
-      follow(node, 1, 'S3');
-      sync(node, disk);
+      becomeFollower(node, 1, 'S3');
+      syncToDisk(node, disk);
     });
     expect(watch.quick.violations).toEqual([]);
   });

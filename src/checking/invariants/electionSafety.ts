@@ -4,8 +4,8 @@ import type { PreVoteReply, RequestVoteReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { VoteShown } from '../../trace/verdict.ts';
-import { hasQuorum, lastEntryOf, lastIndexOf, type SeenNode } from '../logView.ts';
-import type { Scene, Shadow } from '../shadow.ts';
+import { hasQuorum, lastEntryOf, lastIndexOf, type ObservedMemory } from '../logView.ts';
+import type { CheckContext, PreviousNodeState } from '../shadow.ts';
 
 // Invariants 1 and 12: Election Safety and Votes For Oneself (paper §5.2).
 
@@ -13,14 +13,19 @@ import type { Scene, Shadow } from '../shadow.ts';
  * Checks that a leader has voted for itself, and that a new leader has a quorum of votes and is the only one in its term. Call it
  * when a node's role, term or vote has changed. Returns true if the node has just been elected.
  */
-export function checkLeadership(scene: Scene, s: Shadow, n: SeenNode): boolean {
-  if (n.role !== 'leader') return false;
-  if (n.votedFor !== n.id) {
-    scene.report('Votes For Oneself', { kind: 'leadsWithoutOwnVote', node: n.id, term: n.currentTerm, votedFor: n.votedFor }, [n.id], null);
+export function checkLeadership(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): boolean {
+  if (node.role !== 'leader') return false;
+  if (node.votedFor !== node.id) {
+    context.report(
+      'Votes For Oneself',
+      { kind: 'leadsWithoutOwnVote', node: node.id, term: node.currentTerm, votedFor: node.votedFor },
+      [node.id],
+      null,
+    );
   }
-  if (s.role === 'leader' && s.currentTerm === n.currentTerm) return false;
-  noteLeader(scene, n);
-  checkVotes(scene, s, n);
+  if (previous.role === 'leader' && previous.currentTerm === node.currentTerm) return false;
+  recordLeader(context, node);
+  checkLeaderHasQuorum(context, previous, node);
   return true;
 }
 
@@ -28,35 +33,40 @@ export function checkLeadership(scene: Scene, s: Shadow, n: SeenNode): boolean {
  * Checks that a new leader has the votes of a quorum of the configuration in which it campaigned. Another node's vote counts only
  * if it is on that node's disk or was sent in a message.
  */
-function checkVotes(scene: Scene, s: Shadow, n: SeenNode): void {
-  const config = s.config ?? n.config;
-  const { ids, ghost, observed } = scene;
+function checkLeaderHasQuorum(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+  const config = previous.config ?? node.config;
+  const { ids, ghost, observed } = context;
   const voted = (id: NodeId): boolean => {
-    if (id === n.id) return n.votedFor === id;
+    if (id === node.id) return node.votedFor === id;
     const at = ids.indexOf(id);
-    if (ghost.votes[at]?.get(n.currentTerm) === n.id) return true;
+    if (ghost.votes[at]?.get(node.currentTerm) === node.id) return true;
     const disk = observed[at]?.disk;
-    return disk?.currentTerm === n.currentTerm && disk.votedFor === n.id;
+    return disk?.currentTerm === node.currentTerm && disk.votedFor === node.id;
   };
   if (hasQuorum(config, voted)) return;
   const voters = [...new Set([...config.voters, ...config.votersOutgoing])].filter(voted);
-  scene.report('Election Safety', { kind: 'electedWithoutQuorum', node: n.id, term: n.currentTerm, voters, config }, [n.id], null);
+  context.report(
+    'Election Safety',
+    { kind: 'electedWithoutQuorum', node: node.id, term: node.currentTerm, voters, config },
+    [node.id],
+    null,
+  );
 }
 
-function noteLeader(scene: Scene, n: SeenNode): void {
-  const { ghost } = scene;
-  const term = n.currentTerm;
+function recordLeader(context: CheckContext, node: ObservedMemory): void {
+  const { ghost } = context;
+  const term = node.currentTerm;
   const before = ghost.leaders.get(term);
-  if (before !== undefined && before.node !== n.id) {
-    scene.report('Election Safety', { kind: 'secondLeader', node: n.id, term, first: before.node }, [before.node, n.id], null);
+  if (before !== undefined && before.node !== node.id) {
+    context.report('Election Safety', { kind: 'secondLeader', node: node.id, term, first: before.node }, [before.node, node.id], null);
     return;
   }
-  const { log } = n;
+  const { log } = node;
   ghost.leaders.set(term, {
-    node: n.id,
+    node: node.id,
     lastIndex: lastIndexOf(log),
     lastTerm: lastEntryOf(log)?.term ?? log.snapshotTerm,
-    log: ghost.kept(log),
+    log: ghost.copyLogIfNeeded(log),
   });
   ghost.highestLedTerm = Math.max(ghost.highestLedTerm, term);
 }
@@ -74,42 +84,48 @@ function noteLeader(scene: Scene, n: SeenNode): void {
  * Returns true if user code votes for the node that has already won the term. Such a vote elects nobody; the earlier vote stays
  * binding.
  */
-function isForElected({ ghost, shadows }: Scene, at: number, term: Term, vote: NodeId | null): boolean {
-  return shadows[at]?.isOwn === true && vote !== null && ghost.leaders.get(term)?.node === vote;
+function isVoteForElectedLeader({ ghost, previousStates }: CheckContext, at: number, term: Term, vote: NodeId | null): boolean {
+  return previousStates[at]?.runsUserCode === true && vote !== null && ghost.leaders.get(term)?.node === vote;
 }
 
 /**
  * Returns true if `vote` is the self-vote of a candidate that runs user code and has given up without winning. Only the candidate
  * itself counts that vote, so it can safely vote again in the same term.
  */
-export function isWithdrawn({ ghost, ids, observed, shadows }: Scene, at: number, term: Term, vote: NodeId): boolean {
-  if (shadows[at]?.isOwn !== true || vote !== ids[at] || ghost.leaders.get(term)?.node === vote) return false;
+export function isSelfVoteWithdrawn({ ghost, ids, observed, previousStates }: CheckContext, at: number, term: Term, vote: NodeId): boolean {
+  if (previousStates[at]?.runsUserCode !== true || vote !== ids[at] || ghost.leaders.get(term)?.node === vote) return false;
   const node = observed[at]?.node;
   return node?.currentTerm !== term || (node.role !== 'candidate' && node.role !== 'leader');
 }
 
 /** Checks that a node hasn't cleared or changed its in-memory vote within a term. Call it whenever the term or the vote has changed. */
-export function checkVoteInMemory(scene: Scene, at: number, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
-  const { currentTerm: term, votedFor: vote } = n;
-  const votes = scene.ghost.votes[at];
-  const kept = term === s.currentTerm ? s.keptVote : null;
-  s.keptVote = vote ?? kept;
+export function checkVoteInMemory(
+  context: CheckContext,
+  at: number,
+  previous: PreviousNodeState,
+  node: ObservedMemory,
+  event: TraceEvent | null,
+): void {
+  const { currentTerm: term, votedFor: vote } = node;
+  const votes = context.ghost.votes[at];
+  const earlierVote = term === previous.currentTerm ? previous.voteInTerm : null;
+  previous.voteInTerm = vote ?? earlierVote;
   const bound = votes?.get(term);
-  const before = kept ?? bound ?? null;
+  const before = earlierVote ?? bound ?? null;
   if (before === null || before === vote) return;
-  if (isForElected(scene, at, term, vote)) {
-    s.keptVote = kept;
+  if (isVoteForElectedLeader(context, at, term, vote)) {
+    previous.voteInTerm = earlierVote;
     return;
   }
   // No Raft withdraws because it was granted a vote. Code that seems to do so is clearing its vote on every message of its term.
-  const heard = event?.kind === 'deliver' ? event.message?.message : undefined;
-  const wasGranted = heard?.type === 'RequestVoteReply' && heard.voteGranted;
-  if (!wasGranted && isWithdrawn(scene, at, term, before)) return;
+  const received = event?.kind === 'deliver' ? event.message?.message : undefined;
+  const wasGranted = received?.type === 'RequestVoteReply' && received.voteGranted;
+  if (!wasGranted && isSelfVoteWithdrawn(context, at, term, before)) return;
   if (vote === null) {
-    scene.report('One Vote', { kind: 'voteTakenBack', node: n.id, term, votedFor: before }, [...new Set([n.id, before])], null);
+    context.report('One Vote', { kind: 'voteTakenBack', node: node.id, term, votedFor: before }, [...new Set([node.id, before])], null);
     return;
   }
-  reportSecondVote(scene, n.id, term, before, vote, 'memory');
+  reportSecondVote(context, node.id, term, before, vote, 'memory');
   // Record the later vote, so that one double vote is reported only once.
   if (bound !== undefined) votes?.set(term, vote);
 }
@@ -118,73 +134,84 @@ export function checkVoteInMemory(scene: Scene, at: number, s: Shadow, n: SeenNo
  * Records that the node at position `at` has durably saved or sent its vote for `candidate` in `term`, and reports a violation if
  * it has already voted for another node. `shown` says where the vote was observed.
  */
-export function bindVote(scene: Scene, at: number, term: Term, candidate: NodeId, shown: Exclude<VoteShown, 'memory'>): void {
-  const votes = scene.ghost.votes[at];
+export function recordBindingVote(
+  context: CheckContext,
+  at: number,
+  term: Term,
+  candidate: NodeId,
+  shown: Exclude<VoteShown, 'memory'>,
+): void {
+  const votes = context.ghost.votes[at];
   if (votes === undefined) return;
   const bound = votes.get(term);
   if (bound === candidate) return;
   if (bound !== undefined) {
-    if (isForElected(scene, at, term, candidate)) return;
-    if (!isWithdrawn(scene, at, term, bound)) reportSecondVote(scene, scene.ids[at] ?? '', term, bound, candidate, shown);
+    if (isVoteForElectedLeader(context, at, term, candidate)) return;
+    if (!isSelfVoteWithdrawn(context, at, term, bound)) reportSecondVote(context, context.ids[at] ?? '', term, bound, candidate, shown);
   }
   votes.set(term, candidate);
 }
 
-function reportSecondVote(scene: Scene, voter: NodeId, term: Term, first: NodeId, second: NodeId, shown: VoteShown): void {
+function reportSecondVote(context: CheckContext, voter: NodeId, term: Term, first: NodeId, second: NodeId, shown: VoteShown): void {
   const nodes = [...new Set([voter, first, second])];
-  scene.report('One Vote', { kind: 'secondVote', node: voter, term, first, second, shown }, nodes, null);
+  context.report('One Vote', { kind: 'secondVote', node: voter, term, first, second, shown }, nodes, null);
 }
 
 // The second half of invariant 12 (dissertation §9.6): asking for or granting a pre-vote changes neither term nor vote, and with
 // PreVote enabled a node starts an election only after a quorum of pre-votes.
 
 /** Records that a node has sent a PreVote of `round`. A new round discards the pre-votes received so far. */
-export function notePreVoteRound(s: Shadow | undefined, round: number): void {
-  if (s === undefined || round === s.preVoteRound) return;
-  s.preVoteRound = round;
-  s.preVotes = [];
+export function recordPreVoteRound(previous: PreviousNodeState | undefined, round: number): void {
+  if (previous === undefined || round === previous.preVoteRound) return;
+  previous.preVoteRound = round;
+  previous.preVotes = [];
 }
 
 /** Records a granted pre-vote that a pre-candidate has received, if it belongs to the current term and round. */
-export function notePreVote(s: Shadow, { from, forTerm, round, voteGranted }: PreVoteReply): void {
-  if (s.role !== 'preCandidate' || !voteGranted || forTerm !== s.currentTerm + 1 || round !== s.preVoteRound) return;
-  if (!s.preVotes.includes(from)) s.preVotes = [...s.preVotes, from];
+export function recordPreVote(previous: PreviousNodeState, { from, forTerm, round, voteGranted }: PreVoteReply): void {
+  if (previous.role !== 'preCandidate' || !voteGranted || forTerm !== previous.currentTerm + 1 || round !== previous.preVoteRound) return;
+  if (!previous.preVotes.includes(from)) previous.preVotes = [...previous.preVotes, from];
 }
 
 /**
  * Checks that handling a pre-vote message didn't wrongly change the node's term or vote, and that with PreVote enabled a new
  * candidate had a quorum of pre-votes. Call it when `event` has changed the term or the vote.
  */
-export function checkPreVote(scene: Scene, s: Shadow, n: SeenNode, event: TraceEvent): void {
+export function checkPreVote(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, event: TraceEvent): void {
   const message = event.kind === 'deliver' ? (event.message?.message ?? null) : null;
   const type = message?.type ?? null;
   if (type === 'PreVote') {
-    reportChanged(scene, s, n, 'answers');
+    reportPreVoteChangedState(context, previous, node, 'answers');
     return;
   }
-  const campaigns = n.currentTerm > s.currentTerm && n.votedFor === n.id;
+  const campaigns = node.currentTerm > previous.currentTerm && node.votedFor === node.id;
   if (message?.type === 'PreVoteReply' && !campaigns) {
     // The only change allowed is adopting the later term of the reply.
-    const learned = n.currentTerm === message.term && n.currentTerm > s.currentTerm && n.votedFor === null;
-    if (!learned) reportChanged(scene, s, n, 'hears');
+    const learned = node.currentTerm === message.term && node.currentTerm > previous.currentTerm && node.votedFor === null;
+    if (!learned) reportPreVoteChangedState(context, previous, node, 'hears');
     return;
   }
   // The target of a leadership transfer skips the pre-vote (dissertation §3.10).
-  if (campaigns && n.options.preVote && type !== 'TimeoutNow') checkCampaign(scene, s, n);
+  if (campaigns && node.options.preVote && type !== 'TimeoutNow') checkPreVoteQuorum(context, previous, node);
 }
 
-function checkCampaign(scene: Scene, s: Shadow, n: SeenNode): void {
-  const config = s.config ?? n.config;
-  const has = (id: NodeId): boolean => id === n.id || s.preVotes.includes(id);
+function checkPreVoteQuorum(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+  const config = previous.config ?? node.config;
+  const has = (id: NodeId): boolean => id === node.id || previous.preVotes.includes(id);
   if (hasQuorum(config, has)) return;
   const voters = [...new Set([...config.voters, ...config.votersOutgoing])].filter(has);
-  scene.report('Votes For Oneself', { kind: 'campaignsUnasked', node: n.id, term: n.currentTerm, voters }, [n.id], null);
+  context.report('Votes For Oneself', { kind: 'campaignsUnasked', node: node.id, term: node.currentTerm, voters }, [node.id], null);
 }
 
-function reportChanged(scene: Scene, s: Shadow, n: SeenNode, did: 'answers' | 'hears'): void {
-  const before = { term: s.currentTerm, votedFor: s.votedFor };
-  const after = { term: n.currentTerm, votedFor: n.votedFor };
-  scene.report('Votes For Oneself', { kind: 'preVoteBinds', node: n.id, did, before, after }, [n.id], null);
+function reportPreVoteChangedState(
+  context: CheckContext,
+  previous: PreviousNodeState,
+  node: ObservedMemory,
+  did: 'answers' | 'hears',
+): void {
+  const before = { term: previous.currentTerm, votedFor: previous.votedFor };
+  const after = { term: node.currentTerm, votedFor: node.votedFor };
+  context.report('Votes For Oneself', { kind: 'preVoteBinds', node: node.id, did, before, after }, [node.id], null);
 }
 
 // Invariant 16: Won Elections (paper §5.2).
@@ -194,29 +221,29 @@ function reportChanged(scene: Scene, s: Shadow, n: SeenNode, did: 'answers' | 'h
 // exception is a candidate that delays its own vote because the old leader may still hold a read lease; it sets `ownVoteAt`.
 
 /** Records a granted vote that a candidate has received, if it belongs to the current term. */
-export function noteVote(s: Shadow, { from, forTerm, voteGranted }: RequestVoteReply): void {
-  if (s.role !== 'candidate' || !voteGranted || forTerm !== s.currentTerm) return;
-  if (!s.votesHeard.includes(from)) s.votesHeard = [...s.votesHeard, from];
+export function recordReceivedVote(previous: PreviousNodeState, { from, forTerm, voteGranted }: RequestVoteReply): void {
+  if (previous.role !== 'candidate' || !voteGranted || forTerm !== previous.currentTerm) return;
+  if (!previous.votesReceived.includes(from)) previous.votesReceived = [...previous.votesReceived, from];
 }
 
 /**
  * Updates the count of disk writes that a node has issued and not yet seen complete. A frozen node sees completions only after it
  * resumes.
  */
-export function noteWrites(s: Shadow, { status }: ObservedNode, { kind, persist }: TraceEvent): void {
-  if (kind === 'disk' && status === 'up' && s.writesUnheard > 0) s.writesUnheard -= 1;
-  s.writesUnheard += persist.length;
+export function trackPendingWrites(previous: PreviousNodeState, { status }: ObservedNode, { kind, persist }: TraceEvent): void {
+  if (kind === 'disk' && status === 'up' && previous.pendingWrites > 0) previous.pendingWrites -= 1;
+  previous.pendingWrites += persist.length;
 }
 
 /**
  * Reports a violation if a node is still a candidate although it has a quorum of votes. Call it after each of the candidate's
  * events, once `previous` has been updated.
  */
-export function checkWon(scene: Scene, s: Shadow, n: SeenNode, { disk }: ObservedNode): void {
-  const { id, config, currentTerm: term } = n;
-  const ownVote = s.writesUnheard === 0 && disk.currentTerm === term && disk.votedFor === id && n.ownVoteAt === null;
-  const has = (voter: NodeId): boolean => (voter === id ? ownVote : s.votesHeard.includes(voter));
+export function checkWonElection(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, { disk }: ObservedNode): void {
+  const { id, config, currentTerm: term } = node;
+  const ownVote = previous.pendingWrites === 0 && disk.currentTerm === term && disk.votedFor === id && node.ownVoteAt === null;
+  const has = (voter: NodeId): boolean => (voter === id ? ownVote : previous.votesReceived.includes(voter));
   if (!hasQuorum(config, has)) return;
   const voters = [...new Set([...config.voters, ...config.votersOutgoing])].filter(has);
-  scene.report('Won Elections', { kind: 'wonAndDoesNotLead', node: id, term, voters, config }, [id], null);
+  context.report('Won Elections', { kind: 'wonAndDoesNotLead', node: id, term, voters, config }, [id], null);
 }

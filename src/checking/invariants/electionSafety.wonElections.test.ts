@@ -1,16 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { requestVoteReply } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import { arrival, campaign, follow, lead, properties, sync, TestWatch } from '../watch.testkit.ts';
+import {
+  deliveryOf,
+  becomeCandidate,
+  becomeFollower,
+  becomeLeader,
+  violatedProperties,
+  syncToDisk,
+  CheckedCluster,
+} from '../watch.testkit.ts';
 
 const nothing = (): void => undefined;
 const hardState = (term: number, votedFor: string) =>
   [{ id: 1, hardState: { currentTerm: term, votedFor }, truncateFrom: null, snapshot: null, append: [] }] as const;
 
 /** S1 of so many has asked for votes in term 1, and its own is on its disk. */
-function candidate(nodes: number): TestWatch {
-  const watch = new TestWatch(Array.from({ length: nodes }, () => ({})));
-  watch.event('S1', campaign, { kind: 'timer', persist: hardState(1, 'S1') });
+function candidate(nodes: number): CheckedCluster {
+  const watch = new CheckedCluster(Array.from({ length: nodes }, () => ({})));
+  watch.event('S1', becomeCandidate, { kind: 'timer', persist: hardState(1, 'S1') });
   watch.fsync('S1');
   return watch;
 }
@@ -18,16 +26,16 @@ function candidate(nodes: number): TestWatch {
 describe('Won Elections', () => {
   it('holds when the last vote makes the leader', () => {
     const watch = candidate(3);
-    watch.votes('S1', 'S2');
-    watch.event('S1', (node) => lead(node, 'S2', 'S3'), arrival(requestVoteReply()));
+    watch.grantVotes('S1', 'S2');
+    watch.event('S1', (node) => becomeLeader(node, 'S2', 'S3'), deliveryOf(requestVoteReply()));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken by a candidate that passes a vote over', () => {
     const watch = candidate(3);
-    const found = watch.event('S1', nothing, arrival(requestVoteReply()));
-    expect(properties(found)).toEqual(['Won Elections']);
+    const found = watch.event('S1', nothing, deliveryOf(requestVoteReply()));
+    expect(violatedProperties(found)).toEqual(['Won Elections']);
     expect(found[0]?.detail).toEqual({
       kind: 'wonAndDoesNotLead',
       node: 'S1',
@@ -41,28 +49,28 @@ describe('Won Elections', () => {
   it('counts each voter once, only a yes, and only for this term', () => {
     const watch = candidate(5);
     for (const is of [{}, {}, { from: 'S3', voteGranted: false }, { from: 'S4', forTerm: 0 }]) {
-      expect(watch.event('S1', nothing, arrival(requestVoteReply(is)))).toEqual([]);
+      expect(watch.event('S1', nothing, deliveryOf(requestVoteReply(is)))).toEqual([]);
     }
-    expect(properties(watch.event('S1', nothing, arrival(requestVoteReply({ from: 'S5' }))))).toEqual(['Won Elections']);
+    expect(violatedProperties(watch.event('S1', nothing, deliveryOf(requestVoteReply({ from: 'S5' }))))).toEqual(['Won Elections']);
   });
 
   it('counts the candidate’s own vote when it knows that it is on its disk', () => {
-    const watch = new TestWatch([{}, {}, {}]);
-    watch.event('S1', campaign, { kind: 'timer', persist: hardState(1, 'S1') });
-    expect(watch.event('S1', nothing, arrival(requestVoteReply()))).toEqual([]);
+    const watch = new CheckedCluster([{}, {}, {}]);
+    watch.event('S1', becomeCandidate, { kind: 'timer', persist: hardState(1, 'S1') });
+    expect(watch.event('S1', nothing, deliveryOf(requestVoteReply()))).toEqual([]);
     // A process that is paused isn't told of its write.
     watch.slot('S1').status = 'paused';
     expect(watch.fsync('S1')).toEqual([]);
     watch.slot('S1').status = 'up';
     expect(watch.emit('S1', { kind: 'command' })).toEqual([]);
-    expect(properties(watch.emit('S1', { kind: 'disk' }))).toEqual(['Won Elections']);
+    expect(violatedProperties(watch.emit('S1', { kind: 'disk' }))).toEqual(['Won Elections']);
   });
 
   it('forgets what was given in another term, before the candidacy, or to the process that died', () => {
-    const leaves: ((watch: TestWatch) => void)[] = [
-      (watch) => void watch.event('S1', campaign, { kind: 'timer' }),
+    const leaves: ((watch: CheckedCluster) => void)[] = [
+      (watch) => void watch.event('S1', becomeCandidate, { kind: 'timer' }),
       (watch) => {
-        watch.event('S1', (node) => follow(node, 1, 'S1'));
+        watch.event('S1', (node) => becomeFollower(node, 1, 'S1'));
         watch.event('S1', (node: RaftNode) => void (node.role = 'candidate'));
       },
       (watch) => {
@@ -73,19 +81,19 @@ describe('Won Elections', () => {
     ];
     for (const leave of leaves) {
       const watch = candidate(5);
-      watch.event('S1', nothing, arrival(requestVoteReply()));
+      watch.event('S1', nothing, deliveryOf(requestVoteReply()));
       leave(watch);
-      watch.event('S1', (node, disk) => sync(node, disk));
+      watch.event('S1', (node, disk) => syncToDisk(node, disk));
       const term = watch.node('S1').currentTerm;
-      watch.event('S1', nothing, arrival(requestVoteReply({ from: 'S3', term })));
+      watch.event('S1', nothing, deliveryOf(requestVoteReply({ from: 'S3', term })));
       expect(watch.quick.violations).toEqual([]);
     }
   });
 
   it('holds for who has left its candidacy, and hears of votes too late', () => {
     const watch = candidate(3);
-    watch.event('S1', (node) => follow(node, 1, 'S1'));
-    expect(watch.event('S1', nothing, arrival(requestVoteReply()))).toEqual([]);
+    watch.event('S1', (node) => becomeFollower(node, 1, 'S1'));
+    expect(watch.event('S1', nothing, deliveryOf(requestVoteReply()))).toEqual([]);
   });
 
   it('asks for both halves of a joint configuration', () => {
@@ -93,8 +101,8 @@ describe('Won Elections', () => {
     watch.event('S1', (node) => {
       node.config = { voters: ['S1', 'S2', 'S3'], votersOutgoing: ['S1', 'S4', 'S5'], learners: [] };
     });
-    expect(watch.event('S1', nothing, arrival(requestVoteReply()))).toEqual([]);
-    const found = watch.event('S1', nothing, arrival(requestVoteReply({ from: 'S4' })));
+    expect(watch.event('S1', nothing, deliveryOf(requestVoteReply()))).toEqual([]);
+    const found = watch.event('S1', nothing, deliveryOf(requestVoteReply({ from: 'S4' })));
     expect(found[0]?.detail).toEqual({
       kind: 'wonAndDoesNotLead',
       node: 'S1',

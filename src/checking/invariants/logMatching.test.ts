@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import {
-  append,
-  arrival,
-  commit,
-  committed,
-  compact,
-  elected,
-  entry,
-  follow,
-  logOf,
-  progress,
-  properties,
-  restore,
-  sync,
-  TestWatch,
-  write,
+  appendToLog,
+  deliveryOf,
+  commitUpTo,
+  clusterWithCommit,
+  compactUpTo,
+  clusterWithLeader,
+  makeEntry,
+  becomeFollower,
+  logWithTerms,
+  makeProgress,
+  violatedProperties,
+  replaceLogWithSnapshot,
+  syncToDisk,
+  CheckedCluster,
+  makeDiskWrite,
 } from '../watch.testkit.ts';
 
 describe('Log Matching', () => {
@@ -29,30 +29,30 @@ describe('Log Matching', () => {
       [1, 1, 1, 4, 4, 4, 4],
       [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ];
-    const watch = new TestWatch(figure7.map((terms) => ({ log: logOf(...terms), term: 7 })));
+    const watch = new CheckedCluster(figure7.map((terms) => ({ log: logWithTerms(...terms), term: 7 })));
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken by a start with the same entry after different ones', () => {
-    const watch = new TestWatch([
-      { log: logOf(1, 2), term: 2 },
-      { log: logOf(2, 2), term: 2 },
+    const watch = new CheckedCluster([
+      { log: logWithTerms(1, 2), term: 2 },
+      { log: logWithTerms(2, 2), term: 2 },
     ]);
-    expect(properties(watch.quick.violations)).toEqual(['Log Matching']);
+    expect(violatedProperties(watch.quick.violations)).toEqual(['Log Matching']);
     expect(watch.quick.violations[0]).toMatchObject({ event: 0, time: 0, index: 2 });
   });
 
   it('is broken by another command at the same index and term', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     const found = watch.event(
       'S2',
       (node, disk) => {
-        append(node, entry(3, 2, '7'));
-        sync(node, disk);
+        appendToLog(node, makeEntry(3, 2, '7'));
+        syncToDisk(node, disk);
       },
-      { persist: write([entry(3, 2, '7')]) },
+      { persist: makeDiskWrite([makeEntry(3, 2, '7')]) },
     );
-    expect(properties(found)).toEqual(['Log Matching']);
+    expect(violatedProperties(found)).toEqual(['Log Matching']);
     expect(found[0]?.detail).toEqual({
       kind: 'entriesDiffer',
       node: 'S2',
@@ -63,9 +63,9 @@ describe('Log Matching', () => {
   });
 
   it('holds when a copy of the same entry comes from another worker', () => {
-    const watch = elected();
-    watch.event('S1', (node) => append(node, entry(4, 2, '7')));
-    watch.event('S2', (node) => append(node, entry(3, 2), entry(4, 2, '7')));
+    const watch = clusterWithLeader();
+    watch.event('S1', (node) => appendToLog(node, makeEntry(4, 2, '7')));
+    watch.event('S2', (node) => appendToLog(node, makeEntry(3, 2), makeEntry(4, 2, '7')));
     watch.event('S2', (node) => {
       node.log.entries = structuredClone(node.log.entries);
     });
@@ -74,26 +74,26 @@ describe('Log Matching', () => {
   });
 
   it('is broken by an entry overwritten in place, its old tail kept', () => {
-    const watch = new TestWatch([{ log: logOf(1, 2), term: 2 }, { log: logOf(1, 1, 1), term: 2 }, {}]);
+    const watch = new CheckedCluster([{ log: logWithTerms(1, 2), term: 2 }, { log: logWithTerms(1, 1, 1), term: 2 }, {}]);
     const found = watch.event(
       'S2',
       (node) => {
-        node.log.entries[1] = entry(2, 2);
+        node.log.entries[1] = makeEntry(2, 2);
       },
-      { persist: write([entry(2, 2), entry(3, 1)]) },
+      { persist: makeDiskWrite([makeEntry(2, 2), makeEntry(3, 1)]) },
     );
-    expect(properties(found)).toEqual(['Log Matching', 'State Order']);
+    expect(violatedProperties(found)).toEqual(['Log Matching', 'State Order']);
     expect(found[0]?.index).toBe(3);
   });
 
   it('holds when the conflicting tail is cut first', () => {
-    const watch = new TestWatch([{ log: logOf(1, 2), term: 2 }, { log: logOf(1, 1, 1), term: 2 }, {}]);
+    const watch = new CheckedCluster([{ log: logWithTerms(1, 2), term: 2 }, { log: logWithTerms(1, 1, 1), term: 2 }, {}]);
     watch.event(
       'S2',
       (node) => {
-        node.log.entries = [...logOf(1), entry(2, 2)];
+        node.log.entries = [...logWithTerms(1), makeEntry(2, 2)];
       },
-      { persist: write([entry(2, 2)], 2) },
+      { persist: makeDiskWrite([makeEntry(2, 2)], 2) },
     );
     watch.fsync('S2');
     expect(watch.quick.violations).toEqual([]);
@@ -101,42 +101,42 @@ describe('Log Matching', () => {
   });
 
   it('remembers entries that no log holds any more', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node) => {
       node.currentTerm = 3;
-      append(node, entry(3, 3, '1'));
+      appendToLog(node, makeEntry(3, 3, '1'));
     });
     watch.event('S3', (node) => {
       node.log.entries.length = 2;
     });
     const found = watch.event('S2', (node) => {
       node.currentTerm = 3;
-      append(node, entry(3, 3, '2'));
+      appendToLog(node, makeEntry(3, 3, '2'));
     });
-    expect(properties(found)).toEqual(['Log Matching']);
+    expect(violatedProperties(found)).toEqual(['Log Matching']);
   });
 
   it('compares what follows a snapshot that lies beyond the old log', () => {
-    const watch = committed();
-    watch.event('S1', (node) => append(node, entry(4, 2, '7')));
+    const watch = clusterWithCommit();
+    watch.event('S1', (node) => appendToLog(node, makeEntry(4, 2, '7')));
     const found = watch.event('S3', (node) => {
       node.currentTerm = 2;
-      append(node, entry(3, 2), entry(4, 2, '8'));
-      commit(node, 3);
-      compact(node, 3, 2);
+      appendToLog(node, makeEntry(3, 2), makeEntry(4, 2, '8'));
+      commitUpTo(node, 3);
+      compactUpTo(node, 3, 2);
     });
-    expect(properties(found)).toEqual(['Log Matching']);
+    expect(violatedProperties(found)).toEqual(['Log Matching']);
   });
 
   it('counts the end of a snapshot as the entry before', () => {
-    const watch = elected();
-    watch.event('S2', (node) => append(node, entry(3, 2)));
+    const watch = clusterWithLeader();
+    watch.event('S2', (node) => appendToLog(node, makeEntry(3, 2)));
     const found = watch.event('S3', (node) => {
       node.currentTerm = 2;
-      append(node, entry(3, 2));
-      compact(node, 2, 2);
+      appendToLog(node, makeEntry(3, 2));
+      compactUpTo(node, 2, 2);
     });
-    expect(properties(found)).toContain('Log Matching');
+    expect(violatedProperties(found)).toContain('Log Matching');
     expect(found[0]?.detail).toEqual({
       kind: 'entriesBeforeDiffer',
       node: 'S3',
@@ -151,52 +151,52 @@ describe('Log Matching', () => {
 
 describe('Leader Append-Only', () => {
   it('holds while a leader appends', () => {
-    const watch = elected();
-    watch.event('S1', (node) => append(node, entry(4, 2, '1'), entry(5, 2, '2')));
+    const watch = clusterWithLeader();
+    watch.event('S1', (node) => appendToLog(node, makeEntry(4, 2, '1'), makeEntry(5, 2, '2')));
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken by a leader that removes an entry of its own', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     const found = watch.event('S1', (node) => {
       node.log.entries.length = 2;
     });
-    expect(properties(found)).toEqual(['Leader Append-Only']);
+    expect(violatedProperties(found)).toEqual(['Leader Append-Only']);
     expect(found[0]).toMatchObject({ index: 3, nodes: ['S1'] });
   });
 
   it('is broken by a leader that overwrites one', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     const found = watch.event(
       'S1',
       (node) => {
-        node.log.entries[1] = entry(2, 2);
+        node.log.entries[1] = makeEntry(2, 2);
       },
-      { persist: write([entry(2, 2), entry(3, 2)]) },
+      { persist: makeDiskWrite([makeEntry(2, 2), makeEntry(3, 2)]) },
     );
-    expect(properties(found)).toContain('Leader Append-Only');
+    expect(violatedProperties(found)).toContain('Leader Append-Only');
   });
 
   it('is broken by a leader that cuts and puts the same back', () => {
-    const watch = elected();
-    const found = watch.event('S1', () => undefined, { persist: write([entry(3, 2)], 3) });
-    expect(properties(found)).toEqual(['Leader Append-Only']);
+    const watch = clusterWithLeader();
+    const found = watch.event('S1', () => undefined, { persist: makeDiskWrite([makeEntry(3, 2)], 3) });
+    expect(violatedProperties(found)).toEqual(['Leader Append-Only']);
   });
 
   it('lets a leader that has stepped down be overwritten', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S1', (node) => {
-      follow(node, 3, null);
-      node.log.entries[2] = entry(3, 3);
+      becomeFollower(node, 3, null);
+      node.log.entries[2] = makeEntry(3, 3);
     });
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('lets a leader compact its log', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S1', (node) => {
-      compact(node, 2, 1);
+      compactUpTo(node, 2, 1);
     });
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
@@ -206,11 +206,11 @@ describe('Leader Append-Only', () => {
 describe('Truncation Safety', () => {
   /** S1 has committed 3; S2 holds it and doesn't know. */
   it('is broken by cutting an entry that another node has committed', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     const found = watch.event('S2', (node) => {
       node.log.entries.length = 2;
     });
-    expect(properties(found)).toEqual(['Truncation Safety']);
+    expect(violatedProperties(found)).toEqual(['Truncation Safety']);
     expect(found[0]?.detail).toEqual({
       kind: 'cutCommitted',
       node: 'S2',
@@ -224,32 +224,32 @@ describe('Truncation Safety', () => {
   });
 
   it('is broken by cutting and putting back the same entry', () => {
-    const watch = committed();
-    const found = watch.event('S2', () => undefined, { persist: write([entry(3, 2)], 3) });
-    expect(properties(found)).toEqual(['Truncation Safety']);
+    const watch = clusterWithCommit();
+    const found = watch.event('S2', () => undefined, { persist: makeDiskWrite([makeEntry(3, 2)], 3) });
+    expect(violatedProperties(found)).toEqual(['Truncation Safety']);
   });
 
   it('is broken by a disk that loses it', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     const found = watch.event('S2', (_, disk) => {
       disk.log.entries.length = 2;
     });
-    expect(properties(found)).toEqual(['Truncation Safety', 'Match Index']);
+    expect(violatedProperties(found)).toEqual(['Truncation Safety', 'Match Index']);
   });
 
   it('holds when what is cut conflicts with what is committed there', () => {
-    const watch = new TestWatch([
-      { log: logOf(1, 2), term: 2, commitIndex: 2 },
-      { log: logOf(1, 2), term: 2 },
-      { log: logOf(1, 1, 1), term: 2 },
+    const watch = new CheckedCluster([
+      { log: logWithTerms(1, 2), term: 2, commitIndex: 2 },
+      { log: logWithTerms(1, 2), term: 2 },
+      { log: logWithTerms(1, 1, 1), term: 2 },
     ]);
     watch.event(
       'S3',
       (node, disk) => {
-        node.log.entries = logOf(1, 2);
-        sync(node, disk);
+        node.log.entries = logWithTerms(1, 2);
+        syncToDisk(node, disk);
       },
-      { persist: write([entry(2, 2)], 2) },
+      { persist: makeDiskWrite([makeEntry(2, 2)], 2) },
     );
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
@@ -257,25 +257,25 @@ describe('Truncation Safety', () => {
 
   it('holds for a copy that an earlier leader takes away before it hears of the later commit (fuzz seed 8586)', () => {
     // S3 has the entry, but in no quorum: S1 and S2 have committed it in term 5, and S3 is still in term 3.
-    const copyOfS3 = (): TestWatch => {
-      const watch = new TestWatch([
-        { log: logOf(1, 2, 5), term: 5 },
-        { log: logOf(1, 2, 5), term: 5 },
-        { log: logOf(1, 2), term: 2 },
+    const copyOfS3 = (): CheckedCluster => {
+      const watch = new CheckedCluster([
+        { log: logWithTerms(1, 2, 5), term: 5 },
+        { log: logWithTerms(1, 2, 5), term: 5 },
+        { log: logWithTerms(1, 2), term: 2 },
       ]);
-      watch.event('S1', (node) => commit(node, 3));
+      watch.event('S1', (node) => commitUpTo(node, 3));
       return watch;
     };
-    const overwritten = [entry(2, 3)];
-    const cutIn = (term: number): TestWatch => {
+    const overwritten = [makeEntry(2, 3)];
+    const cutIn = (term: number): CheckedCluster => {
       const watch = copyOfS3();
       watch.event(
         'S3',
         (node) => {
           node.currentTerm = term;
-          node.log.entries = [...logOf(1), ...overwritten];
+          node.log.entries = [...logWithTerms(1), ...overwritten];
         },
-        { persist: write(overwritten, 2) },
+        { persist: makeDiskWrite(overwritten, 2) },
       );
       watch.fsync('S3');
       return watch;
@@ -283,16 +283,16 @@ describe('Truncation Safety', () => {
     expect(cutIn(3).quick.violations).toEqual([]);
     expect(cutIn(3).thorough.violations).toEqual([]);
     // Once in memory, once on the disk.
-    expect(properties(cutIn(5).quick.violations)).toEqual(['Truncation Safety']);
+    expect(violatedProperties(cutIn(5).quick.violations)).toEqual(['Truncation Safety']);
     expect(cutIn(5).quick.violations).toHaveLength(2);
   });
 
   it('is broken by taking a compacted prevLogIndex for a conflict (openraft #511)', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S2', (node, disk) => {
-      commit(node, 2);
-      compact(node, 2, 1);
-      sync(node, disk);
+      commitUpTo(node, 2);
+      compactUpTo(node, 2, 1);
+      syncToDisk(node, disk);
     });
     expect(watch.quick.violations).toEqual([]);
     const found = watch.event(
@@ -300,36 +300,36 @@ describe('Truncation Safety', () => {
       (node) => {
         node.log.entries = [];
       },
-      { persist: write([], 3) },
+      { persist: makeDiskWrite([], 3) },
     );
-    expect(properties(found)).toEqual(['Truncation Safety']);
+    expect(violatedProperties(found)).toEqual(['Truncation Safety']);
   });
 
   it('holds when a snapshot takes the place of a tail that nobody committed', () => {
-    const watch = new TestWatch([
-      { log: logOf(1, 2, 2), term: 2, commitIndex: 3 },
-      { log: logOf(1, 2, 2), term: 2 },
-      { log: logOf(1, 1, 1, 1, 1), term: 2 },
+    const watch = new CheckedCluster([
+      { log: logWithTerms(1, 2, 2), term: 2, commitIndex: 3 },
+      { log: logWithTerms(1, 2, 2), term: 2 },
+      { log: logWithTerms(1, 1, 1, 1, 1), term: 2 },
     ]);
     const snapshot = snapshotOf(3, 2, { dict: new Map() });
     watch.event(
       'S3',
       (node, disk) => {
-        restore(node, snapshot);
-        commit(node, 3);
-        sync(node, disk);
+        replaceLogWithSnapshot(node, snapshot);
+        commitUpTo(node, 3);
+        syncToDisk(node, disk);
       },
-      { ...arrival(installSnapshot(snapshot)), persist: write([], 4) },
+      { ...deliveryOf(installSnapshot(snapshot)), persist: makeDiskWrite([], 4) },
     );
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('holds when what is cut was not committed', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S3', (node) => {
       node.currentTerm = 3;
-      node.log.entries.push(entry(3, 3), entry(4, 3));
+      node.log.entries.push(makeEntry(3, 3), makeEntry(4, 3));
     });
     watch.event('S3', (node) => {
       node.log.entries.length = 2;
@@ -338,23 +338,23 @@ describe('Truncation Safety', () => {
   });
 
   it('is broken by cutting below one’s own commitIndex or into a snapshot', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S1', (node) => {
-      compact(node, 3, 2);
-      node.progress['S2'] = progress(3);
+      compactUpTo(node, 3, 2);
+      node.progress['S2'] = makeProgress(3);
     });
-    const found = watch.event('S1', () => undefined, { persist: write([], 3) });
-    expect(properties(found)).toEqual(['Leader Append-Only', 'Truncation Safety']);
-    const other = new TestWatch([{ log: logOf(1, 1), term: 1 }, {}, {}]);
-    other.event('S1', (node) => commit(node, 1));
+    const found = watch.event('S1', () => undefined, { persist: makeDiskWrite([], 3) });
+    expect(violatedProperties(found)).toEqual(['Leader Append-Only', 'Truncation Safety']);
+    const other = new CheckedCluster([{ log: logWithTerms(1, 1), term: 1 }, {}, {}]);
+    other.event('S1', (node) => commitUpTo(node, 1));
     expect(
-      properties(
+      violatedProperties(
         other.event(
           'S1',
           (node) => {
-            node.log.entries[0] = entry(1, 1, '9');
+            node.log.entries[0] = makeEntry(1, 1, '9');
           },
-          { persist: write([entry(1, 1, '9')], 1) },
+          { persist: makeDiskWrite([makeEntry(1, 1, '9')], 1) },
         ),
       ),
     ).toContain('Truncation Safety');

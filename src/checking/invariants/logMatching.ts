@@ -1,9 +1,9 @@
 // Checks the invariants about log contents and truncation: Leader Append-Only (3), Log Matching (4) and Truncation Safety (14).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { Ghost, KnownEntry, PastLog } from '../ghost.ts';
-import { entryAt, lastIndexOf, sameEntry, type SeenEntry, type SeenLog, type SeenNode, termAt } from '../logView.ts';
-import type { Scene, Shadow } from '../shadow.ts';
+import type { GhostState, RecordedEntry, PastLog } from '../ghost.ts';
+import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedLog, type ObservedMemory, termAt } from '../logView.ts';
+import type { CheckContext, PreviousNodeState } from '../shadow.ts';
 
 // Invariant 4: Log Matching (paper §5.3, Figure 3), checked across all logs and all times.
 //
@@ -15,12 +15,12 @@ import type { Scene, Shadow } from '../shadow.ts';
  * Returns the first index at which `log` has lost or replaced an entry of its earlier state `old`, or `old.lastIndex + 1` if it
  * still has them all. Walks backwards from the end, and stops at the first unchanged entry at or below `downTo`.
  */
-export function firstReplaced(ghost: Ghost, log: SeenLog, old: PastLog, downTo: LogIndex): LogIndex {
+export function firstReplacedIndex(ghost: GhostState, log: ObservedLog, old: PastLog, downTo: LogIndex): LogIndex {
   if (old.log !== null) return firstDifference(old.log, log);
   let first = old.lastIndex + 1;
   let term = old.lastTerm;
   for (let index = old.lastIndex; index > log.snapshotIndex; index -= 1) {
-    const known = ghost.known(index, term);
+    const known = ghost.findEntry(index, term);
     if (known === null) break;
     const entry = entryAt(log, index);
     if (entry === undefined || !sameEntry(entry, known.entry)) first = index;
@@ -31,7 +31,7 @@ export function firstReplaced(ghost: Ghost, log: SeenLog, old: PastLog, downTo: 
 }
 
 /** Does the job of `firstReplacedIndex` by comparing two complete logs. Skips entries that either log has compacted. */
-function firstDifference(old: SeenLog, log: SeenLog): LogIndex {
+function firstDifference(old: ObservedLog, log: ObservedLog): LogIndex {
   const [oldLast, last] = [lastIndexOf(old), lastIndexOf(log)];
   for (let index = Math.max(old.snapshotIndex, log.snapshotIndex) + 1; index <= Math.min(oldLast, last); index += 1) {
     const [was, is] = [entryAt(old, index), entryAt(log, index)];
@@ -44,35 +44,42 @@ function firstDifference(old: SeenLog, log: SeenLog): LogIndex {
  * Compares each entry of `log`, starting at index `from`, with the entry recorded for the same index and term, and records new
  * entries. Returns true if any of them is a configuration entry.
  */
-export function checkLogMatching(scene: Scene, id: NodeId, log: SeenLog, from: LogIndex): boolean {
-  const { ghost } = scene;
+export function checkLogMatching(context: CheckContext, id: NodeId, log: ObservedLog, from: LogIndex): boolean {
+  const { ghost } = context;
   const last = lastIndexOf(log);
   let index = Math.max(from, log.snapshotIndex + 1);
   let prevTerm = termAt(log, index - 1) ?? 0;
-  let configures = false;
+  let hasConfigEntry = false;
   for (; index <= last; index += 1) {
     const entry = entryAt(log, index);
-    if (entry === undefined) return configures;
-    const known = ghost.known(index, entry.term);
-    if (known === null) ghost.remember(entry, index, prevTerm, id);
+    if (entry === undefined) return hasConfigEntry;
+    const known = ghost.findEntry(index, entry.term);
+    if (known === null) ghost.recordEntry(entry, index, prevTerm, id);
     else if (known.entry !== entry || known.prevTerm !== prevTerm) {
-      compare(scene, id, known, entry, index, prevTerm);
+      compareWithRecorded(context, id, known, entry, index, prevTerm);
     }
-    checkPlace(scene, id, entry, index, prevTerm);
-    if (entry.command !== null && 'config' in entry.command) configures = true;
+    checkEntryOrder(context, id, entry, index, prevTerm);
+    if (entry.command !== null && 'config' in entry.command) hasConfigEntry = true;
     prevTerm = entry.term;
   }
-  return configures;
+  return hasConfigEntry;
 }
 
-function compare(scene: Scene, id: NodeId, known: KnownEntry, entry: SeenEntry, index: LogIndex, prevTerm: Term): void {
+function compareWithRecorded(
+  context: CheckContext,
+  id: NodeId,
+  known: RecordedEntry,
+  entry: ObservedEntry,
+  index: LogIndex,
+  prevTerm: Term,
+): void {
   const nodes = known.node === id ? [id] : [known.node, id];
-  if (known.prevTerm !== prevTerm || !sameEntry(known.entry, entry)) scene.ghost.isMatchingBroken = true;
+  if (known.prevTerm !== prevTerm || !sameEntry(known.entry, entry)) context.ghost.isLogMatchingBroken = true;
   if (!sameEntry(known.entry, entry)) {
-    scene.report('Log Matching', { kind: 'entriesDiffer', node: id, entry, other: known.node, otherEntry: known.entry }, nodes, index);
+    context.report('Log Matching', { kind: 'entriesDiffer', node: id, entry, other: known.node, otherEntry: known.entry }, nodes, index);
   }
   if (known.prevTerm !== prevTerm) {
-    scene.report(
+    context.report(
       'Log Matching',
       { kind: 'entriesBeforeDiffer', node: id, index, term: entry.term, prevTerm, other: known.node, otherPrevTerm: known.prevTerm },
       nodes,
@@ -82,30 +89,30 @@ function compare(scene: Scene, id: NodeId, known: KnownEntry, entry: SeenEntry, 
 }
 
 /** Checks the per-entry part of State Order (invariant 8): an entry's index matches its position, and terms never decrease. */
-function checkPlace(scene: Scene, id: NodeId, entry: SeenEntry, index: LogIndex, prevTerm: Term): void {
+function checkEntryOrder(context: CheckContext, id: NodeId, entry: ObservedEntry, index: LogIndex, prevTerm: Term): void {
   if (entry.index !== index) {
-    scene.report('State Order', { kind: 'entryMisplaced', node: id, index, itsIndex: entry.index }, [id], index);
+    context.report('State Order', { kind: 'entryMisplaced', node: id, index, itsIndex: entry.index }, [id], index);
   }
   if (entry.term < prevTerm) {
-    scene.report('State Order', { kind: 'termFallsInLog', node: id, index, term: entry.term, prevTerm }, [id], index);
+    context.report('State Order', { kind: 'termFallsInLog', node: id, index, term: entry.term, prevTerm }, [id], index);
   }
 }
 
 // Invariants 3 and 14: Leader Append-Only and Truncation Safety (paper §5.3, Figure 3).
 
 /** A node's log before the current event, with the snapshot index and commit index that the node had then. */
-export interface OldLog extends PastLog {
+export interface LogBeforeEvent extends PastLog {
   readonly snapshotIndex: LogIndex;
   readonly commitIndex: LogIndex;
 }
 
 /** Reports a violation if a node was leader of the same term before and after removing or overwriting its entries from index `cut` on. */
-export function checkAppendOnly(scene: Scene, s: Shadow, n: SeenNode, cut: LogIndex): void {
-  if (s.role !== 'leader' || n.role !== 'leader' || s.currentTerm !== n.currentTerm) return;
-  scene.report(
+export function checkAppendOnly(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, cut: LogIndex): void {
+  if (previous.role !== 'leader' || node.role !== 'leader' || previous.currentTerm !== node.currentTerm) return;
+  context.report(
     'Leader Append-Only',
-    { kind: 'leaderOverwrites', node: n.id, term: n.currentTerm, index: cut, lastIndex: s.lastIndex },
-    [n.id],
+    { kind: 'leaderOverwrites', node: node.id, term: node.currentTerm, index: cut, lastIndex: previous.lastIndex },
+    [node.id],
     cut,
   );
 }
@@ -119,22 +126,29 @@ export function checkAppendOnly(scene: Scene, s: Shadow, n: SeenNode, cut: LogIn
  * `term` is the term in which the truncation happened. Entries committed only in a later term don't count: a node outside that
  * quorum may still follow the older leader and legitimately drop its copy (paper §5.4.2).
  */
-export function checkTruncation(scene: Scene, id: NodeId, old: OldLog, cut: LogIndex, term: Term, where: 'log' | 'disk'): void {
-  const made = { node: id, where, index: cut, lastIndex: old.lastIndex };
+export function checkTruncation(
+  context: CheckContext,
+  id: NodeId,
+  old: LogBeforeEvent,
+  cut: LogIndex,
+  term: Term,
+  where: 'log' | 'disk',
+): void {
+  const truncation = { node: id, where, index: cut, lastIndex: old.lastIndex };
   if (cut <= old.snapshotIndex) {
-    scene.report('Truncation Safety', { kind: 'cutIntoSnapshot', ...made, snapshotIndex: old.snapshotIndex }, [id], cut);
+    context.report('Truncation Safety', { kind: 'cutIntoSnapshot', ...truncation, snapshotIndex: old.snapshotIndex }, [id], cut);
     return;
   }
-  const committed = scene.ghost.committed.get(cut);
-  const oldTerm = scene.ghost.termInLog(old, cut);
+  const committed = context.ghost.committed.get(cut);
+  const oldTerm = context.ghost.termInLog(old, cut);
   if (committed !== undefined && committed.entry.term === oldTerm && committed.commitTerm <= term) {
-    scene.report(
+    context.report(
       'Truncation Safety',
-      { kind: 'cutCommitted', ...made, term: oldTerm, other: committed.node, commitTerm: committed.commitTerm },
+      { kind: 'cutCommitted', ...truncation, term: oldTerm, other: committed.node, commitTerm: committed.commitTerm },
       [id],
       cut,
     );
   } else if (cut <= old.commitIndex) {
-    scene.report('Truncation Safety', { kind: 'cutBelowCommitIndex', ...made, commitIndex: old.commitIndex }, [id], cut);
+    context.report('Truncation Safety', { kind: 'cutBelowCommitIndex', ...truncation, commitIndex: old.commitIndex }, [id], cut);
   }
 }

@@ -3,29 +3,29 @@ import type { RaftNode } from '../../raft/state.ts';
 import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import type { Disk } from '../../trace/event.ts';
 import {
-  append,
-  arrival,
-  commit,
-  committed,
-  compact,
-  elected,
+  appendToLog,
+  deliveryOf,
+  commitUpTo,
+  clusterWithCommit,
+  compactUpTo,
+  clusterWithLeader,
   emptyDisk,
-  entry,
-  progress,
-  properties,
-  restore,
-  sync,
-  type TestWatch,
+  makeEntry,
+  makeProgress,
+  violatedProperties,
+  replaceLogWithSnapshot,
+  syncToDisk,
+  type CheckedCluster,
 } from '../watch.testkit.ts';
 
 /** What the change, as one event of S1, is found to break. */
-function broken(watch: TestWatch, change: (node: RaftNode, disk: Disk) => void): string[] {
-  return properties(watch.event('S1', change));
+function broken(watch: CheckedCluster, change: (node: RaftNode, disk: Disk) => void): string[] {
+  return violatedProperties(watch.event('S1', change));
 }
 
 describe('Monotone State', () => {
   it('is broken by a term that falls', () => {
-    const found = broken(committed(), (node, disk) => {
+    const found = broken(clusterWithCommit(), (node, disk) => {
       node.currentTerm = 1;
       disk.currentTerm = 1;
       node.role = 'follower';
@@ -37,22 +37,22 @@ describe('Monotone State', () => {
 
   it('is broken by a commitIndex or lastApplied that falls', () => {
     expect(
-      broken(committed(), (node) => {
+      broken(clusterWithCommit(), (node) => {
         node.lastApplied = 2;
       }),
     ).toEqual(['Monotone State']);
-    expect(broken(committed(), (node) => commit(node, 2))).toEqual(['Monotone State']);
+    expect(broken(clusterWithCommit(), (node) => commitUpTo(node, 2))).toEqual(['Monotone State']);
   });
 
   it('is broken by a term that falls alone', () => {
-    const found = committed().event('S3', (node) => {
+    const found = clusterWithCommit().event('S3', (node) => {
       node.currentTerm = 0;
     });
-    expect(properties(found)).toContain('Monotone State');
+    expect(violatedProperties(found)).toContain('Monotone State');
   });
 
   it('names what fell and how far', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S1', (node) => {
       node.lastApplied = 1;
     });
@@ -60,22 +60,22 @@ describe('Monotone State', () => {
   });
 
   it('is broken by a snapshot that falls', () => {
-    const watch = committed();
-    expect(broken(watch, (node) => compact(node, 3, 2))).toEqual([]);
+    const watch = clusterWithCommit();
+    expect(broken(watch, (node) => compactUpTo(node, 3, 2))).toEqual([]);
     const { dict, sessions } = watch.node('S1');
     const earlier = snapshotOf(2, 1, { dict, sessions });
-    expect(broken(watch, (node) => restore(node, earlier, [entry(3, 2)]))).toEqual(['Monotone State']);
+    expect(broken(watch, (node) => replaceLogWithSnapshot(node, earlier, [makeEntry(3, 2)]))).toEqual(['Monotone State']);
   });
 
   it('is broken by a disk whose term falls, or that is ahead of memory', () => {
     expect(
-      broken(committed(), (_, disk) => {
+      broken(clusterWithCommit(), (_, disk) => {
         disk.currentTerm = 1;
         disk.votedFor = null;
       }),
     ).toEqual(['Monotone State']);
     expect(
-      broken(committed(), (_, disk) => {
+      broken(clusterWithCommit(), (_, disk) => {
         disk.currentTerm = 3;
         disk.votedFor = null;
       }),
@@ -83,54 +83,54 @@ describe('Monotone State', () => {
   });
 
   it('lets what is volatile fall over a restart', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.crash('S1');
     watch.restart('S1');
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
     // And what is committed again is the same.
-    watch.event('S1', (node) => commit(node, 3));
+    watch.event('S1', (node) => commitUpTo(node, 3));
     expect(watch.quick.violations).toEqual([]);
   });
 
   it('is broken by a restart below the durable term', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.crash('S1');
     const found = watch.restart('S1', (node) => {
       node.currentTerm = 1;
       node.votedFor = null;
     });
-    expect(properties(found)).toContain('Monotone State');
+    expect(violatedProperties(found)).toContain('Monotone State');
   });
 
   it('is broken by a matchIndex that falls within the leader’s term', () => {
     expect(
-      broken(committed(), (node) => {
-        node.progress['S2'] = progress(2);
+      broken(clusterWithCommit(), (node) => {
+        node.progress['S2'] = makeProgress(2);
       }),
     ).toEqual(['Monotone State']);
   });
 
   it('sees matchIndex fall in a step that also appends', () => {
     expect(
-      broken(committed(), (node) => {
-        node.log.entries.push(entry(4, 2));
-        node.progress['S2'] = progress(2);
+      broken(clusterWithCommit(), (node) => {
+        node.log.entries.push(makeEntry(4, 2));
+        node.progress['S2'] = makeProgress(2);
       }),
     ).toEqual(['Monotone State']);
   });
 
   it('lets a new term’s matchIndex begin at 0', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S1', (node) => {
       node.currentTerm = 3;
       node.role = 'candidate';
       node.progress = {};
     });
-    watch.votes('S1', 'S2');
+    watch.grantVotes('S1', 'S2');
     watch.event('S1', (node) => {
       node.role = 'leader';
-      node.progress = { S2: progress(0, 4), S3: progress(0, 4) };
+      node.progress = { S2: makeProgress(0, 4), S3: makeProgress(0, 4) };
     });
     expect(watch.quick.violations).toEqual([]);
   });
@@ -139,18 +139,18 @@ describe('Monotone State', () => {
 describe('State Order', () => {
   it('is broken by lastApplied above commitIndex', () => {
     expect(
-      broken(elected(), (node) => {
+      broken(clusterWithLeader(), (node) => {
         node.lastApplied = 1;
       }),
     ).toEqual(['State Order']);
   });
 
   it('is broken by a commitIndex beyond the log', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     const found = watch.event('S1', (node) => {
       node.commitIndex = 4;
     });
-    expect(properties(found)).toEqual(['State Order']);
+    expect(violatedProperties(found)).toEqual(['State Order']);
     expect(found[0]?.detail).toEqual({
       kind: 'indexesOutOfOrder',
       node: 'S1',
@@ -162,104 +162,104 @@ describe('State Order', () => {
   });
 
   it('is broken by a snapshot above lastApplied', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     const found = watch.event('S2', (node) => {
-      compact(node, 3, 2);
+      compactUpTo(node, 3, 2);
     });
-    expect(properties(found)).toEqual(['State Order']);
+    expect(violatedProperties(found)).toEqual(['State Order']);
   });
 
   it('is broken by an entry above currentTerm', () => {
-    expect(broken(elected(), (node) => node.log.entries.push(entry(4, 3)))).toEqual(['State Order']);
+    expect(broken(clusterWithLeader(), (node) => node.log.entries.push(makeEntry(4, 3)))).toEqual(['State Order']);
   });
 
   it('is broken by terms that fall along the log', () => {
-    expect(broken(elected(), (node) => node.log.entries.push(entry(4, 1)))).toEqual(['State Order']);
+    expect(broken(clusterWithLeader(), (node) => node.log.entries.push(makeEntry(4, 1)))).toEqual(['State Order']);
   });
 
   it('is broken by an entry that slips out of the middle', () => {
-    expect(broken(elected(), (node) => node.log.entries.splice(1, 1))).toContain('State Order');
+    expect(broken(clusterWithLeader(), (node) => node.log.entries.splice(1, 1))).toContain('State Order');
   });
 
   it('is broken by an entry in the wrong place', () => {
-    expect(broken(elected(), (node) => node.log.entries.push(entry(5, 2)))).toEqual(['State Order']);
+    expect(broken(clusterWithLeader(), (node) => node.log.entries.push(makeEntry(5, 2)))).toEqual(['State Order']);
   });
 });
 
 describe('Match Index', () => {
   it('holds up to what is durable', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S1', (node) => {
-      node.progress['S2'] = progress(2);
+      node.progress['S2'] = makeProgress(2);
     });
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken beyond the other’s disk', () => {
-    const watch = elected();
-    watch.event('S2', (node) => append(node, entry(3, 2)));
+    const watch = clusterWithLeader();
+    watch.event('S2', (node) => appendToLog(node, makeEntry(3, 2)));
     const found = watch.event('S1', (node) => {
-      node.progress['S2'] = progress(3);
+      node.progress['S2'] = makeProgress(3);
     });
-    expect(properties(found)).toEqual(['Match Index']);
+    expect(violatedProperties(found)).toEqual(['Match Index']);
     expect(found[0]?.detail).toEqual({ kind: 'matchBeyondDisk', node: 'S1', term: 2, peer: 'S2', matchIndex: 3, lastIndex: 2 });
   });
 
   it('is broken by another entry there', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
-      append(node, entry(3, 1));
-      sync(node, disk);
+      appendToLog(node, makeEntry(3, 1));
+      syncToDisk(node, disk);
     });
     const found = watch.event('S1', (node) => {
-      node.progress['S2'] = progress(3);
+      node.progress['S2'] = makeProgress(3);
     });
-    expect(properties(found)).toEqual(['Match Index']);
+    expect(violatedProperties(found)).toEqual(['Match Index']);
     expect(found[0]?.detail).toEqual({ kind: 'matchOfOtherTerm', node: 'S1', term: 2, peer: 'S2', matchIndex: 3, ownTerm: 2, peerTerm: 1 });
   });
 
   it('asks nothing of a node that has moved on to a later term', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
-      append(node, entry(3, 2));
-      sync(node, disk);
+      appendToLog(node, makeEntry(3, 2));
+      syncToDisk(node, disk);
     });
     watch.event('S2', (node, disk) => {
       node.currentTerm = 3;
       node.votedFor = null;
       node.log.entries.length = 2;
-      sync(node, disk);
+      syncToDisk(node, disk);
     });
     // The acknowledgement of term 2 arrives late.
     watch.event('S1', (node) => {
-      node.progress['S2'] = progress(3);
+      node.progress['S2'] = makeProgress(3);
     });
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('holds over a crash that loses only memory, and is broken by one that loses the disk', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.crash('S2');
     watch.restart('S2');
-    watch.event('S1', (node) => append(node, entry(4, 2)));
+    watch.event('S1', (node) => appendToLog(node, makeEntry(4, 2)));
     expect(watch.quick.violations).toEqual([]);
     watch.crash('S2');
     watch.slot('S2').disk = emptyDisk();
-    expect(properties(watch.restart('S2'))).toEqual(['Truncation Safety', 'Monotone State', 'Match Index']);
+    expect(violatedProperties(watch.restart('S2'))).toEqual(['Truncation Safety', 'Monotone State', 'Match Index']);
   });
 
   it('holds below a snapshot of either side', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S2', (node, disk) => {
-      commit(node, 3);
-      compact(node, 3, 2);
-      sync(node, disk);
+      commitUpTo(node, 3);
+      compactUpTo(node, 3, 2);
+      syncToDisk(node, disk);
     });
     watch.event('S1', (node) => {
-      compact(node, 2, 1);
-      node.progress['S3'] = progress(1);
+      compactUpTo(node, 2, 1);
+      node.progress['S3'] = makeProgress(1);
     });
     watch.event('S3', (_, disk) => {
       disk.currentTerm = 1;
@@ -273,48 +273,48 @@ describe('Match Index', () => {
       [true, []],
       [false, ['Match Index']],
     ] as const) {
-      const watch = committed();
-      watch.event('S1', (node) => compact(node, 3, 2));
+      const watch = clusterWithCommit();
+      watch.event('S1', (node) => compactUpTo(node, 3, 2));
       const snapshot = snapshotOf(3, 2, { dict: new Map() });
       watch.event(
         'S3',
         (node, disk) => {
           node.currentTerm = 2;
           disk.currentTerm = 2;
-          restore(node, snapshot);
-          commit(node, 3);
-          if (synced) sync(node, disk);
+          replaceLogWithSnapshot(node, snapshot);
+          commitUpTo(node, 3);
+          if (synced) syncToDisk(node, disk);
         },
-        arrival(installSnapshot(snapshot)),
+        deliveryOf(installSnapshot(snapshot)),
       );
       const found = watch.event('S1', (node) => {
-        node.progress['S3'] = progress(3);
+        node.progress['S3'] = makeProgress(3);
       });
-      expect(properties(found)).toEqual(expected);
-      expect(properties(watch.thorough.violations)).toEqual(expected);
+      expect(violatedProperties(found)).toEqual(expected);
+      expect(violatedProperties(watch.thorough.violations)).toEqual(expected);
     }
   });
 
   it('is looked at for nodes that have joined', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.join('S4');
     watch.join('S5');
     watch.event('S1', (node) => {
-      node.progress['S4'] = progress(0, 4);
-      node.progress['S5'] = progress(0, 4);
+      node.progress['S4'] = makeProgress(0, 4);
+      node.progress['S5'] = makeProgress(0, 4);
     });
     expect(watch.quick.violations).toEqual([]);
     const found = watch.event('S1', (node) => {
-      node.progress['S5'] = progress(1);
+      node.progress['S5'] = makeProgress(1);
     });
-    expect(properties(found)).toEqual(['Match Index']);
+    expect(violatedProperties(found)).toEqual(['Match Index']);
     expect(found[0]?.detail).toEqual({ kind: 'matchBeyondDisk', node: 'S1', term: 2, peer: 'S5', matchIndex: 1, lastIndex: 0 });
   });
 
   it('asks nothing of a node that the leader does not replicate to', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S1', (node) => {
-      node.progress = { S2: progress(2) };
+      node.progress = { S2: makeProgress(2) };
     });
     watch.event('S3', (_, disk) => {
       disk.log.entries.length = 1;
@@ -323,11 +323,11 @@ describe('Match Index', () => {
   });
 
   it('is broken by a nextIndex that is not above it', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     const found = watch.event('S1', (node) => {
-      node.progress['S2'] = progress(2, 2);
+      node.progress['S2'] = makeProgress(2, 2);
     });
-    expect(properties(found)).toEqual(['Match Index']);
+    expect(violatedProperties(found)).toEqual(['Match Index']);
     expect(found[0]?.detail).toEqual({ kind: 'nextNotAfterMatch', node: 'S1', peer: 'S2', nextIndex: 2, matchIndex: 2 });
   });
 });

@@ -2,8 +2,8 @@
 
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { Rising } from '../../trace/verdict.ts';
-import { lastEntryOf, lastIndexOf, type SeenDisk, type SeenNode, termAt } from '../logView.ts';
-import type { Scene, Shadow } from '../shadow.ts';
+import { lastEntryOf, lastIndexOf, type ObservedDisk, type ObservedMemory, termAt } from '../logView.ts';
+import type { CheckContext, PreviousNodeState } from '../shadow.ts';
 
 // Invariants 7 and 8: Monotone State and State Order (paper §5.1, Figure 2).
 
@@ -11,52 +11,57 @@ import type { Scene, Shadow } from '../shadow.ts';
  * Checks that a node's term, `commitIndex`, `lastApplied` and snapshot index haven't decreased. After a restart they are compared
  * with the disk.
  */
-export function checkMonotone(scene: Scene, s: Shadow, n: SeenNode): void {
-  const { id, log } = n;
-  if (n.currentTerm < s.currentTerm) fell(scene, id, 'currentTerm', s.currentTerm, n.currentTerm, null);
-  if (n.commitIndex < s.commitIndex) {
-    fell(scene, id, 'commitIndex', s.commitIndex, n.commitIndex, n.commitIndex);
+export function checkMonotone(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+  const { id, log } = node;
+  if (node.currentTerm < previous.currentTerm) reportDecrease(context, id, 'currentTerm', previous.currentTerm, node.currentTerm, null);
+  if (node.commitIndex < previous.commitIndex) {
+    reportDecrease(context, id, 'commitIndex', previous.commitIndex, node.commitIndex, node.commitIndex);
   }
-  if (n.lastApplied < s.lastApplied) {
-    fell(scene, id, 'lastApplied', s.lastApplied, n.lastApplied, n.lastApplied);
+  if (node.lastApplied < previous.lastApplied) {
+    reportDecrease(context, id, 'lastApplied', previous.lastApplied, node.lastApplied, node.lastApplied);
   }
-  if (log.snapshotIndex < s.snapshotIndex) {
-    fell(scene, id, 'snapshotIndex', s.snapshotIndex, log.snapshotIndex, log.snapshotIndex);
+  if (log.snapshotIndex < previous.snapshotIndex) {
+    reportDecrease(context, id, 'snapshotIndex', previous.snapshotIndex, log.snapshotIndex, log.snapshotIndex);
   }
 }
 
 /** Checks that the term and snapshot index on disk haven't decreased, and that the term in memory isn't behind the one on disk. */
-export function checkDiskMonotone(scene: Scene, s: Shadow, id: NodeId, disk: SeenDisk): void {
-  if (disk.currentTerm < s.diskTerm) {
-    fell(scene, id, 'durable currentTerm', s.diskTerm, disk.currentTerm, null);
+export function checkDiskMonotone(context: CheckContext, previous: PreviousNodeState, id: NodeId, disk: ObservedDisk): void {
+  if (disk.currentTerm < previous.diskTerm) {
+    reportDecrease(context, id, 'durable currentTerm', previous.diskTerm, disk.currentTerm, null);
   }
   const { snapshotIndex } = disk.log;
-  if (snapshotIndex < s.diskSnapshotIndex) {
-    fell(scene, id, 'durable snapshotIndex', s.diskSnapshotIndex, snapshotIndex, snapshotIndex);
+  if (snapshotIndex < previous.diskSnapshotIndex) {
+    reportDecrease(context, id, 'durable snapshotIndex', previous.diskSnapshotIndex, snapshotIndex, snapshotIndex);
   }
-  if (s.up && s.currentTerm < disk.currentTerm) {
-    scene.report('Monotone State', { kind: 'memoryBehindDisk', node: id, term: s.currentTerm, diskTerm: disk.currentTerm }, [id], null);
+  if (previous.up && previous.currentTerm < disk.currentTerm) {
+    context.report(
+      'Monotone State',
+      { kind: 'memoryBehindDisk', node: id, term: previous.currentTerm, diskTerm: disk.currentTerm },
+      [id],
+      null,
+    );
   }
 }
 
 /** Reports that a leader's `matchIndex` for `peer` has decreased within one term. */
-function reportMatchFell(scene: Scene, n: SeenNode, peer: NodeId, from: LogIndex, to: LogIndex): void {
-  scene.report('Monotone State', { kind: 'matchFell', node: n.id, peer, from, to, term: n.currentTerm }, [n.id, peer], to);
+function reportMatchDecrease(context: CheckContext, node: ObservedMemory, peer: NodeId, from: LogIndex, to: LogIndex): void {
+  context.report('Monotone State', { kind: 'matchFell', node: node.id, peer, from, to, term: node.currentTerm }, [node.id, peer], to);
 }
 
-function fell(scene: Scene, id: NodeId, what: Rising, from: number, to: number, index: LogIndex | null): void {
-  scene.report('Monotone State', { kind: 'fell', node: id, what, from, to }, [id], index);
+function reportDecrease(context: CheckContext, id: NodeId, what: Rising, from: number, to: number, index: LogIndex | null): void {
+  context.report('Monotone State', { kind: 'fell', node: id, what, from, to }, [id], index);
 }
 
 /**
  * Checks that snapshotIndex ≤ lastApplied ≤ commitIndex ≤ last index, and that the last entry's term doesn't exceed
  * `currentTerm`. The order of terms within the log is checked in logMatching.ts.
  */
-export function checkOrder(scene: Scene, n: SeenNode): void {
-  const { id, log, lastApplied, commitIndex } = n;
+export function checkStateOrder(context: CheckContext, node: ObservedMemory): void {
+  const { id, log, lastApplied, commitIndex } = node;
   const last = lastIndexOf(log);
   if (log.snapshotIndex > lastApplied || lastApplied > commitIndex || commitIndex > last) {
-    scene.report(
+    context.report(
       'State Order',
       { kind: 'indexesOutOfOrder', node: id, snapshotIndex: log.snapshotIndex, lastApplied, commitIndex, lastIndex: last },
       [id],
@@ -64,8 +69,13 @@ export function checkOrder(scene: Scene, n: SeenNode): void {
     );
   }
   const lastTerm = lastEntryOf(log)?.term ?? log.snapshotTerm;
-  if (lastTerm > n.currentTerm) {
-    scene.report('State Order', { kind: 'lastTermAboveOwn', node: id, lastIndex: last, lastTerm, currentTerm: n.currentTerm }, [id], last);
+  if (lastTerm > node.currentTerm) {
+    context.report(
+      'State Order',
+      { kind: 'lastTermAboveOwn', node: id, lastIndex: last, lastTerm, currentTerm: node.currentTerm },
+      [id],
+      last,
+    );
   }
 }
 
@@ -75,41 +85,41 @@ export function checkOrder(scene: Scene, n: SeenNode): void {
  * Checks a leader's `nextIndex` and `matchIndex` for each follower. Runs after every event of a leader, so it looks at a
  * follower's disk only if that `matchIndex` has changed.
  */
-export function checkProgress(scene: Scene, at: number, s: Shadow, n: SeenNode): void {
-  const { ids, thorough } = scene;
-  const { match } = s;
+export function checkMatchIndexes(context: CheckContext, at: number, previous: PreviousNodeState, node: ObservedMemory): void {
+  const { ids, thorough } = context;
+  const { match } = previous;
   for (let peer = 0; peer < ids.length; peer += 1) {
     if (peer === at) continue;
-    const progress = n.progress[ids[peer] as string];
+    const progress = node.progress[ids[peer] as string];
     if (progress === undefined) {
       match[peer] = 0;
       continue;
     }
     const { matchIndex, nextIndex } = progress;
     // User code may lower nextIndex too far after a duplicated rejection. That is harmless: it only resends some entries.
-    if (nextIndex <= matchIndex && n.own === undefined) {
-      scene.report(
+    if (nextIndex <= matchIndex && node.own === undefined) {
+      context.report(
         'Match Index',
-        { kind: 'nextNotAfterMatch', node: n.id, peer: ids[peer] as string, nextIndex, matchIndex },
-        [n.id, ids[peer] as string],
+        { kind: 'nextNotAfterMatch', node: node.id, peer: ids[peer] as string, nextIndex, matchIndex },
+        [node.id, ids[peer] as string],
         nextIndex,
       );
     }
     const before = match[peer] as number;
     if (matchIndex === before && !thorough) continue;
-    if (matchIndex < before) reportMatchFell(scene, n, ids[peer] as string, before, matchIndex);
+    if (matchIndex < before) reportMatchDecrease(context, node, ids[peer] as string, before, matchIndex);
     match[peer] = matchIndex;
-    checkHeld(scene, n, peer, matchIndex);
+    checkPeerHoldsMatch(context, node, peer, matchIndex);
   }
 }
 
 /** Checks every leader's `matchIndex` for the node at position `peer` against that node's disk. Call it when the disk has lost entries. */
-export function checkLeadersOf(scene: Scene, peer: number): void {
-  const id = scene.ids[peer] as string;
-  for (const { node } of scene.observed) {
+export function checkMatchIndexesForPeer(context: CheckContext, peer: number): void {
+  const id = context.ids[peer] as string;
+  for (const { node } of context.observed) {
     if (node === null || node.role !== 'leader') continue;
     const progress = node.progress[id];
-    if (progress !== undefined && node.id !== id) checkHeld(scene, node, peer, progress.matchIndex);
+    if (progress !== undefined && node.id !== id) checkPeerHoldsMatch(context, node, peer, progress.matchIndex);
   }
 }
 
@@ -117,28 +127,28 @@ export function checkLeadersOf(scene: Scene, peer: number): void {
  * Checks that the follower's disk holds the leader's entry at `matchIndex`. A follower in a later term is exempt, because a newer
  * leader may have overwritten it.
  */
-function checkHeld(scene: Scene, n: SeenNode, peer: number, matchIndex: LogIndex): void {
-  const other = scene.observed[peer];
-  if (other === undefined || matchIndex === 0 || other.disk.currentTerm > n.currentTerm) return;
+function checkPeerHoldsMatch(context: CheckContext, node: ObservedMemory, peer: number, matchIndex: LogIndex): void {
+  const other = context.observed[peer];
+  if (other === undefined || matchIndex === 0 || other.disk.currentTerm > node.currentTerm) return;
   const { log } = other.disk;
   const last = lastIndexOf(log);
   if (matchIndex > last) {
-    scene.report(
+    context.report(
       'Match Index',
-      { kind: 'matchBeyondDisk', node: n.id, term: n.currentTerm, peer: other.id, matchIndex, lastIndex: last },
-      [n.id, other.id],
+      { kind: 'matchBeyondDisk', node: node.id, term: node.currentTerm, peer: other.id, matchIndex, lastIndex: last },
+      [node.id, other.id],
       matchIndex,
     );
     return;
   }
-  if (matchIndex < log.snapshotIndex || matchIndex < n.log.snapshotIndex) return;
-  const theirs = termAt(log, matchIndex);
-  const own = termAt(n.log, matchIndex);
-  if (theirs === own) return;
-  scene.report(
+  if (matchIndex < log.snapshotIndex || matchIndex < node.log.snapshotIndex) return;
+  const peerTerm = termAt(log, matchIndex);
+  const leaderTerm = termAt(node.log, matchIndex);
+  if (peerTerm === leaderTerm) return;
+  context.report(
     'Match Index',
-    { kind: 'matchOfOtherTerm', node: n.id, term: n.currentTerm, peer: other.id, matchIndex, ownTerm: own, peerTerm: theirs },
-    [n.id, other.id],
+    { kind: 'matchOfOtherTerm', node: node.id, term: node.currentTerm, peer: other.id, matchIndex, ownTerm: leaderTerm, peerTerm },
+    [node.id, other.id],
     matchIndex,
   );
 }

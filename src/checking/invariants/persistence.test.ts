@@ -3,32 +3,32 @@ import type { AppendEntriesReply } from '../../raft/messages.ts';
 import { installSnapshot, snapshotOf, snapshotReply } from '../../raft/node.testkit.ts';
 import { appendEntriesReply, requestVote, requestVoteReply } from '../../trace/event.testkit.ts';
 import {
-  append,
-  arrival,
-  campaign,
-  commit,
-  committed,
-  compact,
-  elected,
-  entry,
-  follow,
-  logOf,
-  properties,
-  restore,
-  sync,
-  TestWatch,
+  appendToLog,
+  deliveryOf,
+  becomeCandidate,
+  commitUpTo,
+  clusterWithCommit,
+  compactUpTo,
+  clusterWithLeader,
+  makeEntry,
+  becomeFollower,
+  logWithTerms,
+  violatedProperties,
+  replaceLogWithSnapshot,
+  syncToDisk,
+  CheckedCluster,
 } from '../watch.testkit.ts';
 
 const nothing = (): void => undefined;
 
 describe('Persist Before Send, votes', () => {
   it('holds when the vote is on disk', () => {
-    const watch = new TestWatch([{}, {}, {}, {}, {}]);
+    const watch = new CheckedCluster([{}, {}, {}, {}, {}]);
     watch.event(
       'S2',
       (node, disk) => {
-        follow(node, 4, 'S5');
-        sync(node, disk);
+        becomeFollower(node, 4, 'S5');
+        syncToDisk(node, disk);
       },
       { sent: [requestVoteReply()] },
     );
@@ -37,9 +37,9 @@ describe('Persist Before Send, votes', () => {
   });
 
   it('is broken when it is only in memory', () => {
-    const watch = new TestWatch([{}, {}, {}, {}, {}]);
-    const found = watch.event('S2', (node) => follow(node, 4, 'S5'), { sent: [requestVoteReply()] });
-    expect(properties(found)).toEqual(['Persist Before Send']);
+    const watch = new CheckedCluster([{}, {}, {}, {}, {}]);
+    const found = watch.event('S2', (node) => becomeFollower(node, 4, 'S5'), { sent: [requestVoteReply()] });
+    expect(violatedProperties(found)).toEqual(['Persist Before Send']);
     expect(found[0]?.detail).toEqual({
       kind: 'voteNotDurable',
       node: 'S2',
@@ -51,25 +51,25 @@ describe('Persist Before Send, votes', () => {
   });
 
   it('is broken when only the term is on disk', () => {
-    const watch = new TestWatch([{}, {}, {}, {}, {}]);
+    const watch = new CheckedCluster([{}, {}, {}, {}, {}]);
     const found = watch.event(
       'S2',
       (node, disk) => {
-        follow(node, 4, 'S5');
+        becomeFollower(node, 4, 'S5');
         disk.currentTerm = 4;
       },
       { sent: [requestVoteReply()] },
     );
-    expect(properties(found)).toEqual(['Persist Before Send']);
+    expect(violatedProperties(found)).toEqual(['Persist Before Send']);
   });
 
   it('lets an old grant leave when the disk has reached a later term, and a refusal at once', () => {
-    const watch = new TestWatch([{}, {}, {}, {}, {}]);
+    const watch = new CheckedCluster([{}, {}, {}, {}, {}]);
     watch.event(
       'S2',
       (node, disk) => {
-        follow(node, 5, 'S1');
-        sync(node, disk);
+        becomeFollower(node, 5, 'S1');
+        syncToDisk(node, disk);
       },
       { sent: [requestVoteReply()] },
     );
@@ -78,10 +78,10 @@ describe('Persist Before Send, votes', () => {
   });
 
   it('is broken by a candidate that asks before its own vote is on disk', () => {
-    const watch = new TestWatch([{}, {}, {}, {}, {}]);
+    const watch = new CheckedCluster([{}, {}, {}, {}, {}]);
     const sent = [requestVote({ term: 1 })];
-    expect(properties(watch.event('S5', campaign, { sent }))).toEqual(['Persist Before Send']);
-    const found = watch.event('S5', (node, disk) => sync(node, disk), { sent });
+    expect(violatedProperties(watch.event('S5', becomeCandidate, { sent }))).toEqual(['Persist Before Send']);
+    const found = watch.event('S5', (node, disk) => syncToDisk(node, disk), { sent });
     expect(found).toEqual([]);
   });
 });
@@ -91,12 +91,12 @@ describe('Persist Before Send, acknowledgements', () => {
     appendEntriesReply({ to: 'S1', term: 2, success: true, matchIndex: 3, ...is });
 
   it('holds when everything up to matchIndex is on disk', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event(
       'S2',
       (node, disk) => {
-        append(node, entry(3, 2));
-        sync(node, disk);
+        appendToLog(node, makeEntry(3, 2));
+        syncToDisk(node, disk);
       },
       { sent: [ack()] },
     );
@@ -105,8 +105,8 @@ describe('Persist Before Send, acknowledgements', () => {
   });
 
   it('is broken when the last of it is only in memory', () => {
-    const found = elected().event('S2', (node) => append(node, entry(3, 2)), { sent: [ack()] });
-    expect(properties(found)).toEqual(['Persist Before Send']);
+    const found = clusterWithLeader().event('S2', (node) => appendToLog(node, makeEntry(3, 2)), { sent: [ack()] });
+    expect(violatedProperties(found)).toEqual(['Persist Before Send']);
     expect(found[0]?.detail).toEqual({
       kind: 'acknowledgedNotDurable',
       node: 'S2',
@@ -117,41 +117,41 @@ describe('Persist Before Send, acknowledgements', () => {
   });
 
   it('is broken when the disk holds another entry there', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
-      append(node, entry(3, 1));
-      sync(node, disk);
+      appendToLog(node, makeEntry(3, 1));
+      syncToDisk(node, disk);
     });
     const found = watch.event(
       'S2',
       (node) => {
-        node.log.entries[2] = entry(3, 2);
+        node.log.entries[2] = makeEntry(3, 2);
       },
       { sent: [ack()] },
     );
-    expect(properties(found)).toEqual(['Persist Before Send']);
+    expect(violatedProperties(found)).toEqual(['Persist Before Send']);
     expect(found[0]?.detail).toEqual({ kind: 'acknowledgedOther', node: 'S2', index: 3, term: 2, diskTerm: 1 });
   });
 
   it('is broken when the term is not on disk', () => {
-    const found = elected().event('S3', (node) => follow(node, 2, null), {
+    const found = clusterWithLeader().event('S3', (node) => becomeFollower(node, 2, null), {
       sent: [ack({ from: 'S3', matchIndex: 2 })],
     });
-    expect(properties(found)).toEqual(['Persist Before Send']);
+    expect(violatedProperties(found)).toEqual(['Persist Before Send']);
     expect(found[0]?.detail).toEqual({ kind: 'acknowledgedNotDurable', node: 'S3', term: 2, index: 2, disk: { is: 'earlier', term: 1 } });
   });
 
   it('lets an acknowledgement leave although memory has gone on to a later term', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
-      append(node, entry(3, 2));
-      sync(node, disk);
+      appendToLog(node, makeEntry(3, 2));
+      syncToDisk(node, disk);
     });
     watch.event(
       'S2',
       (node) => {
-        follow(node, 3, null);
-        node.log.entries[2] = entry(3, 3);
+        becomeFollower(node, 3, null);
+        node.log.entries[2] = makeEntry(3, 3);
       },
       { sent: [ack()] },
     );
@@ -160,43 +160,43 @@ describe('Persist Before Send, acknowledgements', () => {
   });
 
   it('holds for what a snapshot covers', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event(
       'S2',
       (node, disk) => {
-        commit(node, 3);
-        compact(node, 3, 2);
-        sync(node, disk);
+        commitUpTo(node, 3);
+        compactUpTo(node, 3, 2);
+        syncToDisk(node, disk);
       },
       { sent: [ack({ matchIndex: 2 }), ack({ matchIndex: 3 })] },
     );
     watch.event(
       'S2',
       (node, disk) => {
-        disk.log = { entries: [entry(3, 2)], snapshotIndex: 2, snapshotTerm: 1 };
+        disk.log = { entries: [makeEntry(3, 2)], snapshotIndex: 2, snapshotTerm: 1 };
         disk.snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 1, data: node.snapshot?.data ?? '' };
       },
       { sent: [ack({ matchIndex: 2 })] },
     );
     // The disk's snapshot went back, and nothing else is wrong.
-    expect(properties(watch.quick.violations)).toEqual(['Monotone State']);
+    expect(violatedProperties(watch.quick.violations)).toEqual(['Monotone State']);
   });
 
   it('holds for an installed snapshot that is on disk, and is broken before', () => {
     const snapshot = snapshotOf(3, 2, { dict: new Map() });
     const reply = snapshotReply(3, { from: 'S3', term: 2 });
-    const install = (synced: boolean, term = 2): TestWatch => {
-      const watch = committed();
-      watch.event('S1', (node) => compact(node, 3, 2));
+    const install = (synced: boolean, term = 2): CheckedCluster => {
+      const watch = clusterWithCommit();
+      watch.event('S1', (node) => compactUpTo(node, 3, 2));
       watch.event(
         'S3',
         (node, disk) => {
           node.currentTerm = 2;
-          restore(node, snapshot);
-          commit(node, 3);
-          if (synced) sync(node, disk);
+          replaceLogWithSnapshot(node, snapshot);
+          commitUpTo(node, 3);
+          if (synced) syncToDisk(node, disk);
         },
-        { ...arrival(installSnapshot(snapshot, { to: 'S3' })), sent: [{ ...reply, term }] },
+        { ...deliveryOf(installSnapshot(snapshot, { to: 'S3' })), sent: [{ ...reply, term }] },
       );
       return watch;
     };
@@ -204,29 +204,29 @@ describe('Persist Before Send, acknowledgements', () => {
     expect(install(true).thorough.violations).toEqual([]);
     expect(install(true, 1).quick.violations).toEqual([]);
     const found = install(false).quick.violations;
-    expect(properties(found)).toEqual(['Persist Before Send']);
+    expect(violatedProperties(found)).toEqual(['Persist Before Send']);
     expect(found[0]?.detail).toEqual({ kind: 'installedNotDurable', node: 'S3', term: 2, index: 3, disk: { is: 'earlier', term: 1 } });
     // A chunk in the middle promises nothing.
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S3', nothing, { sent: [{ ...reply, installed: false, nextOffset: 7 }] });
     expect(watch.quick.violations).toEqual([]);
   });
 
   it('is broken by saying so with less, or something else, on disk', () => {
     const said = (terms: readonly number[], diskTerm = 2): string[] => {
-      const watch = committed();
+      const watch = clusterWithCommit();
       watch.event('S3', (node, disk) => {
         node.currentTerm = 2;
-        node.log.entries = logOf(...terms);
-        sync(node, disk);
+        node.log.entries = logWithTerms(...terms);
+        syncToDisk(node, disk);
       });
       if (diskTerm > 2) {
         watch.event('S3', (node, disk) => {
-          follow(node, diskTerm, null);
-          sync(node, disk);
+          becomeFollower(node, diskTerm, null);
+          syncToDisk(node, disk);
         });
       }
-      return properties(watch.event('S3', nothing, { sent: [snapshotReply(3, { from: 'S3', term: 2 })] }));
+      return violatedProperties(watch.event('S3', nothing, { sent: [snapshotReply(3, { from: 'S3', term: 2 })] }));
     };
     expect(said([1, 1, 2])).toEqual([]);
     expect(said([1, 1])).toEqual(['Persist Before Send']);
@@ -236,13 +236,13 @@ describe('Persist Before Send, acknowledgements', () => {
   });
 
   it('asks nothing of a refusal, nor of an acknowledgement of a term that is over on disk', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     watch.event('S2', nothing, { sent: [ack({ success: false })] });
     watch.event(
       'S2',
       (node, disk) => {
-        follow(node, 3, null);
-        sync(node, disk);
+        becomeFollower(node, 3, null);
+        syncToDisk(node, disk);
       },
       { sent: [ack()] },
     );

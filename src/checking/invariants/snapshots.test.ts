@@ -2,30 +2,42 @@ import { describe, expect, it } from 'vitest';
 import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Snapshot } from '../../raft/types.ts';
-import { append, arrival, commit, committed, compact, entry, logOf, properties, restore, sync, TestWatch } from '../watch.testkit.ts';
+import {
+  appendToLog,
+  deliveryOf,
+  commitUpTo,
+  clusterWithCommit,
+  compactUpTo,
+  makeEntry,
+  logWithTerms,
+  violatedProperties,
+  replaceLogWithSnapshot,
+  syncToDisk,
+  CheckedCluster,
+} from '../watch.testkit.ts';
 
 /** Three nodes that have set x and committed it: entries 1 and 2 of term 1. */
-function started(): TestWatch {
-  const start = { term: 1, log: [...logOf(1), entry(2, 1, '7')], commitIndex: 2 };
-  return new TestWatch([start, start, start]);
+function started(): CheckedCluster {
+  const start = { term: 1, log: [...logWithTerms(1), makeEntry(2, 1, '7')], commitIndex: 2 };
+  return new CheckedCluster([start, start, start]);
 }
 
 const x7 = { dict: new Map([['x', '7']]) };
 
 /** S3, with an empty log, installs `snapshot`; `change` is what it does besides. */
-function installing(snapshot: Snapshot, change: (node: RaftNode) => void = () => undefined): TestWatch {
-  const start = { term: 1, log: [...logOf(1), entry(2, 1, '7')], commitIndex: 2 };
-  const watch = new TestWatch([start, start, { term: 1 }]);
+function installing(snapshot: Snapshot, change: (node: RaftNode) => void = () => undefined): CheckedCluster {
+  const start = { term: 1, log: [...logWithTerms(1), makeEntry(2, 1, '7')], commitIndex: 2 };
+  const watch = new CheckedCluster([start, start, { term: 1 }]);
   watch.event(
     'S3',
     (node) => {
-      restore(node, snapshot);
+      replaceLogWithSnapshot(node, snapshot);
       node.dict = new Map([['x', '7']]);
       node.commitIndex = snapshot.lastIncludedIndex;
       node.lastApplied = snapshot.lastIncludedIndex;
       change(node);
     },
-    arrival(installSnapshot(snapshot)),
+    deliveryOf(installSnapshot(snapshot)),
   );
   return watch;
 }
@@ -35,8 +47,8 @@ describe('what a snapshot holds', () => {
     const watch = started();
     for (const id of ['S1', 'S2', 'S3']) {
       watch.event(id, (node, disk) => {
-        compact(node, 2, 1);
-        sync(node, disk);
+        compactUpTo(node, 2, 1);
+        syncToDisk(node, disk);
       });
     }
     expect(watch.quick.violations).toEqual([]);
@@ -45,11 +57,11 @@ describe('what a snapshot holds', () => {
 
   it('is told when it differs, whoever was first', () => {
     const watch = started();
-    watch.event('S1', (node) => compact(node, 2, 1));
+    watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const found = watch.event('S2', (node) => {
-      restore(node, snapshotOf(2, 1, { dict: new Map([['x', '8']]) }));
+      replaceLogWithSnapshot(node, snapshotOf(2, 1, { dict: new Map([['x', '8']]) }));
     });
-    expect(properties(found)).toEqual(['Log Matching']);
+    expect(violatedProperties(found)).toEqual(['Log Matching']);
     expect(found[0]).toMatchObject({ nodes: ['S1', 'S2'], index: 2 });
     expect(found[0]?.detail).toEqual({
       kind: 'snapshotsDiffer',
@@ -63,9 +75,9 @@ describe('what a snapshot holds', () => {
 
   it('is made again from the entries by the thorough checker, so that even the first is found', () => {
     const watch = started();
-    watch.event('S1', (node) => restore(node, snapshotOf(2, 1, { dict: new Map([['x', '8']]) })));
+    watch.event('S1', (node) => replaceLogWithSnapshot(node, snapshotOf(2, 1, { dict: new Map([['x', '8']]) })));
     expect(watch.quick.violations).toEqual([]);
-    expect(properties(watch.thorough.violations)).toEqual(['Log Matching']);
+    expect(violatedProperties(watch.thorough.violations)).toEqual(['Log Matching']);
   });
 
   it('holds sessions and the configuration, too', () => {
@@ -74,8 +86,8 @@ describe('what a snapshot holds', () => {
       { ...x7, sessions: new Map([['c', { seq: 1, result: null, usedAt: 2, expired: false }]]) },
     ]) {
       const watch = started();
-      watch.event('S1', (node) => compact(node, 2, 1));
-      expect(properties(watch.event('S2', (node) => restore(node, snapshotOf(2, 1, is))))).toContain('Log Matching');
+      watch.event('S1', (node) => compactUpTo(node, 2, 1));
+      expect(violatedProperties(watch.event('S2', (node) => replaceLogWithSnapshot(node, snapshotOf(2, 1, is))))).toContain('Log Matching');
     }
   });
 
@@ -86,9 +98,9 @@ describe('what a snapshot holds', () => {
     });
     expect(found[0]?.detail).toEqual({ kind: 'snapshotMissing', node: 'S1', index: 2, term: 1, has: null });
     expect(
-      properties(
+      violatedProperties(
         started().event('S1', (node) => {
-          compact(node, 2, 1);
+          compactUpTo(node, 2, 1);
           node.snapshot = snapshotOf(1, 1);
         }),
       ),
@@ -97,12 +109,12 @@ describe('what a snapshot holds', () => {
 
   it('is what is on disk, too', () => {
     const watch = started();
-    watch.event('S1', (node) => compact(node, 2, 1));
+    watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const found = watch.event('S1', (node, disk) => {
-      sync(node, disk);
+      syncToDisk(node, disk);
       disk.snapshot = snapshotOf(2, 1, { dict: new Map([['x', '8']]) });
     });
-    expect(properties(found)).toEqual(['Log Matching']);
+    expect(violatedProperties(found)).toEqual(['Log Matching']);
   });
 });
 
@@ -111,9 +123,9 @@ describe('installing', () => {
     const watch = installing(snapshotOf(2, 1, x7));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
-    watch.event('S3', (node) => append(node, entry(3, 1, '8')));
-    watch.event('S1', (node) => append(node, entry(3, 1, '8')));
-    watch.event('S3', (node) => commit(node, 3));
+    watch.event('S3', (node) => appendToLog(node, makeEntry(3, 1, '8')));
+    watch.event('S1', (node) => appendToLog(node, makeEntry(3, 1, '8')));
+    watch.event('S3', (node) => commitUpTo(node, 3));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
@@ -123,86 +135,86 @@ describe('installing', () => {
       node.dict = new Map();
     }).quick.violations;
     expect(found[0]?.detail).toEqual({ kind: 'restoredOther', node: 'S3', index: 2, key: 'x' });
-    expect(properties(found)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(found)).toEqual(['State Machine Safety']);
   });
 
   it('is broken by a snapshot that nobody has committed', () => {
-    expect(properties(installing(snapshotOf(3, 1, x7)).quick.violations)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(installing(snapshotOf(3, 1, x7)).quick.violations)).toEqual(['State Machine Safety']);
   });
 
   it('is broken by a restart that takes another state from it', () => {
     const watch = started();
     watch.event('S1', (node, disk) => {
-      compact(node, 2, 1);
-      sync(node, disk);
+      compactUpTo(node, 2, 1);
+      syncToDisk(node, disk);
     });
     watch.crash('S1');
-    expect(properties(watch.restart('S1', (node) => node.dict.set('x', '8')))).toEqual(['State Machine Safety']);
+    expect(violatedProperties(watch.restart('S1', (node) => node.dict.set('x', '8')))).toEqual(['State Machine Safety']);
     watch.crash('S1');
     expect(watch.restart('S1')).toEqual([]);
   });
 
   it('is broken by a tail that does not follow the snapshot (hashicorp/raft PR 704)', () => {
     // S1 and S2 have committed 3 of term 2; S3 has 3 and 4 of term 1.
-    const start = { term: 2, log: logOf(1, 1, 2), commitIndex: 3 };
+    const start = { term: 2, log: logWithTerms(1, 1, 2), commitIndex: 3 };
     const kept = (keep: boolean): string[] => {
-      const watch = new TestWatch([start, start, { term: 2, log: logOf(1, 1, 1, 1) }]);
+      const watch = new CheckedCluster([start, start, { term: 2, log: logWithTerms(1, 1, 1, 1) }]);
       const snapshot = snapshotOf(3, 2, { dict: new Map() });
       watch.event(
         'S3',
         (node) => {
-          restore(node, snapshot, keep ? [entry(4, 1)] : []);
+          replaceLogWithSnapshot(node, snapshot, keep ? [makeEntry(4, 1)] : []);
           node.commitIndex = 3;
           node.lastApplied = 3;
         },
-        arrival(installSnapshot(snapshot)),
+        deliveryOf(installSnapshot(snapshot)),
       );
-      return properties(watch.quick.violations);
+      return violatedProperties(watch.quick.violations);
     };
     expect(kept(false)).toEqual([]);
     expect(kept(true)).toContain('Log Matching');
   });
 
   it('is broken by losing newer entries that are committed', () => {
-    const watch = committed();
-    watch.event('S1', (node) => compact(node, 2, 1));
+    const watch = clusterWithCommit();
+    watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const snapshot = snapshotOf(2, 1, { dict: new Map() });
     const found = watch.event(
       'S2',
       (node) => {
-        restore(node, snapshot);
+        replaceLogWithSnapshot(node, snapshot);
         node.commitIndex = 2;
         node.lastApplied = 2;
       },
-      arrival(installSnapshot(snapshot)),
+      deliveryOf(installSnapshot(snapshot)),
     );
-    expect(properties(found)).toEqual(['Truncation Safety']);
+    expect(violatedProperties(found)).toEqual(['Truncation Safety']);
   });
 });
 
 describe('compaction', () => {
   it('in the step that commits still shows what was committed', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S1', (node, disk) => {
-      append(node, entry(4, 2, '7'));
-      sync(node, disk);
+      appendToLog(node, makeEntry(4, 2, '7'));
+      syncToDisk(node, disk);
     });
     watch.event('S2', (node, disk) => {
-      append(node, entry(4, 2, '7'));
-      sync(node, disk);
+      appendToLog(node, makeEntry(4, 2, '7'));
+      syncToDisk(node, disk);
     });
     watch.event('S1', (node) => {
-      commit(node, 4);
-      compact(node, 4, 2);
+      commitUpTo(node, 4);
+      compactUpTo(node, 4, 2);
     });
     expect(watch.quick.committed).toEqual({ index: 4, term: 2 });
     const found = watch.event('S3', (node) => {
       node.currentTerm = 2;
-      append(node, entry(3, 2), entry(4, 2, '7'));
-      commit(node, 4);
+      appendToLog(node, makeEntry(3, 2), makeEntry(4, 2, '7'));
+      commitUpTo(node, 4);
       node.dict.set('x', '8');
     });
-    expect(properties(found)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(found)).toEqual(['State Machine Safety']);
     expect(watch.thorough.violations.length).toBeGreaterThan(0);
   });
 });

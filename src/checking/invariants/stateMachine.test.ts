@@ -2,7 +2,19 @@ import { describe, expect, it } from 'vitest';
 import type { Note } from '../../raft/notes.ts';
 import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import type { DictCommand, Entry } from '../../raft/types.ts';
-import { append, arrival, commit, committed, compact, elected, entry, logOf, properties, restore, TestWatch } from '../watch.testkit.ts';
+import {
+  appendToLog,
+  deliveryOf,
+  commitUpTo,
+  clusterWithCommit,
+  compactUpTo,
+  clusterWithLeader,
+  makeEntry,
+  logWithTerms,
+  violatedProperties,
+  replaceLogWithSnapshot,
+  CheckedCluster,
+} from '../watch.testkit.ts';
 
 const applied = (from: number, to: number): { readonly notes: readonly Note[] } => ({
   notes: [{ what: 'applied', rule: 'appliesInOrder', values: { from, to } }],
@@ -16,17 +28,17 @@ const installed = (lastIncludedIndex: number, lastIncludedTerm: number): Note =>
 
 describe('State Machine Safety', () => {
   it('holds when a follower commits the same', () => {
-    const watch = committed();
-    watch.event('S2', (node) => commit(node, 3), applied(1, 3));
+    const watch = clusterWithCommit();
+    watch.event('S2', (node) => commitUpTo(node, 3), applied(1, 3));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
   it('is broken by a follower that commits its own tail instead', () => {
-    const watch = committed();
-    watch.event('S3', (node) => append(node, entry(3, 1, '7')));
-    const found = watch.event('S3', (node) => commit(node, 3));
-    expect(properties(found)).toEqual(['State Machine Safety']);
+    const watch = clusterWithCommit();
+    watch.event('S3', (node) => appendToLog(node, makeEntry(3, 1, '7')));
+    const found = watch.event('S3', (node) => commitUpTo(node, 3));
+    expect(violatedProperties(found)).toEqual(['State Machine Safety']);
     expect(found[0]?.detail).toEqual({
       kind: 'commitsOther',
       node: 'S3',
@@ -38,22 +50,26 @@ describe('State Machine Safety', () => {
   });
 
   it('is broken by two prepared nodes with different commits', () => {
-    const watch = new TestWatch([{ log: logOf(1, 1), term: 2, commitIndex: 2 }, { log: logOf(1, 2), term: 2, commitIndex: 2 }, {}]);
-    expect(properties(watch.quick.violations)).toContain('State Machine Safety');
+    const watch = new CheckedCluster([
+      { log: logWithTerms(1, 1), term: 2, commitIndex: 2 },
+      { log: logWithTerms(1, 2), term: 2, commitIndex: 2 },
+      {},
+    ]);
+    expect(violatedProperties(watch.quick.violations)).toContain('State Machine Safety');
   });
 
   it('is broken by an entry that changed between commit and application', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S2', (node) => {
       node.commitIndex = 3;
     });
     watch.event('S2', (node) => {
-      node.log.entries[2] = entry(3, 1);
+      node.log.entries[2] = makeEntry(3, 1);
     });
     const found = watch.event('S2', (node) => {
       node.lastApplied = 3;
     });
-    expect(properties(found)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(found)).toEqual(['State Machine Safety']);
     expect(found[0]?.detail).toEqual({
       kind: 'appliesOther',
       node: 'S2',
@@ -65,55 +81,55 @@ describe('State Machine Safety', () => {
 
   it('is broken by application that skips or repeats an index', () => {
     for (const from of [2, 3]) {
-      const watch = committed();
-      const found = watch.event('S2', (node) => commit(node, 3), applied(from, 3));
-      expect(properties(found)).toEqual(['State Machine Safety']);
+      const watch = clusterWithCommit();
+      const found = watch.event('S2', (node) => commitUpTo(node, 3), applied(from, 3));
+      expect(violatedProperties(found)).toEqual(['State Machine Safety']);
       expect(found[0]?.detail).toEqual({ kind: 'appliesOutOfOrder', node: 'S2', from, lastApplied: 0 });
     }
-    const watch = committed();
-    watch.event('S2', (node) => commit(node, 2), applied(1, 2));
-    expect(properties(watch.event('S2', (node) => commit(node, 3), applied(2, 3)))).toEqual(['State Machine Safety']);
+    const watch = clusterWithCommit();
+    watch.event('S2', (node) => commitUpTo(node, 2), applied(1, 2));
+    expect(violatedProperties(watch.event('S2', (node) => commitUpTo(node, 3), applied(2, 3)))).toEqual(['State Machine Safety']);
   });
 
   it('lets application go on after a snapshot, and from nowhere else', () => {
     const after = (from: number): string[] => {
-      const watch = committed();
-      watch.event('S1', (node) => compact(node, 2, 1));
+      const watch = clusterWithCommit();
+      watch.event('S1', (node) => compactUpTo(node, 2, 1));
       watch.event(
         'S3',
         (node) => {
           node.currentTerm = 2;
-          restore(node, snapshotOf(2, 1, { dict: new Map() }), [entry(3, 2)]);
-          commit(node, 3);
+          replaceLogWithSnapshot(node, snapshotOf(2, 1, { dict: new Map() }), [makeEntry(3, 2)]);
+          commitUpTo(node, 3);
         },
-        { ...arrival(installSnapshot(snapshotOf(2, 1))), notes: [installed(2, 1), ...applied(from, 3).notes] },
+        { ...deliveryOf(installSnapshot(snapshotOf(2, 1))), notes: [installed(2, 1), ...applied(from, 3).notes] },
       );
-      expect(properties(watch.thorough.violations)).toEqual(properties(watch.quick.violations));
-      return properties(watch.quick.violations);
+      expect(violatedProperties(watch.thorough.violations)).toEqual(violatedProperties(watch.quick.violations));
+      return violatedProperties(watch.quick.violations);
     };
     expect(after(3)).toEqual([]);
     expect(after(1)).toEqual(['State Machine Safety']);
   });
 
   it('compares what is committed after a snapshot', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     const found = watch.event('S3', (node) => {
-      append(node, entry(3, 1, '7'));
-      compact(node, 2, 1);
-      commit(node, 3);
+      appendToLog(node, makeEntry(3, 1, '7'));
+      compactUpTo(node, 2, 1);
+      commitUpTo(node, 3);
     });
-    expect(properties(found)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(found)).toEqual(['State Machine Safety']);
     expect(found[0]?.index).toBe(3);
   });
 
   it('lets a node compact in the step in which it applies', () => {
-    const watch = committed();
-    watch.event('S2', (node) => commit(node, 2), applied(1, 2));
+    const watch = clusterWithCommit();
+    watch.event('S2', (node) => commitUpTo(node, 2), applied(1, 2));
     watch.event(
       'S2',
       (node) => {
-        commit(node, 3);
-        compact(node, 3, 2);
+        commitUpTo(node, 3);
+        compactUpTo(node, 3, 2);
       },
       applied(3, 3),
     );
@@ -122,39 +138,39 @@ describe('State Machine Safety', () => {
   });
 
   it('is broken by a compaction that changes nothing else but forgets the last term', () => {
-    const watch = committed();
-    const found = watch.event('S1', (node) => compact(node, 2, 0));
-    expect(properties(found)).toContain('State Machine Safety');
+    const watch = clusterWithCommit();
+    const found = watch.event('S1', (node) => compactUpTo(node, 2, 0));
+    expect(violatedProperties(found)).toContain('State Machine Safety');
   });
 
   it('is broken by a snapshot that ends in an entry nobody committed', () => {
-    const watch = elected();
+    const watch = clusterWithLeader();
     const found = watch.event(
       'S2',
       (node) => {
-        restore(node, snapshotOf(2, 1, { dict: new Map() }));
-        commit(node, 2);
+        replaceLogWithSnapshot(node, snapshotOf(2, 1, { dict: new Map() }));
+        commitUpTo(node, 2);
       },
-      arrival(installSnapshot(snapshotOf(2, 1))),
+      deliveryOf(installSnapshot(snapshotOf(2, 1))),
     );
-    expect(properties(found)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(found)).toEqual(['State Machine Safety']);
     expect(found[0]?.detail).toEqual({ kind: 'snapshotOfUncommitted', node: 'S2', index: 2, term: 1, committed: null });
-    const other = committed();
+    const other = clusterWithCommit();
     const wrong = other.event('S3', (node) => {
       node.log = { entries: [], snapshotIndex: 2, snapshotTerm: 0 };
-      commit(node, 2);
+      commitUpTo(node, 2);
     });
-    expect(properties(wrong)).toContain('State Machine Safety');
+    expect(violatedProperties(wrong)).toContain('State Machine Safety');
   });
 
   it('is broken, for the thorough checker, by dicts that differ at the same lastApplied', () => {
-    const watch = committed();
+    const watch = clusterWithCommit();
     watch.event('S2', (node) => {
-      commit(node, 3);
+      commitUpTo(node, 3);
       node.dict.set('x', '1');
     });
     expect(watch.quick.violations).toEqual([]);
-    expect(properties(watch.thorough.violations)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(watch.thorough.violations)).toEqual(['State Machine Safety']);
   });
 });
 
@@ -162,9 +178,9 @@ const at = (index: number, command: DictCommand): Entry => ({ index, term: 1, co
 const twice: DictCommand = { append: ['list', 'a'], client: 'c', seq: 1 };
 
 /** Two nodes with these entries, which S1 has committed. */
-function started(...commands: DictCommand[]): TestWatch {
+function started(...commands: DictCommand[]): CheckedCluster {
   const log = commands.map((command, i) => at(i + 1, command));
-  return new TestWatch([
+  return new CheckedCluster([
     { term: 1, log, commitIndex: log.length },
     { term: 1, log },
   ]);
@@ -173,7 +189,7 @@ function started(...commands: DictCommand[]): TestWatch {
 describe('what an entry does', () => {
   it('is the same everywhere', () => {
     const watch = started({ set: ['x', '7'] }, { append: ['list', 'a'] }, { delete: 'x' });
-    for (let index = 1; index <= 3; index += 1) watch.event('S2', (node) => commit(node, index));
+    for (let index = 1; index <= 3; index += 1) watch.event('S2', (node) => commitUpTo(node, index));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
@@ -185,19 +201,19 @@ describe('what an entry does', () => {
   ] as const)('is seen when it isn’t: %s', (_, command, wanted) => {
     const watch = started(command);
     const found = watch.event('S2', (node) => {
-      commit(node, 1);
+      commitUpTo(node, 1);
       node.dict.set('x', '8');
     });
-    expect(properties(found)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(found)).toEqual(['State Machine Safety']);
     expect(found[0]?.detail).toEqual({ kind: 'otherEffect', node: 'S2', index: 1, key: 'x', has: '8', wanted });
   });
 
   it('is looked at for every key of a step that applies several', () => {
     const watch = started({ set: ['x', '1'] }, { set: ['y', '1'] }, { set: ['x', '2'] });
-    expect(watch.event('S2', (node) => commit(node, 3))).toEqual([]);
+    expect(watch.event('S2', (node) => commitUpTo(node, 3))).toEqual([]);
     const other = started({ set: ['x', '1'] }, { set: ['y', '1'] }, { set: ['x', '2'] });
     const found = other.event('S2', (node) => {
-      commit(node, 3);
+      commitUpTo(node, 3);
       node.dict.delete('y');
     });
     expect(found.map(({ index }) => index)).toEqual([2]);
@@ -207,7 +223,7 @@ describe('what an entry does', () => {
 describe('a command that came again', () => {
   it('does nothing', () => {
     const watch = started(twice, twice, { append: ['list', 'b'] });
-    for (let index = 1; index <= 3; index += 1) watch.event('S2', (node) => commit(node, index));
+    for (let index = 1; index <= 3; index += 1) watch.event('S2', (node) => commitUpTo(node, index));
     expect(watch.node('S2').dict.get('list')).toEqual(['a', 'b']);
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
@@ -215,21 +231,21 @@ describe('a command that came again', () => {
 
   it('is seen to take effect twice', () => {
     const watch = started(twice, twice);
-    watch.event('S2', (node) => commit(node, 1));
+    watch.event('S2', (node) => commitUpTo(node, 1));
     const found = watch.event('S2', (node) => {
-      commit(node, 2);
+      commitUpTo(node, 2);
       node.dict.set('list', ['a', 'a']);
     });
-    expect(properties(found)).toEqual(['Linearizability']);
+    expect(violatedProperties(found)).toEqual(['Linearizability']);
     expect(found[0]?.detail).toEqual({ kind: 'effectTwice', node: 'S2', index: 2, key: 'list', has: ['a', 'a'] });
   });
 
   it('is seen within a step that applies several', () => {
     const watch = started(twice, twice, { append: ['list', 'b'] });
     const found = watch.event('S2', (node) => {
-      commit(node, 3);
+      commitUpTo(node, 3);
       node.dict.set('list', ['a', 'a', 'b']);
     });
-    expect(properties(found)).toEqual(['Linearizability']);
+    expect(violatedProperties(found)).toEqual(['Linearizability']);
   });
 });

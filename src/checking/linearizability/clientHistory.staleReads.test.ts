@@ -3,19 +3,19 @@ import type { ClientReply } from '../../raft/contract.ts';
 import type { ReadMode } from '../../raft/types.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { append, commit, entry, logOf, TestWatch } from '../watch.testkit.ts';
+import { appendToLog, commitUpTo, makeEntry, logWithTerms, CheckedCluster } from '../watch.testkit.ts';
 
 /** S1 has committed x = 7; S2 has it and doesn't know. */
-function started(): TestWatch {
-  const log = [...logOf(1), entry(2, 1, '7')];
-  return new TestWatch([
+function started(): CheckedCluster {
+  const log = [...logWithTerms(1), makeEntry(2, 1, '7')];
+  return new CheckedCluster([
     { term: 1, log, commitIndex: 2 },
     { term: 1, log, commitIndex: 1 },
   ]);
 }
 
 /** S2 answers a read of x with `result`. */
-function read(watch: TestWatch, mode: ReadMode, result: ClientReply['result'], status: ClientReply['status'] = 'ok'): void {
+function read(watch: CheckedCluster, mode: ReadMode, result: ClientReply['result'], status: ClientReply['status'] = 'ok'): void {
   const id = watch.requests.length + 1;
   const record: RequestRecord = {
     id,
@@ -50,7 +50,7 @@ describe('stale reads', () => {
         committed: '7',
       },
     });
-    watch.event('S2', (node) => commit(node, 2));
+    watch.event('S2', (node) => commitUpTo(node, 2));
     read(watch, 'local', '7');
     expect(watch.quick.staleReads.count).toBe(1);
     read(watch, 'local', ['7']);
@@ -81,8 +81,8 @@ describe('stale reads', () => {
     const watch = started();
     const copy = watch.quick.clone();
     watch.event('S1', (node) => {
-      append(node, entry(3, 1, '8'));
-      commit(node, 3);
+      appendToLog(node, makeEntry(3, 1, '8'));
+      commitUpTo(node, 3);
     });
     read(watch, 'local', '7');
     expect(watch.quick.staleReads.count).toBe(1);

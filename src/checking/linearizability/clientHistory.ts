@@ -9,57 +9,57 @@ import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
 import type { AskedOperation, Breach } from '../../trace/verdict.ts';
-import { CowMap, CowSeries } from '../cow.ts';
-import { fits, markOf, Replica } from '../replica.ts';
+import { CopyOnWriteMap, CopyOnWriteIntMap } from '../cow.ts';
+import { matchesSummary, summarizeValue, ReferenceState } from '../replica.ts';
 import {
   type CallRecord,
-  createLinearizability,
-  type Linearizability,
+  createLinearizabilityChecker,
+  type LinearizabilityChecker,
   type LinearizabilityVerdict,
   type UnexplainedAnswer,
 } from './linearizability.ts';
-import { type CallAnswer, type DictCall, dictModel, keyOfCall, keyState, stateOfValue } from './objectModel.ts';
+import { type CallAnswer, type DictCall, dictModel, keyOfCall, decodeKeyState, encodeKeyState } from './objectModel.ts';
 
 /** A reply to a client that violates linearizability. */
-export interface ClientFinding {
+export interface ClientViolation {
   /** The details of the violation. */
   readonly breach: Breach;
   /** The node that sent the reply. */
   readonly nodes: readonly NodeId[];
 }
 
-const NOTHING: readonly ClientFinding[] = [];
+const NO_VIOLATIONS: readonly ClientViolation[] = [];
 
 /** Tracks the client operations of one run and checks them for linearizability as the replies arrive. */
 export class ClientHistory {
-  readonly #check: Linearizability<DictCall>;
+  readonly #check: LinearizabilityChecker<DictCall>;
   readonly #sessions: SessionHistory;
   /** The uncommitted entries of the prepared initial logs, which may commit later. Their operations have the ids −1, −2, … */
   readonly #entries: readonly Entry[];
   /** The number of requests processed so far. Requests have the ids 1, 2, … */
-  #seen: number;
+  #requestCount: number;
 
-  private constructor(check: Linearizability<DictCall>, sessions: SessionHistory, entries: readonly Entry[], seen: number) {
+  private constructor(check: LinearizabilityChecker<DictCall>, sessions: SessionHistory, entries: readonly Entry[], seen: number) {
     this.#check = check;
     this.#entries = entries;
     this.#sessions = sessions;
-    this.#seen = seen;
+    this.#requestCount = seen;
   }
 
   /** Creates the history at the start of a run, taking the entries in the cluster's prepared logs into account. */
   static of(cluster: ClusterSetup): ClientHistory {
     const committed = committedEntries(cluster);
     const { voters, learners, options } = cluster;
-    const replica = new Replica({ voters, votersOutgoing: [], learners }, options.maxSessions);
-    for (const entry of committed) replica.apply(entry);
-    const check = createLinearizability(dictModel, {
-      startOf: (key) => stateOfValue(replica.dict.get(key) ?? null),
+    const reference = new ReferenceState({ voters, votersOutgoing: [], learners }, options.maxSessions);
+    for (const entry of committed) reference.apply(entry);
+    const check = createLinearizabilityChecker(dictModel, {
+      startOf: (key) => encodeKeyState(reference.dict.get(key) ?? null),
     });
     const sessions = new SessionHistory();
-    for (const [client, { seq, result, expired }] of replica.sessions.entries()) {
-      if (!expired) sessions.noteDone(client, seq, result);
+    for (const [client, { seq, result, expired }] of reference.sessions.entries()) {
+      if (!expired) sessions.recordApplied(client, seq, result);
     }
-    const entries = openEntries(cluster, committed.length);
+    const entries = uncommittedEntries(cluster, committed.length);
     entries.forEach(({ command }, i) => {
       const call = callOfEntry(command);
       if (call === null || command === null || 'config' in command || 'read' in command) return;
@@ -69,7 +69,7 @@ export class ClientHistory {
         check.return(-1 - i, { status: 'unknown' });
       } else {
         sessions.begin(check, { id: -1 - i, client: command.client, seq: command.seq ?? 0, call });
-        sessions.returned(check, -1 - i, 'unknown', null);
+        sessions.recordReply(check, -1 - i, 'unknown', null);
       }
     });
     return new ClientHistory(check, sessions, entries, 0);
@@ -84,15 +84,16 @@ export class ClientHistory {
    * Processes the new requests and the replies of `event`, and returns any new violations. `requests` lists all requests of the
    * run so far.
    */
-  afterEvent(event: TraceEvent, requests: readonly RequestRecord[]): readonly ClientFinding[] {
-    if (requests.length === this.#seen && event.replies.length === 0) return NOTHING;
-    for (; this.#seen < requests.length; this.#seen += 1) this.#begin(assertDefined(requests[this.#seen], 'a request'));
-    let found = NOTHING;
+  afterEvent(event: TraceEvent, requests: readonly RequestRecord[]): readonly ClientViolation[] {
+    if (requests.length === this.#requestCount && event.replies.length === 0) return NO_VIOLATIONS;
+    for (; this.#requestCount < requests.length; this.#requestCount += 1)
+      this.#begin(assertDefined(requests[this.#requestCount], 'a request'));
+    let found = NO_VIOLATIONS;
     for (const reply of event.replies) {
       const record = requests[reply.request - 1];
-      const wrong = record === undefined ? null : this.#returned(record, reply);
-      if (record === undefined || wrong === null) continue;
-      const breach = 'kind' in wrong ? wrong : this.#noOrder(wrong, requests);
+      const violation = record === undefined ? null : this.#recordReply(record, reply);
+      if (record === undefined || violation === null) continue;
+      const breach = 'kind' in violation ? violation : this.#toViolationDetail(violation, requests);
       found = [...found, { breach, nodes: [record.to] }];
     }
     return found;
@@ -100,7 +101,7 @@ export class ClientHistory {
 
   /** Returns an independent copy. */
   clone(): ClientHistory {
-    return new ClientHistory(this.#check.clone(), this.#sessions.clone(), this.#entries, this.#seen);
+    return new ClientHistory(this.#check.clone(), this.#sessions.clone(), this.#entries, this.#requestCount);
   }
 
   #begin(record: RequestRecord): void {
@@ -113,28 +114,31 @@ export class ClientHistory {
   }
 
   /** Records a reply, and returns the violation that it reveals, or null. */
-  #returned(record: RequestRecord, { request, status, result }: ClientReply): Wrong | null {
+  #recordReply(record: RequestRecord, { request, status, result }: ClientReply): ReplyViolation | null {
     const call = callOf(record);
     if (call === null) return null;
-    if (this.#sessions.has(request)) return this.#sessions.returned(this.#check, request, status, answerOf(call, result));
+    if (this.#sessions.has(request)) return this.#sessions.recordReply(this.#check, request, status, answerOf(call, result));
     return this.#check.return(request, status === 'ok' ? { status, answer: answerOf(call, result) } : { status });
   }
 
-  #noOrder({ key, operation, answer, prefix, states, open }: UnexplainedAnswer<DictCall>, requests: readonly RequestRecord[]): Breach {
-    const asked = ({ id, call }: CallRecord<DictCall>): AskedOperation => ({ call, by: this.#whoAsked(id, requests) });
+  #toViolationDetail(
+    { key, operation, answer, prefix, states, open }: UnexplainedAnswer<DictCall>,
+    requests: readonly RequestRecord[],
+  ): Breach {
+    const describeOperation = ({ id, call }: CallRecord<DictCall>): AskedOperation => ({ call, by: this.#originOf(id, requests) });
     const reads = 'read' in operation.call;
     return {
       kind: 'noOrder',
       key,
-      operation: asked(operation),
-      answer: answer === null ? null : reads ? { found: keyState(answer.is as string | null) } : { returned: answer.is },
+      operation: describeOperation(operation),
+      answer: answer === null ? null : reads ? { found: decodeKeyState(answer.is as string | null) } : { returned: answer.is },
       operations: prefix,
-      states: states.map(keyState),
-      open: open.map(asked),
+      states: states.map(decodeKeyState),
+      open: open.map(describeOperation),
     };
   }
 
-  #whoAsked(id: number, requests: readonly RequestRecord[]): AskedOperation['by'] {
+  #originOf(id: number, requests: readonly RequestRecord[]): AskedOperation['by'] {
     if (id > 0) return { request: id, to: assertDefined(requests[id - 1], 'a request').to };
     const { index, term } = assertDefined(this.#entries[-1 - id], 'an entry');
     return { entry: index, term };
@@ -148,7 +152,7 @@ function committedEntries({ nodes }: ClusterSetup): readonly Entry[] {
 }
 
 /** Returns the uncommitted entries of the prepared logs, without duplicates. */
-function openEntries({ nodes }: ClusterSetup, committed: LogIndex): Entry[] {
+function uncommittedEntries({ nodes }: ClusterSetup, committed: LogIndex): Entry[] {
   const entries = new Map<string, Entry>();
   for (const { log } of nodes) {
     for (const entry of log.slice(committed)) {
@@ -162,17 +166,17 @@ function openEntries({ nodes }: ClusterSetup, committed: LogIndex): Entry[] {
 
 /** Returns the dictionary call that a request makes. Null if it makes none, or is a local read, which needn't be linearizable. */
 function callOf(record: RequestRecord): DictCall | null {
-  if (record.op === 'propose') return record.command === null ? null : bareCall(record.command);
+  if (record.op === 'propose') return record.command === null ? null : withoutSession(record.command);
   return record.op === 'read' && record.mode !== 'local' ? { read: record.key } : null;
 }
 
 /** Returns the dictionary write in a log entry's command, or null if there is none. */
 function callOfEntry(command: Command): DictCall | null {
-  return command === null || 'config' in command || 'read' in command ? null : bareCall(command);
+  return command === null || 'config' in command || 'read' in command ? null : withoutSession(command);
 }
 
 /** Returns the command without its client id and sequence number, which don't affect what it does. */
-function bareCall(command: DictCommand): DictCall {
+function withoutSession(command: DictCommand): DictCall {
   if ('set' in command) return { set: command.set };
   if ('delete' in command) return { delete: command.delete };
   if ('cas' in command) return { cas: command.cas };
@@ -182,7 +186,7 @@ function bareCall(command: DictCommand): DictCall {
 
 /** Converts a reply's result to the model's form: the encoded state for a read, and the returned value for any other call. */
 function answerOf(call: DictCall, result: ClientReply['result']): CallAnswer {
-  if ('read' in call) return typeof result === 'number' || typeof result === 'boolean' ? String(result) : stateOfValue(result);
+  if ('read' in call) return typeof result === 'number' || typeof result === 'boolean' ? String(result) : encodeKeyState(result);
   return typeof result === 'object' && result !== null ? JSON.stringify(result) : result;
 }
 
@@ -191,7 +195,7 @@ function answerOf(call: DictCall, result: ClientReply['result']): CallAnswer {
 // may have had one.
 
 /** A violation revealed by a reply: either no order of the operations explains it, or the same command got a different answer before. */
-export type Wrong = UnexplainedAnswer<DictCall> | Extract<Breach, { kind: 'answeredTwoWays' }>;
+export type ReplyViolation = UnexplainedAnswer<DictCall> | Extract<Breach, { kind: 'answeredTwoWays' }>;
 
 /** A client request that is one attempt at a command in a session. */
 export interface SessionRequest {
@@ -211,7 +215,7 @@ interface SessionOperation {
   /** The number of attempts that haven't been answered. */
   readonly pending: number;
   /** True if an attempt ended with an unknown outcome, so the command may have taken effect or may still do so. */
-  readonly mayHave: boolean;
+  readonly mayHaveApplied: boolean;
   /**
    * `open`: waiting for an answer. `done`: answered. `lost`: the client has moved on, or has reused the sequence number for
    * another command; the operation may take effect at any time, and its answers are ignored.
@@ -224,26 +228,26 @@ class SessionHistory {
   /** True once a command has got two different answers. */
   contradicted = false;
   /** The operations by client and sequence number. One whose attempts were all refused is removed. */
-  #operations = new CowMap<string, SessionOperation>();
+  #operations = new CopyOnWriteMap<string, SessionOperation>();
   /** The highest sequence number that each client has used. */
-  #latest = new CowMap<ClientId, number>();
+  #latest = new CopyOnWriteMap<ClientId, number>();
   /** For each unanswered attempt, by request id: the key of its operation in `#operations`. */
-  #tries = new CowSeries<string>();
+  #attempts = new CopyOnWriteIntMap<string>();
 
   /** Returns true if the request is an unanswered attempt at a session command. */
   has(request: RequestId): boolean {
-    return this.#tries.get(request) !== undefined;
+    return this.#attempts.get(request) !== undefined;
   }
 
   /** Records a command that is already applied in the prepared initial state. */
-  noteDone(client: ClientId, seq: number, answer: ClientReply['result']): void {
-    this.#operations.set(nameOf(client, seq), {
+  recordApplied(client: ClientId, seq: number, answer: ClientReply['result']): void {
+    this.#operations.set(operationKey(client, seq), {
       id: 0,
       client,
       seq,
       call: null,
       pending: 0,
-      mayHave: true,
+      mayHaveApplied: true,
       state: 'done',
       answer: answer as CallAnswer,
     });
@@ -251,42 +255,47 @@ class SessionHistory {
   }
 
   /** Records an attempt at a command, whether the first or a retry. */
-  begin(check: Linearizability<DictCall>, { id, client, seq, call }: SessionRequest): void {
-    const place = nameOf(client, seq);
-    this.#tries.set(id, place);
-    this.#goOn(check, client, seq);
-    const before = this.#operations.get(place);
+  begin(check: LinearizabilityChecker<DictCall>, { id, client, seq, call }: SessionRequest): void {
+    const key = operationKey(client, seq);
+    this.#attempts.set(id, key);
+    this.#advanceSequence(check, client, seq);
+    const before = this.#operations.get(key);
     if (before === undefined) {
       check.invoke(id, keyOfCall(call), call);
-      this.#operations.set(place, { id, client, seq, call, pending: 1, mayHave: false, state: 'open', answer: null });
+      this.#operations.set(key, { id, client, seq, call, pending: 1, mayHaveApplied: false, state: 'open', answer: null });
       return;
     }
-    const again = { ...before, pending: before.pending + 1 };
-    this.#operations.set(place, again);
-    if (before.call === null || dictModel.keyOf(before.call) === dictModel.keyOf(call)) return;
+    const retried = { ...before, pending: before.pending + 1 };
+    this.#operations.set(key, retried);
+    if (before.call === null || dictModel.fingerprint(before.call) === dictModel.fingerprint(call)) return;
     // Two different commands share one sequence number, so the replies can't show which of them takes effect, if any.
     check.invoke(id, keyOfCall(call), call);
     check.return(id, { status: 'unknown' });
-    if (before.state === 'open') this.#lose(check, place, again);
-    else this.#operations.set(place, { ...again, state: 'lost' });
+    if (before.state === 'open') this.#abandon(check, key, retried);
+    else this.#operations.set(key, { ...retried, state: 'lost' });
   }
 
   /** Records the reply to an attempt, and returns the violation that it reveals, or null. */
-  returned(check: Linearizability<DictCall>, request: RequestId, status: ClientReply['status'], answer: CallAnswer): Wrong | null {
-    const place = this.#tries.get(request);
-    const before = place === undefined ? undefined : this.#operations.get(place);
-    if (place === undefined || before === undefined) return null;
-    this.#tries.delete(request);
-    const now = { ...before, pending: before.pending - 1, mayHave: before.mayHave || status === 'unknown' };
-    this.#operations.set(place, now);
-    if (status === 'ok') return this.#answered(check, place, now, answer);
+  recordReply(
+    check: LinearizabilityChecker<DictCall>,
+    request: RequestId,
+    status: ClientReply['status'],
+    answer: CallAnswer,
+  ): ReplyViolation | null {
+    const key = this.#attempts.get(request);
+    const before = key === undefined ? undefined : this.#operations.get(key);
+    if (key === undefined || before === undefined) return null;
+    this.#attempts.delete(request);
+    const now = { ...before, pending: before.pending - 1, mayHaveApplied: before.mayHaveApplied || status === 'unknown' };
+    this.#operations.set(key, now);
+    if (status === 'ok') return this.#recordOk(check, key, now, answer);
     if (now.state !== 'open' || now.pending > 0) return null;
     if (now.mayHave) {
-      if ((this.#latest.get(now.client) ?? 0) > now.seq) this.#lose(check, place, now);
+      if ((this.#latest.get(now.client) ?? 0) > now.seq) this.#abandon(check, key, now);
       return null;
     }
     // Every attempt was refused, so the command had no effect. A later retry counts as a new operation.
-    this.#operations.delete(place);
+    this.#operations.delete(key);
     return check.return(now.id, { status: 'refused' });
   }
 
@@ -296,14 +305,14 @@ class SessionHistory {
     copy.contradicted = this.contradicted;
     copy.#operations = this.#operations.clone();
     copy.#latest = this.#latest.clone();
-    copy.#tries = this.#tries.clone();
+    copy.#attempts = this.#attempts.clone();
     return copy;
   }
 
-  #answered(check: Linearizability<DictCall>, place: string, operation: SessionOperation, answer: CallAnswer): Wrong | null {
+  #recordOk(check: LinearizabilityChecker<DictCall>, key: string, operation: SessionOperation, answer: CallAnswer): ReplyViolation | null {
     if (operation.state === 'lost') return null;
     if (operation.state === 'open') {
-      this.#operations.set(place, { ...operation, state: 'done', answer });
+      this.#operations.set(key, { ...operation, state: 'done', answer });
       return check.return(operation.id, { status: 'ok', answer });
     }
     if (operation.answer === answer) return null;
@@ -316,23 +325,23 @@ class SessionHistory {
    * Records that a client has moved on to sequence number `seq`. It won't retry its previous command, so if that is still open
    * with no attempt pending, its outcome stays unknown.
    */
-  #goOn(check: Linearizability<DictCall>, client: ClientId, seq: number): void {
+  #advanceSequence(check: LinearizabilityChecker<DictCall>, client: ClientId, seq: number): void {
     const latest = this.#latest.get(client);
     if (latest !== undefined && latest >= seq) return;
     this.#latest.set(client, seq);
     if (latest === undefined) return;
-    const place = nameOf(client, latest);
-    const before = this.#operations.get(place);
-    if (before?.state === 'open' && before.pending === 0) this.#lose(check, place, before);
+    const key = operationKey(client, latest);
+    const before = this.#operations.get(key);
+    if (before?.state === 'open' && before.pending === 0) this.#abandon(check, key, before);
   }
 
-  #lose(check: Linearizability<DictCall>, place: string, operation: SessionOperation): void {
-    this.#operations.set(place, { ...operation, state: 'lost' });
+  #abandon(check: LinearizabilityChecker<DictCall>, key: string, operation: SessionOperation): void {
+    this.#operations.set(key, { ...operation, state: 'lost' });
     check.return(operation.id, { status: 'unknown' });
   }
 }
 
-function nameOf(client: ClientId, seq: number): string {
+function operationKey(client: ClientId, seq: number): string {
   return `${seq} ${client}`;
 }
 
@@ -352,15 +361,20 @@ export interface StaleRead {
 }
 
 /** The number of stale local reads in a run so far, and the most recent one. */
-export interface StaleReads {
+export interface StaleReadStats {
   readonly count: number;
   readonly latest: StaleRead | null;
 }
 
-export const noStaleReads: StaleReads = { count: 0, latest: null };
+export const noStaleReads: StaleReadStats = { count: 0, latest: null };
 
 /** Returns `before` updated with the stale local reads that `event` answered. Returns the same object if there were none. */
-export function countStaleReads(before: StaleReads, event: TraceEvent, requests: readonly RequestRecord[], { dict }: Replica): StaleReads {
+export function countStaleReads(
+  before: StaleReadStats,
+  event: TraceEvent,
+  requests: readonly RequestRecord[],
+  { dict }: ReferenceState,
+): StaleReadStats {
   let seen = before;
   for (const { request, status, result } of event.replies) {
     const record = requests[request - 1];
@@ -373,6 +387,6 @@ export function countStaleReads(before: StaleReads, event: TraceEvent, requests:
   return seen;
 }
 
-function isSame(result: Result, committed: Parameters<typeof markOf>[0]): boolean {
-  return typeof result !== 'number' && typeof result !== 'boolean' && fits(result ?? undefined, markOf(committed));
+function isSame(result: Result, committed: Parameters<typeof summarizeValue>[0]): boolean {
+  return typeof result !== 'number' && typeof result !== 'boolean' && matchesSummary(result ?? undefined, summarizeValue(committed));
 }

@@ -22,12 +22,12 @@
  * verdict "unknown", but never causes a false violation.
  */
 import { assertDefined } from '../../base/assert.ts';
-import { answerOf, elementOf, type KeyOperation, type SearchConfiguration, Space, translate } from './searchSpace.ts';
-import type { CallAnswer, HistoryLimits, Model } from './objectModel.ts';
-import { activeAt, advance, WayOut } from './searchOrder.ts';
+import { unpackAnswer, findDoneElement, type KeyOperation, type SearchPosition, SearchSpace, renumberPosition } from './searchSpace.ts';
+import type { CallAnswer, HistoryLimits, ObjectModel } from './objectModel.ts';
+import { operationsActiveAt, advanceFrontier, PathSearch } from './searchOrder.ts';
 
 /** Describes the first operation on a key whose outcome no order of the operations can explain. */
-export interface Misfit<Call> {
+export interface KeyViolation<Call> {
   readonly operation: KeyOperation<Call>;
   /** The operation's answer, or null if it was refused. */
   readonly answer: { readonly is: CallAnswer } | null;
@@ -40,50 +40,50 @@ export interface Misfit<Call> {
 }
 
 /** Says why the linearizability check gave up on a key: the limit named `limit`, whose value is `most`, was exceeded. */
-export interface Unjudged {
+export interface ExceededLimit {
   readonly limit: keyof HistoryLimits;
   readonly most: number;
 }
 
 /** The number of returns between two attempts to compact the history while operations are open. */
-const FORGET_EVERY = 32;
+const COMPACT_INTERVAL = 32;
 /** With this many stored returns, compact half of them even if an operation invoked before them is still open. */
-const FORGET_ANYWAY = 512;
+const FORCE_COMPACT_AT = 512;
 /** The budgets of the quick searches tried before the full one, in positions. Each search gets one more position per stored return. */
-const GLANCES = [100, 3_000];
+const QUICK_SEARCH_BUDGETS = [100, 3_000];
 /** The size above which a `SearchSpace` is replaced with a fresh one, to free its caches. */
-const SPACE_MAX = 20_000;
+const MAX_SPACE_SIZE = 20_000;
 
 /** An incremental linearizability check for the possibly concurrent operations on one key. */
 export class KeyHistory<Call> {
   /** Why checking of this key has stopped: a violation or an exceeded limit. Null while it continues. */
-  end: { readonly misfit: Misfit<Call> } | Unjudged | null = null;
-  readonly #model: Model<Call>;
+  end: { readonly violation: KeyViolation<Call> } | ExceededLimit | null = null;
+  readonly #model: ObjectModel<Call>;
   readonly #limits: HistoryLimits;
-  #space: Space<Call>;
+  #space: SearchSpace<Call>;
   #operations: KeyOperation<Call>[] = [];
   #open = new Map<number, KeyOperation<Call>>();
   #returns: KeyOperation<Call>[] = [];
-  #frontier: readonly SearchConfiguration[];
+  #frontier: readonly SearchPosition[];
   /** One valid order, as its position at the frontier and after each stored return. One element longer than `#returns`. */
-  #trail: SearchConfiguration[];
+  #path: SearchPosition[];
   #clock = 0;
-  #invoked: number;
-  #unknown = 0;
-  #forgetAt = 1;
+  #invokedCount: number;
+  #unknownCount = 0;
+  #compactAt = 1;
   /** The first limit that forced possible orders to be discarded, or null. Once set, a failed search doesn't prove a violation. */
-  #lost: Unjudged | null = null;
+  #exceededLimit: ExceededLimit | null = null;
 
   /** Starts from a key that holds `state` after `before` earlier operations. */
-  constructor(model: Model<Call>, limits: HistoryLimits, state: string | null, before: number, space = new Space(model)) {
+  constructor(model: ObjectModel<Call>, limits: HistoryLimits, state: string | null, before: number, space = new SearchSpace(model)) {
     this.#model = model;
     this.#limits = limits;
-    this.#invoked = before;
+    this.#invokedCount = before;
     this.#space = space;
     const { empty } = this.#space.sets;
     const start = { state: this.#space.stateNumber(state), done: empty, used: empty };
     this.#frontier = [start];
-    this.#trail = [start];
+    this.#path = [start];
   }
 
   /** The number of operations still stored. */
@@ -94,9 +94,9 @@ export class KeyHistory<Call> {
   invoke(id: number, what: Call): void {
     if (this.end !== null) return;
     this.#clock += 1;
-    this.#invoked += 1;
+    this.#invokedCount += 1;
     const call = this.#space.callNumber(what);
-    const number = this.#invoked;
+    const number = this.#invokedCount;
     const operation: KeyOperation<Call> = {
       number,
       id,
@@ -104,7 +104,7 @@ export class KeyHistory<Call> {
       call,
       status: 'open',
       answer: -1,
-      harmless: false,
+      changedNothing: false,
       invokedAt: this.#clock,
       returnedAt: Infinity,
     };
@@ -113,60 +113,60 @@ export class KeyHistory<Call> {
   }
 
   /** Records that an operation has succeeded with `answer`. Sets `end` if no order explains the answer. */
-  returned(id: number, answer: CallAnswer): void {
+  recordOk(id: number, answer: CallAnswer): void {
     const operation = this.#close(id);
     if (operation === null) return;
     operation.status = 'ok';
     operation.answer = this.#space.answerNumber(answer);
-    operation.harmless = this.#model.changesNothing(operation.what, answer);
+    operation.changedNothing = this.#model.changesNothing(operation.what, answer);
     this.#clock += 1;
     operation.returnedAt = this.#clock;
     this.#returns.push(operation);
-    const next = this.#lengthened(operation);
-    if (next === null) this.#findAnotherWay(operation, { is: answer });
-    else if (this.#operations.length === 1 && this.#frontier.length === 1) return this.#forgetAll(next);
-    else this.#trail.push(next);
-    if (this.end === null) this.#forget();
+    const next = this.#extendPath(operation);
+    if (next === null) this.#backtrack(operation, { is: answer });
+    else if (this.#operations.length === 1 && this.#frontier.length === 1) return this.#compactAll(next);
+    else this.#path.push(next);
+    if (this.end === null) this.#compact();
   }
 
   /** Records that an operation's outcome will never be known. It may take effect at any later time, or never. */
-  lost(id: number): void {
+  recordUnknown(id: number): void {
     const operation = this.#close(id);
     if (operation === null) return;
     operation.status = 'unknown';
-    const used = this.#someHave(operation);
-    if (this.#model.readsOnly(operation.what)) this.#remove(operation);
-    else if (this.#unknown >= this.#limits.unknown && !used) {
+    const used = this.#isAppliedSomewhere(operation);
+    if (this.#model.isReadOnly(operation.what)) this.#remove(operation);
+    else if (this.#unknownCount >= this.#limits.unknown && !used) {
       this.#remove(operation);
-      this.#lost ??= { limit: 'unknown', most: this.#limits.unknown };
+      this.#exceededLimit ??= { limit: 'unknown', most: this.#limits.unknown };
     } else {
-      this.#unknown += 1;
-      const moved = (each: SearchConfiguration): SearchConfiguration => this.#asUsed(each, operation);
+      this.#unknownCount += 1;
+      const moved = (each: SearchPosition): SearchPosition => this.#moveToUsed(each, operation);
       this.#frontier = this.#frontier.map(moved);
-      this.#trail = this.#trail.map(moved);
+      this.#path = this.#path.map(moved);
     }
-    this.#forget();
+    this.#compact();
   }
 
   /** Records that an operation did not take effect and never will. Backtracks if the path relied on it. */
-  refused(id: number): void {
+  recordRefused(id: number): void {
     const operation = this.#close(id);
     if (operation === null) return;
     this.#clock += 1;
     this.#remove(operation);
-    const without = (each: SearchConfiguration): boolean => elementOf(each.done, operation.number) === null;
+    const without = (each: SearchPosition): boolean => findDoneElement(each.done, operation.number) === null;
     this.#frontier = this.#frontier.filter(without);
-    const fitting = this.#trail.findIndex((each) => !without(each));
-    if (fitting !== -1) {
-      this.#trail.length = fitting;
-      this.#findAnotherWay(operation, null);
+    const firstInvalid = this.#path.findIndex((each) => !without(each));
+    if (firstInvalid !== -1) {
+      this.#path.length = firstInvalid;
+      this.#backtrack(operation, null);
     }
-    if (this.end === null) this.#forget();
+    if (this.end === null) this.#compact();
   }
 
   /** Returns an independent copy. */
   clone(): KeyHistory<Call> {
-    const copy = new KeyHistory(this.#model, this.#limits, null, this.#invoked, this.#space);
+    const copy = new KeyHistory(this.#model, this.#limits, null, this.#invokedCount, this.#space);
     const copies = new Map(this.#operations.map((operation) => [operation, { ...operation }]));
     const copied = (operation: KeyOperation<Call>): KeyOperation<Call> => assertDefined(copies.get(operation), 'a copy');
     copy.end = this.end;
@@ -174,11 +174,11 @@ export class KeyHistory<Call> {
     copy.#open = new Map([...this.#open].map(([id, operation]) => [id, copied(operation)]));
     copy.#returns = this.#returns.map(copied);
     copy.#frontier = this.#frontier;
-    copy.#trail = this.#trail.slice();
+    copy.#path = this.#path.slice();
     copy.#clock = this.#clock;
-    copy.#unknown = this.#unknown;
-    copy.#forgetAt = this.#forgetAt;
-    copy.#lost = this.#lost;
+    copy.#unknownCount = this.#unknownCount;
+    copy.#compactAt = this.#compactAt;
+    copy.#exceededLimit = this.#exceededLimit;
     return copy;
   }
 
@@ -193,59 +193,59 @@ export class KeyHistory<Call> {
     this.#operations = this.#operations.filter((each) => each !== operation);
   }
 
-  #someHave({ number }: KeyOperation<Call>): boolean {
-    const has = ({ done }: SearchConfiguration): boolean => elementOf(done, number) !== null;
-    return this.#frontier.some(has) || this.#trail.some(has);
+  #isAppliedSomewhere({ number }: KeyOperation<Call>): boolean {
+    const has = ({ done }: SearchPosition): boolean => findDoneElement(done, number) !== null;
+    return this.#frontier.some(has) || this.#path.some(has);
   }
 
-  #asUsed(each: SearchConfiguration, { number }: KeyOperation<Call>): SearchConfiguration {
+  #moveToUsed(each: SearchPosition, { number }: KeyOperation<Call>): SearchPosition {
     const { sets } = this.#space;
-    const element = elementOf(each.done, number);
+    const element = findDoneElement(each.done, number);
     if (element === null) return each;
     return { state: each.state, done: sets.without(each.done, element), used: sets.with(each.used, number) };
   }
 
   /** Returns the position reached by appending the returned operation to the path, or null if its answer doesn't fit there. */
-  #lengthened({ number, call, answer }: KeyOperation<Call>): SearchConfiguration | null {
-    const last = this.#trail.at(-1);
+  #extendPath({ number, call, answer }: KeyOperation<Call>): SearchPosition | null {
+    const last = this.#path.at(-1);
     if (last === undefined) return null;
-    const element = elementOf(last.done, number);
+    const element = findDoneElement(last.done, number);
     if (element !== null) {
-      if (answerOf(element) !== answer) return null;
+      if (unpackAnswer(element) !== answer) return null;
       return { ...last, done: this.#space.sets.without(last.done, element) };
     }
-    const there = this.#space.transition(last.state, call);
-    return there.answer === answer ? { ...last, state: there.next } : null;
+    const transition = this.#space.transition(last.state, call);
+    return transition.answer === answer ? { ...last, state: transition.next } : null;
   }
 
   /** Searches for a new path that explains `operation`. If there is none, stops with a violation or an exceeded limit. */
-  #findAnotherWay(operation: KeyOperation<Call>, answer: Misfit<Call>['answer']): void {
+  #backtrack(operation: KeyOperation<Call>, answer: KeyViolation<Call>['answer']): void {
     const window = { space: this.#space, operations: this.#operations, returns: this.#returns };
-    const take = (search: WayOut<Call>, level: number, start: SearchConfiguration): boolean => {
-      const way = search.from(level, start);
-      if (way !== null) this.#trail = [...this.#trail.slice(0, level), ...way];
-      return way !== null;
+    const trySearch = (search: PathSearch<Call>, level: number, start: SearchPosition): boolean => {
+      const path = search.searchFrom(level, start);
+      if (path !== null) this.#path = [...this.#path.slice(0, level), ...path];
+      return path !== null;
     };
-    const { length } = this.#trail;
+    const { length } = this.#path;
     // The wrong choice may be far back. Try every backtracking distance with a small budget before raising the budget.
-    for (const glance of GLANCES) {
+    for (const budget of QUICK_SEARCH_BUDGETS) {
       for (let back = 1; back <= length; back = back < length ? Math.min(2 * back, length) : length + 1) {
         const level = length - back;
-        if (take(new WayOut(window, glance), level, assertDefined(this.#trail[level], 'a place on the trail'))) return;
+        if (trySearch(new PathSearch(window, budget), level, assertDefined(this.#path[level], 'a place on the trail'))) return;
       }
     }
-    const search = new WayOut(window, this.#limits.search);
+    const search = new PathSearch(window, this.#limits.search);
     for (let level = length - 1; level >= 0; level -= 1) {
-      if (take(search, level, assertDefined(this.#trail[level], 'a place on the trail'))) return;
+      if (trySearch(search, level, assertDefined(this.#path[level], 'a place on the trail'))) return;
     }
-    for (const start of this.#frontier) if (take(search, 0, start)) return;
+    for (const start of this.#frontier) if (trySearch(search, 0, start)) return;
     if (search.exhausted) this.#stop({ limit: 'search', most: this.#limits.search });
-    else if (this.#lost !== null) this.#stop(this.#lost);
+    else if (this.#exceededLimit !== null) this.#stop(this.#exceededLimit);
     else {
       const level = this.#returns.length - (answer === null ? 0 : 1);
-      const concurrent = activeAt(this.#operations, this.#clock).filter((each) => each !== operation);
+      const concurrent = operationsActiveAt(this.#operations, this.#clock).filter((each) => each !== operation);
       const states = search.statesBefore(level);
-      this.#stop({ misfit: { operation, answer, operations: this.#invoked, states, concurrent } });
+      this.#stop({ violation: { operation, answer, operations: this.#invokedCount, states, concurrent } });
     }
   }
 
@@ -256,79 +256,79 @@ export class KeyHistory<Call> {
     this.#open.clear();
     this.#returns = [];
     this.#frontier = [];
-    this.#trail = [];
-    this.#space = new Space(this.#model);
+    this.#path = [];
+    this.#space = new SearchSpace(this.#model);
   }
 
   /** Compacts in the simplest case. With one stored operation and one frontier position, `next` is the only possible result. */
-  #forgetAll(next: SearchConfiguration): void {
+  #compactAll(next: SearchPosition): void {
     this.#operations = [];
     this.#returns = [];
     this.#frontier = [next];
-    this.#trail = [next];
-    this.#forgetAt = 1;
-    if (this.#space.size > SPACE_MAX) this.#changeSpace();
+    this.#path = [next];
+    this.#compactAt = 1;
+    if (this.#space.size > MAX_SPACE_SIZE) this.#renewSpace();
   }
 
   /** Moves the frontier forward and drops the returns before it, as far as that is possible within the limits. */
-  #forget(): void {
-    const held = this.#returns.length;
-    if (held < this.#forgetAt || held === 0) return;
+  #compact(): void {
+    const returnCount = this.#returns.length;
+    if (returnCount < this.#compactAt || returnCount === 0) return;
     const oldest = this.#open.values().next().value;
-    let count = held;
+    let count = returnCount;
     if (oldest !== undefined) {
-      if (held < FORGET_EVERY) return;
+      if (returnCount < COMPACT_INTERVAL) return;
       // Stop where the oldest open operation was invoked. Up to there all answers are known, so nothing has to be guessed.
       count = this.#returns.findIndex(({ returnedAt }) => returnedAt > oldest.invokedAt);
-      if (count === -1) count = held;
-      if (count < held / 2 && held >= FORGET_ANYWAY) count = held >> 1;
+      if (count === -1) count = returnCount;
+      if (count < returnCount / 2 && returnCount >= FORCE_COMPACT_AT) count = returnCount >> 1;
     }
     const window = { space: this.#space, operations: this.#operations, returns: this.#returns };
-    const { passed, frontier } = advance(window, this.#frontier, count, this.#limits.frontier);
-    if (passed > 0) this.#forgetTo(passed, frontier);
+    const { passed, frontier } = advanceFrontier(window, this.#frontier, count, this.#limits.frontier);
+    if (passed > 0) this.#compactTo(passed, frontier);
     const left = this.#returns.length;
     if (left > this.#limits.window) {
-      this.#lost ??= { limit: 'window', most: this.#limits.window };
+      this.#exceededLimit ??= { limit: 'window', most: this.#limits.window };
       const middle = left >> 1;
-      this.#forgetTo(middle, [assertDefined(this.#trail[middle], 'a place on the trail')]);
+      this.#compactTo(middle, [assertDefined(this.#path[middle], 'a place on the trail')]);
     }
     const dense = passed < count;
-    this.#forgetAt = dense ? Math.max(FORGET_EVERY, 2 * this.#returns.length) : left < FORGET_EVERY ? 1 : left + FORGET_EVERY;
+    this.#compactAt = dense ? Math.max(COMPACT_INTERVAL, 2 * this.#returns.length) : left < COMPACT_INTERVAL ? 1 : left + COMPACT_INTERVAL;
   }
 
-  #forgetTo(count: number, frontier: readonly SearchConfiguration[]): void {
+  #compactTo(count: number, frontier: readonly SearchPosition[]): void {
     const moment = assertDefined(this.#returns[count - 1], 'a return').returnedAt;
     this.#frontier = frontier;
     this.#returns = this.#returns.slice(count);
-    this.#trail = this.#trail.slice(count);
+    this.#path = this.#path.slice(count);
     this.#operations = this.#operations.filter(({ returnedAt }) => returnedAt > moment);
-    this.#forgetUsed();
-    if (this.#space.size > SPACE_MAX) this.#changeSpace();
+    this.#dropUsedOperations();
+    if (this.#space.size > MAX_SPACE_SIZE) this.#renewSpace();
   }
 
   /** Drops the operations of unknown outcome that have taken effect in every remaining position, since they can't take effect again. */
-  #forgetUsed(): void {
-    const all = [...this.#frontier, ...this.#trail];
+  #dropUsedOperations(): void {
+    const all = [...this.#frontier, ...this.#path];
     const [first, ...others] = all;
     const common = (first?.used.elements ?? []).filter((number) => others.every(({ used }) => used.elements.includes(number)));
     if (common.length === 0) return;
     const { sets } = this.#space;
-    const without = (each: SearchConfiguration): SearchConfiguration => ({
+    const without = (each: SearchPosition): SearchPosition => ({
       ...each,
       used: common.reduce((used, number) => sets.without(used, number), each.used),
     });
     this.#frontier = this.#frontier.map(without);
-    this.#trail = this.#trail.map(without);
+    this.#path = this.#path.map(without);
     this.#operations = this.#operations.filter(({ number }) => !common.includes(number));
-    this.#unknown -= common.length;
+    this.#unknownCount -= common.length;
   }
 
-  #changeSpace(): void {
+  #renewSpace(): void {
     const from = this.#space;
-    const to = new Space(this.#model);
-    const translated = (each: SearchConfiguration): SearchConfiguration => translate(from, to, each);
+    const to = new SearchSpace(this.#model);
+    const translated = (each: SearchPosition): SearchPosition => renumberPosition(from, to, each);
     this.#frontier = this.#frontier.map(translated);
-    this.#trail = this.#trail.map(translated);
+    this.#path = this.#path.map(translated);
     // Renumbering in place is safe: clones that still use the old space have their own copies of the operations.
     for (const operation of this.#operations) {
       operation.call = to.callNumber(operation.what);

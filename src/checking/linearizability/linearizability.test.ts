@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { type CallAnswer, type DictCall, dictModel, type RegisterCall, registerModel, stateOfValue } from './objectModel.ts';
-import { createLinearizability, type Linearizability, type LinearizabilityOptions, type UnexplainedAnswer } from './linearizability.ts';
+import { type CallAnswer, type DictCall, dictModel, type RegisterCall, registerModel, encodeKeyState } from './objectModel.ts';
+import {
+  createLinearizabilityChecker,
+  type LinearizabilityChecker,
+  type LinearizabilityOptions,
+  type UnexplainedAnswer,
+} from './linearizability.ts';
 
 /** `[1, call]` begins operation 1 on x, `[1, '=', answer]` ends it, `'?'` leaves it unknown, `'-'` refuses it. */
 type Line<Call> = readonly [number, Call] | readonly [number, '=', CallAnswer] | readonly [number, '?' | '-'];
 
-function play<Call>(check: Linearizability<Call>, lines: readonly Line<Call>[]): UnexplainedAnswer<Call> | null {
+function play<Call>(check: LinearizabilityChecker<Call>, lines: readonly Line<Call>[]): UnexplainedAnswer<Call> | null {
   let found: UnexplainedAnswer<Call> | null = null;
   for (const [id, what, answer] of lines) {
     if (what === '=') found ??= check.return(id, { status: 'ok', answer: answer ?? null });
@@ -21,10 +26,10 @@ const remove: DictCall = { delete: 'x' };
 const set = (value: string): DictCall => ({ set: ['x', value] });
 const cas = (expected: string | null, next: string): DictCall => ({ cas: ['x', expected, next] });
 const append = (value: string): DictCall => ({ append: ['x', value] });
-const value = (held: string | readonly string[] | null): CallAnswer => stateOfValue(held);
+const value = (held: string | readonly string[] | null): CallAnswer => encodeKeyState(held);
 
 function verdict(lines: readonly Line<DictCall>[], options: LinearizabilityOptions = {}): string {
-  const check = createLinearizability(dictModel, options);
+  const check = createLinearizabilityChecker(dictModel, options);
   play(check, lines);
   return check.verdict();
 }
@@ -255,7 +260,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
   });
 
   it('tells a refusal that comes after the effect was seen', () => {
-    const check = createLinearizability(dictModel);
+    const check = createLinearizabilityChecker(dictModel);
     const found = play(check, [
       [1, set('a')],
       [2, read],
@@ -266,7 +271,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
   });
 
   it('keeps keys apart, and begins each as it is told', () => {
-    const check = createLinearizability(dictModel, { startOf: (key) => stateOfValue(key === 'x' ? 'old' : null) });
+    const check = createLinearizabilityChecker(dictModel, { startOf: (key) => encodeKeyState(key === 'x' ? 'old' : null) });
     check.invoke(1, 'y', { delete: 'y' });
     play(check, [
       [2, read],
@@ -277,7 +282,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
   });
 
   it('knows the register’s nil', () => {
-    const check = createLinearizability<RegisterCall>(registerModel);
+    const check = createLinearizabilityChecker<RegisterCall>(registerModel);
     expect(
       play(check, [
         [1, { op: 'cas', expected: '0', next: '1' }],
@@ -296,7 +301,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
 
 describe('what is said of a wrong answer', () => {
   it('names the answer, what the key could hold, and what was under way; later answers add nothing', () => {
-    const check = createLinearizability(dictModel);
+    const check = createLinearizabilityChecker(dictModel);
     const found = play(check, [
       [1, set('a')],
       [1, '=', null],
@@ -331,7 +336,7 @@ describe('what is said of a wrong answer', () => {
 
 describe('the cost', () => {
   it('forgets what everybody has had the answer to', () => {
-    const check = createLinearizability(dictModel);
+    const check = createLinearizabilityChecker(dictModel);
     for (let id = 1; id <= 500; id += 1) {
       play(check, [
         [id, append('a')],
@@ -348,7 +353,7 @@ describe('the cost', () => {
   });
 
   it.each([true, false])('forgets even beside an operation that never ends, and still knows its place (swapped: %s)', (swapped) => {
-    const check = createLinearizability(dictModel);
+    const check = createLinearizabilityChecker(dictModel);
     play(check, [[1, cas('700', 'seen')]]);
     for (let id = 2; id <= 3_000; id += 1) {
       play(check, [
@@ -373,18 +378,18 @@ describe('the cost', () => {
   it('says which limit was reached instead of “not”', () => {
     const tooMany: Line<DictCall>[] = [];
     for (let id = 1; id <= 5; id += 1) tooMany.push([id, set(String(id))], [id, '?']);
-    const unknown = createLinearizability(dictModel, { limits: { unknown: 3 } });
+    const unknown = createLinearizabilityChecker(dictModel, { limits: { unknown: 3 } });
     play(unknown, [...tooMany, [6, read], [6, '=', value('2')]]);
     expect(unknown.verdict()).toBe('linearizable');
     play(unknown, [
       [7, read],
       [7, '=', value('5')],
     ]);
-    expect([unknown.verdict(), unknown.unjudged]).toEqual(['unknown', { key: 'x', limit: 'unknown', most: 3 }]);
-    const search = createLinearizability(dictModel, { limits: { search: 5 } });
+    expect([unknown.verdict(), unknown.exceededLimit]).toEqual(['unknown', { key: 'x', limit: 'unknown', most: 3 }]);
+    const search = createLinearizabilityChecker(dictModel, { limits: { search: 5 } });
     const open = Array.from({ length: 12 }, (_, i): Line<DictCall> => [i + 1, append(String(i))]);
     play(search, [...open, [20, read], [20, '=', value(['none', 'of', 'these'])]]);
     expect(search.verdict()).toBe('unknown');
-    expect(search.unjudged).toEqual({ key: 'x', limit: 'search', most: 5 });
+    expect(search.exceededLimit).toEqual({ key: 'x', limit: 'search', most: 5 });
   });
 });

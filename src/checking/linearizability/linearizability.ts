@@ -2,9 +2,9 @@
 // between its invocation and its return. The check is incremental and treats each key separately. It follows Wing & Gong's
 // algorithm with Lowe's improvements ("Testing for linearizability", 2017).
 
-import { CowMap } from '../cow.ts';
-import { KeyHistory, type Unjudged } from './keyHistory.ts';
-import { type CallAnswer, defaultLimits, type HistoryLimits, type Model } from './objectModel.ts';
+import { CopyOnWriteMap } from '../cow.ts';
+import { KeyHistory, type ExceededLimit } from './keyHistory.ts';
+import { type CallAnswer, defaultHistoryLimits, type HistoryLimits, type ObjectModel } from './objectModel.ts';
 
 /** The result of a linearizability check. `unknown` means that it reached a cost limit without finding a violation. */
 export type LinearizabilityVerdict = 'linearizable' | 'not' | 'unknown';
@@ -44,7 +44,7 @@ export interface LinearizabilityOptions {
 }
 
 /** An incremental linearizability checker. Report invocations and returns to it in the order in which they happen. */
-export interface Linearizability<Call> {
+export interface LinearizabilityChecker<Call> {
   /** Records the start of an operation. `id` must differ from those of all operations in progress. */
   invoke(id: number, key: string, call: Call): void;
   /** Records the end of an operation, and returns the new violation that it reveals, or null. An unknown `id` is ignored. */
@@ -54,37 +54,40 @@ export interface Linearizability<Call> {
   /** The violations found, oldest first, at most one per key. */
   readonly findings: readonly UnexplainedAnswer<Call>[];
   /** The first key on which the check gave up, and the limit that it exceeded. Null if there is none. */
-  readonly unjudged: (Unjudged & { readonly key: string }) | null;
+  readonly exceededLimit: (ExceededLimit & { readonly key: string }) | null;
   /** The number of operations still stored. Tests use it to verify that old operations are dropped. */
   readonly size: number;
   /** Returns an independent copy. A key's history is copied only when either side next changes it. */
-  clone(): Linearizability<Call>;
+  clone(): LinearizabilityChecker<Call>;
 }
 
 /** Creates a linearizability checker with an empty history, for keys that each behave like `model`. */
-export function createLinearizability<Call>(model: Model<Call>, options: LinearizabilityOptions = {}): Linearizability<Call> {
-  const limits = { ...defaultLimits, ...options.limits };
-  return new Histories(model, limits, options.startOf ?? (() => model.start));
+export function createLinearizabilityChecker<Call>(
+  model: ObjectModel<Call>,
+  options: LinearizabilityOptions = {},
+): LinearizabilityChecker<Call> {
+  const limits = { ...defaultHistoryLimits, ...options.limits };
+  return new PerKeyChecker(model, limits, options.startOf ?? (() => model.start));
 }
 
 interface SharedHistory<Call> {
   /** Identifies the one checker that may write to `history`. Any other must copy it first. */
   readonly owner: object;
-  readonly history: QuietKey<Call>;
+  readonly history: KeyChecker<Call>;
 }
 
-class Histories<Call> implements Linearizability<Call> {
+class PerKeyChecker<Call> implements LinearizabilityChecker<Call> {
   findings: readonly UnexplainedAnswer<Call>[] = [];
-  unjudged: Linearizability<Call>['unjudged'] = null;
-  readonly #model: Model<Call>;
+  exceededLimit: LinearizabilityChecker<Call>['exceededLimit'] = null;
+  readonly #model: ObjectModel<Call>;
   readonly #limits: HistoryLimits;
   readonly #startOf: (key: string) => string | null;
   #owner: object = {};
-  #keys = new CowMap<string, SharedHistory<Call>>();
+  #keys = new CopyOnWriteMap<string, SharedHistory<Call>>();
   /** The key of each operation in progress. */
   #keyOf = new Map<number, string>();
 
-  constructor(model: Model<Call>, limits: HistoryLimits, startOf: (key: string) => string | null) {
+  constructor(model: ObjectModel<Call>, limits: HistoryLimits, startOf: (key: string) => string | null) {
     this.#model = model;
     this.#limits = limits;
     this.#startOf = startOf;
@@ -107,21 +110,21 @@ class Histories<Call> implements Linearizability<Call> {
     this.#keyOf.delete(id);
     const history = this.#historyOf(key);
     if (history.end !== null) return null;
-    if (outcome.status === 'ok') history.returned(id, outcome.answer);
-    else if (outcome.status === 'refused') history.refused(id);
-    else history.lost(id);
-    return history.end === null ? null : this.#ended(key, history.end);
+    if (outcome.status === 'ok') history.recordOk(id, outcome.answer);
+    else if (outcome.status === 'refused') history.recordRefused(id);
+    else history.recordUnknown(id);
+    return history.end === null ? null : this.#recordEnd(key, history.end);
   }
 
   verdict(): LinearizabilityVerdict {
     if (this.findings.length > 0) return 'not';
-    return this.unjudged === null ? 'linearizable' : 'unknown';
+    return this.exceededLimit === null ? 'linearizable' : 'unknown';
   }
 
-  clone(): Linearizability<Call> {
-    const copy = new Histories(this.#model, this.#limits, this.#startOf);
+  clone(): LinearizabilityChecker<Call> {
+    const copy = new PerKeyChecker(this.#model, this.#limits, this.#startOf);
     copy.findings = this.findings;
-    copy.unjudged = this.unjudged;
+    copy.exceededLimit = this.exceededLimit;
     copy.#keys = this.#keys.clone();
     copy.#keyOf = new Map(this.#keyOf);
     // Give up ownership, so that both the original and the copy must copy a history before changing it.
@@ -129,22 +132,22 @@ class Histories<Call> implements Linearizability<Call> {
     return copy;
   }
 
-  #historyOf(key: string): QuietKey<Call> {
-    const kept = this.#keys.get(key);
-    if (kept?.owner === this.#owner) return kept.history;
-    const history = kept?.history.clone() ?? new QuietKey(this.#model, this.#limits, this.#startOf(key));
+  #historyOf(key: string): KeyChecker<Call> {
+    const shared = this.#keys.get(key);
+    if (shared?.owner === this.#owner) return shared.history;
+    const history = shared?.history.clone() ?? new KeyChecker(this.#model, this.#limits, this.#startOf(key));
     this.#keys.set(key, { owner: this.#owner, history });
     return history;
   }
 
-  #ended(key: string, end: NonNullable<QuietKey<Call>['end']>): UnexplainedAnswer<Call> | null {
+  #recordEnd(key: string, end: NonNullable<KeyChecker<Call>['end']>): UnexplainedAnswer<Call> | null {
     if ('limit' in end) {
-      this.unjudged ??= { key, ...end };
+      this.exceededLimit ??= { key, ...end };
       return null;
     }
-    const { operation, answer, operations: prefix, states, concurrent } = end.misfit;
-    const asked = ({ id, what: call }: typeof operation): CallRecord<Call> => ({ id, call });
-    const finding = { key, operation: asked(operation), answer, prefix, states, open: concurrent.map(asked) };
+    const { operation, answer, operations: prefix, states, concurrent } = end.violation;
+    const toCallRecord = ({ id, what: call }: typeof operation): CallRecord<Call> => ({ id, call });
+    const finding = { key, operation: toCallRecord(operation), answer, prefix, states, open: concurrent.map(toCallRecord) };
     this.findings = [...this.findings, finding];
     return finding;
   }
@@ -153,17 +156,17 @@ class Histories<Call> implements Linearizability<Call> {
 // The fast path for one key. While its operations don't overlap, the current state is enough to check each answer. The full
 // search (`KeyHistory`) takes over as soon as two operations overlap, a write's outcome is unknown, or an answer doesn't fit.
 
-class QuietKey<Call> {
-  readonly #model: Model<Call>;
+class KeyChecker<Call> {
+  readonly #model: ObjectModel<Call>;
   readonly #limits: HistoryLimits;
   #state: string | null;
   /** The only operation in progress, while on the fast path. */
-  #alone: { readonly id: number; readonly call: Call } | null = null;
+  #current: { readonly id: number; readonly call: Call } | null = null;
   /** The number of operations finished on the fast path. */
-  #before = 0;
+  #finishedCount = 0;
   #history: KeyHistory<Call> | null = null;
 
-  constructor(model: Model<Call>, limits: HistoryLimits, state: string | null) {
+  constructor(model: ObjectModel<Call>, limits: HistoryLimits, state: string | null) {
     this.#model = model;
     this.#limits = limits;
     this.#state = state;
@@ -176,56 +179,56 @@ class QuietKey<Call> {
 
   /** The number of operations still stored. */
   get size(): number {
-    return this.#history?.size ?? (this.#alone === null ? 0 : 1);
+    return this.#history?.size ?? (this.#current === null ? 0 : 1);
   }
 
   invoke(id: number, call: Call): void {
-    if (this.#history === null && this.#alone === null) this.#alone = { id, call };
-    else this.#remembered().invoke(id, call);
+    if (this.#history === null && this.#current === null) this.#current = { id, call };
+    else this.#fullHistory().invoke(id, call);
   }
 
-  returned(id: number, answer: CallAnswer): void {
-    if (this.#history === null && this.#alone?.id === id) {
-      const there = this.#model.apply(this.#state, this.#alone.call);
-      if (there.answer === answer) {
-        this.#state = there.next;
-        this.#over();
+  recordOk(id: number, answer: CallAnswer): void {
+    if (this.#history === null && this.#current?.id === id) {
+      const effect = this.#model.apply(this.#state, this.#current.call);
+      if (effect.answer === answer) {
+        this.#state = effect.next;
+        this.#finishCurrent();
         return;
       }
     }
-    this.#remembered().returned(id, answer);
+    this.#fullHistory().recordOk(id, answer);
   }
 
   /** Records that an operation's outcome will never be known. */
-  lost(id: number): void {
-    if (this.#history === null && this.#alone?.id === id && this.#model.readsOnly(this.#alone.call)) this.#over();
-    else this.#remembered().lost(id);
+  recordUnknown(id: number): void {
+    if (this.#history === null && this.#current?.id === id && this.#model.isReadOnly(this.#current.call)) this.#finishCurrent();
+    else this.#fullHistory().recordUnknown(id);
   }
 
   /** Records that an operation did not take effect and never will. */
-  refused(id: number): void {
-    if (this.#history === null && this.#alone?.id === id) this.#over();
-    else this.#remembered().refused(id);
+  recordRefused(id: number): void {
+    if (this.#history === null && this.#current?.id === id) this.#finishCurrent();
+    else this.#fullHistory().recordRefused(id);
   }
 
   /** Returns an independent copy. */
-  clone(): QuietKey<Call> {
-    const copy = new QuietKey(this.#model, this.#limits, this.#state);
-    copy.#alone = this.#alone;
-    copy.#before = this.#before;
+  clone(): KeyChecker<Call> {
+    const copy = new KeyChecker(this.#model, this.#limits, this.#state);
+    copy.#current = this.#current;
+    copy.#finishedCount = this.#finishedCount;
     copy.#history = this.#history === null ? null : this.#history.clone();
     return copy;
   }
 
-  #over(): void {
-    this.#alone = null;
-    this.#before += 1;
+  #finishCurrent(): void {
+    this.#current = null;
+    this.#finishedCount += 1;
   }
 
-  #remembered(): KeyHistory<Call> {
+  #fullHistory(): KeyHistory<Call> {
     if (this.#history !== null) return this.#history;
-    const history = new KeyHistory(this.#model, this.#limits, this.#state, this.#before);
-    if (this.#alone !== null) history.invoke(this.#alone.id, this.#alone.call);
+    const history = new KeyHistory(this.#model, this.#limits, this.#state, this.#finishedCount);
+    if (this.#current !== null) history.invoke(this.#current.id, this.#current.call);
     this.#history = history;
     return history;
   }

@@ -21,7 +21,7 @@ export interface HistoryLimits {
   readonly unknown: number;
 }
 
-export const defaultLimits: HistoryLimits = { search: 100_000, frontier: 2_000, window: 4_096, unknown: 64 };
+export const defaultHistoryLimits: HistoryLimits = { search: 100_000, frontier: 2_000, window: 4_096, unknown: 64 };
 
 /** The value that an operation returns. Only primitives, because answers are compared with `===`. */
 export type CallAnswer = string | number | boolean | null;
@@ -30,16 +30,16 @@ export type CallAnswer = string | number | boolean | null;
  * The sequential specification of an object, such as one key, against which a concurrent history is checked. States are encoded
  * as strings that are equal exactly when the states are; null means that the object doesn't exist.
  */
-export interface Model<Call> {
+export interface ObjectModel<Call> {
   readonly start: string | null;
   /** Returns the next state and the answer when `call` runs in `state`. Must be deterministic. */
   apply(state: string | null, call: Call): CallEffect;
   /** Returns a string that is the same for calls that behave identically. */
-  keyOf(call: Call): string;
+  fingerprint(call: Call): string;
   /** Returns true if a call that gave this answer can't have changed the state, such as a failed compare-and-set. */
   changesNothing(call: Call, answer: CallAnswer): boolean;
   /** Returns true if the call never changes the state, so it can be ignored if its outcome is unknown. */
-  readsOnly(call: Call): boolean;
+  isReadOnly(call: Call): boolean;
 }
 
 /** The result of running one call on a model: the next state and the call's answer. */
@@ -59,15 +59,15 @@ export type RegisterCall =
  * The sequential specification of a register. A read returns the value (null for nil), a write returns null, and a
  * compare-and-set returns whether it swapped.
  */
-export const registerModel: Model<RegisterCall> = {
+export const registerModel: ObjectModel<RegisterCall> = {
   start: null,
   apply: applyToRegister,
-  keyOf(call) {
+  fingerprint(call) {
     if (call.op === 'read') return 'read';
     return call.op === 'write' ? `write ${call.value}` : `cas ${call.expected} ${call.next}`;
   },
   changesNothing: (call, answer) => call.op === 'read' || (call.op === 'cas' && answer === false),
-  readsOnly: (call) => call.op === 'read',
+  isReadOnly: (call) => call.op === 'read',
 };
 
 function applyToRegister(state: string | null, call: RegisterCall): CallEffect {
@@ -101,22 +101,22 @@ export function keyOfCall(call: DictCall): string {
 }
 
 /** Encodes a dictionary value as a state of `dictModel`. This is also the answer of a read that finds the value. */
-export function stateOfValue(value: DictValue | null): string | null {
+export function encodeKeyState(value: DictValue | null): string | null {
   if (value === null) return null;
   if (typeof value === 'string') return `s${value}`;
-  return value.reduce<string>((state, item) => appended(state, item), emptyList);
+  return value.reduce<string>((state, item) => appendToList(state, item), emptyList);
 }
 
 const emptyList = 'l0:';
 
 /** The sequential specification of one key of the replicated dictionary. */
-export const dictModel: Model<DictCall> = {
+export const dictModel: ObjectModel<DictCall> = {
   start: null,
   apply: applyToKey,
-  keyOf: (call) => JSON.stringify(call),
+  fingerprint: (call) => JSON.stringify(call),
   changesNothing: (call, answer) =>
     'read' in call || (('cas' in call || 'delete' in call) && answer === false) || ('append' in call && answer === null),
-  readsOnly: (call) => 'read' in call,
+  isReadOnly: (call) => 'read' in call,
 };
 
 function applyToKey(state: string | null, call: DictCall): CallEffect {
@@ -124,12 +124,12 @@ function applyToKey(state: string | null, call: DictCall): CallEffect {
   if ('delete' in call) return { next: null, answer: state !== null };
   if ('cas' in call) {
     const [, expected, next] = call.cas;
-    const swaps = state === stateOfValue(expected);
+    const swaps = state === encodeKeyState(expected);
     return { next: swaps ? `s${next}` : state, answer: swaps };
   }
   if ('append' in call) {
     if (state?.startsWith('s') === true) return { next: state, answer: null };
-    return { next: appended(state ?? emptyList, call.append[1]), answer: lengthOf(state ?? emptyList) + 1 };
+    return { next: appendToList(state ?? emptyList, call.append[1]), answer: lengthOf(state ?? emptyList) + 1 };
   }
   if ('read' in call) return { next: state, answer: state };
   return unreachable(call);
@@ -139,7 +139,7 @@ function lengthOf(list: string): number {
   return Number(list.slice(1, list.indexOf(':')));
 }
 
-function appended(list: string, item: string): string {
+function appendToList(list: string, item: string): string {
   const hash = createHash();
   hashText(hash, list);
   hashText(hash, item);
@@ -147,7 +147,7 @@ function appended(list: string, item: string): string {
 }
 
 /** Decodes a state of `dictModel` for a violation report: absent, a string, or the length of a list. */
-export function keyState(state: string | null): KeyState {
+export function decodeKeyState(state: string | null): KeyState {
   if (state === null) return { absent: true };
   return state.startsWith('s') ? { text: state.slice(1) } : { items: lengthOf(state) };
 }

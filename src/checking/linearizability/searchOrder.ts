@@ -3,14 +3,22 @@
 // they have already visited (Wing & Gong's search with Lowe's memoisation).
 
 import { assertDefined } from '../../base/assert.ts';
-import { answerOf, doneElement, elementOf, type KeyOperation, Met, type SearchConfiguration, type Space } from './searchSpace.ts';
+import {
+  unpackAnswer,
+  packDoneElement,
+  findDoneElement,
+  type KeyOperation,
+  VisitedPositions,
+  type SearchPosition,
+  type SearchSpace,
+} from './searchSpace.ts';
 
 /**
  * The part of a key's history that is still stored and can be searched. `operations` are in invocation order; `returns` are those
  * that have returned since the frontier, in return order.
  */
-export interface Window<Call> {
-  readonly space: Space<Call>;
+export interface SearchWindow<Call> {
+  readonly space: SearchSpace<Call>;
   readonly operations: readonly KeyOperation<Call>[];
   readonly returns: readonly KeyOperation<Call>[];
 }
@@ -19,78 +27,78 @@ export interface Window<Call> {
  * Returns every search position reachable from `frontier` after the window's first `count` returns. Stops early if one return
  * needs more than `maxPositions`; `passed` is the number of returns actually processed.
  */
-export function advance<Call>(
-  window: Window<Call>,
-  frontier: readonly SearchConfiguration[],
+export function advanceFrontier<Call>(
+  window: SearchWindow<Call>,
+  frontier: readonly SearchPosition[],
   count: number,
-  most: number,
-): { readonly passed: number; readonly frontier: readonly SearchConfiguration[] } {
-  let now = frontier;
+  maxPositions: number,
+): { readonly passed: number; readonly frontier: readonly SearchPosition[] } {
+  let current = frontier;
   for (let level = 0; level < count; level += 1) {
-    const next = passReturn(window, now, assertDefined(window.returns[level], 'a return'), most);
-    if (next === null) return { passed: level, frontier: now };
-    now = next;
+    const next = advancePastReturn(window, current, assertDefined(window.returns[level], 'a return'), maxPositions);
+    if (next === null) return { passed: level, frontier: current };
+    current = next;
   }
-  return { passed: count, frontier: now };
+  return { passed: count, frontier: current };
 }
 
-function passReturn<Call>(
-  { space, operations }: Window<Call>,
-  from: readonly SearchConfiguration[],
+function advancePastReturn<Call>(
+  { space, operations }: SearchWindow<Call>,
+  from: readonly SearchPosition[],
   target: KeyOperation<Call>,
-  most: number,
-): readonly SearchConfiguration[] | null {
-  const active = activeAt(operations, target.returnedAt);
-  const met = new Met();
-  const after = new Met();
-  const stack: SearchConfiguration[] = [];
-  const visit = (each: SearchConfiguration): void => {
-    const to = settled(space, each, active);
-    if (met.add(to)) stack.push(to);
+  maxPositions: number,
+): readonly SearchPosition[] | null {
+  const active = operationsActiveAt(operations, target.returnedAt);
+  const visited = new VisitedPositions();
+  const after = new VisitedPositions();
+  const stack: SearchPosition[] = [];
+  const visit = (each: SearchPosition): void => {
+    const to = applyNonMutating(space, each, active);
+    if (visited.add(to)) stack.push(to);
   };
   from.forEach(visit);
   for (let at = stack.pop(); at !== undefined; at = stack.pop()) {
-    if (met.size > most) return null;
-    const element = elementOf(at.done, target.number);
+    if (visited.size > maxPositions) return null;
+    const element = findDoneElement(at.done, target.number);
     if (element === null) for (const to of successors(space, at, active, target, true)) visit(to);
-    else if (answerOf(element) === target.answer) after.add({ ...at, done: space.sets.without(at.done, element) });
+    else if (unpackAnswer(element) === target.answer) after.add({ ...at, done: space.sets.without(at.done, element) });
   }
   return after.all();
 }
 
 /** A position reached after `level` returns, linked to the step that led to it. */
-interface SearchLevel {
+interface PathStep {
   readonly level: number;
-  readonly at: SearchConfiguration;
-  readonly before: SearchLevel | null;
+  readonly at: SearchPosition;
+  readonly before: PathStep | null;
 }
 
 /**
  * A depth-first search for one order of the operations that explains every answer in a window. It can be started from several
  * positions in turn, which share one budget and one set of visited positions.
  */
-export class WayOut<Call> {
+export class PathSearch<Call> {
   /** The budget used so far, roughly the number of positions visited. */
   spent = 0;
-  readonly #window: Window<Call>;
-  readonly #most: number;
-  readonly #met: Met[] = [];
+  readonly #window: SearchWindow<Call>;
+  readonly #maxPositions: number;
+  readonly #visited: VisitedPositions[] = [];
   readonly #active: KeyOperation<Call>[][] = [];
 
   /** The search gives up after about `maxPositions` positions, plus one for each return in the window. */
-  constructor(window: Window<Call>, most: number) {
+  constructor(window: SearchWindow<Call>, maxPositions: number) {
     this.#window = window;
-    this.#most = most;
+    this.#maxPositions = maxPositions;
   }
 
   get exhausted(): boolean {
-    return this.spent > this.#most + this.#window.returns.length;
+    return this.spent > this.#maxPositions + this.#window.returns.length;
   }
 
   /** Returns the object states that the search has reached before the return at index `level`. */
   statesBefore(level: number): (string | null)[] {
     const { space } = this.#window;
-    const numbers = new Set((this.#met[level]?.all() ?? []).map(({ state }) => state));
+    const numbers = new Set((this.#visited[level]?.all() ?? []).map(({ state }) => state));
     return [...numbers].map((number) => space.state(number));
   }
 
@@ -98,37 +106,37 @@ export class WayOut<Call> {
    * Searches from `start`, a position after `level` returns, to the end of the window. Returns the path's position at each level
    * from `level` on, or null if there is no path or the budget has run out.
    */
-  from(level: number, start: SearchConfiguration): SearchConfiguration[] | null {
+  searchFrom(level: number, start: SearchPosition): SearchPosition[] | null {
     const { space, returns } = this.#window;
-    const stack: SearchLevel[] = [];
+    const stack: PathStep[] = [];
     this.#visit(stack, level, start, null);
-    for (let stop = stack.pop(); stop !== undefined; stop = stack.pop()) {
-      if (stop.level === returns.length) return wayTo(stop, level);
+    for (let step = stack.pop(); step !== undefined; step = stack.pop()) {
+      if (step.level === returns.length) return pathTo(step, level);
       if (this.exhausted) return null;
-      const target = assertDefined(returns[stop.level], 'a return');
-      const element = elementOf(stop.at.done, target.number);
+      const target = assertDefined(returns[step.level], 'a return');
+      const element = findDoneElement(step.at.done, target.number);
       if (element === null) {
-        const active = this.#activeAt(stop.level);
+        const active = this.#activeAt(step.level);
         this.spent += active.length >> 3;
-        for (const to of successors(space, stop.at, active, target, false)) {
-          this.#visit(stack, stop.level, to, stop);
+        for (const to of successors(space, step.at, active, target, false)) {
+          this.#visit(stack, step.level, to, step);
         }
-      } else if (answerOf(element) === target.answer) {
-        const done = space.sets.without(stop.at.done, element);
-        this.#visit(stack, stop.level + 1, { ...stop.at, done }, stop);
+      } else if (unpackAnswer(element) === target.answer) {
+        const done = space.sets.without(step.at.done, element);
+        this.#visit(stack, step.level + 1, { ...step.at, done }, step);
       }
     }
     return null;
   }
 
-  #visit(stack: SearchLevel[], level: number, each: SearchConfiguration, before: SearchLevel | null): void {
-    const at = settled(this.#window.space, each, this.#activeAt(level));
-    let met = this.#met[level];
-    if (met === undefined) {
-      met = new Met();
-      this.#met[level] = met;
+  #visit(stack: PathStep[], level: number, each: SearchPosition, before: PathStep | null): void {
+    const at = applyNonMutating(this.#window.space, each, this.#activeAt(level));
+    let visited = this.#visited[level];
+    if (visited === undefined) {
+      visited = new VisitedPositions();
+      this.#visited[level] = visited;
     }
-    if (!met.add(at)) return;
+    if (!visited.add(at)) return;
     this.spent += 1;
     stack.push({ level, at, before });
   }
@@ -139,17 +147,17 @@ export class WayOut<Call> {
     const { operations, returns } = this.#window;
     const target = returns[level];
     // After the last return, no further operation has to take effect.
-    const active = target === undefined ? [] : activeAt(operations, target.returnedAt);
+    const active = target === undefined ? [] : operationsActiveAt(operations, target.returnedAt);
     this.#active[level] = active;
     return active;
   }
 }
 
 /** Follows the links back from `last`, and returns the first position of each level from `level` on. */
-function wayTo(last: SearchLevel, level: number): SearchConfiguration[] {
-  const way: SearchConfiguration[] = [];
-  for (let stop: SearchLevel | null = last; stop !== null; stop = stop.before) way[stop.level - level] = stop.at;
-  return way;
+function pathTo(last: PathStep, level: number): SearchPosition[] {
+  const path: SearchPosition[] = [];
+  for (let step: PathStep | null = last; step !== null; step = step.before) path[step.level - level] = step.at;
+  return path;
 }
 
 // Single steps of the search: which operation may take effect next. Between two returns, operations take effect only as far as
@@ -157,7 +165,7 @@ function wayTo(last: SearchLevel, level: number): SearchConfiguration[] {
 // as a read: it is applied as soon as its answer fits, which can't rule out any order.
 
 /** Returns the operations that are in progress at the logical time `moment`, and so may take effect just before it. */
-export function activeAt<Call>(operations: readonly KeyOperation<Call>[], moment: number): KeyOperation<Call>[] {
+export function operationsActiveAt<Call>(operations: readonly KeyOperation<Call>[], moment: number): KeyOperation<Call>[] {
   const active: KeyOperation<Call>[] = [];
   for (const operation of operations) {
     if (operation.invokedAt > moment) break;
@@ -167,13 +175,13 @@ export function activeAt<Call>(operations: readonly KeyOperation<Call>[], moment
 }
 
 /** Returns `from` after applying every active operation that is known to change nothing and whose answer fits the current state. */
-function settled<Call>(space: Space<Call>, from: SearchConfiguration, active: readonly KeyOperation<Call>[]): SearchConfiguration {
+function applyNonMutating<Call>(space: SearchSpace<Call>, from: SearchPosition, active: readonly KeyOperation<Call>[]): SearchPosition {
   let { done } = from;
   for (const operation of active) {
-    if (!operation.harmless) continue;
+    if (!operation.changedNothing) continue;
     const { answer } = space.transition(from.state, operation.call);
     if (answer !== operation.answer) continue;
-    if (elementOf(from.done, operation.number) === null) done = space.sets.with(done, doneElement(operation.number, answer));
+    if (findDoneElement(from.done, operation.number) === null) done = space.sets.with(done, packDoneElement(operation.number, answer));
   }
   return done === from.done ? from : { state: from.state, done, used: from.used };
 }
@@ -186,31 +194,31 @@ function settled<Call>(space: Space<Call>, from: SearchConfiguration, active: re
  * history is about to be dropped.
  */
 function successors<Call>(
-  space: Space<Call>,
-  from: SearchConfiguration,
+  space: SearchSpace<Call>,
+  from: SearchPosition,
   active: readonly KeyOperation<Call>[],
   target: KeyOperation<Call>,
   guessing: boolean,
-): SearchConfiguration[] {
+): SearchPosition[] {
   const { state, done, used } = from;
-  const found: SearchConfiguration[] = [];
-  const fitting: SearchConfiguration[] = [];
+  const found: SearchPosition[] = [];
+  const fitting: SearchPosition[] = [];
   const tried: number[] = [];
-  let last: SearchConfiguration | null = null;
+  let last: SearchPosition | null = null;
   for (const operation of active) {
     const { number, call, status } = operation;
     if (status === 'unknown') {
       // Identical calls of unknown outcome are interchangeable, so try only the first unused one.
       if (used.elements.includes(number) || tried.includes(call)) continue;
       tried.push(call);
-    } else if (elementOf(done, number) !== null) continue;
+    } else if (findDoneElement(done, number) !== null) continue;
     const { next, answer } = space.transition(state, call);
     if (status === 'ok' && answer !== operation.answer) continue;
-    if (next === state && (operation.harmless || status === 'unknown' || (status === 'open' && !guessing))) continue;
+    if (next === state && (operation.changedNothing || status === 'unknown' || (status === 'open' && !guessing))) continue;
     const to =
       status === 'unknown'
         ? { state: next, done, used: space.sets.with(used, number) }
-        : { state: next, done: space.sets.with(done, doneElement(number, answer)), used };
+        : { state: next, done: space.sets.with(done, packDoneElement(number, answer)), used };
     if (operation === target) last = to;
     else if (status === 'ok') fitting.push(to);
     else found.push(to);

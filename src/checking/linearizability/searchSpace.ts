@@ -2,7 +2,7 @@
 // numbers, so that search positions are cheap to compare and each transition of the model is computed only once.
 
 import { assertDefined } from '../../base/assert.ts';
-import type { CallAnswer, Model } from './objectModel.ts';
+import type { CallAnswer, ObjectModel } from './objectModel.ts';
 
 // Small immutable sets of numbers. They are interned, so equal sets are the same object, and adding or removing an element is a
 // cached lookup.
@@ -35,9 +35,9 @@ class SetTable {
     const text = elements.join();
     const known = this.#byText.get(text);
     if (known !== undefined) return known;
-    const made: SmallSet = { id: this.#byText.size, elements, plus: new Map(), minus: new Map() };
-    this.#byText.set(text, made);
-    return made;
+    const created: SmallSet = { id: this.#byText.size, elements, plus: new Map(), minus: new Map() };
+    this.#byText.set(text, created);
+    return created;
   }
 
   /** Returns `set` with `element` added. */
@@ -45,18 +45,18 @@ class SetTable {
     const known = set.plus.get(element);
     if (known !== undefined) return known;
     const elements = set.elements.includes(element) ? set.elements : [...set.elements, element].sort((a, b) => a - b);
-    const made = this.of(elements);
-    set.plus.set(element, made);
-    return made;
+    const created = this.of(elements);
+    set.plus.set(element, created);
+    return created;
   }
 
   /** Returns `set` with `element` removed. */
   without(set: SmallSet, element: number): SmallSet {
     const known = set.minus.get(element);
     if (known !== undefined) return known;
-    const made = this.of(set.elements.filter((each) => each !== element));
-    set.minus.set(element, made);
-    return made;
+    const created = this.of(set.elements.filter((each) => each !== element));
+    set.minus.set(element, created);
+    return created;
   }
 }
 
@@ -75,7 +75,7 @@ function isSubset(a: SmallSet, b: SmallSet): boolean {
 // Interning of states, calls and answers, and the cache of the model's transitions.
 
 /** The result of one call in one state: the next state and the answer, both as their numbers in a `SearchSpace`. */
-export interface Transition {
+export interface ModelTransition {
   readonly next: number;
   readonly answer: number;
 }
@@ -96,17 +96,17 @@ class Numbering<T> {
 const CALLS_MAX = 2 ** 24;
 
 /** Numbers the states, calls and answers of one key's linearizability search, and caches the model's transitions between them. */
-export class Space<Call> {
+export class SearchSpace<Call> {
   readonly sets = new SetTable();
-  readonly #model: Model<Call>;
+  readonly #model: ObjectModel<Call>;
   readonly #states = new Numbering<string | null>();
   readonly #answers = new Numbering<CallAnswer>();
   readonly #calls = new Numbering<Call>();
-  readonly #transitions = new Map<number, Transition>();
+  readonly #transitions = new Map<number, ModelTransition>();
   /** The total length of all interned states. */
   #characters = 0;
 
-  constructor(model: Model<Call>) {
+  constructor(model: ObjectModel<Call>) {
     this.#model = model;
   }
 
@@ -138,17 +138,17 @@ export class Space<Call> {
   }
 
   callNumber(call: Call): number {
-    return this.#calls.numberOf(call, this.#model.keyOf(call));
+    return this.#calls.numberOf(call, this.#model.fingerprint(call));
   }
 
-  transition(state: number, call: number): Transition {
+  transition(state: number, call: number): ModelTransition {
     const key = state * CALLS_MAX + call;
     const known = this.#transitions.get(key);
     if (known !== undefined) return known;
     const { next, answer } = this.#model.apply(this.state(state), assertDefined(this.#calls.values[call], 'the call'));
-    const made = { next: this.stateNumber(next), answer: this.answerNumber(answer) };
-    this.#transitions.set(key, made);
-    return made;
+    const created = { next: this.stateNumber(next), answer: this.answerNumber(answer) };
+    this.#transitions.set(key, created);
+    return created;
   }
 }
 
@@ -166,7 +166,7 @@ export interface KeyOperation<Call> {
   status: 'open' | 'ok' | 'unknown';
   answer: number;
   /** True if the operation's answer shows that it changed nothing. */
-  harmless: boolean;
+  changedNothing: boolean;
   readonly invokedAt: number;
   /** Infinity until the operation has returned. */
   returnedAt: number;
@@ -180,7 +180,7 @@ export interface KeyOperation<Call> {
  * operations of unknown outcome that have taken effect. With equal `state` and `done`, a position whose `used` is a subset of
  * another's is at least as good, since it can still apply the rest.
  */
-export interface SearchConfiguration {
+export interface SearchPosition {
   readonly state: number;
   readonly done: SmallSet;
   readonly used: SmallSet;
@@ -189,29 +189,35 @@ export interface SearchConfiguration {
 const ANSWERS_MAX = 2 ** 21;
 
 /** Packs an operation's number and its answer's number into one element of `SearchPosition.done`. */
-export function doneElement(operation: number, answer: number): number {
+export function packDoneElement(operation: number, answer: number): number {
   return operation * ANSWERS_MAX + answer;
 }
 
 /** Returns the operation's number from an element made by `packDoneElement`. */
-export function operationOf(element: number): number {
+export function unpackOperation(element: number): number {
   return Math.floor(element / ANSWERS_MAX);
 }
 
 /** Returns the answer's number from an element made by `packDoneElement`. */
-export function answerOf(element: number): number {
+export function unpackAnswer(element: number): number {
   return element % ANSWERS_MAX;
 }
 
 /** Returns the element of the set `done` that belongs to `operation`, or null if the operation hasn't taken effect. */
-export function elementOf(done: SmallSet, operation: number): number | null {
-  for (const element of done.elements) if (operationOf(element) === operation) return element;
+export function findDoneElement(done: SmallSet, operation: number): number | null {
+  for (const element of done.elements) if (unpackOperation(element) === operation) return element;
   return null;
 }
 
 /** Converts a search position from the numbering of one `SearchSpace` to that of another. */
-export function translate<Call>(from: Space<Call>, to: Space<Call>, { state, done, used }: SearchConfiguration): SearchConfiguration {
-  const elements = done.elements.map((element) => doneElement(operationOf(element), to.answerNumber(from.answer(answerOf(element)))));
+export function renumberPosition<Call>(
+  from: SearchSpace<Call>,
+  to: SearchSpace<Call>,
+  { state, done, used }: SearchPosition,
+): SearchPosition {
+  const elements = done.elements.map((element) =>
+    packDoneElement(unpackOperation(element), to.answerNumber(from.answer(unpackAnswer(element)))),
+  );
   return {
     state: to.stateNumber(from.state(state)),
     done: to.sets.of(elements),
@@ -225,28 +231,28 @@ const SETS_MAX = 2 ** 26;
  * The set of positions that a search has visited. A position is left out if another has the same `state` and `done` and a subset
  * of its `used`, because that one can reach everything it can.
  */
-export class Met {
-  readonly #byPlace = new Map<number, SearchConfiguration[]>();
+export class VisitedPositions {
+  readonly #byStateAndDone = new Map<number, SearchPosition[]>();
   size = 0;
 
   /** Adds a position. Returns false if the set already has it, or one that is at least as good. */
-  add(met: SearchConfiguration): boolean {
-    const place = met.state * SETS_MAX + met.done.id;
-    const there = this.#byPlace.get(place);
-    if (there === undefined) {
-      this.#byPlace.set(place, [met]);
+  add(position: SearchPosition): boolean {
+    const key = position.state * SETS_MAX + position.done.id;
+    const existing = this.#byStateAndDone.get(key);
+    if (existing === undefined) {
+      this.#byStateAndDone.set(key, [position]);
       this.size += 1;
       return true;
     }
-    if (there.some(({ used }) => isSubset(used, met.used))) return false;
-    const kept = there.filter(({ used }) => !isSubset(met.used, used));
-    this.size += 1 + kept.length - there.length;
-    kept.push(met);
-    this.#byPlace.set(place, kept);
+    if (existing.some(({ used }) => isSubset(used, position.used))) return false;
+    const remaining = existing.filter(({ used }) => !isSubset(position.used, used));
+    this.size += 1 + remaining.length - existing.length;
+    remaining.push(position);
+    this.#byStateAndDone.set(key, remaining);
     return true;
   }
 
-  all(): SearchConfiguration[] {
-    return [...this.#byPlace.values()].flat();
+  all(): SearchPosition[] {
+    return [...this.#byStateAndDone.values()].flat();
   }
 }

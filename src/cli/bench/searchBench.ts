@@ -2,7 +2,7 @@
 
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { createLinearizability } from '../../checking/linearizability/linearizability.ts';
+import { createLinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import { fuzzSeed } from '../../fuzzer/fuzzRun.ts';
 import { randomSetup } from '../../fuzzer/randomSetup.ts';
@@ -83,7 +83,7 @@ type HistoryEvent = { readonly id: number; readonly call: DictCall } | { readonl
 /** 10,000 operations of 10 clients on one key, each answered; all in flight nearly all the time. @throws if the verdict is wrong */
 export function benchLinearizability(seed: number): LinearizabilityFigures {
   const steps = history(createPrng(seed, 0x6c696e));
-  const check = createLinearizability(dictModel);
+  const check = createLinearizabilityChecker(dictModel);
   const began = performance.now();
   for (const step of steps) {
     if ('call' in step) check.invoke(step.id, KEY, step.call);

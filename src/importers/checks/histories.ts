@@ -6,8 +6,8 @@
 // operations that the violation doesn't need.
 
 import type { Resumable } from '../../base/pieces.ts';
-import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
-import { dictModel, type Model } from '../../checking/linearizability/objectModel.ts';
+import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
+import { dictModel, type ObjectModel } from '../../checking/linearizability/objectModel.ts';
 import type { ImportedFile, ImportedOperation, ImportedTrace, HistoryPosition, VersionedRegisterCall } from '../foreignTrace.ts';
 import type { CheckVerdict, NonLinearizableHistory, InitialRegisterValue, LogViolation, UndecidedReason } from './checkVerdict.ts';
 import { firstUnreadLines } from './coverage.ts';
@@ -28,7 +28,7 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, C
     string,
     {
       readonly register: IndexedOperation<VersionedRegisterCall>[];
-      readonly dict: IndexedOperation<Parameters<typeof dictModel.keyOf>[0]>[];
+      readonly dict: IndexedOperation<Parameters<typeof dictModel.fingerprint>[0]>[];
     }
   >();
   for (const [id, operation] of operations.entries()) {
@@ -48,7 +48,7 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, C
     const { key = '', asked } = (register[0] ?? dict[0])?.operation ?? {};
     const beginning = files[asked?.file ?? -1]?.beginning ?? 'there';
     const hasVersions = register.some(({ call }) => call.version !== undefined);
-    const modelOf = (value: string | null): Model<VersionedRegisterCall> =>
+    const modelOf = (value: string | null): ObjectModel<VersionedRegisterCall> =>
       jepsenRegisterModel(value, hasVersions && value === null && beginning === 'there' ? 0 : null);
     const start = yield* inferInitialValue(register, beginning, modelOf);
     if (start !== null && beginning !== 'missing') initial.push({ key, value: start });
@@ -87,7 +87,7 @@ const isPlainWrite = (what: ImportedOperation['what']): boolean =>
 function* inferInitialValue(
   history: readonly IndexedOperation<VersionedRegisterCall>[],
   beginning: ImportedFile['beginning'],
-  modelOf: (start: string | null) => Model<VersionedRegisterCall>,
+  modelOf: (start: string | null) => ObjectModel<VersionedRegisterCall>,
 ): Resumable<number, string | null> {
   const steps = stepsOf(history);
   const written = new Set<string>();
@@ -107,7 +107,7 @@ function* inferInitialValue(
   let best = { start: null as string | null, explained: -1 };
   for (const start of values.size > 1 ? values : []) {
     yield 0;
-    const check = createLinearizability(modelOf(start));
+    const check = createLinearizabilityChecker(modelOf(start));
     const explained = steps.findIndex((step) => feedStep(check, step));
     if (explained < 0) return start;
     if (explained > best.explained) best = { start, explained };
@@ -117,12 +117,12 @@ function* inferInitialValue(
 
 /** Checks the history of one key. Returns null if it is linearizable. */
 function* checkHistory<Call>(
-  model: Model<Call>,
+  model: ObjectModel<Call>,
   numbered: readonly IndexedOperation<Call>[],
   held: (steps: readonly HistoryStep<Call>[], fromLine: number) => NonLinearizableHistory['held'],
 ): Resumable<number, NonLinearizableHistory | 'undecided' | null> {
   const steps = stepsOf(numbered);
-  const check = createLinearizability(model);
+  const check = createLinearizabilityChecker(model);
   for (const [i, step] of steps.entries()) {
     if (i % STEPS_PER_YIELD === 0) yield i / steps.length;
     if (!feedStep(check, step)) continue;
@@ -148,12 +148,12 @@ const MAX_POSSIBLE_VALUES = 24;
 
 /** Returns, for each line from `from` on, the values that an instantaneous read could have returned just after that line. */
 function possibleValuesByLine(
-  model: Model<VersionedRegisterCall>,
+  model: ObjectModel<VersionedRegisterCall>,
   start: string | null,
   steps: readonly HistoryStep<VersionedRegisterCall>[],
   from: number,
 ): NonLinearizableHistory['held'] {
-  const check = createLinearizability(model);
+  const check = createLinearizabilityChecker(model);
   const values = new Set<string | null>([null, start]);
   const first = Math.max(
     steps.findIndex(({ line }) => line >= from),
@@ -168,7 +168,7 @@ function possibleValuesByLine(
   });
 }
 
-function couldRead(check: Linearizability<VersionedRegisterCall>, answer: string | null): boolean {
+function couldRead(check: LinearizabilityChecker<VersionedRegisterCall>, answer: string | null): boolean {
   const probe = check.clone();
   probe.invoke(-1, 'it', { op: 'read' });
   return probe.return(-1, { status: 'ok', answer }) === null;
@@ -209,7 +209,7 @@ function stepsOf<Call>(numbered: readonly IndexedOperation<Call>[]): HistoryStep
 }
 
 /** Feeds one step to the checker. Returns true if the step is a response that no linearization explains. */
-function feedStep<Call>(check: Linearizability<Call>, { of: { id, call, operation }, isAnswer }: HistoryStep<Call>): boolean {
+function feedStep<Call>(check: LinearizabilityChecker<Call>, { of: { id, call, operation }, isAnswer }: HistoryStep<Call>): boolean {
   if (!isAnswer) {
     check.invoke(id, 'it', call);
     return false;
@@ -237,7 +237,7 @@ export interface ShrunkHistory<Call> {
  * 3 is a violation too, but doesn't show what went wrong.
  */
 function* shrinkHistory<Call>(
-  model: Model<Call>,
+  model: ObjectModel<Call>,
   history: readonly IndexedOperation<Call>[],
   failing: IndexedOperation<Call>,
 ): Resumable<number, ShrunkHistory<Call>> {
@@ -261,22 +261,22 @@ function* shrinkHistory<Call>(
   }
 }
 
-function stillFails<Call>(model: Model<Call>, part: readonly IndexedOperation<Call>[], failing: IndexedOperation<Call>): boolean {
-  const check = createLinearizability(model);
+function stillFails<Call>(model: ObjectModel<Call>, part: readonly IndexedOperation<Call>[], failing: IndexedOperation<Call>): boolean {
+  const check = createLinearizabilityChecker(model);
   const wrong = stepsOf(part).find((step) => feedStep(check, step));
   return wrong?.of === failing;
 }
 
 /** Returns the operations whose effect would give `failing` its response, except those that another of them has certainly overwritten. */
 function findExplainingOperations<Call>(
-  model: Model<Call>,
+  model: ObjectModel<Call>,
   history: readonly IndexedOperation<Call>[],
   failing: IndexedOperation<Call>,
 ): IndexedOperation<Call>[] {
   const { answer, outcome, asked } = failing.operation;
   if (outcome !== 'ok') return [];
   const candidates = history.filter(({ call, operation }) => {
-    if (operation === failing.operation || operation.outcome === 'refused' || operation.answer === false || model.readsOnly(call))
+    if (operation === failing.operation || operation.outcome === 'refused' || operation.answer === false || model.isReadOnly(call))
       return false;
     const { next } = model.apply(stateBefore(model, call), call);
     return model.apply(next, failing.call).answer === answer;
@@ -291,7 +291,7 @@ function findExplainingOperations<Call>(
 }
 
 /** Returns a state in which the call succeeds. For a compare-and-set, that is a register with the expected value. */
-function stateBefore<Call>(model: Model<Call>, call: Call): string | null {
+function stateBefore<Call>(model: ObjectModel<Call>, call: Call): string | null {
   if (typeof call !== 'object' || call === null || !('op' in call)) return model.start;
   return jepsenRegisterModel('expected' in call ? String(call.expected) : null, null).start;
 }

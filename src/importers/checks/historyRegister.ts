@@ -1,7 +1,7 @@
 // Defines the register model for Jepsen histories. Unlike the plain register, it can be set to nil and compared with nil. It can
 // also count versions as etcd does, where each write and each successful compare-and-set adds one.
 
-import { type Model, registerModel } from '../../checking/linearizability/objectModel.ts';
+import { type ObjectModel, registerModel } from '../../checking/linearizability/objectModel.ts';
 import type { VersionedRegisterCall } from '../foreignTrace.ts';
 
 const NIL = 'nil';
@@ -13,11 +13,11 @@ const WRONG_VERSION = -1;
  * version is `?` until the first response that includes one.
  * @param version the version before the first operation, or null if it is unknown or the history has no versions
  */
-export function jepsenRegisterModel(value: string | null, version: number | null): Model<VersionedRegisterCall> {
+export function jepsenRegisterModel(value: string | null, version: number | null): ObjectModel<VersionedRegisterCall> {
   return {
     ...registerModel,
     start: `${version ?? '?'} ${value ?? NIL}`,
-    keyOf: (call) => `${call.version} ${registerModel.keyOf(call)}`,
+    fingerprint: (call) => `${call.version} ${registerModel.fingerprint(call)}`,
     // A read with a version can change the state, by making the version known.
     changesNothing: (call, answer) => call.version === undefined && registerModel.changesNothing(call, answer),
     apply(state, call) {

@@ -1,6 +1,6 @@
 // Extracts the client operations from one of the playground's own full traces, so that they can be checked for linearizability.
 
-import { type CallAnswer, type DictCall, dictModel, stateOfValue } from '../../checking/linearizability/objectModel.ts';
+import { type CallAnswer, type DictCall, dictModel, encodeKeyState } from '../../checking/linearizability/objectModel.ts';
 import type { ImportedOperation, HistoryPosition } from '../foreignTrace.ts';
 import { asWholeNumber, asObject, type JsonFields, asArray, asName } from '../jsonFields.ts';
 import type { LogRecorder } from '../recorder.ts';
@@ -126,6 +126,6 @@ function callOf(request: JsonFields): { readonly call: DictCall; readonly key: s
 
 function answerOf(call: DictCall, result: unknown): CallAnswer {
   if ('read' in call)
-    return Array.isArray(result) ? stateOfValue(result.map(String)) : typeof result === 'string' ? stateOfValue(result) : null;
+    return Array.isArray(result) ? encodeKeyState(result.map(String)) : typeof result === 'string' ? encodeKeyState(result) : null;
   return typeof result === 'string' || typeof result === 'number' || typeof result === 'boolean' ? result : null;
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { defaultLimits } from '../../checking/linearizability/objectModel.ts';
+import { defaultHistoryLimits } from '../../checking/linearizability/objectModel.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 
 it('marks Linearizability as undecided from the event at which its check gives up', async () => {
   // S1 crashes with more unanswered writes than the check keeps. S2 commits them, and a read finds one that the check has dropped.
-  const writes = Array.from({ length: defaultLimits.unknown + 2 }, (_, i) => ({ propose: { to: 'S1', set: ['x', `${i}`] } }));
+  const writes = Array.from({ length: defaultHistoryLimits.unknown + 2 }, (_, i) => ({ propose: { to: 'S1', set: ['x', `${i}`] } }));
   const steps = [
     { campaign: 'S1' },
     { settle: true },

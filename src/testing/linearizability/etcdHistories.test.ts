@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
+import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { type RegisterCall, registerModel } from '../../checking/linearizability/objectModel.ts';
 import { etcdHistories, type HistoryEvent } from './etcdHistories.ts';
 
 const histories = etcdHistories();
 
-function feed(check: Linearizability<RegisterCall>, event: HistoryEvent): void {
+function feed(check: LinearizabilityChecker<RegisterCall>, event: HistoryEvent): void {
   if ('call' in event) check.invoke(event.operation, 'register', event.call);
   else check.return(event.operation, event.outcome);
 }
@@ -17,7 +17,7 @@ describe('60 recorded histories of an etcd register', () => {
   });
 
   it.each(histories)('$name: linearizable is $linearizable', ({ linearizable, events }) => {
-    const check = createLinearizability(registerModel);
+    const check = createLinearizabilityChecker(registerModel);
     for (const event of events) feed(check, event);
     expect(check.verdict()).toBe(linearizable ? 'linearizable' : 'not');
   });

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
-import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
+import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { sweep } from '../sweep.ts';
 import { anyHistory, bruteForce, feed, type TestEvent } from './randomHistories.ts';
 
-function fed(events: readonly TestEvent[]): Linearizability<DictCall> {
-  const check = createLinearizability(dictModel);
+function fed(events: readonly TestEvent[]): LinearizabilityChecker<DictCall> {
+  const check = createLinearizabilityChecker(dictModel);
   for (const event of events) feed(check, event);
   return check;
 }
@@ -17,7 +17,7 @@ describe('against a checker that tries every order', () => {
   it.each([true, false])('gives the same verdict after every event of a short history (wrong answers: %s)', (lies) => {
     fc.assert(
       fc.property(anyHistory(7, lies), (events) => {
-        const check = createLinearizability(dictModel);
+        const check = createLinearizabilityChecker(dictModel);
         let right = true;
         for (const [at, event] of events.entries()) {
           feed(check, event);

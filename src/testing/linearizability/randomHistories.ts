@@ -1,14 +1,14 @@
 /** For tests: random histories, and a checker that tries every order. */
 import fc from 'fast-check';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
-import type { CallOutcome, Linearizability } from '../../checking/linearizability/linearizability.ts';
+import type { CallOutcome, LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 
 export type TestEvent =
   | { readonly operation: number; readonly call: DictCall }
   | { readonly operation: number; readonly outcome: CallOutcome };
 
 /** Feeds one event of the history of key `x`. */
-export function feed(check: Linearizability<DictCall>, event: TestEvent): void {
+export function feed(check: LinearizabilityChecker<DictCall>, event: TestEvent): void {
   if ('call' in event) check.invoke(event.operation, 'x', event.call);
   else check.return(event.operation, event.outcome);
 }
