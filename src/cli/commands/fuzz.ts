@@ -10,7 +10,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
 import { bugName } from '../fuzz/bugName.ts';
-import { type FuzzCounterexample, reduceFailure, scenarioText } from '../fuzz/counterexample.ts';
+import { type ReducedFuzzRun, reduceFailure, scenarioText } from '../fuzz/counterexample.ts';
 import { huntZoo } from '../fuzz/firstFailure.ts';
 import { fuzzSchedules, type ScheduleFuzzResult } from '../fuzz/schedules.ts';
 import { seedsIn } from '../fuzz/seeds.ts';
@@ -81,7 +81,7 @@ function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: Fuz
   printLine(`\nseed ${seed} (${result.arm}): ${style.red(finding.property)}, event ${finding.event} at ${finding.time} ms\n  ${detail}`);
   printLine(`  ${command}`);
   const isOnlySeed = settings.first === settings.last;
-  const save = (counterexample: FuzzCounterexample): void => {
+  const save = (counterexample: ReducedFuzzRun): void => {
     if (settings.out === null) return;
     const text = scenarioText(
       { ...counterexample, detail: `${counterexample.detail} Found by: ${command}` },

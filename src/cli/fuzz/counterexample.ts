@@ -12,7 +12,7 @@ import type { Run } from '../../trace/run.ts';
 import { harmText } from '../../i18n/en/huntWords.ts';
 import { plain } from '../../i18n/text.ts';
 
-export interface FuzzCounterexample {
+export interface ReducedFuzzRun {
   readonly run: Run;
   /** The event at which it fails. */
   readonly event: EventId;
@@ -21,7 +21,7 @@ export interface FuzzCounterexample {
 }
 
 /** A smaller run that fails in the same way; null if there is none. */
-export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): FuzzCounterexample | null {
+export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): ReducedFuzzRun | null {
   const { finding } = result;
   if (finding === null || finding.harm.kind === 'overlong') return null;
   const quarry = createFuzzTarget({ bugs });
@@ -33,7 +33,7 @@ export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): F
 }
 
 /** The text of a scenario file that plays the run up to the event at which it fails. */
-export function scenarioText({ run, event, detail }: FuzzCounterexample, name: string): string {
+export function scenarioText({ run, event, detail }: ReducedFuzzRun, name: string): string {
   const { simulation, host } = beginInline(run, run.commands);
   runEvents(simulation, host, event);
   return printScenario({ ...exportScenario(exportedRun(simulation, name)), description: detail });
