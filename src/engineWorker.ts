@@ -12,19 +12,19 @@ import type { Wording } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
 import { createHandler, fetchLateCode } from './session/engine/handle.ts';
 
-const say = (answer: EngineAnswer): void => {
+const postToPage = (answer: EngineAnswer): void => {
   self.postMessage(answer);
 };
 const engine = new Engine(
   (bugs) =>
     new WorkerHost(bugs, () => {
-      say({ lost: true });
+      postToPage({ lost: true });
     }),
   () => performance.now(),
-  () => new Promise((turned) => setTimeout(turned)),
+  () => new Promise((resolve) => setTimeout(resolve)),
 );
-const wording = async (): Promise<Wording> => (await import('./i18n/en/steps.ts')).wording;
-const answer = createHandler(engine, say, wording);
+const loadWording = async (): Promise<Wording> => (await import('./i18n/en/steps.ts')).wording;
+const handleCall = createHandler(engine, postToPage, loadWording);
 
 // Turn unhandled rejections into worker errors, so that the page learns about them too.
 self.addEventListener('unhandledrejection', (event) => {
@@ -36,18 +36,18 @@ self.addEventListener('unhandledrejection', (event) => {
  * Delay between the first reply and prefetching the lazily loaded modules. The page needs the CPU for its first paint in that
  * time. A call that needs one of these modules sooner imports it itself.
  */
-const FETCH_AFTER_MS = 250;
-let fetching = false;
+const PREFETCH_DELAY_MS = 250;
+let prefetchStarted = false;
 
-function fetchLater(): void {
-  if (fetching) return;
-  fetching = true;
+function schedulePrefetch(): void {
+  if (prefetchStarted) return;
+  prefetchStarted = true;
   // If the download fails, try again after the next reply.
-  setTimeout(() => void Promise.all([fetchLateCode(), wording()]).catch(() => (fetching = false)), FETCH_AFTER_MS);
+  setTimeout(() => void Promise.all([fetchLateCode(), loadWording()]).catch(() => (prefetchStarted = false)), PREFETCH_DELAY_MS);
 }
 
 self.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {
-  if ('ping' in data) say({ alive: true });
+  if ('ping' in data) postToPage({ alive: true });
   else if ('cancel' in data) engine.work.cancel(data.cancel);
-  else void answer(data).then(say).then(fetchLater);
+  else void handleCall(data).then(postToPage).then(schedulePrefetch);
 };

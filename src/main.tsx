@@ -17,19 +17,19 @@ import { failure } from './i18n/en/failure.ts';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
 
-const place = document.getElementById('root');
-if (place === null) throw new Error('index.html has no #root');
+const rootElement = document.getElementById('root');
+if (rootElement === null) throw new Error('index.html has no #root');
 // Used by the benchmarks, and handy in the browser console.
 Object.assign(window, { frameTimings: () => frameLoop.timings });
 document.documentElement.lang = pageLanguage().tag;
 nameMissingParts();
-void start(place);
+void start(rootElement);
 
 /**
  * Defines `window.playground`, a promise of the API through which tests and other programs control the page. Its code is loaded
  * on first access.
  */
-function letProgramsDrive(page: Page): void {
+function exposeDriver(page: Page): void {
   let driver: Promise<PlaygroundDriver> | null = null;
   const playground = { get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ driverOf }) => driverOf(page))) };
   Object.defineProperties(window, { playground });
@@ -39,8 +39,8 @@ function letProgramsDrive(page: Page): void {
  * Starts the app. This is a function because a module with top-level `await` can't share a chunk with the modules that it imports
  * lazily.
  */
-async function start(at: HTMLElement): Promise<void> {
-  const root = createRoot(at);
+async function start(container: HTMLElement): Promise<void> {
+  const root = createRoot(container);
   try {
     await loadTranslation();
     if (isEmbedded) return await (await import('./ui/app/embed/Embed.tsx')).startEmbed(root);
@@ -48,7 +48,7 @@ async function start(at: HTMLElement): Promise<void> {
     if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startNotes(root, notes);
     // Create the page first, so that its workers start while the texts are loading.
     const page = createPage([newAddress, lastRun, address]);
-    letProgramsDrive(page);
+    exposeDriver(page);
     const [words] = await Promise.all([loadWords('first'), preloadFirstLayout()]);
     root.render(<App page={page} words={words} />);
   } catch (error) {

@@ -20,9 +20,9 @@ import { type JobOrder, jobTable, serveJobs } from './session/sandbox/jobTable.t
 import { probeWork, untilProbed } from './hosts/worker/probe.ts';
 import { wording } from './i18n/en/steps.ts';
 
-const ALIVE_MS = 200;
+const ALIVE_INTERVAL_MS = 200;
 /** Number of 500 ms timer beats after which a node's step counts as stuck, which amounts to 1 to 1.5 seconds. */
-const STEP_BEATS = 3;
+const STEP_TIMEOUT_BEATS = 3;
 
 const now = (): number => performance.now();
 
@@ -37,11 +37,11 @@ for (let scope: object | null = self; scope !== null; scope = Reflect.getPrototy
 }
 
 // Yield through a message channel: browsers throttle timers in invisible frames, but not messages.
-const turns = new MessageChannel();
-const breathe = (): Promise<void> =>
-  new Promise((turned) => {
-    turns.port1.onmessage = () => turned();
-    turns.port2.postMessage(null);
+const yieldChannel = new MessageChannel();
+const yieldToEventLoop = (): Promise<void> =>
+  new Promise((resolve) => {
+    yieldChannel.port1.onmessage = () => resolve();
+    yieldChannel.port2.postMessage(null);
   });
 
 /**
@@ -49,11 +49,11 @@ const breathe = (): Promise<void> =>
  * node step also sends that signal, so only a single step that never returns counts as stuck, and long work made of many steps
  * never does.
  */
-function runsCode(port: MessagePort): () => void {
-  let saidAt = -Infinity;
-  const alive = (): void => {
-    if (now() - saidAt < ALIVE_MS) return;
-    saidAt = now();
+function enableUserCode(port: MessagePort): () => void {
+  let lastSignalAt = -Infinity;
+  const signalAlive = (): void => {
+    if (now() - lastSignalAt < ALIVE_INTERVAL_MS) return;
+    lastSignalAt = now();
     port.postMessage(null);
   };
   allowCode((code, rules): NodeProgram => {
@@ -61,49 +61,57 @@ function runsCode(port: MessagePort): () => void {
     return {
       create: (start) => program.create(start),
       step: (node, input) => {
-        alive();
+        signalAlive();
         return program.step(node, input);
       },
     };
   });
-  alive();
-  return alive;
+  signalAlive();
+  return signalAlive;
 }
 
-function beEngine(port: MessagePort): void {
-  const alive = runsCode(port);
-  const say = (answer: EngineAnswer): void => port.postMessage(answer);
+function serveAsEngine(port: MessagePort): void {
+  const signalAlive = enableUserCode(port);
+  const postToPage = (answer: EngineAnswer): void => port.postMessage(answer);
   const start = (name: string): Worker => new NodeWorker(script, { name });
   // Reuse one host for all runs, so that the node workers are already running when the code changes.
-  const host = new WorkerHost([], () => say({ lost: true }), { start, stepBeats: STEP_BEATS, mayBeSlow: untilProbed(start) });
-  const engine = new Engine((bugs) => host.reusedFor(bugs), now, breathe);
-  const answer = createHandler(engine, say, () => Promise.resolve(wording), answerAboutCode(engine));
+  const host = new WorkerHost([], () => postToPage({ lost: true }), {
+    start,
+    stepBeats: STEP_TIMEOUT_BEATS,
+    mayBeSlow: untilProbed(start),
+  });
+  const engine = new Engine((bugs) => host.reusedFor(bugs), now, yieldToEventLoop);
+  const answer = createHandler(engine, postToPage, () => Promise.resolve(wording), answerAboutCode(engine));
   port.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {
-    if ('ping' in data) say({ alive: true });
+    if ('ping' in data) postToPage({ alive: true });
     else if ('cancel' in data) engine.work.cancel(data.cancel);
     else {
       // Keep signalling liveness, because the call may have to wait for a node's worker.
-      const waiting = setInterval(alive, ALIVE_MS);
+      const waiting = setInterval(signalAlive, ALIVE_INTERVAL_MS);
       void answer(data)
-        .then(say)
+        .then(postToPage)
         .catch(reportError)
         .finally(() => clearInterval(waiting));
     }
   };
 }
 
-function doJobs(port: MessagePort): void {
-  const alive = runsCode(port);
-  const hear = serveJobs(jobTable, { say: (report) => port.postMessage(report), now, breathe: () => (alive(), breathe()) });
-  port.onmessage = ({ data }: MessageEvent<JobOrder>) => hear(data);
+function serveAsJobRunner(port: MessagePort): void {
+  const signalAlive = enableUserCode(port);
+  const handleOrder = serveJobs(jobTable, {
+    say: (report) => port.postMessage(report),
+    now,
+    breathe: () => (signalAlive(), yieldToEventLoop()),
+  });
+  port.onmessage = ({ data }: MessageEvent<JobOrder>) => handleOrder(data);
 }
 
-function beGrading(role: 'answer' | 'grader', port: MessagePort): void {
+function serveAsGradingSide(role: 'answer' | 'grader', port: MessagePort): void {
   const serve = createGradingHandler(role);
   port.onmessage = ({ data }: MessageEvent<unknown>) => port.postMessage(serve(data));
 }
 
-function beNode(port: MessagePort): void {
+function serveAsNode(port: MessagePort): void {
   allowCode(createUserCodeProgram);
   const answer = createNodeProcess();
   port.onmessage = ({ data }: MessageEvent<ToNode>) => port.postMessage(answer(data));
@@ -116,10 +124,10 @@ self.addEventListener(
   'message',
   ({ data: { port, role } }: MessageEvent<PortHandover & { readonly role?: string }>) => {
     if (role === 'probe') return port.postMessage(probeWork());
-    if (role === 'answer' || role === 'grader') return beGrading(role, port);
+    if (role === 'answer' || role === 'grader') return serveAsGradingSide(role, port);
     freezeBuiltIns();
-    if (role === 'engine') return beEngine(port);
-    return role === 'jobs' ? doJobs(port) : beNode(port);
+    if (role === 'engine') return serveAsEngine(port);
+    return role === 'jobs' ? serveAsJobRunner(port) : serveAsNode(port);
   },
   { once: true },
 );

@@ -12,30 +12,30 @@ declare const self: ServiceWorkerGlobalScope;
 /** The site's version and file list, injected by the build. */
 declare const SITE: Site;
 
-const copy = new SiteCopy(SITE, self.registration.scope, caches);
+const siteCache = new SiteCopy(SITE, self.registration.scope, caches);
 
-const goes = isLoopbackHost(self.location.hostname);
+const shouldUnregister = isLoopbackHost(self.location.hostname);
 
-self.addEventListener('install', (event) => event.waitUntil(goes ? self.skipWaiting() : copy.fill()));
+self.addEventListener('install', (event) => event.waitUntil(shouldUnregister ? self.skipWaiting() : siteCache.fill()));
 // Claim open pages, so that a first visit also loads its remaining files from the cache. A worker that unregisters still serves
 // the pages that are already open.
-self.addEventListener('activate', (event) => event.waitUntil(goes ? self.registration.unregister() : self.clients.claim()));
+self.addEventListener('activate', (event) => event.waitUntil(shouldUnregister ? self.registration.unregister() : self.clients.claim()));
 self.addEventListener('message', (event) => {
   if (event.data === TAKE_OVER) event.waitUntil(self.skipWaiting());
 });
 self.addEventListener('fetch', (event) => {
   const { request } = event;
-  const path = request.method === 'GET' ? copy.pathOf(request.url) : null;
+  const path = request.method === 'GET' ? siteCache.pathOf(request.url) : null;
   if (path === null) return;
-  event.respondWith(copy.find(path).then((kept) => kept ?? fetch(request)));
-  if (path === '') event.waitUntil(copy.forgetOthers(areNeeded));
+  event.respondWith(siteCache.find(path).then((cached) => cached ?? fetch(request)));
+  if (path === '') event.waitUntil(siteCache.forgetOthers(areOtherVersionsNeeded));
 });
 
 /**
  * Returns whether the caches of other versions must stay: an open page may belong to an older version, or a newer version may be
  * installing or waiting.
  */
-async function areNeeded(): Promise<boolean> {
+async function areOtherVersionsNeeded(): Promise<boolean> {
   const open = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
   return open.length > 0 || self.registration.installing !== null || self.registration.waiting !== null;
 }
