@@ -5,9 +5,9 @@
  * side of a grading, or a speed probe. Like engineWorker.ts this is a composition root. tools/sandbox.mjs builds it into a single
  * classic script.
  */
-import { allowCode, type NodeProgram } from './hosts/nodeProgram.ts';
+import { allowUserCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeProcess } from './hosts/worker/nodeProcess.ts';
-import type { PortHandover, ToNode } from './hosts/worker/protocol.ts';
+import type { PortHandover, NodeWorkerRequest } from './hosts/worker/protocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import { createGradingHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
@@ -17,7 +17,7 @@ import { Engine } from './session/engine/engine.ts';
 import { answerAboutCode } from './session/engine/handlerRun.ts';
 import { createHandler } from './session/engine/handle.ts';
 import { type JobOrder, jobTable, serveJobs } from './session/sandbox/jobTable.ts';
-import { probeWork, untilProbed } from './hosts/worker/probe.ts';
+import { runProbeWorkload, createSlowWorkerCheck } from './hosts/worker/probe.ts';
 import { wording } from './i18n/en/steps.ts';
 
 const ALIVE_INTERVAL_MS = 200;
@@ -56,7 +56,7 @@ function enableUserCode(port: MessagePort): () => void {
     lastSignalAt = now();
     port.postMessage(null);
   };
-  allowCode((code, rules): NodeProgram => {
+  allowUserCode((code, rules): NodeProgram => {
     const program = createUserCodeProgram(code, rules);
     return {
       create: (start) => program.create(start),
@@ -77,10 +77,10 @@ function serveAsEngine(port: MessagePort): void {
   // Reuse one host for all runs, so that the node workers are already running when the code changes.
   const host = new WorkerHost([], () => postToPage({ lost: true }), {
     start,
-    stepBeats: STEP_TIMEOUT_BEATS,
-    mayBeSlow: untilProbed(start),
+    stepTimeoutBeats: STEP_TIMEOUT_BEATS,
+    mayBeSlow: createSlowWorkerCheck(start),
   });
-  const engine = new Engine((bugs) => host.reusedFor(bugs), now, yieldToEventLoop);
+  const engine = new Engine((bugs) => host.reuseForRun(bugs), now, yieldToEventLoop);
   const answer = createHandler(engine, postToPage, () => Promise.resolve(wording), answerAboutCode(engine));
   port.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {
     if ('ping' in data) postToPage({ alive: true });
@@ -112,9 +112,9 @@ function serveAsGradingSide(role: 'answer' | 'grader', port: MessagePort): void 
 }
 
 function serveAsNode(port: MessagePort): void {
-  allowCode(createUserCodeProgram);
+  allowUserCode(createUserCodeProgram);
   const answer = createNodeProcess();
-  port.onmessage = ({ data }: MessageEvent<ToNode>) => port.postMessage(answer(data));
+  port.onmessage = ({ data }: MessageEvent<NodeWorkerRequest>) => port.postMessage(answer(data));
 }
 
 // Ignore promises that user code leaves rejected, such as that of a blocked `fetch`. They are harmless here.
@@ -123,7 +123,7 @@ self.addEventListener('unhandledrejection', (event) => event.preventDefault());
 self.addEventListener(
   'message',
   ({ data: { port, role } }: MessageEvent<PortHandover & { readonly role?: string }>) => {
-    if (role === 'probe') return port.postMessage(probeWork());
+    if (role === 'probe') return port.postMessage(runProbeWorkload());
     if (role === 'answer' || role === 'grader') return serveAsGradingSide(role, port);
     freezeBuiltIns();
     if (role === 'engine') return serveAsEngine(port);

@@ -1,5 +1,5 @@
 /** The timer by which the page and the engine count how long a worker has been silent, moved by the test instead of by real time. */
-import { BEAT_MS } from '../../src/hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS } from '../../src/hosts/worker/pulse.ts';
 import type { Page, Worker } from './test.ts';
 
 interface Beating {
@@ -37,18 +37,18 @@ export class WatchdogClock {
 
   /** Of the page, which watches the engine. Call it before the page is opened. */
   static async ofPage(page: Page): Promise<WatchdogClock> {
-    await page.addInitScript(holdBeats, BEAT_MS);
+    await page.addInitScript(holdBeats, WATCHDOG_BEAT_MS);
     return new WatchdogClock(page);
   }
 
   /** Of the engine, which watches the nodes. It holds from the next run on. */
   static async ofEngine(engine: Worker): Promise<WatchdogClock> {
-    await engine.evaluate(holdBeats, BEAT_MS);
+    await engine.evaluate(holdBeats, WATCHDOG_BEAT_MS);
     return new WatchdogClock(engine);
   }
 
   /** `afterMs`: the time between two beats. More than a second means that the watching thread itself had no processor time. */
-  async beat(times = 1, afterMs = BEAT_MS): Promise<void> {
+  async beat(times = 1, afterMs = WATCHDOG_BEAT_MS): Promise<void> {
     for (let beat = 0; beat < times; beat += 1) {
       const watchdogs = await this.thread.evaluate((ms) => (globalThis as unknown as Beating).beat(ms), afterMs);
       if (watchdogs === 0) throw new Error('This thread has no watchdog that the test can move.');

@@ -3,7 +3,7 @@
  * wait for conditions, and record elections and the time without a leader.
  */
 import { createPrng, nextDurationMs, type Prng } from '../base/prng.ts';
-import { beginInline, commandNow, type InlineRun, runOne } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, type InlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -61,7 +61,7 @@ export class TrialRun {
     this.settings = settings;
     this.timing = resolveTiming(settings);
     this.prng = createPrng(seed, TRIAL_STREAM);
-    this.#run = beginInline(trialSetup(settings, this.timing, seed));
+    this.#run = startInlineRun(trialSetup(settings, this.timing, seed));
     this.simulation = this.#run.simulation;
     this.ids = this.simulation.setup.cluster.voters;
   }
@@ -80,7 +80,7 @@ export class TrialRun {
   }
 
   apply(command: RunCommand): void {
-    commandNow(this.simulation, this.#run.host, command);
+    applyCommandNow(this.simulation, this.#run.host, command);
   }
 
   runFor(ms: number): void {
@@ -96,7 +96,7 @@ export class TrialRun {
     try {
       while (!condition()) {
         if (this.simulation.eventCount >= MAX_TRIAL_EVENTS) throw new TrialTooLong();
-        if (!runOne(this.simulation, this.#run.host, end)) return false;
+        if (!runOneEvent(this.simulation, this.#run.host, end)) return false;
       }
     } catch (error) {
       throw error instanceof LimitReached ? new TrialTooLong() : error;

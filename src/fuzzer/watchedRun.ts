@@ -3,8 +3,8 @@
  * event, and records the first failure.
  */
 import { type Checker, createChecker } from '../checking/checker.ts';
-import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
-import { CoreProgram, type NodeProgram, programOf } from '../hosts/nodeProgram.ts';
+import { InlineHost, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { BuiltInRaftProgram, type NodeProgram, createNodeProgram } from '../hosts/nodeProgram.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { ScenarioWorld } from '../scenarios/world.ts';
 import { LimitReached } from '../simulation/limits.ts';
@@ -116,11 +116,11 @@ export class CheckedRun {
     const { compareSteps } = this.options;
     const onDivergence = (divergence: Divergence): void => void (this.#pendingDivergence = divergence);
     if (code === undefined) {
-      if (compareSteps === null || this.isReference) return new CoreProgram(this.rules);
-      const program = new CoreProgram(compareRulesWithPaper(this.rules, () => (this.#pendingDivergence ||= true)));
+      if (compareSteps === null || this.isReference) return new BuiltInRaftProgram(this.rules);
+      const program = new BuiltInRaftProgram(compareRulesWithPaper(this.rules, () => (this.#pendingDivergence ||= true)));
       return compareSteps === true ? compareStepsWithCore(program, onDivergence) : program;
     }
-    const program = programOf(cluster);
+    const program = createNodeProgram(cluster);
     if (compareSteps === null) return program;
     return this.runsUserCode ? compareStepsWithFigure2(program, code.nodes, onDivergence) : compareStepsWithCore(program, onDivergence);
   }
@@ -153,7 +153,7 @@ export class CheckedRun {
 
   #next(until: VirtualMs): boolean {
     try {
-      return runOne(this.simulation, this.#host, until);
+      return runOneEvent(this.simulation, this.#host, until);
     } catch (error) {
       if (error instanceof LimitReached) return this.#giveUp();
       throw error;
@@ -193,7 +193,7 @@ export class CheckedRun {
   get world(): ScenarioWorld {
     return {
       simulation: this.simulation,
-      runOne: (until) => runOne(this.simulation, this.#host, until),
+      runOne: (until) => runOneEvent(this.simulation, this.#host, until),
       violations: () =>
         [...this.ignoredFailures, this.finding].flatMap((each) => (each?.harm.kind === 'violated' ? [each.harm.violation] : [])),
       linearizable: () => null,

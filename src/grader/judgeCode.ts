@@ -4,7 +4,7 @@
  * randomness.
  */
 import type { Resumable } from '../base/pieces.ts';
-import { programOf } from '../hosts/nodeProgram.ts';
+import { createNodeProgram } from '../hosts/nodeProgram.ts';
 import { type BlameContext, findFaultyChange } from '../fuzzer/blame.ts';
 import { runFuzzer } from '../fuzzer/hunt.ts';
 import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/huntFind.ts';
@@ -220,7 +220,7 @@ class CodeGrader {
 
   #compile(code: ClusterCode): ProgramUnderTest {
     const key = `${code.nodes === undefined}${code.text}`;
-    const subject = this.#programs.get(key) ?? { code, program: programOf({ bugs: [], code }), seed: this.#seed };
+    const subject = this.#programs.get(key) ?? { code, program: createNodeProgram({ bugs: [], code }), seed: this.#seed };
     this.#programs.set(key, subject);
     return subject;
   }

@@ -4,7 +4,7 @@
  */
 import { assertDefined } from '../base/assert.ts';
 import { createChecker } from '../checking/checker.ts';
-import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
+import { InlineHost, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { NodeFailure } from '../hosts/host.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import { isHarmlessViolation, isAllowedByPaper } from '../fuzzer/quarry.ts';
@@ -173,7 +173,7 @@ export class GraderTestRun {
     let isOver = simulation.eventCount >= this.#maxEvents;
     let happened = false;
     try {
-      happened = !isOver && runOne(simulation, this.#host, until);
+      happened = !isOver && runOneEvent(simulation, this.#host, until);
     } catch (error) {
       if (!(error instanceof LimitReached)) throw error;
       isOver = true;

@@ -29,17 +29,17 @@ export interface RunPosition {
 export class EventLost extends Error {
   override readonly name = 'EventLost';
   readonly loss: ProcessLost;
-  readonly stood: RunPosition;
+  readonly position: RunPosition;
 
-  constructor(loss: ProcessLost, stood: RunPosition) {
+  constructor(loss: ProcessLost, position: RunPosition) {
     super(`${loss.node} was lost: ${loss.message}`, { cause: loss });
     this.loss = loss;
-    this.stood = stood;
+    this.position = position;
   }
 }
 
 /** Starts the nodes of a new simulation on `host`, in parallel. */
-export async function boot(simulation: Simulation, host: NodeHost): Promise<void> {
+export async function bootNodes(simulation: Simulation, host: NodeHost): Promise<void> {
   const starts = simulation.boot();
   const memories = await Promise.all(starts.map(async (start) => host.start(start)));
   memories.forEach((memory) => {
@@ -52,7 +52,11 @@ export async function boot(simulation: Simulation, host: NodeHost): Promise<void
  * the checkpoint.
  * @throws ProcessLost
  */
-export async function restore(checkpoint: SimulationState, host: NodeHost, commands?: readonly RecordedCommand[]): Promise<Simulation> {
+export async function restoreOnHost(
+  checkpoint: SimulationState,
+  host: NodeHost,
+  commands?: readonly RecordedCommand[],
+): Promise<Simulation> {
   const simulation = Simulation.restore(checkpoint, commands);
   const memories = await Promise.all(
     checkpoint.slots.map(async ({ id, node }) => {
@@ -69,7 +73,7 @@ export async function restore(checkpoint: SimulationState, host: NodeHost, comma
  * Runs the next event if it is due by virtual time `until`. Resolves to false if none is due.
  * @throws EventLost
  */
-export function driveOne(simulation: Simulation, host: NodeHost, until: VirtualMs): Promise<boolean> {
+export function driveOneEvent(simulation: Simulation, host: NodeHost, until: VirtualMs): Promise<boolean> {
   return driveNext(simulation, host, until, new Map());
 }
 
@@ -79,13 +83,13 @@ export function driveOne(simulation: Simulation, host: NodeHost, until: VirtualM
  *
  * @throws EventLost
  */
-export async function drive(simulation: Simulation, host: NodeHost, until: VirtualMs, enough: () => boolean): Promise<void> {
-  const begun: EarlySteps = new Map();
+export async function driveUntil(simulation: Simulation, host: NodeHost, until: VirtualMs, shouldStop: () => boolean): Promise<void> {
+  const earlySteps: EarlySteps = new Map();
   for (;;) {
-    if (!enough()) {
-      for (const ahead of simulation.lookahead(until)) begin(host, ahead, begun);
-    } else if (begun.size === 0) return;
-    if (!(await driveNext(simulation, host, until, begun))) return;
+    if (!shouldStop()) {
+      for (const ahead of simulation.lookahead(until)) startEarlySteps(host, ahead, earlySteps);
+    } else if (earlySteps.size === 0) return;
+    if (!(await driveNext(simulation, host, until, earlySteps))) return;
   }
 }
 
@@ -95,9 +99,9 @@ export async function drive(simulation: Simulation, host: NodeHost, until: Virtu
  */
 type EarlySteps = Map<MessageId, Promise<Outcome | undefined>>;
 
-function begin(host: NodeHost, { id, messages, inputs }: AheadSteps, begun: EarlySteps): void {
+function startEarlySteps(host: NodeHost, { id, messages, inputs }: AheadSteps, earlySteps: EarlySteps): void {
   // Wait until the steps already started for this node have been consumed.
-  if (messages.some((message) => begun.has(message))) return;
+  if (messages.some((message) => earlySteps.has(message))) return;
   // The async wrapper turns an exception from a synchronous host into a rejection.
   const outcomes = (async () => host.steps(id, inputs))();
   // Avoid an unhandled rejection. The failure is handled when the step's turn comes.
@@ -105,11 +109,11 @@ function begin(host: NodeHost, { id, messages, inputs }: AheadSteps, begun: Earl
   messages.forEach((message, i) => {
     const outcome = outcomes.then((done) => done[i]);
     outcome.catch(() => undefined);
-    begun.set(message, outcome);
+    earlySteps.set(message, outcome);
   });
 }
 
-async function driveNext(simulation: Simulation, host: NodeHost, until: VirtualMs, begun: EarlySteps): Promise<boolean> {
+async function driveNext(simulation: Simulation, host: NodeHost, until: VirtualMs, earlySteps: EarlySteps): Promise<boolean> {
   const { now: time, eventCount: events, commandsDone: commands } = simulation;
   const work = simulation.next(until);
   if (work === null) return false;
@@ -126,9 +130,9 @@ async function driveNext(simulation: Simulation, host: NodeHost, until: VirtualM
         simulation.complete(null, await host.start(work.start));
         break;
       case 'step': {
-        const already = work.message === null ? undefined : begun.get(work.message);
-        if (work.message !== null) begun.delete(work.message);
-        const outcome = (await already) ?? (await host.step(work.id, work.input));
+        const earlyOutcome = work.message === null ? undefined : earlySteps.get(work.message);
+        if (work.message !== null) earlySteps.delete(work.message);
+        const outcome = (await earlyOutcome) ?? (await host.step(work.id, work.input));
         simulation.complete(outcome, host.memory(work.id));
         break;
       }

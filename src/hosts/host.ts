@@ -26,7 +26,7 @@ export class NodeFailure extends Error {
 }
 
 /** Wraps whatever a node's program threw in a `NodeFailure`, keeping the diagnostic of an error in user code. */
-export function failureOf(node: NodeId, thrown: unknown): NodeFailure {
+export function toNodeFailure(node: NodeId, thrown: unknown): NodeFailure {
   if (!(thrown instanceof Error)) return new NodeFailure(node, String(thrown));
   return new NodeFailure(node, thrown.message, (thrown as { slip?: CodeSlip }).slip);
 }
@@ -65,7 +65,7 @@ export interface NodeHost {
    * Returns the first process that died while no call to it was in progress, or null. Calling `stop` or `adopt` for that node
    * clears it.
    */
-  idleLoss(): ProcessLost | null;
+  lostWhileIdle(): ProcessLost | null;
   /** Kills a node's process at once and discards its memory. Does nothing if the node is unknown or already stopped. */
   stop(id: NodeId): void;
   /** Kills all processes and releases the host's resources. */
@@ -76,7 +76,7 @@ export interface NodeHost {
  * Returns true if a node may handle the input `next` straight after a step with this outcome. It may not if the step wrote to
  * disk or set a timer that is due by then, because the write's completion or the timer may have to come first.
  */
-export function letsPass(outcome: Outcome, next: NodeInput): boolean {
+export function canBatchNextStep(outcome: Outcome, next: NodeInput): boolean {
   const { persist, deadline } = outcome;
   return persist.length === 0 && (deadline === null || deadline > next.now);
 }

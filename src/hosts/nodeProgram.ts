@@ -18,7 +18,7 @@ export interface NodeProgram {
 }
 
 /** The built-in Raft as a `NodeProgram`. It decides by the given rules, which may include known bugs. */
-export class CoreProgram implements NodeProgram {
+export class BuiltInRaftProgram implements NodeProgram {
   readonly #rules: Rules;
 
   constructor(rules: Rules) {
@@ -35,7 +35,7 @@ export class CoreProgram implements NodeProgram {
 }
 
 /** The fields of a cluster's setup that determine which program its nodes run: known bugs and user code. */
-export type ProgramChoice = Pick<ClusterSetup, 'bugs' | 'code'>;
+export type NodeProgramSetup = Pick<ClusterSetup, 'bugs' | 'code'>;
 
 type CodeRunner = (code: ClusterCode, rules: Rules) => NodeProgram;
 let codeRunner: CodeRunner | null = null;
@@ -44,7 +44,7 @@ let codeRunner: CodeRunner | null = null;
  * Enables user code on the current thread, by registering the function that loads it. Only the sandbox's threads and the command
  * line call this; the page's own threads never do.
  */
-export function allowCode(runner: CodeRunner): void {
+export function allowUserCode(runner: CodeRunner): void {
   codeRunner = runner;
 }
 
@@ -52,9 +52,9 @@ export function allowCode(runner: CodeRunner): void {
  * Returns the program for a cluster's nodes: its user code if it has any, otherwise the built-in Raft with its bugs.
  * @throws Error if the cluster has user code and this thread hasn't called `allowUserCode`
  */
-export function programOf({ bugs, code }: ProgramChoice): NodeProgram {
+export function createNodeProgram({ bugs, code }: NodeProgramSetup): NodeProgram {
   const rules = rulesWithBugs(bugs);
-  if (code === undefined) return new CoreProgram(rules);
+  if (code === undefined) return new BuiltInRaftProgram(rules);
   if (codeRunner === null) throw new Error('This run has code of its own, and this thread may not run it.');
   return codeRunner(code, rules);
 }

@@ -1,7 +1,7 @@
 // A simulated cluster in manual mode that a test moves message by message, watched by the checkers.
 
 import { createChecker, type Checker } from '../checking/checker.ts';
-import { beginInline, commandNow, type InlineHost, runUntil } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, type InlineHost, runUntil } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { MessageType } from '../raft/messages.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -15,7 +15,7 @@ export class ByHand {
 
   constructor(cluster: ClusterSetup, rules: Partial<Rules>) {
     const network = { ...defaultNetwork, mode: 'manual' } as const;
-    ({ simulation: this.simulation, host: this.host } = beginInline({ seed: 1, cluster, network, disk: defaultDisk }, [], {
+    ({ simulation: this.simulation, host: this.host } = startInlineRun({ seed: 1, cluster, network, disk: defaultDisk }, [], {
       ...paperRules,
       ...rules,
     }));
@@ -25,7 +25,7 @@ export class ByHand {
   }
 
   do(type: 'campaign' | 'crash' | 'restart' | 'heartbeat', ...nodes: string[]): this {
-    for (const node of nodes) commandNow(this.simulation, this.host, { type, node });
+    for (const node of nodes) applyCommandNow(this.simulation, this.host, { type, node });
     return this.settleDisks();
   }
 
@@ -33,7 +33,7 @@ export class ByHand {
   deliver(type: MessageType, from: string, to: string): this {
     const next = this.simulation.inFlight().find(({ message }) => message.type === type && message.from === from && message.to === to);
     if (next === undefined) throw new Error(`no ${type} from ${from} to ${to} in flight`);
-    commandNow(this.simulation, this.host, { type: 'deliver', message: next.id });
+    applyCommandNow(this.simulation, this.host, { type: 'deliver', message: next.id });
     return this.settleDisks();
   }
 
@@ -42,7 +42,7 @@ export class ByHand {
     for (;;) {
       const next = this.simulation.inFlight().find(({ message: { from, to } }) => nodes.includes(from) && nodes.includes(to));
       if (next === undefined) return this;
-      commandNow(this.simulation, this.host, { type: 'deliver', message: next.id });
+      applyCommandNow(this.simulation, this.host, { type: 'deliver', message: next.id });
       this.settleDisks();
     }
   }

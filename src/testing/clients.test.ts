@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import { createChecker } from '../checking/checker.ts';
-import { beginInline, commandNow, InlineHost, restoreInline, runOne } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
 import { ledNow } from '../session/engine/figureCounter.ts';
 import { leadershipOf } from '../session/facts/whoLeads.ts';
@@ -19,7 +19,7 @@ class Bench {
   readonly violations: string[] = [];
 
   constructor(bugs: readonly string[] = [], seed = 3, cluster: ClusterSetup = { ...freshCluster(3), bugs }) {
-    ({ simulation: this.simulation, host: this.host } = beginInline({ seed, cluster, network: defaultNetwork, disk: defaultDisk }));
+    ({ simulation: this.simulation, host: this.host } = startInlineRun({ seed, cluster, network: defaultNetwork, disk: defaultDisk }));
     const checker = createChecker(cluster, this.simulation.observed);
     this.simulation.onEvent((event, observed) => {
       this.events.push(event);
@@ -29,7 +29,7 @@ class Bench {
 
   do(command: RunCommand): void {
     expect(this.simulation.whyNot(command)).toBeNull();
-    commandNow(this.simulation, this.host, command);
+    applyCommandNow(this.simulation, this.host, command);
   }
 
   start(client: string, settings: Partial<ClientSettings> = {}): void {
@@ -38,7 +38,7 @@ class Bench {
 
   run(ms: number): void {
     const until = this.simulation.now + ms;
-    while (runOne(this.simulation, this.host, until));
+    while (runOneEvent(this.simulation, this.host, until));
   }
 
   get list(): readonly string[] {
@@ -138,12 +138,12 @@ describe('a client', () => {
     const checkpoint = bench.simulation.checkpoint();
     bench.run(1000);
     const host = InlineHost.of(bench.simulation.setup.cluster);
-    const again = restoreInline(checkpoint, host);
-    while (runOne(again, host, bench.simulation.now));
+    const again = restoreInlineRun(checkpoint, host);
+    while (runOneEvent(again, host, bench.simulation.now));
     expect(again.operations).toEqual(bench.simulation.operations);
     const { commands, ...setup } = bench.simulation.run();
-    const { simulation: replay, host: third } = beginInline(setup, commands);
-    while (runOne(replay, third, bench.simulation.now));
+    const { simulation: replay, host: third } = startInlineRun(setup, commands);
+    while (runOneEvent(replay, third, bench.simulation.now));
     expect([replay.operations, replay.eventCount]).toEqual([bench.simulation.operations, bench.simulation.eventCount]);
   });
 

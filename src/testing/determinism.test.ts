@@ -2,7 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
-import { beginInline, commandNow, InlineHost, restoreInline, runEvents, runOne, runUntil } from '../hosts/inline/inlineHost.ts';
+import {
+  startInlineRun,
+  applyCommandNow,
+  InlineHost,
+  restoreInlineRun,
+  runToEventCount,
+  runOneEvent,
+  runUntil,
+} from '../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { freshCluster, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
@@ -29,7 +37,7 @@ function record(seed: number, events = 500): Recorded {
 }
 
 function started(run: RunSetup, commands: Run['commands'] = []): { simulation: Simulation; host: InlineHost; digest: () => string } {
-  const { simulation, host } = beginInline(run, commands);
+  const { simulation, host } = startInlineRun(run, commands);
   const hash = createTraceHash();
   simulation.onEvent((event) => hashEvent(hash, event));
   return { simulation, host, digest: () => traceDigest(hash) };
@@ -73,11 +81,11 @@ describe('a run', () => {
     };
     for (let place = 1; place <= 25; place += 1) {
       const { simulation, host, digest } = started(setup);
-      runEvents(simulation, host, place);
-      commandNow(simulation, host, { type: 'crash', node: 'S2' });
-      runOne(simulation, host, Infinity);
-      commandNow(simulation, host, { type: 'restart', node: 'S2' });
-      commandNow(simulation, host, { type: 'campaign', node: 'S2' });
+      runToEventCount(simulation, host, place);
+      applyCommandNow(simulation, host, { type: 'crash', node: 'S2' });
+      runOneEvent(simulation, host, Infinity);
+      applyCommandNow(simulation, host, { type: 'restart', node: 'S2' });
+      applyCommandNow(simulation, host, { type: 'campaign', node: 'S2' });
       runUntil(simulation, host, 500);
       expect(traceOfRun(simulation.run(), simulation.eventCount)).toBe(digest());
     }
@@ -89,23 +97,23 @@ describe('a run', () => {
       const whole: string[] = [];
       replayRun(run, events, (event) => whole.push(JSON.stringify(event)));
       const prng = createPrng(seed);
-      const { simulation, host } = beginInline(run, run.commands);
+      const { simulation, host } = startInlineRun(run, run.commands);
       const first: string[] = [];
       simulation.onEvent((event) => first.push(JSON.stringify(event)));
       for (let stop = 0; stop < 4; stop += 1) {
         const until = Math.min(events, simulation.eventCount + nextIntBelow(prng, 200));
-        runEvents(simulation, host, until);
+        runToEventCount(simulation, host, until);
         const checkpoint = simulation.checkpoint();
         const from = checkpoint.eventCount;
         for (const on of [new InlineHost(), new InlineHost()]) {
-          const again = restoreInline(checkpoint, on);
+          const again = restoreInlineRun(checkpoint, on);
           const rest: string[] = [];
           again.onEvent((event) => rest.push(JSON.stringify(event)));
-          runEvents(again, on, events);
+          runToEventCount(again, on, events);
           expect(firstDifference(rest, whole.slice(from)), `seed ${seed}, from event ${from}`).toBeNull();
         }
       }
-      runEvents(simulation, host, events);
+      runToEventCount(simulation, host, events);
       expect(firstDifference(first, whole), `seed ${seed}`).toBeNull();
     }
   });
@@ -116,12 +124,12 @@ describe('a run', () => {
     const hash = createTraceHash();
     const half = Math.floor(events / 2);
     simulation.onEvent((event) => hashEvent(hash, event));
-    runEvents(simulation, host, half);
+    runToEventCount(simulation, host, half);
     const posted = structuredClone(simulation.checkpoint());
     const on = new InlineHost();
-    const again = restoreInline(posted, on);
+    const again = restoreInlineRun(posted, on);
     again.onEvent((event) => hashEvent(hash, event));
-    runEvents(again, on, events);
+    runToEventCount(again, on, events);
     expect(traceDigest(hash)).toBe(trace);
   });
 
@@ -142,7 +150,7 @@ describe('a run', () => {
       while (simulation.eventCount < events) {
         look();
         if (simulation.eventCount % 50 === 0) simulation.checkpoint();
-        if (!runOne(simulation, host, Infinity)) break;
+        if (!runOneEvent(simulation, host, Infinity)) break;
       }
       expect(digest()).toBe(trace);
     }
@@ -170,7 +178,7 @@ describe('a run', () => {
       let last: TraceEvent | null = null;
       simulation.onEvent((event) => (last = event));
       for (let next = simulation.nextEventAt(); simulation.eventCount < events; next = simulation.nextEventAt()) {
-        if (!runOne(simulation, host, Infinity)) break;
+        if (!runOneEvent(simulation, host, Infinity)) break;
         expect((last as TraceEvent | null)?.time).toBe(next);
       }
     }

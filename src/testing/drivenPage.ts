@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { vi } from 'vitest';
 import { scenarioCommand as command } from '../cli/commands/scenario.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
-import { allowCode } from '../hosts/nodeProgram.ts';
+import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { Page } from '../session/contract/page.ts';
@@ -29,7 +29,7 @@ export async function drivenPage(): Promise<{ readonly page: Page; readonly driv
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('location', { search: '' });
   vi.stubGlobal('navigator', { languages: ['en'] });
-  allowCode(createUserCodeProgram);
+  allowUserCode(createUserCodeProgram);
   const page = createPageWith(Object.assign(new Bench(), { engine: englishLine, thread: sandboxThread }));
   await page.openScenario('{"version":1,"cluster":{"nodes":["S1"]}}', 'the first run');
   return { page, driver: driverOf(page) };

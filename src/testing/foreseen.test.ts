@@ -8,8 +8,8 @@
 import { describe, expect, it } from 'vitest';
 import { rulesWithBugs } from '../bugs/registry.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
-import { beginInline, type InlineHost } from '../hosts/inline/inlineHost.ts';
-import { foretell } from '../hosts/inline/foretell.ts';
+import { startInlineRun, type InlineHost } from '../hosts/inline/inlineHost.ts';
+import { dryRunEvent } from '../hosts/inline/foretell.ts';
 import { foresee, type Foreseen } from '../raft/foresee.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { MessageType } from '../raft/messages.ts';
@@ -79,7 +79,7 @@ class Again {
   constructor(made: Run, bugs: readonly string[], told: Told) {
     this.#bugs = bugs;
     this.#told = told;
-    ({ simulation: this.#simulation, host: this.#host } = beginInline(made, made.commands, rulesWithBugs(bugs)));
+    ({ simulation: this.#simulation, host: this.#host } = startInlineRun(made, made.commands, rulesWithBugs(bugs)));
     this.#simulation.onEvent((event) => {
       this.#happened = event;
       hashEvent(this.#hash, event);
@@ -93,7 +93,7 @@ class Again {
   /** Lets the event happen that was `known` in the first run. */
   next(known: TraceEvent): string | null {
     const what = supposed(known, this.#waited);
-    const foretold = what === null ? null : foretell(this.#simulation, what, known.time);
+    const foretold = what === null ? null : dryRunEvent(this.#simulation, what, known.time);
     const wrong = this.#happen();
     if (wrong !== null) return wrong;
     const happened = this.#happened;

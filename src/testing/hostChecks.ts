@@ -4,9 +4,9 @@
  */
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
-import { boot, drive } from '../hosts/drive.ts';
+import { bootNodes, driveUntil } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
-import { beginInline, runEvents, runOne } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
 import { createNode, step, type NodeStart } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
@@ -136,8 +136,8 @@ class Compared implements NodeHost {
     return memory;
   }
 
-  idleLoss(): ProcessLost | null {
-    return this.#host.idleLoss();
+  lostWhileIdle(): ProcessLost | null {
+    return this.#host.lostWhileIdle();
   }
 
   stop(id: NodeId): void {
@@ -154,10 +154,10 @@ const RUN_SEEDS = [1, 3, 7, 12];
 
 /** The trace of `run` with its nodes on this thread. */
 function inlineTrace(run: Run, events: number): string {
-  const { simulation, host } = beginInline(run, run.commands);
+  const { simulation, host } = startInlineRun(run, run.commands);
   const hash = createTraceHash();
   simulation.onEvent((event) => hashEvent(hash, event));
-  runEvents(simulation, host, events);
+  runToEventCount(simulation, host, events);
   return traceDigest(hash);
 }
 
@@ -167,8 +167,8 @@ async function traceOn(host: NodeHost, run: Run, events: number): Promise<string
   simulation.onEvent((event) => {
     if (event.id <= events) hashEvent(hash, event);
   });
-  await boot(simulation, host);
-  await drive(simulation, host, Infinity, () => simulation.eventCount >= events);
+  await bootNodes(simulation, host);
+  await driveUntil(simulation, host, Infinity, () => simulation.eventCount >= events);
   return traceDigest(hash);
 }
 
@@ -256,17 +256,17 @@ const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<voi
     ] as const) {
       const network = { ...defaultNetwork, loss: 0.03, duplicate: 0.03 };
       const setup = { seed: 4, cluster: freshCluster(5), network, disk: { fsyncMs } };
-      const { simulation: here, host: inline } = beginInline(setup);
+      const { simulation: here, host: inline } = startInlineRun(setup);
       const expected = await busyTrace(here, (until) => {
-        while (runOne(here, inline, until));
+        while (runOneEvent(here, inline, until));
       });
       if (here.eventCount < 2000) throw new Error(`only ${here.eventCount} events`);
       await withHost(makeHost, async (host) => {
         const there = Simulation.create(setup);
-        await boot(there, host);
+        await bootNodes(there, host);
         // A host that is all wrong may never let time go on.
         const enough = (): boolean => there.eventCount > 2 * here.eventCount;
-        equal(await busyTrace(there, (until) => drive(there, host, until, enough)), expected, 'trace');
+        equal(await busyTrace(there, (until) => driveUntil(there, host, until, enough)), expected, 'trace');
       });
     }
   },

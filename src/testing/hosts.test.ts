@@ -1,7 +1,7 @@
 import { afterAll, expect, it, vi } from 'vitest';
 import { InlineHost } from '../hosts/inline/inlineHost.ts';
 import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
-import type { PortHandover, ToNode } from '../hosts/worker/protocol.ts';
+import type { PortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -20,7 +20,7 @@ class NodeWorkerStandIn {
   postMessage({ port }: PortHandover): void {
     const answer = createNodeProcess();
     this.#port = port;
-    port.onmessage = (event: MessageEvent<ToNode>) => port.postMessage(answer(event.data));
+    port.onmessage = (event: MessageEvent<NodeWorkerRequest>) => port.postMessage(answer(event.data));
   }
 
   terminate(): void {

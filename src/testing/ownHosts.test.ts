@@ -1,10 +1,10 @@
 /** A run with somebody's code is the same the second time, from any checkpoint, in workers, and while it is traced. */
 import { describe, expect, it } from 'vitest';
-import { boot, drive, restore } from '../hosts/drive.ts';
-import { beginInline, InlineHost, restoreInline, runEvents } from '../hosts/inline/inlineHost.ts';
-import { allowCode } from '../hosts/nodeProgram.ts';
+import { bootNodes, driveUntil, restoreOnHost } from '../hosts/drive.ts';
+import { startInlineRun, InlineHost, restoreInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
+import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
-import type { PortHandover, ToNode } from '../hosts/worker/protocol.ts';
+import type { PortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
 import { createUserCodeProgram } from '../userCode/runCode.ts';
@@ -18,7 +18,7 @@ import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCod
 import { styles } from './userRafts/rightRafts.ts';
 import { sampleOf, sweep } from './sweep.ts';
 
-allowCode(createUserCodeProgram);
+allowUserCode(createUserCodeProgram);
 
 /** The real process behind the real port, on this thread. */
 function standIn(): Worker {
@@ -26,7 +26,7 @@ function standIn(): Worker {
   const postMessage = ({ port }: PortHandover): void => {
     const answer = createNodeProcess();
     open = port;
-    port.onmessage = (event: MessageEvent<ToNode>) => port.postMessage(answer(event.data));
+    port.onmessage = (event: MessageEvent<NodeWorkerRequest>) => port.postMessage(answer(event.data));
   };
   return { postMessage, terminate: () => open?.close() } as unknown as Worker;
 }
@@ -91,33 +91,33 @@ describe.each(
 )('%s', (_, code) => {
   it.each(SEEDS)('seed %i', async (seed) => {
     const { run, events } = troubled(code, seed);
-    const first = beginInline(run, run.commands);
+    const first = startInlineRun(run, run.commands);
     const wanted = listen(first.simulation);
-    runEvents(first.simulation, first.host, events);
+    runToEventCount(first.simulation, first.host, events);
 
-    let { simulation } = beginInline(run, run.commands);
+    let { simulation } = startInlineRun(run, run.commands);
     const again: string[] = [];
     for (let to = 7; simulation.eventCount < wanted.length; to += 7) {
       const trace = traceNextEvent(simulation);
       const at = simulation.eventCount;
       const host = InlineHost.of(run.cluster);
-      simulation = restoreInline(structuredClone(simulation.checkpoint()), host);
+      simulation = restoreInlineRun(structuredClone(simulation.checkpoint()), host);
       listen(simulation, again);
-      runEvents(simulation, host, Math.min(to, wanted.length));
+      runToEventCount(simulation, host, Math.min(to, wanted.length));
       expect(trace?.slip ?? undefined).toEqual((JSON.parse(again[at] ?? '') as [{ slip?: unknown }])[0].slip);
     }
     expect(again).toEqual(wanted);
 
-    const host = new WorkerHost([], undefined, { start: standIn, stepBeats: 1000 });
+    const host = new WorkerHost([], undefined, { start: standIn, stepTimeoutBeats: 1000 });
     const apart: string[] = [];
     let inWorkers = Simulation.create(run, run.commands);
-    await boot(inWorkers, host);
+    await bootNodes(inWorkers, host);
     for (const to of [wanted.length >> 1, wanted.length]) {
       const now = inWorkers;
       listen(now, apart);
-      await drive(now, host, Infinity, () => now.eventCount >= to);
+      await driveUntil(now, host, Infinity, () => now.eventCount >= to);
       // From the mirrors, as the page goes back.
-      inWorkers = await restore(now.checkpoint(), host);
+      inWorkers = await restoreOnHost(now.checkpoint(), host);
     }
     host.dispose();
     expect(apart.slice(0, wanted.length)).toEqual(wanted);

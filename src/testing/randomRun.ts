@@ -4,7 +4,7 @@
  * seed that fails names the failure.
  */
 import { createPrng, nextIntBelow, nextFloat, type Prng } from '../base/prng.ts';
-import { beginInline, commandNow, type InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, type InlineHost, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DictCommand, NodeId } from '../raft/types.ts';
 import type { EventListener, Simulation } from '../simulation/simulation.ts';
@@ -33,7 +33,7 @@ export function createRandomRun(options: RandomRunOptions): RandomRun {
   const { seed, rules = paperRules, nodes, listener } = options;
   const prng = createPrng(seed, 0x66757a7a);
   const setup = randomSetup(prng, seed, options.size ?? nodes?.length ?? 2 + nextIntBelow(prng, 4), nodes);
-  const { simulation, host } = beginInline(setup, [], rules);
+  const { simulation, host } = startInlineRun(setup, [], rules);
   if (listener !== undefined) simulation.onEvent(listener(simulation));
   // Some runs are nearly quiet, some are all trouble.
   const trouble = pick(prng, [0.01, 0.03, 0.1]);
@@ -43,14 +43,14 @@ export function createRandomRun(options: RandomRunOptions): RandomRun {
     advance: () => {
       if (nextFloat(prng) < trouble) give(simulation, host, randomCommand(prng, simulation));
       else if (nextFloat(prng) < 0.05) give(simulation, host, proposal(prng, simulation));
-      else if (!runOne(simulation, host, Infinity)) give(simulation, host, randomCommand(prng, simulation));
+      else if (!runOneEvent(simulation, host, Infinity)) give(simulation, host, randomCommand(prng, simulation));
       return true;
     },
   };
 }
 
 function give(simulation: Simulation, host: InlineHost, command: RunCommand): void {
-  if (simulation.whyNot(command) === null) commandNow(simulation, host, command);
+  if (simulation.whyNot(command) === null) applyCommandNow(simulation, host, command);
 }
 
 function pick<T>(prng: Prng, from: readonly T[]): T {

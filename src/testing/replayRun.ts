@@ -1,5 +1,5 @@
 /** Runs a recorded run again on this thread. */
-import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { EventListener, Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/names.ts';
@@ -8,9 +8,9 @@ import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 
 /** Events 1 to `last` of `run`; `listener` hears of each. */
 export function replayRun(run: Run, last: EventId, listener: EventListener, rules: Rules = paperRules): Simulation {
-  const { simulation, host } = beginInline(run, run.commands, rules);
+  const { simulation, host } = startInlineRun(run, run.commands, rules);
   simulation.onEvent(listener);
-  runEvents(simulation, host, last);
+  runToEventCount(simulation, host, last);
   return simulation;
 }
 

@@ -3,7 +3,7 @@ import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { runUntil } from '../hosts/inline/inlineHost.ts';
-import { allowCode } from '../hosts/nodeProgram.ts';
+import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/runCode.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario, printScenario } from '../scenarios/export/export.ts';
@@ -153,7 +153,7 @@ describe('an exported run', () => {
     const cluster = { nodes: [{ ...prepared, id: 'S1' }, { ...prepared, id: 'S2' }, 'S3'], options, bugs: ['no-deduplication'] };
     const code = { text: '(a, b) => a < b', rule: 'isStale', nodes: ['S1'] };
     const text = JSON.stringify({ version: 1, cluster: { ...cluster, code }, disk: { fsyncMs: [4, 4] } });
-    allowCode(createUserCodeProgram);
+    allowUserCode(createUserCodeProgram);
     const world = createInlineWorld(decodeScenario(text).setup);
     for (const command of commands) {
       world.simulation.command(command);

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { beginInline, commandNow, runOne } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
 import { partingOf, TraceMarker, type TraceMarks } from '../trace/traceMarks.ts';
 
 /** Of a run of so many events, in which a node crashes after event `crash`. */
 function marksOf(events: number, crash = Infinity): TraceMarks {
-  const { simulation, host } = beginInline({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk });
+  const { simulation, host } = startInlineRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk });
   const marker = new TraceMarker();
   simulation.onEvent((event) => marker.add(event));
   while (simulation.eventCount < events) {
-    if (simulation.eventCount === crash) commandNow(simulation, host, { type: 'crash', node: 'S1' });
-    else runOne(simulation, host, Infinity);
+    if (simulation.eventCount === crash) applyCommandNow(simulation, host, { type: 'crash', node: 'S1' });
+    else runOneEvent(simulation, host, Infinity);
   }
   return marker.marks;
 }

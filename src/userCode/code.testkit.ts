@@ -3,8 +3,8 @@
  * cluster.
  */
 import { createChecker, type Checker } from '../checking/checker.ts';
-import { beginInline, commandNow, runUntil, type InlineHost } from '../hosts/inline/inlineHost.ts';
-import { allowCode } from '../hosts/nodeProgram.ts';
+import { startInlineRun, applyCommandNow, runUntil, type InlineHost } from '../hosts/inline/inlineHost.ts';
+import { allowUserCode } from '../hosts/nodeProgram.ts';
 import type { RaftOptions } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
@@ -49,9 +49,9 @@ export class UserCodeRun {
   readonly #checker: Checker;
 
   constructor(code: ClusterCode | string, size = 3, options: Partial<RaftOptions> = {}) {
-    allowCode(createUserCodeProgram);
+    allowUserCode(createUserCodeProgram);
     const cluster = { ...freshCluster(size, options), code: typeof code === 'string' ? { text: code } : code };
-    const { simulation, host } = beginInline({ seed: 1, cluster, network: defaultNetwork, disk: { fsyncMs: [1, 3] } });
+    const { simulation, host } = startInlineRun({ seed: 1, cluster, network: defaultNetwork, disk: { fsyncMs: [1, 3] } });
     this.simulation = simulation;
     this.#host = host;
     this.#checker = createChecker(cluster, simulation.observed, { thorough: true });
@@ -88,7 +88,7 @@ export class UserCodeRun {
   }
 
   apply(...commands: readonly RunCommand[]): this {
-    for (const command of commands) commandNow(this.simulation, this.#host, command);
+    for (const command of commands) applyCommandNow(this.simulation, this.#host, command);
     return this;
   }
 

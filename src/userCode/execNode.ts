@@ -8,7 +8,7 @@
  * after `a` to deliver `d`, the program reads `start, a, d`. A replayed line must get the same reply as before; otherwise the
  * program is reported as non-deterministic.
  */
-import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { OwnPart, RaftNode } from '../raft/state.ts';
@@ -210,8 +210,8 @@ export class ExecRunner {
     const lines: ExecTranscriptLine[] = [];
     this.#transcript = { node, lines };
     try {
-      const { simulation, host } = beginInline(run, run.commands);
-      runEvents(simulation, host, event);
+      const { simulation, host } = startInlineRun(run, run.commands);
+      runToEventCount(simulation, host, event);
     } finally {
       this.#transcript = null;
     }

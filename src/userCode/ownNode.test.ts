@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { foretell } from '../hosts/inline/foretell.ts';
+import { dryRunEvent } from '../hosts/inline/foretell.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeStart } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
@@ -241,8 +241,8 @@ describe('what is said of a step', () => {
   it('foresees by the code, and by the paper when asked', () => {
     const { run, asked } = behind(blind);
     const message = { ...asked.message?.message, term: 9, lastLogIndex: 0, lastLogTerm: 0 };
-    const what = { kind: 'message', envelope: { ...asked.message, message }, from: 'network' } as Parameters<typeof foretell>[1];
-    const said = (byCore: boolean): unknown => foretell(run.simulation, what, 0, paperRules, byCore).event.notes.at(-1)?.what;
+    const what = { kind: 'message', envelope: { ...asked.message, message }, from: 'network' } as Parameters<typeof dryRunEvent>[1];
+    const said = (byCore: boolean): unknown => dryRunEvent(run.simulation, what, 0, paperRules, byCore).event.notes.at(-1)?.what;
     expect([said(false), said(true)]).toEqual(['unlikePaper', 'voteRefused']);
   });
 

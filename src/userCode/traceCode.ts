@@ -2,7 +2,7 @@
  * Records what each line of user code does during one step, for display beside the editor. The step is repeated on a copy of the
  * node, with source that has trace points (tracePoints.ts), so the run itself is unaffected.
  */
-import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
@@ -371,7 +371,7 @@ export function traceNextEvent(simulation: Simulation): CodeTrace | null {
  * `allowCode`.
  */
 export function traceUserCodeAt(run: Run, event: EventId): CodeTrace | null {
-  const { simulation, host } = beginInline(run, run.commands);
-  runEvents(simulation, host, event - 1);
+  const { simulation, host } = startInlineRun(run, run.commands);
+  runToEventCount(simulation, host, event - 1);
   return simulation.eventCount === event - 1 ? traceNextEvent(simulation) : null;
 }

@@ -1,7 +1,7 @@
 /** How long the verdicts on somebody's Raft take, in processor time, and whether they're the same the second time. */
 import { isDeepStrictEqual } from 'node:util';
 import { runToCompletion } from '../../base/pieces.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { isSpecTest } from '../../grader/testList.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
@@ -52,7 +52,7 @@ function sameTwice(): number {
 }
 
 export function judgeRows(): BenchRow[] {
-  allowCode(createUserCodeProgram);
+  allowUserCode(createUserCodeProgram);
   const [first = 0] = sentencesMs(WHOLE_RAFT, 20);
   const right = median(sentencesMs(`${WHOLE_RAFT}\n`, 11));
   const wrong = median(sentencesMs(WHOLE_RAFT.replace('&& isFree', ''), 11));

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, commandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { History } from '../../session/engine/history.ts';
 import { keepCheckpoint, watch } from '../../session/engine/replay.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
@@ -34,7 +34,7 @@ const PROPOSALS = 5000;
  */
 export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'trace' = 'run'): SimulationFigures {
   const cluster = freshCluster(5, { electionTimeoutMs: [100, 200], heartbeatMs: 50 });
-  const { simulation, host } = beginInline({ seed, cluster, network: defaultNetwork, disk: defaultDisk });
+  const { simulation, host } = startInlineRun({ seed, cluster, network: defaultNetwork, disk: defaultDisk });
   const history = new History(0, 0, 0, null);
   const world =
     recorded === 'nothing'
@@ -57,7 +57,7 @@ export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'tra
     const leader = simulation.observed.find(({ node }) => node?.role === 'leader');
     if (leader === undefined) continue;
     const command = { set: [`key${i % 100}`, `value ${i}`] } as const;
-    commandNow(simulation, host, { type: 'propose', to: leader.id, command });
+    applyCommandNow(simulation, host, { type: 'propose', to: leader.id, command });
   }
   runUntil(simulation, host, SECONDS * 1000 + 500);
   const realSeconds = (performance.now() - began) / 1000;

@@ -1,5 +1,5 @@
 /** Events per second with nodes in workers, next to the bare round trip over a MessageChannel. */
-import { boot, drive } from '../../hosts/drive.ts';
+import { bootNodes, driveUntil } from '../../hosts/drive.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
@@ -70,11 +70,11 @@ async function runEvents(virtualMs: number): Promise<{ perSecond: number; events
   const host = new WorkerHost();
   const cluster = freshCluster(5);
   const simulation = Simulation.create({ seed: 1, cluster, network: defaultNetwork, disk: defaultDisk });
-  await boot(simulation, host);
-  await drive(simulation, host, WARM_UP_MS, () => false);
+  await bootNodes(simulation, host);
+  await driveUntil(simulation, host, WARM_UP_MS, () => false);
   const before = simulation.eventCount;
   const began = performance.now();
-  await drive(simulation, host, WARM_UP_MS + virtualMs, () => false);
+  await driveUntil(simulation, host, WARM_UP_MS + virtualMs, () => false);
   const seconds = (performance.now() - began) / 1000;
   host.dispose();
   const events = simulation.eventCount - before;

@@ -2,7 +2,7 @@
 import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fuzzSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
-import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { en } from '../../i18n/en/en.ts';
 import { harmText } from '../../i18n/en/huntWords.ts';
 import { plain } from '../../i18n/text.ts';
@@ -116,12 +116,12 @@ function makeOutputFolder(folder: string): void {
 
 /** Events 1 to `last` of `run`; of a long run only commands and the end. */
 function eventsOfRun(run: Run, last: EventId): TraceEvent[] {
-  const { simulation, host } = beginInline(run, run.commands);
+  const { simulation, host } = startInlineRun(run, run.commands);
   const events: TraceEvent[] = [];
   simulation.onEvent((event) => {
     if (event.kind === 'command' || event.id > last - 60) events.push(event);
   });
-  runEvents(simulation, host, last);
+  runToEventCount(simulation, host, last);
   return events;
 }
 

@@ -11,7 +11,7 @@ import {
   type FuzzTargetSpec,
   isConclusive,
 } from '../../fuzzer/huntFind.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { hunting } from '../../i18n/en/huntWords.ts';
 import { slipSentence } from '../../i18n/en/slips.ts';
 import { plain } from '../../i18n/text.ts';
@@ -203,7 +203,7 @@ function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTar
 
 /** Lets this process run user code. @throws UsageError if `code` has an error that keeps it from running */
 function loadCode(file: string, code: ClusterCode): ClusterCode {
-  allowCode(createUserCodeProgram);
+  allowUserCode(createUserCodeProgram);
   const { runs, slips } = checkUserCode(code.text, code.rule);
   const [error] = slips;
   if (runs || error === undefined) return code;

@@ -1,7 +1,7 @@
 /** `raft-playground scenario`: runs a scenario and prints its final state. docs/scenario-format.md */
 import { writeFileSync } from 'node:fs';
 import type { Resumable } from '../../base/pieces.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { progressWords } from '../../i18n/en/appWords.ts';
 import { wording } from '../../i18n/en/steps.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -59,7 +59,7 @@ export const scenarioCommand = defineCommand(
     const scenario = decodeScenario(typeof source === 'string' ? source : source.text);
     if (holdsCode(scenario)) {
       if (!options['run-code']) throw codeNotAllowed(file);
-      allowCode((await import('../../userCode/runCode.ts')).createUserCodeProgram);
+      allowUserCode((await import('../../userCode/runCode.ts')).createUserCodeProgram);
     }
     return runAndReport(scenario, options, terminal);
   },

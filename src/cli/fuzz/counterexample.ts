@@ -1,6 +1,6 @@
 /** Reduces a run that the fuzzer found, and writes it as a scenario. */
 import { runToCompletion } from '../../base/pieces.ts';
-import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/quarry.ts';
 import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';
@@ -34,7 +34,7 @@ export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): R
 
 /** The text of a scenario file that plays the run up to the event at which it fails. */
 export function scenarioText({ run, event, detail }: ReducedFuzzRun, name: string): string {
-  const { simulation, host } = beginInline(run, run.commands);
-  runEvents(simulation, host, event);
+  const { simulation, host } = startInlineRun(run, run.commands);
+  runToEventCount(simulation, host, event);
   return printScenario({ ...exportScenario(exportedRun(simulation, name)), description: detail });
 }

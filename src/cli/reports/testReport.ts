@@ -1,6 +1,6 @@
 /** The verdicts on somebody's Raft as lines for a terminal or as JSON, and a failed test's run as a link or a scenario. */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, tallyVerdicts, type TestFinding, type TestVerdict } from '../../grader/testVerdict.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
@@ -27,8 +27,8 @@ export interface ReportOptions {
 }
 
 function runUpTo({ run, event }: TestFinding, title: string): ExportedRun {
-  const { simulation, host } = beginInline(run, run.commands);
-  runEvents(simulation, host, event);
+  const { simulation, host } = startInlineRun(run, run.commands);
+  runToEventCount(simulation, host, event);
   return exportedRun(simulation, title);
 }
 

@@ -1,6 +1,6 @@
 /** The tests of one file, in the child process of `raft-playground test` (codeProcess.ts). What they print goes to the parent. */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
@@ -94,7 +94,7 @@ export async function testFile(
 /** Lets this thread run code, and notes when that first uses too much memory: to fill it again in each further test would take minutes. */
 function watchMemory(): { readonly slip: CodeSlip | null } {
   const seen = { slip: null as CodeSlip | null };
-  allowCode((code, rules) => {
+  allowUserCode((code, rules) => {
     const program = createUserCodeProgram(code, rules);
     return {
       create: (start) => program.create(start),

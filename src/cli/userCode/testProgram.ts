@@ -1,7 +1,7 @@
 /** `test --exec`: tests a program in any language. It has no source lines to point at, so what it read and wrote is shown instead. */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { slipSentence } from '../../i18n/en/slips.ts';
 import { ExecRunner } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
@@ -23,7 +23,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
   const programs = startPrograms(command, userPath('.'), patienceMs);
   try {
     const runner = new ExecRunner(programs.ask);
-    allowCode(runner.createProgram);
+    allowUserCode(runner.createProgram);
     const report = new TestReport({ name: command, text: '' }, reportOptions, print);
     const code = { text: command, ...(nodes && { nodes }) };
     const pieces = gradeUserCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });

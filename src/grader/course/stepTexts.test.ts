@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import { gradeUserCode } from '../judgeCode.ts';
@@ -19,7 +19,7 @@ import {
   type LearnerCodeByStep,
 } from './stepTexts.ts';
 
-allowCode(createUserCodeProgram);
+allowUserCode(createUserCodeProgram);
 
 const stepOf = (id: string): CourseStep => findCourseStep(id) as CourseStep;
 

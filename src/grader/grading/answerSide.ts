@@ -4,9 +4,9 @@
  */
 import type { Resumable } from '../../base/pieces.ts';
 import { clonePrng } from '../../base/prng.ts';
-import { failureOf } from '../../hosts/host.ts';
-import { allowCode, type NodeProgram } from '../../hosts/nodeProgram.ts';
-import { type PatchedMemory, shadowOf, takePatch } from '../../hosts/worker/memoryPatch.ts';
+import { toNodeFailure } from '../../hosts/host.ts';
+import { allowUserCode, type NodeProgram } from '../../hosts/nodeProgram.ts';
+import { type PatchBaseline, createPatchBaseline, computePatch } from '../../hosts/worker/memoryPatch.ts';
 import { freezeBuiltIns, freezeDeeply, removeFunctionConstructors } from '../../userCode/frozenBuiltIns.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
 import { compileSource, memoizeBySource, createRaftModule, substituteGlobals } from '../../userCode/loadCode.ts';
@@ -41,7 +41,7 @@ const compileCached = memoizeBySource((text) => compileSource(text));
  */
 interface NodeInstance {
   readonly program: NodeProgram;
-  readonly shadow: PatchedMemory;
+  readonly shadow: PatchBaseline;
 }
 
 function createRecordingProgram(code: ClusterCode, rules: Rules, writer: ReplyWriter): NodeProgram {
@@ -55,24 +55,24 @@ function createRecordingProgram(code: ClusterCode, rules: Rules, writer: ReplyWr
       const node = program.create(start);
       if (node.code === undefined) return node;
       // The grader also starts from the node's disk, so the first patch is relative to that.
-      const shadow = shadowOf(createNode({ ...start, prng }, paperRules));
+      const shadow = createPatchBaseline(createNode({ ...start, prng }, paperRules));
       instances.set(node, { program, shadow });
-      writer.writeStart(inputLabelOf(node.id, start), node.own !== undefined, takePatch(node, shadow));
+      writer.writeStart(inputLabelOf(node.id, start), node.own !== undefined, computePatch(node, shadow));
       return node;
     },
     step(node, input) {
       // A node restored from a checkpoint hasn't been through `create`.
-      const instance = instances.get(node) ?? { program: freshProgram(), shadow: shadowOf(node) };
+      const instance = instances.get(node) ?? { program: freshProgram(), shadow: createPatchBaseline(node) };
       instances.set(node, instance);
       if (node.code === undefined) return instance.program.step(node, input);
       // Reset `RegExp.lastMatch`, the only shared state that freezing doesn't protect.
       /^/.test('');
       try {
         const outcome = instance.program.step(node, input);
-        writer.writeStep(inputLabelOf(node.id, input), outcome, takePatch(node, instance.shadow));
+        writer.writeStep(inputLabelOf(node.id, input), outcome, computePatch(node, instance.shadow));
         return outcome;
       } catch (error) {
-        writer.writeError(inputLabelOf(node.id, input), failureOf(node.id, error));
+        writer.writeError(inputLabelOf(node.id, input), toNodeFailure(node.id, error));
         throw error;
       }
     },
@@ -94,7 +94,7 @@ export function createSubmissionHandler(): (request: SubmissionThreadMessage) =>
       writer.writeLine(traits);
       tests = gradeUserCode(request, inspectorFromTraits(traits));
     }
-    allowCode((code, rules) => createRecordingProgram(code, rules, writer));
+    allowUserCode((code, rules) => createRecordingProgram(code, rules, writer));
     while (tests !== null && writer.lineCount < BATCH_LINES) {
       // Stop after running out of memory: the grade is settled, and filling the memory in every further test would take minutes.
       if (tests.next().done === true || writer.isOutOfMemory) tests = null;

@@ -3,7 +3,7 @@
  * loads the student's code: nodes act out the replies that the submission thread recorded.
  */
 import type { Resumable } from '../../base/pieces.ts';
-import { allowCode, CoreProgram, type NodeProgram } from '../../hosts/nodeProgram.ts';
+import { allowUserCode, BuiltInRaftProgram, type NodeProgram } from '../../hosts/nodeProgram.ts';
 import { applyPatch } from '../../hosts/worker/memoryPatch.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import { createNode, type NodeStart } from '../../raft/node.ts';
@@ -43,7 +43,7 @@ class GradingPass {
    */
   read(reader: ReplyReader): GraderReport | null {
     this.#reader = reader;
-    allowCode((code, rules) => this.#createProgram(code, rules));
+    allowUserCode((code, rules) => this.#createProgram(code, rules));
     while (reader.hasMore) {
       const next = this.#tests.next();
       if (this.#ended === 'outOfMemory') return { is: 'outOfMemory' };
@@ -61,7 +61,7 @@ class GradingPass {
    * recorded replies say.
    */
   #createProgram({ nodes, ...code }: ClusterCode, rules: Rules): NodeProgram {
-    const core = new CoreProgram(rules);
+    const core = new BuiltInRaftProgram(rules);
     return {
       create: (start) => {
         if (start.code === undefined && nodes?.includes(start.id) === false) return core.create(start);

@@ -1,14 +1,14 @@
 /** Runs the MIT lab's tests on the built-in core, which must also stay within the lab's limits on time and messages. */
 import { expect, test } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
-import { programOf } from '../../hosts/nodeProgram.ts';
+import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { type LabTestId, labTestsByPart } from '../testList.ts';
 import type { LabCluster } from './labCluster.ts';
 import { type LabTest, labTests } from './labTests.ts';
 import { runLabTest } from './playLab.ts';
 
-const core = { program: programOf({ bugs: [] }) };
+const core = { program: createNodeProgram({ bugs: [] }) };
 
 function passed(lab: LabTest, seed: number): LabCluster {
   const { cluster, finding } = runToCompletion(runLabTest(lab, core, seed));

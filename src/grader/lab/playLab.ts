@@ -1,6 +1,6 @@
 /** Runs one test of the MIT lab, and checks that user code is deterministic by replaying such a run. */
 import type { Resumable } from '../../base/pieces.ts';
-import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
+import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -70,7 +70,7 @@ export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, Te
     simulation.onEvent((event) => {
       if (eventFingerprint(event) !== first[event.id - 1]) differing.push(event);
     });
-    while (differing.length === 0 && simulation.eventCount < first.length && runOne(simulation, host, Infinity)) {
+    while (differing.length === 0 && simulation.eventCount < first.length && runOneEvent(simulation, host, Infinity)) {
       if (takesCheckpoints && simulation.eventCount % every === Math.floor(every / 2)) checkpoints.push(simulation.checkpoint());
     }
     return differing[0];
@@ -87,7 +87,7 @@ export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, Te
   for (const checkpoint of checkpoints) {
     yield null;
     const later = new InlineHost(subject.program);
-    const diverged = compare(restoreInline(checkpoint, later), later, false);
+    const diverged = compare(restoreInlineRun(checkpoint, later), later, false);
     if (diverged !== undefined) return finding('fromCheckpoint', diverged);
   }
   return null;

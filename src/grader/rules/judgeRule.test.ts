@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { gradeRule, type RuleVerdict } from './judgeRule.ts';
@@ -9,7 +9,7 @@ import { ruleArgumentsByName, checkAllRuleCases, type RuleImplementation } from 
 import { findRuleExercise, type RuleExercise, ruleExercises, buildRuleSource } from './ruleExercises.ts';
 import { findFirstRuleFailure } from './ruleHarm.ts';
 
-allowCode(createUserCodeProgram);
+allowUserCode(createUserCodeProgram);
 
 const exercises = ruleExercises as readonly RuleExercise[];
 const SHORT = { events: sweep(1000, 3000), polish: 0 };

@@ -4,7 +4,7 @@
  */
 import { assertDefined } from '../../base/assert.ts';
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { NodeId, RequestOp } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -99,9 +99,9 @@ export function findInstructiveRuleCall(
   event: EventId,
 ): ObservedRuleCall | null {
   const recorder = new RuleCallRecorder(exercise, userRule);
-  const { simulation, host } = beginInline(run, run.commands, { ...paperRules, [exercise.rule]: recorder.callRule });
+  const { simulation, host } = startInlineRun(run, run.commands, { ...paperRules, [exercise.rule]: recorder.callRule });
   simulation.onEvent(({ id, node }) => recorder.afterEvent(id, node));
-  runEvents(simulation, host, event);
+  runToEventCount(simulation, host, event);
   return recorder.bestCall;
 }
 
@@ -120,7 +120,7 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
   const scenario = decodeScenario(knownRunJson(name));
   const setup = { ...scenario.setup, cluster: { ...scenario.setup.cluster, bugs: [] } };
   const recorder = new RuleCallRecorder(exercise, userRule);
-  const { simulation, host } = beginInline(setup, [], { ...paperRules, [exercise.rule]: recorder.callRule });
+  const { simulation, host } = startInlineRun(setup, [], { ...paperRules, [exercise.rule]: recorder.callRule });
   const checker = createChecker(setup.cluster, simulation.observed);
   const maxLeaderlessMs = LEADERLESS_TIMEOUTS * setup.cluster.options.electionTimeoutMs[1];
   const committing = new Set<NodeId>();
@@ -141,7 +141,7 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
       simulation,
       runOne: (until) => {
         if (simulation.eventCount >= maxEvents) throw new StepFailure({ kind: 'tooManyEvents', most: maxEvents });
-        return runOne(simulation, host, until);
+        return runOneEvent(simulation, host, until);
       },
       violations: () => checker.violations,
       linearizable: () => null,

@@ -10,15 +10,15 @@ import type { Supposition } from '../../simulation/suppose.ts';
 import type { NodeWork } from '../../simulation/limits.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import { failureOf } from '../host.ts';
-import { programOf } from '../nodeProgram.ts';
+import { toNodeFailure } from '../host.ts';
+import { createNodeProgram } from '../nodeProgram.ts';
 
 /** The result of running a hypothetical event on a copy of the simulation. */
-export interface Foretold {
+export interface EventDryRun {
   /** The event as it would appear in the trace. */
   readonly event: TraceEvent;
   /** The rules that the node would evaluate, in order. Empty if the node runs user code. */
-  readonly asked: readonly RuleCall[];
+  readonly ruleCalls: readonly RuleCall[];
   /** The copy of the simulation, after the event. */
   readonly copy: Simulation;
 }
@@ -29,38 +29,38 @@ export interface Foretold {
  *
  * @throws RangeError with a readable message if the event is impossible at that point
  */
-export function foretell(
+export function dryRunEvent(
   simulation: Simulation,
-  what: Supposition,
+  input: Supposition,
   at: VirtualMs,
   rules: Rules = rulesWithBugs(simulation.setup.cluster.bugs),
-  byCore = false,
-): Foretold {
-  const { copy, work } = simulation.suppose(what, at);
+  useBuiltIn = false,
+): EventDryRun {
+  const { copy, work } = simulation.suppose(input, at);
   const events: TraceEvent[] = [];
   copy.onEvent((event) => events.push(event));
-  const asked = !byCore && runsCode(copy, work) ? [] : carryOut(copy, work, rules);
-  return { event: assertDefined(events[0], 'the event'), asked, copy };
+  const asked = !useBuiltIn && tryRunUserCode(copy, work) ? [] : runBuiltIn(copy, work, rules);
+  return { event: assertDefined(events[0], 'the event'), ruleCalls: asked, copy };
 }
 
 /** Runs the work and returns true if it is for a node with user code. Otherwise does nothing and returns false. */
-function runsCode(copy: Simulation, work: NodeWork): boolean {
+function tryRunUserCode(copy: Simulation, work: NodeWork): boolean {
   if (work.op !== 'start' && work.op !== 'step') return false;
   // Changing the node is safe, because nothing else refers to the copy's nodes.
   const node = copy.observed.find(({ id }) => id === work.id)?.node as RaftNode;
   if ((work.op === 'start' ? work.start.code : (work.input.code ?? node.code)) === undefined) return false;
-  const program = programOf(copy.setup.cluster);
+  const program = createNodeProgram(copy.setup.cluster);
   try {
     if (work.op === 'start') copy.complete(null, program.create(work.start));
     else copy.complete(program.step(node, work.input), node);
   } catch (error) {
-    const { message, slip } = failureOf(work.id, error);
+    const { message, slip } = toNodeFailure(work.id, error);
     copy.fail(message, slip);
   }
   return true;
 }
 
-function carryOut(copy: Simulation, work: NodeWork, rules: Rules): readonly RuleCall[] {
+function runBuiltIn(copy: Simulation, work: NodeWork, rules: Rules): readonly RuleCall[] {
   if (work.op === 'step') {
     // Nothing else refers to the copy's nodes, and the dry run changes only a clone.
     const node = assertDefined(copy.observed.find(({ id }) => id === work.id)?.node, `process ${work.id}`) as Readonly<RaftNode>;

@@ -13,21 +13,21 @@ import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import { failureOf, NodeFailure, type NodeHost } from '../host.ts';
-import { CoreProgram, type NodeProgram, type ProgramChoice, programOf } from '../nodeProgram.ts';
+import { toNodeFailure, NodeFailure, type NodeHost } from '../host.ts';
+import { BuiltInRaftProgram, type NodeProgram, type NodeProgramSetup, createNodeProgram } from '../nodeProgram.ts';
 
 /** A `NodeHost` that runs all nodes synchronously on the current thread. `memory` returns the node itself, not a mirror. */
 export class InlineHost implements NodeHost {
   readonly #nodes = new Map<NodeId, RaftNode>();
   readonly #program: NodeProgram;
 
-  constructor(program = programOf({ bugs: [] })) {
+  constructor(program = createNodeProgram({ bugs: [] })) {
     this.#program = program;
   }
 
   /** Creates a host whose nodes run the cluster's program. */
-  static of(cluster: ProgramChoice): InlineHost {
-    return new InlineHost(programOf(cluster));
+  static of(cluster: NodeProgramSetup): InlineHost {
+    return new InlineHost(createNodeProgram(cluster));
   }
 
   start(start: NodeStart): RaftNode {
@@ -64,7 +64,7 @@ export class InlineHost implements NodeHost {
   }
 
   /** Always null, because a node on this thread can't die separately from its host. */
-  idleLoss(): null {
+  lostWhileIdle(): null {
     return null;
   }
 
@@ -78,7 +78,7 @@ export class InlineHost implements NodeHost {
 
   #failed(id: NodeId, error: unknown): NodeFailure {
     this.#nodes.delete(id);
-    return failureOf(id, error);
+    return toNodeFailure(id, error);
   }
 }
 
@@ -94,15 +94,15 @@ export interface InlineRun {
  * Creates a simulation and starts its nodes on the current thread. If `rules` is given, the nodes run the built-in Raft with
  * those rules instead of the cluster's program.
  */
-export function beginInline(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): InlineRun {
+export function startInlineRun(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): InlineRun {
   const simulation = Simulation.create(setup, commands);
-  const host = rules === undefined ? InlineHost.of(setup.cluster) : new InlineHost(new CoreProgram(rules));
+  const host = rules === undefined ? InlineHost.of(setup.cluster) : new InlineHost(new BuiltInRaftProgram(rules));
   for (const start of simulation.boot()) simulation.booted(start.id, host.start(start));
   return { simulation, host };
 }
 
 /** Restores a simulation from `checkpoint` and hands its running nodes to `host`. */
-export function restoreInline(checkpoint: SimulationState, host: InlineHost, commands?: readonly RecordedCommand[]): Simulation {
+export function restoreInlineRun(checkpoint: SimulationState, host: InlineHost, commands?: readonly RecordedCommand[]): Simulation {
   const simulation = Simulation.restore(checkpoint, commands);
   for (const { id, node } of checkpoint.slots) {
     if (node !== null) simulation.booted(id, host.adopt(node));
@@ -111,7 +111,7 @@ export function restoreInline(checkpoint: SimulationState, host: InlineHost, com
 }
 
 /** Runs the next event if it is due by virtual time `until`. Returns false if none is due. */
-export function runOne(simulation: Simulation, host: InlineHost, until: VirtualMs): boolean {
+export function runOneEvent(simulation: Simulation, host: InlineHost, until: VirtualMs): boolean {
   const work = simulation.next(until);
   if (work === null) return false;
   try {
@@ -140,20 +140,20 @@ export function runOne(simulation: Simulation, host: InlineHost, until: VirtualM
 /** Runs all events up to and including virtual time `until`, and returns how many there were. */
 export function runUntil(simulation: Simulation, host: InlineHost, until: VirtualMs): number {
   let events = 0;
-  while (runOne(simulation, host, until)) events += 1;
+  while (runOneEvent(simulation, host, until)) events += 1;
   return events;
 }
 
 /** Runs events until the simulation's total event count reaches `count`, or no event is left. */
-export function runEvents(simulation: Simulation, host: InlineHost, count: EventId): void {
-  while (simulation.eventCount < count && runOne(simulation, host, Infinity));
+export function runToEventCount(simulation: Simulation, host: InlineHost, count: EventId): void {
+  while (simulation.eventCount < count && runOneEvent(simulation, host, Infinity));
 }
 
 /**
  * Records `command` in the run and executes it at the current virtual time.
  * @throws RangeError with a readable message if the command is impossible in the current state
  */
-export function commandNow(simulation: Simulation, host: InlineHost, command: RunCommand): void {
+export function applyCommandNow(simulation: Simulation, host: InlineHost, command: RunCommand): void {
   simulation.command(command);
-  runOne(simulation, host, simulation.now);
+  runOneEvent(simulation, host, simulation.now);
 }

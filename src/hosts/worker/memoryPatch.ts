@@ -17,7 +17,7 @@ import type { Outcome } from '../../raft/contract.ts';
 import type { ClientId, DictCommand, DictValue, Entry, Log, NodeId, Snapshot } from '../../raft/types.ts';
 
 /** The fields of a node that never change, or that need special handling in a patch. */
-type Apart =
+type NonScalarField =
   | 'id'
   | 'bootConfig'
   | 'log'
@@ -33,7 +33,7 @@ type Apart =
   | 'writes'
   | 'prng';
 
-type Scalars = Omit<RaftNode, Apart>;
+type Scalars = Omit<RaftNode, NonScalarField>;
 
 /**
  * The fields compared with `===` and sent whole. A new field of `RaftNode` fails to compile until it is listed here or in
@@ -110,7 +110,7 @@ export interface MemoryPatch {
  * A node's memory as of the last patch, against which the next patch is computed. Queues are stored only as fingerprints, and the
  * dictionary isn't copied.
  */
-export interface PatchedMemory {
+export interface PatchBaseline {
   readonly scalars: Scalars;
   votes: Record<NodeId, boolean>;
   progress: Record<NodeId, Progress>;
@@ -128,16 +128,16 @@ export interface PatchedMemory {
 }
 
 /** Returns a baseline of the node's current memory, for `computePatch`. */
-export function shadowOf(node: RaftNode): PatchedMemory {
+export function createPatchBaseline(node: RaftNode): PatchBaseline {
   const scalars = Object.fromEntries(SCALARS.map((field) => [field, node[field]]));
   return {
     scalars: scalars as unknown as Scalars,
     votes: { ...node.votes },
     progress: cloneProgress(node.progress),
-    proposals: edges(node.proposals, (proposal) => proposal.request),
-    reads: edges(node.reads, (read) => read.request * 1e6 + read.round),
-    roundsBegan: edges(node.roundsBegan, ({ round }) => round),
-    writes: edges(node.writes, (write) => write.id * 1e9 + write.lastIndex),
+    proposals: queueFingerprint(node.proposals, (proposal) => proposal.request),
+    reads: queueFingerprint(node.reads, (read) => read.request * 1e6 + read.round),
+    roundsBegan: queueFingerprint(node.roundsBegan, ({ round }) => round),
+    writes: queueFingerprint(node.writes, (write) => write.id * 1e9 + write.lastIndex),
     prng: clonePrng(node.prng),
     incoming: node.incoming,
     dict: node.dict,
@@ -150,47 +150,47 @@ export function shadowOf(node: RaftNode): PatchedMemory {
  * Returns the changes to `node` since `baseline`, and updates `baseline`. The patch shares no mutable data with the node, so the
  * node may take further steps before the patch is posted.
  */
-export function takePatch(node: RaftNode, shadow: PatchedMemory): MemoryPatch {
+export function computePatch(node: RaftNode, baseline: PatchBaseline): MemoryPatch {
   const patch: MemoryPatch = {};
-  const appliedBefore = shadow.scalars.lastApplied;
-  const changes = shadow.scalars.own?.changes;
-  takeScalars(node, shadow, patch);
-  if (node.own !== undefined) takeOwn(node, shadow, patch, node.own.changes !== changes);
-  else if (node.dict !== shadow.dict || node.log.snapshotIndex > appliedBefore) {
+  const appliedBefore = baseline.scalars.lastApplied;
+  const changes = baseline.scalars.own?.changes;
+  diffScalars(node, baseline, patch);
+  if (node.own !== undefined) diffUserCodeState(node, baseline, patch, node.own.changes !== changes);
+  else if (node.dict !== baseline.dict || node.log.snapshotIndex > appliedBefore) {
     // A snapshot was installed, or was taken in the same step that applied its last entries, so those entries aren't in the log.
-    shadow.dict = node.dict;
+    baseline.dict = node.dict;
     patch.restored = true;
   }
-  if (node.lastApplied > appliedBefore && node.own === undefined) takeApplied(node, appliedBefore, patch);
-  takeIncoming(node, shadow, patch);
-  if (!sameVotes(node.votes, shadow.votes)) {
-    shadow.votes = { ...node.votes };
-    patch.votes = shadow.votes;
+  if (node.lastApplied > appliedBefore && node.own === undefined) diffApplied(node, appliedBefore, patch);
+  diffIncoming(node, baseline, patch);
+  if (!sameVotes(node.votes, baseline.votes)) {
+    baseline.votes = { ...node.votes };
+    patch.votes = baseline.votes;
   }
-  takeProgress(node, shadow, patch);
-  const proposals = edges(node.proposals, (proposal) => proposal.request);
-  if (proposals !== shadow.proposals) {
-    shadow.proposals = proposals;
+  diffProgress(node, baseline, patch);
+  const proposals = queueFingerprint(node.proposals, (proposal) => proposal.request);
+  if (proposals !== baseline.proposals) {
+    baseline.proposals = proposals;
     patch.proposals = node.proposals.slice();
   }
-  const reads = edges(node.reads, (read) => read.request * 1e6 + read.round);
-  if (reads !== shadow.reads) {
-    shadow.reads = reads;
+  const reads = queueFingerprint(node.reads, (read) => read.request * 1e6 + read.round);
+  if (reads !== baseline.reads) {
+    baseline.reads = reads;
     patch.reads = node.reads.slice();
   }
-  const roundsBegan = edges(node.roundsBegan, ({ round }) => round);
-  if (roundsBegan !== shadow.roundsBegan) {
-    shadow.roundsBegan = roundsBegan;
+  const roundsBegan = queueFingerprint(node.roundsBegan, ({ round }) => round);
+  if (roundsBegan !== baseline.roundsBegan) {
+    baseline.roundsBegan = roundsBegan;
     patch.roundsBegan = node.roundsBegan.slice();
   }
-  const writes = edges(node.writes, (write) => write.id * 1e9 + write.lastIndex);
-  if (writes !== shadow.writes) {
-    shadow.writes = writes;
+  const writes = queueFingerprint(node.writes, (write) => write.id * 1e9 + write.lastIndex);
+  if (writes !== baseline.writes) {
+    baseline.writes = writes;
     patch.writes = node.writes.map((write) => ({ ...write }));
   }
-  if (node.prng.counter !== shadow.prng.counter) {
-    shadow.prng = clonePrng(node.prng);
-    patch.prng = shadow.prng;
+  if (node.prng.counter !== baseline.prng.counter) {
+    baseline.prng = clonePrng(node.prng);
+    patch.prng = baseline.prng;
   }
   return patch;
 }
@@ -249,13 +249,13 @@ function reorder(mirror: RaftNode, order: readonly string[]): void {
 }
 
 /** Adds the incoming snapshot to the patch. A large snapshot arrives in many chunks, so only the new text is sent. */
-function takeIncoming(node: RaftNode, shadow: PatchedMemory, patch: MemoryPatch): void {
+function diffIncoming(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatch): void {
   const { incoming } = node;
-  if (incoming === shadow.incoming) return;
-  const before = shadow.incoming;
+  if (incoming === baseline.incoming) return;
+  const before = baseline.incoming;
   const grown = incoming !== null && before !== null && incoming.data.startsWith(before.data);
   const kept = grown ? before.data.length : 0;
-  shadow.incoming = incoming;
+  baseline.incoming = incoming;
   patch.incoming = { kept, now: incoming === null ? null : { ...incoming, data: incoming.data.slice(kept) } };
 }
 
@@ -264,27 +264,32 @@ function applyIncoming(mirror: RaftNode, { kept, now }: NonNullable<MemoryPatch[
   mirror.incoming = now === null ? null : { ...now, data: before + now.data };
 }
 
-function takeOwn({ log, snapshot, dict, sessions }: RaftNode, shadow: PatchedMemory, patch: MemoryPatch, hasApplied: boolean): void {
+function diffUserCodeState(
+  { log, snapshot, dict, sessions }: RaftNode,
+  baseline: PatchBaseline,
+  patch: MemoryPatch,
+  hasApplied: boolean,
+): void {
   if (hasApplied) patch.machine = [[...dict], [...sessions]];
   const { entries } = log;
   let kept = 0;
-  while (kept < entries.length && entries[kept] === shadow.entries[kept]) kept += 1;
-  if (kept === entries.length && kept === shadow.entries.length && snapshot === shadow.snapshot) return;
-  patch.log = { ...log, kept, entries: entries.slice(kept), ...(snapshot !== shadow.snapshot && { snapshot }) };
-  shadow.entries = entries.slice();
-  shadow.snapshot = snapshot;
+  while (kept < entries.length && entries[kept] === baseline.entries[kept]) kept += 1;
+  if (kept === entries.length && kept === baseline.entries.length && snapshot === baseline.snapshot) return;
+  patch.log = { ...log, kept, entries: entries.slice(kept), ...(snapshot !== baseline.snapshot && { snapshot }) };
+  baseline.entries = entries.slice();
+  baseline.snapshot = snapshot;
 }
 
-function takeScalars(node: RaftNode, shadow: PatchedMemory, patch: MemoryPatch): void {
+function diffScalars(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatch): void {
   for (const field of SCALARS) {
-    if (node[field] === shadow.scalars[field]) continue;
+    if (node[field] === baseline.scalars[field]) continue;
     const change = { [field]: node[field] };
-    Object.assign(shadow.scalars, change);
+    Object.assign(baseline.scalars, change);
     patch.scalars = Object.assign(patch.scalars ?? {}, change);
   }
 }
 
-function takeApplied(node: RaftNode, appliedBefore: number, patch: MemoryPatch): void {
+function diffApplied(node: RaftNode, appliedBefore: number, patch: MemoryPatch): void {
   const touched = new Map<string, DictValue | null>();
   const clients = new Map<ClientId, Session>();
   let deletes = false;
@@ -309,26 +314,26 @@ function keyOf(command: DictCommand): string {
   return 'cas' in command ? command.cas[0] : command.append[0];
 }
 
-function takeProgress(node: RaftNode, shadow: PatchedMemory, patch: MemoryPatch): void {
-  for (const peer in shadow.progress) {
+function diffProgress(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatch): void {
+  for (const peer in baseline.progress) {
     if (node.progress[peer] !== undefined) continue;
-    shadow.progress = {};
+    baseline.progress = {};
     patch.progressReset = true;
     break;
   }
   for (const peer in node.progress) {
     const now = node.progress[peer];
-    const before = shadow.progress[peer];
+    const before = baseline.progress[peer];
     if (now === undefined) continue;
     if (before !== undefined && sameProgress(now, before)) {
       if (now.heardAt === before.heardAt && now.ackedRound === before.ackedRound) continue;
-      shadow.progress[peer] = { ...before, heardAt: now.heardAt, ackedRound: now.ackedRound };
+      baseline.progress[peer] = { ...before, heardAt: now.heardAt, ackedRound: now.ackedRound };
       patch.heard ??= {};
       patch.heard[peer] = [now.heardAt, now.ackedRound];
       continue;
     }
     const copy = { ...now, inflight: now.inflight.slice() };
-    shadow.progress[peer] = copy;
+    baseline.progress[peer] = copy;
     patch.progress ??= {};
     patch.progress[peer] = copy;
   }
@@ -363,7 +368,7 @@ function cloneProgress(progress: Record<NodeId, Progress>): Record<NodeId, Progr
  * Returns a fingerprint of a queue. These lists change only at their ends or are emptied, so length, first and last item reveal
  * any change.
  */
-function edges<T>(list: readonly T[], key: (item: T) => number): string {
+function queueFingerprint<T>(list: readonly T[], key: (item: T) => number): string {
   const first = list[0];
   const last = list.at(-1);
   if (first === undefined || last === undefined) return '';

@@ -5,42 +5,42 @@
 import type { NodeInput } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import { KnownEntries } from '../../trace/knownEntries.ts';
-import { failureOf, letsPass } from '../host.ts';
-import { type NodeProgram, programOf } from '../nodeProgram.ts';
-import { shadowOf, takePatch, type PatchedMemory } from './memoryPatch.ts';
-import { decodeInputs, encodeStepped, type FromNode, type Stepped, type ToNode } from './protocol.ts';
+import { toNodeFailure, canBatchNextStep } from '../host.ts';
+import { type NodeProgram, createNodeProgram } from '../nodeProgram.ts';
+import { createPatchBaseline, computePatch, type PatchBaseline } from './memoryPatch.ts';
+import { decodeInputs, encodeStepResults, type NodeWorkerResponse, type NodeStepResult, type NodeWorkerRequest } from './protocol.ts';
 
-interface Running {
+interface RunningNode {
   readonly node: RaftNode;
   readonly bugs: readonly string[];
   program: NodeProgram;
-  readonly shadow: PatchedMemory;
+  readonly shadow: PatchBaseline;
 }
 
 /**
  * Creates the request handler of one node process. Once the node's program has thrown, every step request gets that error as its
  * response.
  */
-export function createNodeProcess(): (request: ToNode) => FromNode {
-  let running: Running | null = null;
+export function createNodeProcess(): (request: NodeWorkerRequest) => NodeWorkerResponse {
+  let running: RunningNode | null = null;
   const known = new KnownEntries();
-  let failure = failureOf('', 'this process has not started');
+  let failure = toNodeFailure('', 'this process has not started');
   const fail = (thrown: unknown): void => {
     running = null;
-    failure = failureOf('', thrown);
+    failure = toNodeFailure('', thrown);
   };
-  const failed = (): FromNode => ({ is: 'failed', error: failure.message, ...(failure.slip && { slip: failure.slip }) });
+  const failed = (): NodeWorkerResponse => ({ is: 'failed', error: failure.message, ...(failure.slip && { slip: failure.slip }) });
   return (request) => {
     if (typeof request === 'string') {
-      const done = running === null ? [] : stepOn(running, decodeInputs(request, known), fail);
-      return done.length === 0 ? failed() : encodeStepped(done, known);
+      const done = running === null ? [] : runBatch(running, decodeInputs(request, known), fail);
+      return done.length === 0 ? failed() : encodeStepResults(done, known);
     }
     try {
       const { bugs } = request;
       const { code } = request.op === 'start' ? request.start : request.memory;
-      const program = programOf({ bugs, ...(code && { code }) });
+      const program = createNodeProgram({ bugs, ...(code && { code }) });
       const node = request.op === 'start' ? program.create(request.start) : request.memory;
-      running = { node, bugs, program, shadow: shadowOf(node) };
+      running = { node, bugs, program, shadow: createPatchBaseline(node) };
       known.begin(node.log.entries);
       return { is: 'up', memory: node };
     } catch (thrown) {
@@ -54,16 +54,16 @@ export function createNodeProcess(): (request: ToNode) => FromNode {
  * Runs the first input, and further ones while `canBatchNextStep` allows it. Passes an exception to `fail` and returns the steps
  * done before it.
  */
-function stepOn(running: Running, inputs: readonly NodeInput[], fail: (thrown: unknown) => void): Stepped[] {
+function runBatch(running: RunningNode, inputs: readonly NodeInput[], fail: (thrown: unknown) => void): NodeStepResult[] {
   const { node, bugs, shadow } = running;
-  const done: Stepped[] = [];
+  const done: NodeStepResult[] = [];
   try {
     for (const input of inputs) {
       const last = done.at(-1);
-      if (last !== undefined && !letsPass(last.outcome, input)) break;
-      if (input.code !== undefined) running.program = programOf({ bugs, code: input.code });
+      if (last !== undefined && !canBatchNextStep(last.outcome, input)) break;
+      if (input.code !== undefined) running.program = createNodeProgram({ bugs, code: input.code });
       const outcome = running.program.step(node, input);
-      done.push({ outcome, patch: takePatch(node, shadow) });
+      done.push({ outcome, patch: computePatch(node, shadow) });
     }
   } catch (thrown) {
     fail(thrown);

@@ -3,7 +3,7 @@
  * request that arrives on that port.
  */
 import { createNodeProcess } from './nodeProcess.ts';
-import type { PortHandover, ToNode } from './protocol.ts';
+import type { PortHandover, NodeWorkerRequest } from './protocol.ts';
 
 // Report unhandled rejections as errors, so that they reach the `onerror` handler of the thread that started this worker.
 self.addEventListener('unhandledrejection', (event) => {
@@ -15,9 +15,9 @@ self.addEventListener(
   'message',
   ({ data }: MessageEvent<PortHandover>) => {
     const { port } = data;
-    const answer = createNodeProcess();
-    port.onmessage = (event: MessageEvent<ToNode>) => {
-      port.postMessage(answer(event.data));
+    const handleRequest = createNodeProcess();
+    port.onmessage = (event: MessageEvent<NodeWorkerRequest>) => {
+      port.postMessage(handleRequest(event.data));
     };
   },
   { once: true },

@@ -15,7 +15,7 @@ const ROUNDS = 100_000_000;
 const PROBE_LIMIT_MS = 60_000;
 
 /** Runs the fixed CPU workload of a probe worker. Send the result back, so that the JIT compiler can't remove the loop. */
-export function probeWork(): number {
+export function runProbeWorkload(): number {
   let hash = 0;
   for (let round = 0; round < ROUNDS; round += 1) hash = Math.imul(hash ^ round, 0x01000193);
   return hash;
@@ -25,7 +25,7 @@ export function probeWork(): number {
  * Returns a `mayBeSlow` callback for `WorkerHost`. The first time it is asked about an overdue call, it starts a probe worker. It
  * returns true ("keep waiting") until that probe has finished.
  */
-export function untilProbed(start: (name: string) => Worker): (call: object) => boolean {
+export function createSlowWorkerCheck(start: (name: string) => Worker): (call: object) => boolean {
   const isRunning = new WeakMap<object, boolean>();
   return (call) => {
     if (!isRunning.has(call)) {

@@ -15,30 +15,30 @@ export interface PortHandover {
  * A request from the host to a node's worker. `start` and `adopt` are sent by structured cloning. Steps, of which there are
  * thousands per second, are sent as JSON text, which costs half as much for such small objects and can represent all their data.
  */
-export type ToNode =
+export type NodeWorkerRequest =
   | { readonly op: 'start'; readonly start: NodeStart; readonly bugs: readonly string[] }
   | { readonly op: 'adopt'; readonly memory: RaftNode; readonly bugs: readonly string[] }
   /** A batch of `NodeInput`s, encoded by `encodeInputs`. */
   | string;
 
 /** A worker's response to a `NodeWorkerRequest`. There is one per request, in order. After `failed`, the node runs no more steps. */
-export type FromNode =
+export type NodeWorkerResponse =
   | { readonly is: 'up'; readonly memory: RaftNode }
   | { readonly is: 'failed'; readonly error: string; readonly slip?: CodeSlip }
   /** One `NodeStepResult` per input that was handled, encoded by `encodeStepResults`. */
   | string;
 
 /** The result of one step in a worker: its outcome, and the changes to the node's memory. */
-export interface Stepped {
+export interface NodeStepResult {
   readonly outcome: Outcome;
   readonly patch: MemoryPatch;
 }
 
 type MessageInput = Extract<NodeInput, { kind: 'message' }>;
-type ToldInput = Exclude<NodeInput, MessageInput> | (Omit<MessageInput, 'message'> & { readonly message: ToldMessage });
+type EncodedInput = Exclude<NodeInput, MessageInput> | (Omit<MessageInput, 'message'> & { readonly message: ToldMessage });
 
 /** A `NodeStepResult` as it is sent: log entries that the receiver already has are replaced with index ranges. */
-interface ToldStepped {
+interface EncodedStepResult {
   readonly outcome: Omit<Outcome, 'sendNow' | 'persist' | 'sendAfterPersist'> & {
     readonly sendNow: readonly ToldMessage[];
     readonly persist: readonly ToldWrite[];
@@ -52,34 +52,34 @@ interface ToldStepped {
  * are sent as index ranges.
  */
 export function encodeInputs(inputs: readonly NodeInput[], known: KnownEntries): string {
-  const told = inputs.map((input): ToldInput =>
+  const encoded = inputs.map((input): EncodedInput =>
     input.kind === 'message' ? { ...input, message: known.tellMessage(input.message) } : input,
   );
-  return JSON.stringify(told);
+  return JSON.stringify(encoded);
 }
 
 /** Reverses `encodeInputs`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
 export function decodeInputs(text: string, known: KnownEntries): readonly NodeInput[] {
-  const told = JSON.parse(text) as ToldInput[];
-  return told.map((input) => (input.kind === 'message' ? { ...input, message: known.hearMessage(input.message) } : input));
+  const encoded = JSON.parse(text) as EncodedInput[];
+  return encoded.map((input) => (input.kind === 'message' ? { ...input, message: known.hearMessage(input.message) } : input));
 }
 
 /** Encodes the results of a batch of steps as JSON, abbreviating log entries as `encodeInputs` does. */
-export function encodeStepped(stepped: readonly Stepped[], known: KnownEntries): string {
-  const told = stepped.map(({ outcome, patch }): ToldStepped => {
+export function encodeStepResults(results: readonly NodeStepResult[], known: KnownEntries): string {
+  const encoded = results.map(({ outcome, patch }): EncodedStepResult => {
     const persist = outcome.persist.map((write) => known.tellWrite(write));
     const sendNow = outcome.sendNow.map((message) => known.tellMessage(message));
     const sendAfterPersist = outcome.sendAfterPersist.map((message) => known.tellMessage(message));
     forgetCompacted(persist, known);
     return { outcome: { ...outcome, persist, sendNow, sendAfterPersist }, patch };
   });
-  return JSON.stringify(told);
+  return JSON.stringify(encoded);
 }
 
 /** Reverses `encodeStepResults`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
-export function decodeStepped(text: string, known: KnownEntries): readonly Stepped[] {
-  const told = JSON.parse(text) as ToldStepped[];
-  return told.map(({ outcome, patch }): Stepped => {
+export function decodeStepResults(text: string, known: KnownEntries): readonly NodeStepResult[] {
+  const encoded = JSON.parse(text) as EncodedStepResult[];
+  return encoded.map(({ outcome, patch }): NodeStepResult => {
     const persist = outcome.persist.map((write) => known.hearWrite(write));
     const sendNow = outcome.sendNow.map((message) => known.hearMessage(message));
     const sendAfterPersist = outcome.sendAfterPersist.map((message) => known.hearMessage(message));

@@ -7,19 +7,19 @@
  */
 
 /** The interval between two beats of a watchdog, in real milliseconds. */
-export const BEAT_MS = 500;
+export const WATCHDOG_BEAT_MS = 500;
 
 /** A gap this long between two beats means that the waiting thread was stalled itself, so it proves nothing about the worker. */
-const LATE_MS = 2 * BEAT_MS;
+const LATE_BEAT_MS = 2 * WATCHDOG_BEAT_MS;
 
 /** Detects whether the beats of a watchdog's timer arrive on time. */
-export class Pulse {
+export class WatchdogTimer {
   #last: number | null = null;
 
   /** Records a beat at real time `now`, in ms. Returns true if it came on time; false for a late beat and for the first one. */
   beat(now: number): boolean {
     const before = this.#last;
     this.#last = now;
-    return before !== null && now - before < LATE_MS;
+    return before !== null && now - before < LATE_BEAT_MS;
   }
 }

@@ -7,8 +7,8 @@ import { defaultOptions } from '../../trace/run.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { ProcessLost } from '../host.ts';
 import { createNodeProcess } from './nodeProcess.ts';
-import type { PortHandover, ToNode } from './protocol.ts';
-import { BEAT_MS } from './pulse.ts';
+import type { PortHandover, NodeWorkerRequest } from './protocol.ts';
+import { WATCHDOG_BEAT_MS } from './pulse.ts';
 import { WorkerHost } from './workerHost.ts';
 
 /** The real node process over the real port, which may be struck dumb. */
@@ -26,7 +26,7 @@ class StandIn {
   postMessage({ port }: PortHandover): void {
     const answer = createNodeProcess();
     this.#port = port;
-    port.onmessage = (event: MessageEvent<ToNode>) => {
+    port.onmessage = (event: MessageEvent<NodeWorkerRequest>) => {
       if (!this.dumb) port.postMessage(answer(event.data));
     };
   }
@@ -76,32 +76,32 @@ afterEach(() => {
 it('a worker that gives no answer for 4 seconds is ended, and its process lost', async () => {
   worker(0).dumb = true;
   const step = lossOf(host.step('S1', beat));
-  vi.advanceTimersByTime(8 * BEAT_MS);
+  vi.advanceTimersByTime(8 * WATCHDOG_BEAT_MS);
   expect(worker(0).ended).toBe(false);
-  vi.advanceTimersByTime(BEAT_MS);
+  vi.advanceTimersByTime(WATCHDOG_BEAT_MS);
   expect(worker(0).ended).toBe(true);
   expect(await step).toEqual(new ProcessLost('S1', 'its worker gave no answer for 4 seconds'));
   // From then on it is gone, until it is started again.
   expect(await lossOf(host.step('S1', beat))).toBeInstanceOf(ProcessLost);
   await host.start(start('S1'));
   expect(worker(1).ended).toBe(false);
-  expect(host.idleLoss()).toBeNull();
+  expect(host.lostWhileIdle()).toBeNull();
 });
 
 it('an overdue worker is waited for while it may only be slow', async () => {
   host.dispose();
   const mayBeSlow = vi.fn((_call: object) => true);
-  host = new WorkerHost([], undefined, { start: (name) => new Worker('', { name }), stepBeats: 3, mayBeSlow });
+  host = new WorkerHost([], undefined, { start: (name) => new Worker('', { name }), stepTimeoutBeats: 3, mayBeSlow });
   await host.start(start('S1'));
   worker(1).dumb = true;
   const step = lossOf(host.step('S1', beat));
-  vi.advanceTimersByTime(3 * BEAT_MS);
+  vi.advanceTimersByTime(3 * WATCHDOG_BEAT_MS);
   expect(mayBeSlow).not.toHaveBeenCalled();
-  vi.advanceTimersByTime(40 * BEAT_MS);
+  vi.advanceTimersByTime(40 * WATCHDOG_BEAT_MS);
   expect(worker(1).ended).toBe(false);
   expect(new Set(mayBeSlow.mock.calls.flat()).size).toBe(1);
   mayBeSlow.mockReturnValue(false);
-  vi.advanceTimersByTime(BEAT_MS);
+  vi.advanceTimersByTime(WATCHDOG_BEAT_MS);
   expect(await step).toBeInstanceOf(ProcessLost);
 });
 
@@ -112,7 +112,7 @@ it('while the waiting thread has no time itself, nobody is taken for dead', asyn
   let slept = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => clock() + slept);
   for (let i = 0; i < 20; i += 1) {
-    vi.advanceTimersByTime(5 * BEAT_MS);
+    vi.advanceTimersByTime(5 * WATCHDOG_BEAT_MS);
     // The machine sleeps: the clock goes on without the timer.
     slept += 3_600_000;
   }
@@ -123,16 +123,16 @@ it('while the waiting thread has no time itself, nobody is taken for dead', asyn
 });
 
 it('a worker that owes nothing may be quiet', () => {
-  vi.advanceTimersByTime(1000 * BEAT_MS);
+  vi.advanceTimersByTime(1000 * WATCHDOG_BEAT_MS);
   expect(worker(0).ended).toBe(false);
 });
 
 it('a worker whose code is on its way is given 30 seconds', async () => {
   const slow = lossOf(host.start(start('S2')));
   worker(1).dumb = true;
-  vi.advanceTimersByTime(59 * BEAT_MS);
+  vi.advanceTimersByTime(59 * WATCHDOG_BEAT_MS);
   expect(worker(1).ended).toBe(false);
-  vi.advanceTimersByTime(2 * BEAT_MS);
+  vi.advanceTimersByTime(2 * WATCHDOG_BEAT_MS);
   expect(await slow).toEqual(new ProcessLost('S2', 'its worker gave no answer for 30 seconds'));
 });
 
@@ -148,11 +148,11 @@ it('an error that nobody caught is that process’s end and nobody else’s, wit
   await host.start(start('S1'));
   worker(1).onerror?.({ message: 'Uncaught boom', preventDefault });
   expect(idleLosses).toBe(1);
-  expect(host.idleLoss()).toEqual(new ProcessLost('S1', 'an error in its worker: boom'));
+  expect(host.lostWhileIdle()).toEqual(new ProcessLost('S1', 'an error in its worker: boom'));
   expect(preventDefault).toHaveBeenCalledTimes(2);
   await host.start(start('S1'));
   worker(2).onerror?.({ message: '', preventDefault });
-  expect(host.idleLoss()?.message).toBe('its worker could not be loaded');
+  expect(host.lostWhileIdle()?.message).toBe('its worker could not be loaded');
 });
 
 it('a memory isn’t handed to a process that is dead or still busy: a new one takes it', async () => {
@@ -164,6 +164,6 @@ it('a memory isn’t handed to a process that is dead or still busy: a new one t
   expect(StandIn.all.map(({ ended }) => ended)).toEqual([true, false]);
   worker(1).onerror?.({ message: 'boom', preventDefault: () => undefined });
   expect(await host.adopt(memory)).toEqual(memory);
-  expect(host.idleLoss()).toBeNull();
+  expect(host.lostWhileIdle()).toBeNull();
   expect(StandIn.all.map(({ ended }) => ended)).toEqual([true, true, false]);
 });

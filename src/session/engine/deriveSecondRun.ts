@@ -1,5 +1,5 @@
 /** Derives the second run of a side-by-side comparison. That run is a pure function of the first run and of the changed setup. */
-import { beginInline, runOne } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -49,12 +49,12 @@ export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: Lon
 
 /** Starts a run on this thread that can be advanced one event at a time, pausing whenever `work` is due to yield. */
 export function inlineWalker(setup: RunSetup, work: LongWork): Walker {
-  const { simulation, host } = beginInline(setup);
+  const { simulation, host } = startInlineRun(setup);
   const tally = new FigureCounter();
   simulation.onEvent((event) => tally.add(event, simulation));
   const one = async (until: number): Promise<boolean> => {
     if (work.isDue()) await work.pause(progressOf(simulation));
-    return runOne(simulation, host, until);
+    return runOneEvent(simulation, host, until);
   };
   return { simulation, tally, runOne: one };
 }

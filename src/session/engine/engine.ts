@@ -12,9 +12,9 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/pieces.ts';
-import { driveOne, EventLost } from '../../hosts/drive.ts';
+import { driveOneEvent, EventLost } from '../../hosts/drive.ts';
 import type { NodeHost } from '../../hosts/host.ts';
-import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
+import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { exportedRun, type ExportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -277,7 +277,7 @@ export class Engine {
     const host = this.#run.replay?.host ?? null;
     const next = async (until: VirtualMs): Promise<boolean> => {
       if (this.work.isDue()) await this.work.pause(progressOf(simulation));
-      return host === null ? driveOne(simulation, this.#nodes.host, until) : runOne(simulation, host, until);
+      return host === null ? driveOneEvent(simulation, this.#nodes.host, until) : runOneEvent(simulation, host, until);
     };
     await walkTo({ simulation, tally, runOne: next }, moment, this.#run.history.commands);
     return this.#update();
@@ -338,7 +338,7 @@ export class Engine {
 function ahead(simulation: Simulation, time: VirtualMs, commands: readonly RecordedCommand[]): Simulation {
   if ((simulation.nextEventAt() ?? Infinity) > time) return simulation;
   const host = InlineHost.of(simulation.setup.cluster);
-  const copy = restoreInline(simulation.checkpoint(), host, commands);
+  const copy = restoreInlineRun(simulation.checkpoint(), host, commands);
   runToCompletion(replayPieces(copy, host, { events: Infinity, time }));
   return copy;
 }

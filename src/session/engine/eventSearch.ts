@@ -4,7 +4,7 @@
  */
 import type { Resumable } from '../../base/pieces.ts';
 import type { Checker } from '../../checking/checker.ts';
-import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
+import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
@@ -117,7 +117,7 @@ interface RunCopy {
 
 function copyOf(state: SimulationState, commands: readonly RecordedCommand[]): RunCopy {
   const host = InlineHost.of(state.setup.cluster);
-  return { simulation: restoreInline(state, host, commands), host };
+  return { simulation: restoreInlineRun(state, host, commands), host };
 }
 
 /**
@@ -128,7 +128,7 @@ function* playOn({ simulation, host }: RunCopy, last: EventId, enough: () => boo
   let more = true;
   try {
     for (let done = 1; more && simulation.eventCount < last && !enough(); done += 1) {
-      more = runOne(simulation, host, Infinity);
+      more = runOneEvent(simulation, host, Infinity);
       if (done % EVENTS_OF_PIECE === 0) yield progressOf(simulation);
     }
   } catch (error) {

@@ -7,9 +7,9 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { foretell, type Foretold } from '../../hosts/inline/foretell.ts';
-import { InlineHost, restoreInline, runEvents } from '../../hosts/inline/inlineHost.ts';
-import { programOf } from '../../hosts/nodeProgram.ts';
+import { dryRunEvent, type EventDryRun } from '../../hosts/inline/foretell.ts';
+import { InlineHost, restoreInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -41,10 +41,10 @@ export function foresee(simulation: Simulation, what: Supposition, time: Virtual
   if (!simulation.observed.some((each) => each.id === id)) return null;
   if (what.kind === 'command' && simulation.whyNot(what.command) !== null) return null;
   const rules = rulesWithBugs(simulation.setup.cluster.bugs);
-  const first = foretell(simulation, what, time, rules);
+  const first = dryRunEvent(simulation, what, time, rules);
   const waits = first.event.kind === 'inbox';
   const heard: Supposition = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;
-  const told = waits ? foretell(simulation, heard, time, rules) : first;
+  const told = waits ? dryRunEvent(simulation, heard, time, rules) : first;
   const lost = what.kind === 'command' && what.command.type === 'crash' ? lossOf(simulation, id, told, rules) : null;
   // A user's complete Raft differs from the core in many harmless ways, so compare it with the paper only where it breaks a rule.
   const { code } = simulation.setup.cluster;
@@ -52,9 +52,9 @@ export function foresee(simulation: Simulation, what: Supposition, time: Virtual
     code === undefined ? rules !== paperRules : code.rule !== undefined || told.event.notes.some(({ what }) => what === 'unlikePaper');
   return {
     event: told.event,
-    asked: told.asked,
+    asked: told.ruleCalls,
     otherwise: otherwise(simulation, heard, time, rules, told),
-    paper: isOff ? differing(told, foretell(simulation, heard, time, paperRules, true)) : null,
+    paper: isOff ? differing(told, dryRunEvent(simulation, heard, time, paperRules, true)) : null,
     before: stoodOf(simulation, id),
     after: stoodOf(told.copy, id),
     waits,
@@ -79,7 +79,7 @@ function stoodOf(simulation: Simulation, id: NodeId): Stood {
   };
 }
 
-function differing(told: Foretold, paper: Foretold): Foresight['paper'] {
+function differing(told: EventDryRun, paper: EventDryRun): Foresight['paper'] {
   return JSON.stringify(told.event.notes) === JSON.stringify(paper.event.notes) && told.event.error === paper.event.error
     ? null
     : paper.event;
@@ -99,23 +99,23 @@ const refusals: ReadonlySet<NoteKind> = new Set([
  * Finds out what would have happened without a refusal: repeats the dry run with each refusing rule inverted in turn, until
  * nothing refuses. Null if no rule refused.
  */
-function otherwise(simulation: Simulation, what: Supposition, time: VirtualMs, rules: Rules, first: Foretold): Foresight['otherwise'] {
+function otherwise(simulation: Simulation, what: Supposition, time: VirtualMs, rules: Rules, first: EventDryRun): Foresight['otherwise'] {
   let told = first;
   let turned = rules;
   for (const done = new Set<string>(); ;) {
     const refused = told.event.notes.find((note) => refusals.has(note.what));
-    const asked = told.asked.find(({ rule, says }) => rule === refused?.rule && typeof says === 'boolean');
+    const asked = told.ruleCalls.find(({ rule, says }) => rule === refused?.rule && typeof says === 'boolean');
     if (asked === undefined || done.has(asked.rule)) break;
     done.add(asked.rule);
     const ruled = rules[asked.rule] as (...args: readonly unknown[]) => unknown;
     turned = { ...turned, [asked.rule]: (...args: readonly unknown[]) => ruled(...args) !== true };
-    told = foretell(simulation, what, time, turned);
+    told = dryRunEvent(simulation, what, time, turned);
   }
-  return told === first ? null : { asked: told.asked, notes: told.event.notes };
+  return told === first ? null : { asked: told.ruleCalls, notes: told.event.notes };
 }
 
 /** Works out what a crash of node `id` would lose, by comparing its memory with its simulated disk, and who could lead afterwards. */
-function lossOf(simulation: Simulation, id: NodeId, { copy }: Foretold, rules: Rules): { loss: Loss; polls: readonly Poll[] } {
+function lossOf(simulation: Simulation, id: NodeId, { copy }: EventDryRun, rules: Rules): { loss: Loss; polls: readonly Poll[] } {
   const before = assertDefined(
     simulation.observed.find((each) => each.id === id),
     id,
@@ -195,7 +195,7 @@ function afterLaterTerm(copy: Simulation, leader: NodeId, rules: Rules): Simulat
     ...coming,
     ...refusals.map((message) => ({ id: 0, message, sentBy: eventCount, sentAt: now, deliverAt: now, lost: null, copyOf: null })),
   ]) {
-    const { copy: then } = foretell(copy, { kind: 'message', envelope, from: 'network' }, now, rules);
+    const { copy: then } = dryRunEvent(copy, { kind: 'message', envelope, from: 'network' }, now, rules);
     if (then.observed.find(({ id }) => id === leader)?.node?.role !== 'leader') return then;
   }
   return null;
@@ -290,7 +290,7 @@ function handle(slot: Slot | undefined, input: SupposedInput, at: VirtualMs, rul
   const sent: Message[] = [];
   const take = (next: NodeInput): void => {
     const { sendNow, persist, sendAfterPersist } = code
-      ? programOf({ bugs: [], code }).step(node, { ...next, code })
+      ? createNodeProgram({ bugs: [], code }).step(node, { ...next, code })
       : step(node, next, rules);
     sent.push(...sendNow);
     for (const { id } of persist) take({ kind: 'persisted', now, write: id });
@@ -324,11 +324,11 @@ function playedTo(
   event: EventId,
 ): { state: SimulationState; last: TraceEvent | null } {
   const host = InlineHost.of(from.setup.cluster);
-  const simulation = restoreInline(from, host, commands);
+  const simulation = restoreInlineRun(from, host, commands);
   let last: TraceEvent | null = null;
   simulation.onEvent((happened) => {
     last = happened;
   });
-  runEvents(simulation, host, event);
+  runToEventCount(simulation, host, event);
   return { state: simulation.checkpoint(), last };
 }

@@ -3,8 +3,8 @@
  * step. This file also dispatches the requests that only a sandboxed engine supports.
  */
 import type { Resumable } from '../../base/pieces.ts';
-import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
-import { programOf } from '../../hosts/nodeProgram.ts';
+import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { traceUserStep } from '../../userCode/traceCode.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput } from '../../raft/contract.ts';
@@ -103,7 +103,7 @@ class WatchedReplay {
 
   constructor(history: History, before: EventId, hear: StepListener) {
     const { state, eventCount } = history.checkpointBefore((point) => point.eventCount < before);
-    const program = programOf(state.setup.cluster);
+    const program = createNodeProgram(state.setup.cluster);
     this.from = this.#events = eventCount;
     this.#host = new InlineHost({
       create: (start) => program.create(start),
@@ -114,11 +114,11 @@ class WatchedReplay {
         return outcome;
       },
     });
-    this.simulation = restoreInline(state, this.#host, history.commands);
+    this.simulation = restoreInlineRun(state, this.#host, history.commands);
   }
 
   *playTo(event: EventId, enough = (): boolean => false): Resumable<WorkProgress, void> {
-    while (this.#events < event && !enough() && runOne(this.simulation, this.#host, Infinity)) {
+    while (this.#events < event && !enough() && runOneEvent(this.simulation, this.#host, Infinity)) {
       this.#events = this.simulation.eventCount;
       if (this.#events % EVENTS_OF_PIECE === 0) yield progressOf(this.simulation);
     }

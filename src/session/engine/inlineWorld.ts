@@ -3,7 +3,7 @@
  * the command line, tests, and engine requests that need a separate copy of a run.
  */
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, runOne } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { type EventListener } from '../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
@@ -22,7 +22,7 @@ export interface InlineWorldOptions {
 /** Creates a checked simulation at time 0, with all nodes on this thread, for the scenario runner to drive. */
 export function createInlineWorld(setup: RunSetup, options: InlineWorldOptions = {}): ScenarioWorld {
   const { listener, thorough = false, commands = [] } = options;
-  const { simulation, host } = beginInline(setup, commands);
+  const { simulation, host } = startInlineRun(setup, commands);
   const hash = createTraceHash();
   const checker = createChecker(setup.cluster, simulation.observed, { thorough });
   simulation.onEvent((event, observed) => {
@@ -32,7 +32,7 @@ export function createInlineWorld(setup: RunSetup, options: InlineWorldOptions =
   if (listener !== undefined) simulation.onEvent(listener);
   return {
     simulation,
-    runOne: (until) => runOne(simulation, host, until),
+    runOne: (until) => runOneEvent(simulation, host, until),
     violations: () => checker.violations,
     linearizable: () => (checker.linearizable === 'unknown' ? null : checker.linearizable === 'linearizable'),
     traceHash: () => traceDigest(hash),

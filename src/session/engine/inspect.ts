@@ -3,7 +3,7 @@
  * through the scenario runner on a copy of the run, so they behave as they do in the `scenario` command.
  */
 import type { Resumable } from '../../base/pieces.ts';
-import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
+import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { Wording } from '../../scenarios/decodedScenario.ts';
 import { type Difference, differences } from '../../scenarios/expectation.ts';
@@ -49,8 +49,8 @@ function faultsOf({ simulation }: Engine): HiddenFaults {
  */
 function* plan({ simulation: shown, history }: Engine, step: Inspections['plan']['given']): Work<StepPlan> {
   const host = InlineHost.of(shown.setup.cluster);
-  const simulation = restoreInline(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
-  const moves = stepPieces(step, { simulation, runOne: (until) => runOne(simulation, host, until) });
+  const simulation = restoreInlineRun(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
+  const moves = stepPieces(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
   let next = moves.next();
   for (; next.done !== true; next = moves.next()) yield progressOf(simulation);
   return { commands: simulation.run().commands.slice(shown.commandsDone), endEvent: simulation.eventCount, report: next.value };

@@ -1,7 +1,7 @@
 /** Exports a saved run as a scenario document without using an engine, so that it works even when the engine's worker is dead. */
 import { runToCompletion } from '../../base/pieces.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { beginInline } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun } from '../../hosts/inline/inlineHost.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
 import { exportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
@@ -13,7 +13,7 @@ export function keptText({ setup, title, branches, branch, time, events }: KeptR
     branches.find(({ id }) => id === branch),
     `branch ${branch}`,
   );
-  const { simulation, host } = beginInline(setup, commands);
+  const { simulation, host } = startInlineRun(setup, commands);
   runToCompletion(replayPieces(simulation, host, { events, time: Infinity }));
   runToCompletion(replayPieces(simulation, host, { events, time }));
   return printScenario(exportScenario(exportedRun(simulation, title)));

@@ -3,8 +3,8 @@
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion, type Resumable } from '../../base/pieces.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
-import { beginInline, InlineHost } from '../../hosts/inline/inlineHost.ts';
-import { type NodeProgram, programOf } from '../../hosts/nodeProgram.ts';
+import { startInlineRun, InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { type NodeProgram, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { NodeStart } from '../../raft/node.ts';
@@ -43,8 +43,8 @@ export class MirrorHost implements NodeHost {
 
   constructor(cluster: Pick<ClusterSetup, 'bugs'> = { bugs: [] }) {
     // As in a node worker, each node carries its own code.
-    const core = programOf(cluster);
-    const of = (code: NodeCode | undefined): NodeProgram => (code === undefined ? core : programOf({ ...cluster, code }));
+    const core = createNodeProgram(cluster);
+    const of = (code: NodeCode | undefined): NodeProgram => (code === undefined ? core : createNodeProgram({ ...cluster, code }));
     this.#nodes = new InlineHost({
       create: (start) => of(start.code).create(start),
       step: (node, input) => of(input.code ?? node.code).step(node, input),
@@ -56,7 +56,7 @@ export class MirrorHost implements NodeHost {
     this.#lost.set(id, reason);
   }
 
-  idleLoss(): ProcessLost | null {
+  lostWhileIdle(): ProcessLost | null {
     for (const [id, reason] of this.#lost) return new ProcessLost(id, reason);
     return null;
   }
@@ -201,7 +201,7 @@ export function* compareTraces(setup: RunSetup, history: History): Resumable<Wor
   const [marker, made, again] = [new TraceMarker(), createTraceHash(), createTraceHash()];
   for (const event of history.newest) hashEvent(made, event);
   const first = history.newest[0]?.id ?? Infinity;
-  const { simulation, host } = beginInline(setup, history.commands);
+  const { simulation, host } = startInlineRun(setup, history.commands);
   simulation.onEvent((event) => {
     marker.add(event);
     if (event.id >= first) hashEvent(again, event);

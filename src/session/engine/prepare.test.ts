@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { beginInline, commandNow, type InlineHost, runOne } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, type InlineHost, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { defaultClient } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
@@ -10,17 +10,17 @@ const cluster = freshCluster(3);
 const setup = { seed: 5, cluster, network: defaultNetwork, disk: defaultDisk };
 
 function walker(commands: readonly RecordedCommand[] = []): Walker & { readonly host: InlineHost } {
-  const { simulation, host } = beginInline(setup, commands);
+  const { simulation, host } = startInlineRun(setup, commands);
   const tally = new FigureCounter();
   simulation.onEvent((event) => tally.add(event, simulation));
-  return { simulation, tally, host, runOne: (until) => runOne(simulation, host, until) };
+  return { simulation, tally, host, runOne: (until) => runOneEvent(simulation, host, until) };
 }
 
 it('each event of a run is a moment of its own, also where a client asks, is answered and asks again in one instant', async () => {
   const a = walker();
   // Its requests arrive, and their answers, at the moment they are sent.
   const settings = { ...defaultClient, latencyMs: [0, 0] as const };
-  commandNow(a.simulation, a.host, { type: 'startClient', client: 'c1', settings });
+  applyCommandNow(a.simulation, a.host, { type: 'startClient', client: 'c1', settings });
   for (let i = 0; i < 400; i += 1) {
     await a.runOne(Infinity);
     if (i % 7 !== 0 && i < 380) continue;

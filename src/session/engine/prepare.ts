@@ -2,7 +2,7 @@
 // advances a run to the moment that corresponds to one in another run with the same commands.
 
 import type { Resumable } from '../../base/pieces.ts';
-import { beginInline, type InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, type InlineHost } from '../../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -40,7 +40,7 @@ export interface PreparedRun {
 
 /** Starts a run, or one branch of it, on this thread, and takes the checkpoint at its start. */
 export function prepare(setup: RunSetup, commands: readonly RecordedCommand[], history = new History(0, 0, 0, null)): PreparedRun {
-  const { simulation, host } = beginInline(setup, commands);
+  const { simulation, host } = startInlineRun(setup, commands);
   const world = watch(
     simulation,
     null,

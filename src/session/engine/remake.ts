@@ -8,7 +8,7 @@
  * longer apply are left out and reported.
  */
 import { assertDefined } from '../../base/assert.ts';
-import { runOne } from '../../hosts/inline/inlineHost.ts';
+import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { unlessAtLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -129,9 +129,9 @@ async function carryOut(setup: RunSetup, branch: KeptBranch, plan: BranchPlan, m
   const { simulation, tally } = world;
   const pausing = async (until: number): Promise<boolean> => {
     await work.pause(progressOf(simulation));
-    return runOne(simulation, host, until);
+    return runOneEvent(simulation, host, until);
   };
-  const walker: Walker = { simulation, tally, runOne: (until) => (work.isDue() ? pausing(until) : runOne(simulation, host, until)) };
+  const walker: Walker = { simulation, tally, runOne: (until) => (work.isDue() ? pausing(until) : runOneEvent(simulation, host, until)) };
   const goTo = async ({ time, events }: Pick<Moment, 'time' | 'events'>): Promise<number> => {
     // Code that keeps sending messages to itself reaches a simulation limit, and the run ends there.
     await unlessAtLimit(() => walkTo(walker, { time, events, commands: simulation.commandsDone }, []));

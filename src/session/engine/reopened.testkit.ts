@@ -1,5 +1,5 @@
 /** Test helper that checks that exporting a run as a scenario and opening it again gives exactly the same run. */
-import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
@@ -67,9 +67,9 @@ async function hashDifference(page: TestPage, again: TestPage): Promise<string |
 
 function hashOf(run: Run, events: EventId): string {
   const hash = createTraceHash();
-  const { simulation, host } = beginInline(run, run.commands);
+  const { simulation, host } = startInlineRun(run, run.commands);
   simulation.onEvent((event) => hashEvent(hash, event));
-  runEvents(simulation, host, events);
+  runToEventCount(simulation, host, events);
   return traceDigest(hash);
 }
 

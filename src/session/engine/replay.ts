@@ -4,7 +4,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/pieces.ts';
 import { type Checker, createChecker } from '../../checking/checker.ts';
-import { InlineHost, restoreInline, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
+import { InlineHost, restoreInlineRun, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
@@ -34,7 +34,7 @@ export function replayFrom(
   earlier: ReplayedRun | null,
 ): Replay {
   const host = InlineHost.of(state.setup.cluster);
-  const simulation = restoreInline(state, host, history().commands);
+  const simulation = restoreInlineRun(state, host, history().commands);
   const { events = [], changes = nodesNow(simulation) } = earlier ?? {};
   const made: ReplayedRun = { simulation, events: events.slice(), changes: changes.slice() };
   return { ...watch(simulation, checker.clone(), history, heard, tally.clone(), made), host };
@@ -87,7 +87,7 @@ function join(all: RunSegment, next: RunSegment | null): RunSegment {
 /** Simulates from `state`, which must precede event `from`, and returns the events `from` to `to`. */
 function replay(history: History, state: SimulationState, from: EventId, to: EventId): RunSegment {
   const host = InlineHost.of(state.setup.cluster);
-  const simulation = restoreInline(state, host, history.commands);
+  const simulation = restoreInlineRun(state, host, history.commands);
   const events: TraceEvent[] = [];
   const changes = nodesNow(simulation);
   const watch = new NodeChangeWatch(simulation);
@@ -95,7 +95,7 @@ function replay(history: History, state: SimulationState, from: EventId, to: Eve
     changes.push(...watch.after(event));
     if (event.id >= from) events.push(event);
   });
-  runEvents(simulation, host, to);
+  runToEventCount(simulation, host, to);
   return { events, changes: changesFrom(changes, from) };
 }
 
@@ -165,7 +165,7 @@ export interface Bound {
 export function* replayPieces(simulation: Simulation, host: InlineHost, bound: Bound): Resumable<WorkProgress, void> {
   const from = { events: simulation.eventCount, time: simulation.now };
   try {
-    for (let done = 1; simulation.eventCount < bound.events && runOne(simulation, host, bound.time); done += 1) {
+    for (let done = 1; simulation.eventCount < bound.events && runOneEvent(simulation, host, bound.time); done += 1) {
       if (done % EVENTS_OF_PIECE === 0) yield progressTo(simulation, from, bound);
     }
     simulation.waitUntil(bound.time);

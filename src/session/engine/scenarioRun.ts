@@ -1,7 +1,7 @@
 // Opens scenario documents in the engine, and exports the engine's run as a scenario document or as a manual schedule.
 
 import { unreachable } from '../../base/assert.ts';
-import { runOne } from '../../hosts/inline/inlineHost.ts';
+import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import type { Wording } from '../../scenarios/decodedScenario.ts';
@@ -62,7 +62,7 @@ function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): S
   simulation.onEvent((event) => hashEvent(hash, event));
   return {
     simulation,
-    runOne: (until) => runOne(simulation, host, until),
+    runOne: (until) => runOneEvent(simulation, host, until),
     violations: () => checker.violations,
     linearizable: () => (checker.linearizable === 'unknown' ? null : checker.linearizable === 'linearizable'),
     traceHash: () => traceDigest(hash),

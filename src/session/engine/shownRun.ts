@@ -4,7 +4,7 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/pieces.ts';
-import { drive, driveOne, EventLost, restore } from '../../hosts/drive.ts';
+import { driveUntil, driveOneEvent, EventLost, restoreOnHost } from '../../hosts/drive.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { unlessAtLimit } from '../../simulation/limits.ts';
@@ -198,7 +198,7 @@ export class LiveNodes {
   /** Records a crash for every node whose process died while it was idle. */
   crashLost(): void {
     // A replay doesn't use the processes. They are started again when the run resumes.
-    const loss = this.#shown.replay === null ? this.host.idleLoss() : null;
+    const loss = this.#shown.replay === null ? this.host.lostWhileIdle() : null;
     if (loss === null) return;
     const { now: time, eventCount: events, commandsDone: commands } = this.#shown.world.simulation;
     this.crashOf(new EventLost(loss, { time, events, commands }));
@@ -209,13 +209,13 @@ export class LiveNodes {
    * lost with the process. This rewinds to just before the event and records a crash command in its place, which keeps the run
    * reproducible.
    */
-  crashOf({ loss, stood }: EventLost): void {
-    const commands = assertDefined(this.#shown.live, 'a run').simulation.run().commands.slice(0, stood.commands);
+  crashOf({ loss, position }: EventLost): void {
+    const commands = assertDefined(this.#shown.live, 'a run').simulation.run().commands.slice(0, position.commands);
     this.#shown.live = null;
-    if (stood.events >= this.#shown.history.endEvents) this.#shown.history.commands = commands;
-    this.#shown.standAt(stood.events, stood.time);
+    if (position.events >= this.#shown.history.endEvents) this.#shown.history.commands = commands;
+    this.#shown.standAt(position.events, position.time);
     // Crash any other nodes that died in the meantime too, or resuming would replace their processes silently.
-    for (let next: ProcessLost | null = loss; next !== null; next = this.host.idleLoss()) this.#crash(next);
+    for (let next: ProcessLost | null = loss; next !== null; next = this.host.lostWhileIdle()) this.#crash(next);
   }
 
   /** Records a crash of the node at the cursor, which must be in a replay. */
@@ -244,7 +244,7 @@ export class LiveNodes {
     }
     const { simulation } = await this.resume();
     return unlessAtLimit<Refused | null>(async () => {
-      const happened = await driveOne(simulation, this.host, Infinity);
+      const happened = await driveOneEvent(simulation, this.host, Infinity);
       return happened ? null : { kind: 'atRest' };
     });
   }
@@ -255,7 +255,7 @@ export class LiveNodes {
    */
   drive(simulation: Simulation, until: VirtualMs, enough: () => boolean): Promise<Refused | null> {
     return unlessAtLimit<Refused | null>(async () => {
-      await drive(simulation, this.host, until, enough);
+      await driveUntil(simulation, this.host, until, enough);
       return null;
     });
   }
@@ -276,7 +276,7 @@ export class LiveNodes {
   async #handOver({ simulation }: Replay): Promise<Simulation> {
     for (;;) {
       try {
-        return await restore(simulation.checkpoint(), this.host, this.#shown.history.commands);
+        return await restoreOnHost(simulation.checkpoint(), this.host, this.#shown.history.commands);
       } catch (error) {
         if (!(error instanceof ProcessLost)) throw error;
         this.#crash(error);

@@ -9,7 +9,7 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
-import { beginInline, commandNow, runOne } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -108,18 +108,18 @@ function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
   const recorded = run.branches[0]?.commands ?? [];
   const asItWas = seed === run.setup.seed;
   const setup = { ...run.setup, seed };
-  const { simulation, host } = beginInline(setup, asItWas ? recorded : []);
+  const { simulation, host } = startInlineRun(setup, asItWas ? recorded : []);
   // A run that reaches the same state has a similar number of events. The limit is needed because a link is untrusted input.
   const most = asItWas ? run.events : 2 * run.events + 1000;
   const playTo = (time: VirtualMs): void => {
-    while (simulation.eventCount < most && runOne(simulation, host, time));
+    while (simulation.eventCount < most && runOneEvent(simulation, host, time));
   };
   try {
     for (const { time, command } of asItWas ? [] : recorded) {
       playTo(time);
       // A message id has no meaning in a run with another seed.
       if ('message' in command || simulation.whyNot(command) !== null) return null;
-      commandNow(simulation, host, command);
+      applyCommandNow(simulation, host, command);
     }
     playTo(run.time);
   } catch (error) {

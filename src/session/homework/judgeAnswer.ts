@@ -8,7 +8,7 @@
  * afterwards.
  */
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, type InlineHost, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, type InlineHost, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
@@ -104,9 +104,9 @@ function beginsDifferently({ start }: Task, answer: HeldRun): boolean {
 /** Replays the run and compares its newest events with the hash in its link, because another version may simulate it differently. */
 function playsAlike({ run: { setup, branches, events: eventCount }, made: { seen } }: HeldRun): boolean {
   const events: TraceEvent[] = [];
-  const { simulation, host } = beginInline(setup, branches[0]?.commands);
+  const { simulation, host } = startInlineRun(setup, branches[0]?.commands);
   simulation.onEvent((event) => events.push(event));
-  runEvents(simulation, host, eventCount);
+  runToEventCount(simulation, host, eventCount);
   return seen !== null && markOf(eventCount, events) === seen.mark;
 }
 
@@ -123,7 +123,7 @@ class Judging {
   constructor(task: Task, { run }: HeldRun) {
     this.#task = task;
     this.#run = run;
-    const { simulation, host } = beginInline(run.setup, run.branches[0]?.commands);
+    const { simulation, host } = startInlineRun(run.setup, run.branches[0]?.commands);
     this.#simulation = simulation;
     this.#host = host;
     this.#look = new NodeWatch(simulation);
@@ -164,7 +164,7 @@ class Judging {
   /** Replays until the run has this many events. Returns false if it ends or hits a limit first. */
   #playTo(events: EventId): boolean {
     try {
-      while (this.#simulation.eventCount < events) if (!runOne(this.#simulation, this.#host, Infinity)) return false;
+      while (this.#simulation.eventCount < events) if (!runOneEvent(this.#simulation, this.#host, Infinity)) return false;
       return true;
     } catch (error) {
       if (error instanceof LimitReached) return false;

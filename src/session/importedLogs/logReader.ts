@@ -5,7 +5,7 @@
 // expression is in use, the worker reports progress after every block of lines, and a watchdog terminates it after 2 s without a
 // report. A second worker then repeats the unfinished block line by line, to find the line to name in the error.
 
-import { BEAT_MS, Pulse } from '../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedTrace } from '../../importers/foreignTrace.ts';
 import type { ExpressionMatch } from '../../importers/formats/expression.ts';
@@ -166,14 +166,14 @@ class Watchdog {
   }
 
   begin(giveUp: () => void): void {
-    const pulse = new Pulse();
+    const pulse = new WatchdogTimer();
     this.#timer = setInterval(() => {
       this.#beats = pulse.beat(performance.now()) ? this.#beats + 1 : 0;
       if (this.#beats < BEATS_MAX) return;
       this.end();
       this.#stop();
       giveUp();
-    }, BEAT_MS);
+    }, WATCHDOG_BEAT_MS);
   }
 
   renew(): void {

@@ -1,6 +1,6 @@
 // Creates a `Page` that is wired to the real browser: Web Workers for the engine, animation frames, and a watchdog timer.
 
-import { BEAT_MS, Pulse } from '../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
 import type { EngineAnswer, EngineLine } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { engineThread } from './channel/engineThread.ts';
@@ -15,11 +15,11 @@ export function browserPage(): Page {
     engine: workerLine,
     frames: frameLoop,
     beats: (beat) => {
-      const pulse = new Pulse();
+      const pulse = new WatchdogTimer();
       setInterval(() => {
         const inTime = pulse.beat(performance.now());
         beat(inTime && document.visibilityState === 'visible');
-      }, BEAT_MS);
+      }, WATCHDOG_BEAT_MS);
     },
   });
 }

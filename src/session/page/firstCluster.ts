@@ -3,7 +3,7 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import { formatErrorWithStack } from '../../base/assert.ts';
-import { BEAT_MS } from '../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS } from '../../hosts/worker/pulse.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ClusterState } from '../contract/cluster.ts';
@@ -384,7 +384,7 @@ export class EngineCare {
   beside(line: EngineLine): EngineClient {
     return createEngineClient(line, {
       silent: (beats) => {
-        this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * BEAT_MS) / 1000 } });
+        this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * WATCHDOG_BEAT_MS) / 1000 } });
       },
       died: (reason) => {
         this.died(reason);

@@ -6,7 +6,7 @@
  * probe: a second worker with a fixed amount of work. Only if the probe finishes while the first worker is still silent does that
  * worker count as stuck. It is then terminated by removing its frame.
  */
-import { BEAT_MS, Pulse } from '../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
 
 /** Why a sandbox worker was terminated. `stuck` means that it owed a reply and was silent for too long. */
 export type ThreadDeath = { readonly is: 'stuck' } | { readonly is: 'failed'; readonly error: string };
@@ -52,7 +52,7 @@ export type OpenWorker = (role: SandboxRole, port: MessagePort, failed: (error: 
 /** Starts a worker in the sandbox, with a watchdog that terminates it if it hangs, floods the page or sends something unreadable. */
 export function sandboxThread(role: SandboxRole, listener: ThreadListener, open: OpenWorker = openFrame): SandboxThread {
   const { port1: port, port2 } = new MessageChannel();
-  const pulse = new Pulse();
+  const pulse = new WatchdogTimer();
   let [quiet, most, heard] = [0, LOAD_BEATS, 0];
   let isOver = false;
   let probe: SandboxThread | null = null;
@@ -82,7 +82,7 @@ export function sandboxThread(role: SandboxRole, listener: ThreadListener, open:
     if (most === LOAD_BEATS) fail('the sandbox did not start');
     else if (isProbeDone) die({ is: 'stuck' });
     else probe ??= sandboxThread('probe', { hear: probeDone, died: probeDone, owes: () => !isProbeDone }, open);
-  }, BEAT_MS);
+  }, WATCHDOG_BEAT_MS);
   const close = open(role, port2, fail);
   port.onmessageerror = () => fail('what the sandbox said could not be read');
   port.onmessage = ({ data }: MessageEvent<unknown>) => {

@@ -1,6 +1,6 @@
 /** One run on both hosts. */
-import { boot, drive } from '../../hosts/drive.ts';
-import { beginInline, commandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
+import { bootNodes, driveUntil } from '../../hosts/drive.ts';
+import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -26,19 +26,19 @@ export interface Traces {
 export async function tracesOf(script: Script): Promise<Traces> {
   const workerHost = new WorkerHost();
   const there = watched(Simulation.create(script.setup));
-  await boot(there.simulation, workerHost);
+  await bootNodes(there.simulation, workerHost);
   for (const { at, command } of script.steps) {
-    await drive(there.simulation, workerHost, at, () => false);
+    await driveUntil(there.simulation, workerHost, at, () => false);
     give(there.simulation, command);
-    await drive(there.simulation, workerHost, at, () => false);
+    await driveUntil(there.simulation, workerHost, at, () => false);
   }
-  await drive(there.simulation, workerHost, script.until, () => false);
-  const { simulation, host } = beginInline(script.setup);
+  await driveUntil(there.simulation, workerHost, script.until, () => false);
+  const { simulation, host } = startInlineRun(script.setup);
   const here = watched(simulation);
   for (const { at, command } of script.steps) {
     runUntil(here.simulation, host, at);
     const chosen = chosenCommand(here.simulation, command);
-    if (chosen !== null) commandNow(here.simulation, host, chosen);
+    if (chosen !== null) applyCommandNow(here.simulation, host, chosen);
     runUntil(here.simulation, host, at);
   }
   runUntil(here.simulation, host, script.until);

@@ -12,7 +12,7 @@ import { fuzzSchedules } from '../../cli/fuzz/schedules.ts';
 import { FuzzTally } from '../../cli/fuzz/tally.ts';
 import { huntCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
 import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import * as replayFind from '../../fuzzer/replayFind.ts';
@@ -61,7 +61,7 @@ it('hunt has no verdict when a run failed and its scenario does not', async () =
 });
 
 it('a find isn’t fixed by code with which its steps don’t end, or can’t be checked', () => {
-  allowCode(createUserCodeProgram);
+  allowUserCode(createUserCodeProgram);
   const steps = [{ campaign: 'S1' }, { settle: true } as const];
   const scenario = { version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2'] }, steps } as const;
   const find = { kept: { scenario, wait: null, property: 'Election Safety' }, origin: { run: 1, events: 1 } };
@@ -74,7 +74,7 @@ it('a find isn’t fixed by code with which its steps don’t end, or can’t be
 });
 
 it('a kept test doesn’t pass when linearizability is undecided', () => {
-  allowCode(createUserCodeProgram);
+  allowUserCode(createUserCodeProgram);
   const scenario = { version: 1, cluster: { nodes: ['S1', 'S2'] }, steps: [{ campaign: 'S1' }, { run: 100 }] } as const;
   const kept = [{ name: 'Kept', find: { scenario, wait: null, property: 'Linearizability' } }];
   const statuses = (): string[] =>

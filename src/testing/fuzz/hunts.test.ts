@@ -7,7 +7,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/pieces.ts';
 import { huntCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzTargetSpec } from '../../fuzzer/huntFind.ts';
@@ -24,7 +24,7 @@ import { wording } from '../../i18n/en/steps.ts';
 import { edited, rightRafts } from '../userRafts/rightRafts.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
-allowCode(createUserCodeProgram);
+allowUserCode(createUserCodeProgram);
 
 const { runFuzzer: hunt } = hunts;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commandNow } from '../../hosts/inline/inlineHost.ts';
+import { applyCommandNow } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { ByHand } from '../byHand.ts';
@@ -8,7 +8,7 @@ import { ByHand } from '../byHand.ts';
 function twoLeaders(quorumSize: (voters: number) => number): ByHand {
   const world = new ByHand(freshCluster(2, { noOpOnElection: false }), { quorumSize });
   const ask = (to: string): void => {
-    commandNow(world.simulation, world.host, { type: 'propose', to, command: { cas: ['x', null, to] } });
+    applyCommandNow(world.simulation, world.host, { type: 'propose', to, command: { cas: ['x', null, to] } });
   };
   world.do('campaign', 'S1', 'S2');
   ask('S1');

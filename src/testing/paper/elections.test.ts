@@ -1,6 +1,6 @@
 /** P5.1 and P5.2: terms, and who gets to lead. cases.ts says which cases stand elsewhere. */
 import { expect, test } from 'vitest';
-import { beginInline, commandNow } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow } from '../../hosts/inline/inlineHost.ts';
 import { appendEntries, deliver, elect, feed, nodeOf, persistAll, requestVote, requestVoteReply } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -108,8 +108,8 @@ test('§5.2 a candidate starts each election with a timeout of its own, from the
 
 /** The timeouts that five servers have drawn, the least first. */
 function timeouts(seed: number, asCandidates: boolean): number[] {
-  const { simulation, host } = beginInline({ seed, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
-  if (asCandidates) for (const node of servers(5)) commandNow(simulation, host, { type: 'campaign', node });
+  const { simulation, host } = startInlineRun({ seed, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
+  if (asCandidates) for (const node of servers(5)) applyCommandNow(simulation, host, { type: 'campaign', node });
   return simulation.observed.map(({ node }) => node?.electionTimeoutMs ?? 0).sort((a, b) => a - b);
 }
 

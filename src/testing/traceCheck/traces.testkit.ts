@@ -7,7 +7,7 @@ import { createPrng } from '../../base/prng.ts';
 import { randomFault, randomRequest } from '../../fuzzer/randomCommand.ts';
 import { chance, pick, randomSetup } from '../../fuzzer/randomSetup.ts';
 import { openTrace, TraceLines } from '../../cli/io/traceFile.ts';
-import { beginInline, commandNow, runOne } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -47,19 +47,19 @@ export function randomTrace({ seed, events, rules = {}, nodes }: RandomTraceOpti
   const setup = randomSetup(prng, seed);
   const { cluster } = setup;
   const start = nodes === undefined ? cluster : { ...cluster, nodes, voters: nodes.map(({ id }) => id), learners: [] };
-  const { simulation, host } = beginInline({ ...setup, cluster: start }, [], { ...paperRules, ...rules });
+  const { simulation, host } = startInlineRun({ ...setup, cluster: start }, [], { ...paperRules, ...rules });
   const lines = new TraceLines(simulation);
   const text = [JSON.stringify(lines.start())];
   simulation.onEvent((event) => text.push(JSON.stringify(lines.of(event))));
   const attempt = (command: RunCommand): void => {
-    if (simulation.whyNot(command) === null) commandNow(simulation, host, command);
+    if (simulation.whyNot(command) === null) applyCommandNow(simulation, host, command);
   };
   const faults = pick(prng, [0.01, 0.05, 0.15]);
   const requests = pick(prng, [0.05, 0.2]);
   while (simulation.eventCount < events) {
     if (chance(prng, faults)) attempt(randomFault(prng, simulation));
     else if (chance(prng, requests)) attempt(randomRequest(prng, simulation));
-    else if (!runOne(simulation, host, Infinity)) attempt(randomFault(prng, simulation));
+    else if (!runOneEvent(simulation, host, Infinity)) attempt(randomFault(prng, simulation));
   }
   return text.join('\n');
 }

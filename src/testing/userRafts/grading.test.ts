@@ -1,7 +1,7 @@
 /** Both sides of a grading on this thread, with the lines between them in reach. src/cli/commands/homework.test.ts has real processes. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createSubmissionHandler } from '../../grader/grading/answerSide.ts';
 import { createGraderHandler } from '../../grader/grading/graderSide.ts';
 import type { GraderReport } from '../../grader/grading/gradingProtocol.ts';
@@ -35,7 +35,7 @@ const statuses = (report: GraderReport | ReturnType<typeof direct>): string[] =>
   'verdicts' in report ? report.verdicts.map(({ test, status }) => `${test} ${status}`) : [];
 
 function direct(request: GradeRequest) {
-  allowCode(createUserCodeProgram);
+  allowUserCode(createUserCodeProgram);
   return runToCompletion(gradeUserCode(request, { ...javaScriptInspector, lens: null }));
 }
 

@@ -1,8 +1,8 @@
 /** The judge on right and wrong Rafts. The quick tier has a few of each, and leaves out the lab and random faults. */
 import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
-import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
-import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
+import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { checkDeterminism } from '../../grader/lab/playLab.ts';
@@ -21,7 +21,7 @@ import { legalVariants } from './legalVariants.ts';
 import { edited, rightRafts, styles } from './rightRafts.ts';
 import { commonMistakes, subtleMistakes, type WrongRaft } from './wrongRafts.ts';
 
-allowCode(createUserCodeProgram);
+allowUserCode(createUserCodeProgram);
 
 const judged = (text: string, more: Partial<GradeRequest> = {}): CodeGradeResult =>
   runToCompletion(gradeUserCode({ code: { text }, quick: true, ...more }));
@@ -102,10 +102,10 @@ describe('a verdict', () => {
 
   test('has a run that comes to that very event', () => {
     const { run, event, node } = failed(judged(comparesLengths, within('vote')))[0]?.finding ?? expect.unreachable();
-    const { simulation, host } = beginInline(run, run.commands);
+    const { simulation, host } = startInlineRun(run, run.commands);
     const events: unknown[] = [];
     simulation.onEvent((each) => events.push(each));
-    runEvents(simulation, host, event);
+    runToEventCount(simulation, host, event);
     expect(run.cluster.options.electionTimeoutMs).toEqual([150, 300]);
     expect(events.at(-1)).toMatchObject({ id: event, node, message: { message: { type: 'RequestVote', from: 'S1', to: 'S2' } } });
   });
@@ -174,7 +174,7 @@ test('a kept run fails until its mistake is mended', () => {
 });
 
 test('state outside the node shows from a checkpoint, or in the second run', () => {
-  const core = programOf({ bugs: [] });
+  const core = createNodeProgram({ bugs: [] });
   const madeWith = (lives: { get(key: object): number | undefined; set(key: object, steps: number): unknown }): unknown => {
     const step: typeof core.step = (node, input) => {
       const steps = (lives.get(node) ?? 0) + 1;

@@ -2,7 +2,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
 import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
@@ -10,7 +10,7 @@ import * as lab from '../../grader/lab/playLab.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 
-allowCode(createUserCodeProgram);
+allowUserCode(createUserCodeProgram);
 afterEach(() => vi.restoreAllMocks());
 
 function* giving<T>(result: T): Generator<never, T> {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
-import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
+import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { labTests } from '../../grader/lab/labTests.ts';
@@ -18,7 +18,7 @@ import { legalVariants } from './legalVariants.ts';
 import { before, edited, laterStyles, styles, type TextEdit } from './rightRafts.ts';
 import { commonMistakes, subtleMistakes } from './wrongRafts.ts';
 
-allowCode(createUserCodeProgram);
+allowUserCode(createUserCodeProgram);
 
 const judged = (text: string, ...stages: CoursePart[]): CodeGradeResult =>
   runToCompletion(gradeUserCode({ code: { text }, quick: true, stages }));
@@ -71,7 +71,7 @@ describe('a harmless deviation is a remark', () => {
     ),
   )('in the lab: %s', (name, id) => {
     const code = { text: legal(name) };
-    expect(runToCompletion(runLabTest(labTests[id], { code, program: programOf({ bugs: [], code }) })).finding).toBeNull();
+    expect(runToCompletion(runLabTest(labTests[id], { code, program: createNodeProgram({ bugs: [], code }) })).finding).toBeNull();
   });
 
   test.each(

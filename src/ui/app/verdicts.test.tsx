@@ -4,7 +4,7 @@ import { prerender } from 'react-dom/static';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
-import { allowCode } from '../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/hunt.ts';
 import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
@@ -55,7 +55,7 @@ vi.mock('react', async (original) => {
 });
 vi.mock('../features/editor/DeskEditor.tsx', () => ({ DeskEditor: () => null }));
 
-allowCode(createUserCodeProgram);
+allowUserCode(createUserCodeProgram);
 
 /** The sandbox's engine runs on this thread. */
 const thread: StartThread = (_role, { hear }) => {

@@ -3,7 +3,7 @@
  * window in the middle.
  */
 import { describe, expect, it } from 'vitest';
-import { beginInline, runOne } from '../../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import type { Role, Term } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -30,7 +30,7 @@ const setup = (seed: number): RunSetup => ({
 
 /** Twelve seconds with a fault every 120 ms; what every node was after every event. */
 function wildRun(seed: number): { events: TraceEvent[]; changes: NodeChange[]; seen: Seen[] } {
-  const { simulation, host } = beginInline(setup(seed));
+  const { simulation, host } = startInlineRun(setup(seed));
   const events: TraceEvent[] = [];
   const seen: Seen[] = [];
   const changes = nodesNow(simulation);
@@ -49,7 +49,7 @@ function wildRun(seed: number): { events: TraceEvent[]; changes: NodeChange[]; s
     );
   });
   for (let turn = 0; turn < 100; turn += 1) {
-    while (runOne(simulation, host, turn * 120));
+    while (runOneEvent(simulation, host, turn * 120));
     const command = fault(turn * 7 + seed);
     if (simulation.whyNot(command) === null) simulation.command(command);
   }

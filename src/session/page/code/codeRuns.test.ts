@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../../base/assert.ts';
-import { allowCode } from '../../../hosts/nodeProgram.ts';
+import { allowUserCode } from '../../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -16,7 +16,7 @@ import { createPageWith } from '../playgroundPage.ts';
 import { Bench, settled, TestLine } from '../bench.testkit.ts';
 import { Consent, isTrusted, trustCode } from './consent.ts';
 
-beforeAll(() => allowCode(createUserCodeProgram));
+beforeAll(() => allowUserCode(createUserCodeProgram));
 
 let texts = 0;
 /** The same Raft in a text that no test has trusted yet. */

@@ -1,7 +1,7 @@
 // Starts and ends the second cluster of a side-by-side comparison, and decides which of the two clusters has the next event. This
 // file also tracks reruns of a run with a changed setup.
 
-import { BEAT_MS } from '../../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS } from '../../../hosts/worker/pulse.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { changedSetup, type PlayedRun, type SetupChange } from '../../contract/comparing.ts';
 import type { EngineLine, UpdateRequest } from '../../contract/engineProtocol.ts';
@@ -95,7 +95,7 @@ function secondEngineEvents(
       if (beats === null) return;
       page.notify(
         'bad',
-        { kind: 'twinSilent', seconds: (beats * BEAT_MS) / 1000 },
+        { kind: 'twinSilent', seconds: (beats * WATCHDOG_BEAT_MS) / 1000 },
         {
           label: { kind: 'endComparison' },
           run: () => {

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../../bugs/zoo.ts';
 import { createChecker } from '../../../checking/checker.ts';
-import { beginInline, runEvents } from '../../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import type { Breach } from '../../../trace/verdict.ts';
@@ -23,7 +23,7 @@ function untrueIn(
   heard: (detail: Breach) => Breach = (detail) => detail,
 ): string[] {
   const cluster = { ...setup.cluster, bugs };
-  const { simulation, host } = beginInline({ ...setup, cluster }, commands);
+  const { simulation, host } = startInlineRun({ ...setup, cluster }, commands);
   const checker = createChecker(cluster, simulation.observed);
   const history = new BreachHistory(simulation.observed);
   const untrue: string[] = [];
@@ -33,7 +33,7 @@ function untrueIn(
       if (!isTrue(heard(detail), history)) untrue.push(`event ${event.id}: ${detail.kind}: ${plain(violation(detail))}`);
     }
   });
-  runEvents(simulation, host, events);
+  runToEventCount(simulation, host, events);
   return untrue;
 }
 

@@ -1,5 +1,5 @@
 /** A run gone through event by event: what the page would show of each moment, and beside it the state of the simulation itself. */
-import { beginInline, runEvents, runOne } from '../../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import { bootCluster } from '../../../session/page/opening.ts';
 import { FrameBuilder } from '../../../session/engine/frameBuilder.ts';
 import { History } from '../../../session/engine/history.ts';
@@ -13,9 +13,9 @@ import type { MadeRun } from './runs.ts';
 /** All events of a run, in their order. */
 export function eventsOf({ setup, commands, events: count }: MadeRun): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
-  const { simulation, host } = beginInline(setup, commands);
+  const { simulation, host } = startInlineRun(setup, commands);
   simulation.onEvent((event) => events.push(event));
-  runEvents(simulation, host, count);
+  runToEventCount(simulation, host, count);
   return events;
 }
 
@@ -27,7 +27,7 @@ export interface RunMoment {
 
 /** The moments after the events that are `wanted`; each is over when the next is asked for. */
 export function* momentsOf({ setup, commands, events }: MadeRun, wanted: (event: number) => boolean): Generator<RunMoment> {
-  const { simulation, host } = beginInline(setup, commands);
+  const { simulation, host } = startInlineRun(setup, commands);
   const frames = new FrameBuilder();
   const history = new History(0, 0, 0, null);
   const world = watch(
@@ -42,5 +42,5 @@ export function* momentsOf({ setup, commands, events }: MadeRun, wanted: (event:
     const update = frames.update(world, history, [history]);
     state = { ...state, ...mergeUpdate(state, { ...update, events: null }) };
     yield { frame: state.frame, simulation };
-  } while (simulation.eventCount < events && runOne(simulation, host, Infinity));
+  } while (simulation.eventCount < events && runOneEvent(simulation, host, Infinity));
 }

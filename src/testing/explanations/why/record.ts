@@ -1,5 +1,5 @@
 /** What a run came to, from its beginning to its end, read off the nodes themselves after every event. */
-import { beginInline, runEvents } from '../../../hosts/inline/inlineHost.ts';
+import { startInlineRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
@@ -36,7 +36,7 @@ export class RunRecord {
   readonly #terms = new Map<NodeId, (Term | undefined)[]>();
 
   constructor({ setup, commands, events: count }: MadeRun) {
-    const { simulation, host } = beginInline(setup, commands);
+    const { simulation, host } = startInlineRun(setup, commands);
     for (const each of simulation.observed) this.#commit(null, each, 0);
     const highest = (): LogIndex => Math.max(this.#reached.at(-1) ?? 0, ...simulation.observed.map(({ node }) => node?.commitIndex ?? 0));
     this.#reached.push(highest());
@@ -52,7 +52,7 @@ export class RunRecord {
       this.#commit(event, of, before.get(of.id) ?? 0);
       before.set(of.id, of.node?.commitIndex ?? 0);
     });
-    runEvents(simulation, host, count);
+    runToEventCount(simulation, host, count);
   }
 
   #commit(event: TraceEvent | null, { id, node }: ObservedNode, before: LogIndex): void {

@@ -1,7 +1,7 @@
 /** The cluster of a moment, in which nothing happens by itself: no time passes, no message arrives and no write is done before somebody says so. */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
-import { commandNow, InlineHost, restoreInline, runOne } from '../../../hosts/inline/inlineHost.ts';
-import { CoreProgram } from '../../../hosts/nodeProgram.ts';
+import { applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
+import { BuiltInRaftProgram } from '../../../hosts/nodeProgram.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { Rules } from '../../../raft/rules.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
@@ -31,8 +31,8 @@ export class Trial {
   readonly events: TraceEvent[] = [];
 
   constructor(of: Simulation, rules: Rules = rulesWithBugs(of.setup.cluster.bugs)) {
-    this.#host = new InlineHost(new CoreProgram(rules));
-    this.simulation = restoreInline(stoodStill(of.checkpoint()), this.#host, []);
+    this.#host = new InlineHost(new BuiltInRaftProgram(rules));
+    this.simulation = restoreInlineRun(stoodStill(of.checkpoint()), this.#host, []);
     this.simulation.onEvent((event) => this.events.push(event));
   }
 
@@ -47,8 +47,8 @@ export class Trial {
   /** The event of the command itself. */
   does(command: RunCommand): TraceEvent | null {
     const before = this.events.length;
-    commandNow(this.simulation, this.#host, command);
-    while (runOne(this.simulation, this.#host, this.simulation.now));
+    applyCommandNow(this.simulation, this.#host, command);
+    while (runOneEvent(this.simulation, this.#host, this.simulation.now));
     return this.events[before] ?? null;
   }
 
