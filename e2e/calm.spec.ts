@@ -1,5 +1,5 @@
 /** The page of a reader who has never been here: little on it, nothing that moves on its own, and everything within reach. */
-import { actions } from '../src/i18n/en/actionWords.ts';
+import { actionWords } from '../src/i18n/en/actionWords.ts';
 import { complaints } from './support/axe.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { CalmPage } from './support/calmPage.ts';
@@ -39,7 +39,7 @@ async function clickTwice(playground: Playground, first: Locator, second: Locato
   await playground.idle();
 }
 
-type ActionName = keyof typeof actions.names;
+type ActionName = keyof typeof actionWords.names;
 
 /** They act on the run or on the browser, and need no part of the page. Other journeys have them, and a lesson's and a story's own. */
 type NeedsNoPart =
@@ -270,7 +270,7 @@ test('what Find offers works without Show everything', { tag: '@full' }, async (
     hunt: page.getByTestId('hunt'),
   };
   const find = async (name: string) => playground.find(name, new RegExp(`^${name}`));
-  const labelOf = (id: string) => actions.names[id as ActionName].split(': ')[0] ?? '';
+  const labelOf = (id: string) => actionWords.names[id as ActionName].split(': ')[0] ?? '';
   const windows = [
     ['Properties', dialog(/./).getByText('Election Safety').first()],
     ['Network and disks', dialog(/./).getByRole('slider').first()],

@@ -23,7 +23,7 @@ const engine = new Engine(
   () => performance.now(),
   () => new Promise((resolve) => setTimeout(resolve)),
 );
-const loadWording = async (): Promise<Wording> => (await import('./i18n/en/steps.ts')).wording;
+const loadWording = async (): Promise<Wording> => (await import('./i18n/en/steps.ts')).englishReasonFormatter;
 const handleCall = createHandler(engine, postToPage, loadWording);
 
 // Turn unhandled rejections into worker errors, so that the page learns about them too.

@@ -13,7 +13,7 @@ import { Failure } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/layouts.ts';
 import { address, newAddress } from './ui/state/address/historyEntry.ts';
 import { loadTranslation, loadWords, nameMissingParts, pageLanguage } from './ui/state/language.tsx';
-import { failure } from './i18n/en/failure.ts';
+import { failureWords } from './i18n/en/failure.ts';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
 
@@ -54,6 +54,6 @@ async function start(container: HTMLElement): Promise<void> {
   } catch (error) {
     // Reached, for example, in a browser that lacks or forbids module workers.
     const sentence = error instanceof Error ? error.message : String(error);
-    root.render(<Failure what={failure.noStart} sentence={sentence} details={null} words={failure} />);
+    root.render(<Failure what={failureWords.noStart} sentence={sentence} details={null} words={failureWords} />);
   }
 }

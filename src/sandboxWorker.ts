@@ -18,7 +18,7 @@ import { answerAboutCode } from './session/engine/handlerRun.ts';
 import { createHandler } from './session/engine/handle.ts';
 import { type JobOrder, jobTable, serveJobs } from './session/sandbox/jobTable.ts';
 import { runProbeWorkload, createSlowWorkerCheck } from './hosts/worker/probe.ts';
-import { wording } from './i18n/en/steps.ts';
+import { englishReasonFormatter } from './i18n/en/steps.ts';
 
 const ALIVE_INTERVAL_MS = 200;
 /** Number of 500 ms timer beats after which a node's step counts as stuck, which amounts to 1 to 1.5 seconds. */
@@ -81,7 +81,7 @@ function serveAsEngine(port: MessagePort): void {
     mayBeSlow: createSlowWorkerCheck(start),
   });
   const engine = new Engine((bugs) => host.reuseForRun(bugs), now, yieldToEventLoop);
-  const answer = createHandler(engine, postToPage, () => Promise.resolve(wording), answerAboutCode(engine));
+  const answer = createHandler(engine, postToPage, () => Promise.resolve(englishReasonFormatter), answerAboutCode(engine));
   port.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {
     if ('ping' in data) postToPage({ alive: true });
     else if ('cancel' in data) engine.work.cancel(data.cancel);

@@ -6,7 +6,7 @@ import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
 import { ledNow } from '../../src/session/engine/figureCounter.ts';
 import { leadershipOf } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
-import { wording } from '../../src/i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../src/i18n/en/steps.ts';
 
 export interface NodeTruth {
   readonly id: string;
@@ -51,7 +51,7 @@ export function kindOf({ nodes, leaders, hindered, broken }: Moment): string {
 function placesIn(text: string): Moment[] {
   const scenario = decodeScenario(text);
   const told = createInlineWorld(scenario.setup);
-  const { run } = runToCompletion(scenarioPieces(scenario, told, wording));
+  const { run } = runToCompletion(scenarioPieces(scenario, told, englishReasonFormatter));
   const last = told.simulation.eventCount;
   const events = new Set(Array.from({ length: PLACES }, (_, i) => Math.max(1, Math.round((last * (i + 1)) / PLACES))));
 

@@ -20,7 +20,7 @@ import { minutesOf } from '../session/facts/story/storyFacts.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { wording } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/steps.ts';
 
 const whole: SketchPlace = { top: 0, height: sketchSize.height };
 const upper: SketchPlace = { top: 0, height: sketchSize.height / 2 };
@@ -54,7 +54,7 @@ function sketched(text: string, options: Partial<RaftOptions> | null): SketchedR
   const { setup, story } = scenario;
   const { world, sketch } = watched(setup);
   const ends = new ChapterEnds(world.simulation, story.chapters);
-  const { run } = runToCompletion(scenarioPieces(scenario, world, wording, ends.afterStep));
+  const { run } = runToCompletion(scenarioPieces(scenario, world, englishReasonFormatter, ends.afterStep));
   const minutes = minutesOf(setup, story, ends.now());
   if (options === null) return { minutes, paths: sketch(whole) };
   const { cluster } = setup;

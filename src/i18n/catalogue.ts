@@ -24,6 +24,6 @@ export type PresenterWords = WordsOf<'teaching'>['presenter'];
 export type HomeworkWords = WordsOf<'teaching'>['homework'];
 export type NoticeWords = WordsOf<'notices'>;
 /** The messages of dialogs and panels that are loaded only when the user opens one. */
-export type AskedWords = WordsOf<'asked'>;
+export type OnDemandWords = WordsOf<'asked'>;
 /** The messages of the views of imported logs. */
-export type ForeignWords = WordsOf<'foreign'>;
+export type ImportedLogWords = WordsOf<'foreign'>;

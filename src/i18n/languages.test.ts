@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { english } from './en/english.ts';
-import { languageFor } from './languages.ts';
+import { pickLanguage } from './languages.ts';
 
 describe('the page’s language', () => {
   it.each([
@@ -9,11 +9,11 @@ describe('the page’s language', () => {
     [['xx', 'constructor'], 'en'],
     [[], 'en'],
   ])('of the wishes %j is %s', (wishes, tag) => {
-    expect(languageFor(wishes).tag).toBe(tag);
+    expect(pickLanguage(wishes).tag).toBe(tag);
   });
 
   it('can be one that is made from English, part by part', async () => {
-    const pseudo = await languageFor(['en-XA']).load();
+    const pseudo = await pickLanguage(['en-XA']).load();
     expect(Object.keys(pseudo)).toEqual(Object.keys(english));
     const { app } = await pseudo.first();
     expect(app.panels.stage.label).toMatch(/^⟦.*·⟧$/);

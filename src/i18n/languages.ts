@@ -9,12 +9,12 @@ import { english } from './en/english.ts';
 export const languages: Readonly<Record<string, () => Promise<Language>>> = {
   en: () => Promise.resolve(english),
   // A pseudo-locale generated from English. Any text that it leaves unchanged is missing from the catalogue.
-  'en-XA': async () => (await import('./pseudo/pseudo.ts')).pseudo,
+  'en-XA': async () => (await import('./pseudo/pseudo.ts')).pseudoLocale,
 };
 
 /** Returns the first of the preferred languages that is available, or else English. A tag such as `fr-CA` falls back to `fr`. */
-export function languageFor(wishes: readonly string[]): { readonly tag: string; readonly load: () => Promise<Language> } {
-  for (const tag of wishes.flatMap((wish) => [wish, wish.split('-')[0] ?? wish])) {
+export function pickLanguage(preferredTags: readonly string[]): { readonly tag: string; readonly load: () => Promise<Language> } {
+  for (const tag of preferredTags.flatMap((preferred) => [preferred, preferred.split('-')[0] ?? preferred])) {
     const load = Object.hasOwn(languages, tag) ? languages[tag] : undefined;
     if (load !== undefined) return { tag, load };
   }

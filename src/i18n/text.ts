@@ -12,7 +12,7 @@ import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { EventId } from '../trace/names.ts';
 
 /** The node, term, log entry, event or message that a part of a sentence refers to. */
-export type Named =
+export type TextReference =
   | { readonly term: Term }
   | { readonly node: NodeId }
   /** `of` is the node whose copy of the entry is meant. Without it, the newest leader's copy is meant, or else that of any node. */
@@ -21,61 +21,61 @@ export type Named =
   | { readonly message: number };
 
 /** A part of a sentence that refers to something in the run. `text` is displayed, and `names` is the reference. */
-export interface NamedPart {
+export interface ReferencePart {
   readonly text: string;
-  readonly names: Named;
+  readonly names: TextReference;
 }
 
-export type TextPart = string | NamedPart;
+export type TextPart = string | ReferencePart;
 
 /** A sentence or phrase as a list of parts, which are displayed in order with no separator. */
-export type Text = readonly TextPart[];
+export type RichText = readonly TextPart[];
 
 /** A value that can be interpolated into a `say` template. */
-export type Piece = string | number | NamedPart | Text;
+export type TextArgument = string | number | ReferencePart | RichText;
 
 /** Template tag that builds rich text, flattening any nested texts: say`${node('S1')} leads ${term(3)}.` */
-export function say(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Text {
+export function say(strings: TemplateStringsArray, ...pieces: readonly TextArgument[]): RichText {
   const parts: TextPart[] = [];
   strings.forEach((string, i) => {
-    add(parts, string);
+    appendToParts(parts, string);
     const piece = pieces[i];
-    if (piece !== undefined) add(parts, piece);
+    if (piece !== undefined) appendToParts(parts, piece);
   });
   return parts;
 }
 
 /** Joins texts with the separator `between`, skipping empty texts. */
-export function joined(texts: readonly Text[], between = ' '): Text {
+export function joinTexts(texts: readonly RichText[], between = ' '): RichText {
   const parts: TextPart[] = [];
   for (const text of texts) {
     if (text.length === 0) continue;
-    if (parts.length > 0) add(parts, between);
-    add(parts, text);
+    if (parts.length > 0) appendToParts(parts, between);
+    appendToParts(parts, text);
   }
   return parts;
 }
 
 /** A table with one sentence builder for each `kind` of a discriminated union. A missing kind is a compile error. */
-export type Sentences<Of extends { readonly kind: string }> = {
-  readonly [K in Of['kind']]: (of: Extract<Of, { readonly kind: K }>) => Text;
+export type SentenceTable<Of extends { readonly kind: string }> = {
+  readonly [K in Of['kind']]: (of: Extract<Of, { readonly kind: K }>) => RichText;
 };
 
 /** Builds the sentence for `of`, using the table's entry for its `kind`. */
-export function told<Of extends { readonly kind: string }>(sentences: Sentences<Of>, of: Of): Text {
-  const sentence = sentences[of.kind as Of['kind']] as (of: Of) => Text;
+export function sentenceFor<Of extends { readonly kind: string }>(sentences: SentenceTable<Of>, of: Of): RichText {
+  const sentence = sentences[of.kind as Of['kind']] as (of: Of) => RichText;
   return sentence(of);
 }
 
 /** Converts rich text to a plain string, for screen readers, titles, terminals and tests. */
-export function plain(text: Text): string {
+export function plainText(text: RichText): string {
   return text.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 }
 
 /** Appends a value to `parts`. Adjacent strings are merged, so that equal sentences are deeply equal. */
-function add(parts: TextPart[], piece: Piece): void {
+function appendToParts(parts: TextPart[], piece: TextArgument): void {
   if (typeof piece === 'object' && 'names' in piece) parts.push(piece);
-  else if (typeof piece === 'object') for (const part of piece) add(parts, part);
+  else if (typeof piece === 'object') for (const part of piece) appendToParts(parts, part);
   else {
     const string = String(piece);
     const last = parts.at(-1);

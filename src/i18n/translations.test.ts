@@ -6,7 +6,7 @@ import { library } from '../scenarios/library.ts';
 import { translatedLesson, translatedStory } from '../scenarios/translation.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { languages } from './languages.ts';
-import { pseudo } from './pseudo/pseudo.ts';
+import { pseudoLocale } from './pseudo/pseudo.ts';
 
 const stories = [...library, ...zooScenarios, ...comparisons];
 const lessons = [...course, ...challenges, ...findTheBug];
@@ -20,7 +20,7 @@ function unbracketed(value: unknown, dataKeys: readonly string[]): string[] {
 
 describe('lessons and stories in another language', () => {
   it('have every text translated', async () => {
-    const translation = await pseudo.documents();
+    const translation = await pseudoLocale.documents();
     expect(
       unbracketed(
         lessons.map((lesson) => translatedLesson(lesson, translation)),

@@ -12,7 +12,7 @@ import { importLogs } from '../importers/read.ts';
 import { type NamedFile, unpack } from '../session/importedLogs/archives.ts';
 import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
 import { lookAt, take } from '../session/importedLogs/sources.ts';
-import { importers } from '../i18n/en/importerWords.ts';
+import { importerWords } from '../i18n/en/importerWords.ts';
 import { sampleOf } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'limits-'));
@@ -102,7 +102,7 @@ async function troublesOf(files: readonly NamedFile[], mostBytes: number): Promi
   const unpacked = await unpack(await unpack(files, mostBytes), mostBytes);
   const taken = await take(await Promise.all(unpacked.map(({ name, blob }) => lookAt(name, blob, {}))), null);
   const trace = runToCompletion(importLogs('sources' in taken ? taken.sources : [], decodeBytes));
-  return trace.troubles.map((trouble) => importers.trouble(trace, trouble));
+  return trace.troubles.map((trouble) => importerWords.trouble(trace, trouble));
 }
 
 const twoLogs: Entries = [

@@ -15,12 +15,12 @@ import type { Page } from '../session/contract/page.ts';
 import { commitNeed } from '../session/facts/entryCopies.ts';
 import { dictSummary, dictTable, doomedRuns } from '../session/facts/logFacts.ts';
 import { latestViolation } from '../session/facts/brokenInvariants.ts';
-import { app } from '../i18n/en/appWords.ts';
-import { dict } from '../i18n/en/sideWords.ts';
-import { headline } from '../i18n/en/headline.ts';
-import { logs } from '../i18n/en/logWords.ts';
-import { stageNodes } from '../i18n/en/stageWords.ts';
-import { plain } from '../i18n/text.ts';
+import { appWords } from '../i18n/en/appWords.ts';
+import { dictWords } from '../i18n/en/sideWords.ts';
+import { buildHeadline } from '../i18n/en/headline.ts';
+import { logMatrixWords } from '../i18n/en/logWords.ts';
+import { stageNodeWords } from '../i18n/en/stageWords.ts';
+import { plainText } from '../i18n/text.ts';
 import { CONCLUSION } from './conclusions.ts';
 import { sampleOf } from './sweep.ts';
 
@@ -28,17 +28,17 @@ import { sampleOf } from './sweep.ts';
 function saidOn({ first, store }: Page): string[] {
   const state = first.store.getState();
   const { frame, setup } = state;
-  const { title, detail } = headline(headlineFacts(frame, setup.cluster.options), latestViolation(frame), true);
+  const { title, detail } = buildHeadline(headlineFacts(frame, setup.cluster.options), latestViolation(frame), true);
   const views = frame.nodes.map((node) => nodeView(frame, node, null));
   return [
-    ...title.map(({ text }) => plain(text)),
-    plain(detail),
-    app.documentTitle(documentTitle({ ...store.getState(), frame })),
-    ...views.flatMap((view) => [stageNodes.spoken(view), stageNodes.doing(view.doing, frame.time)]),
-    logs.committed(believersOf(frame)),
-    ...(['leader', 'disks'] as const).map((view) => logs.need(commitNeed(frame, view))),
-    ...doomedRuns(frame).map((run) => logs.doom(run)),
-    plain(dict.summary(dictSummary(dictTable(frame.nodes, null, frame.asked)))),
+    ...title.map(({ text }) => plainText(text)),
+    plainText(detail),
+    appWords.documentTitle(documentTitle({ ...store.getState(), frame })),
+    ...views.flatMap((view) => [stageNodeWords.spoken(view), stageNodeWords.doing(view.doing, frame.time)]),
+    logMatrixWords.committed(believersOf(frame)),
+    ...(['leader', 'disks'] as const).map((view) => logMatrixWords.need(commitNeed(frame, view))),
+    ...doomedRuns(frame).map((run) => logMatrixWords.doom(run)),
+    plainText(dictWords.summary(dictSummary(dictTable(frame.nodes, null, frame.asked)))),
     ...state.frame.requests.map((request) => JSON.stringify(answerAhead(request, state))),
   ];
 }

@@ -13,7 +13,7 @@ import { runScenario } from '../scenarios/runner.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import { wording } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/steps.ts';
 import { sampleOf } from './sweep.ts';
 
 /** A run in which nobody leads for so many of the longest election timeouts, though a majority could, isn't live. */
@@ -39,7 +39,7 @@ function play(text: string, bugs: readonly string[]): Played {
       },
     },
   );
-  const { state } = runScenario({ ...scenario, setup: { ...setup, cluster } }, world, wording);
+  const { state } = runScenario({ ...scenario, setup: { ...setup, cluster } }, world, englishReasonFormatter);
   return { violated: state.violations.map(({ property }) => property), stalled: worst / longest };
 }
 
@@ -107,7 +107,7 @@ describe('a leader doesn’t repeat one message for ever', () => {
       JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'], options, bugs }, steps }),
     );
     const world = createInlineWorld(setup);
-    runScenario({ ...scenario, setup }, world, wording);
+    runScenario({ ...scenario, setup }, world, englishReasonFormatter);
     return world.simulation.eventCount;
   }
 

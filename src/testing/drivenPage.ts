@@ -15,9 +15,9 @@ import { Bench, TestLine } from '../session/page/bench.testkit.ts';
 import type { StartThread } from '../session/sandbox/sandboxThread.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { driverOf } from '../ui/app/driving/driver.ts';
-import { wording } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/steps.ts';
 
-const englishLine = (): TestLine => Object.assign(new TestLine(), { wording });
+const englishLine = (): TestLine => Object.assign(new TestLine(), { wording: englishReasonFormatter });
 
 const sandboxThread: StartThread = (_role, { hear }) => {
   const line = englishLine();

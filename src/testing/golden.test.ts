@@ -13,9 +13,9 @@ import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { rulingOf } from '../trace/reasonRanks.ts';
-import { en } from '../i18n/en/en.ts';
-import { wording } from '../i18n/en/steps.ts';
-import { plain } from '../i18n/text.ts';
+import { englishWords } from '../i18n/en/en.ts';
+import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { plainText } from '../i18n/text.ts';
 
 const told = [
   'figure-7',
@@ -42,8 +42,8 @@ const told = [
 ];
 
 function line(event: TraceEvent): string {
-  const clauses = [{ text: en.happened(event), rule: rulingOf(event) }, ...en.followed(event)].map(
-    ({ text, rule }) => `${plain(text)}${rule === null ? '' : ` [${ruleBook[rule].section}]`}`,
+  const clauses = [{ text: englishWords.happened(event), rule: rulingOf(event) }, ...englishWords.followed(event)].map(
+    ({ text, rule }) => `${plainText(text)}${rule === null ? '' : ` [${ruleBook[rule].section}]`}`,
   );
   const place = `${String(event.id).padStart(4)} ${String(event.time).padStart(9)} ${(event.node ?? '–').padEnd(3)}`;
   return `${place} ${clauses.join(' · ')}`;
@@ -54,7 +54,7 @@ function transcript(id: string): string {
   const scenario = decodeScenario(entry?.text ?? '');
   const lines: string[] = [];
   const world = createInlineWorld(scenario.setup, { listener: (event) => lines.push(line(event)) });
-  runScenario(scenario, world, wording);
+  runScenario(scenario, world, englishReasonFormatter);
   return `${scenario.name ?? id}\n\n${lines.join('\n')}\n`;
 }
 

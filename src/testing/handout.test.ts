@@ -4,7 +4,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { library } from '../scenarios/library.ts';
 import { scenarioPieces } from '../scenarios/runner.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { wording } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/steps.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { logsAt } from '../session/facts/handout.ts';
 
@@ -18,7 +18,7 @@ it('the logs on paper are those on the disks, all along a run', () => {
       events.push(event);
       disks.push(observed.map((node) => `${node.id}: ${node.disk.log.entries.map(({ term }) => term).join()}`).join(' | '));
     });
-    runToCompletion(scenarioPieces(scenario, world, wording));
+    runToCompletion(scenarioPieces(scenario, world, englishReasonFormatter));
     for (let until = 1; until <= events.length; until += 7) {
       const made = logsAt({ events, changes: [], setup: scenario.setup }, until);
       expect(

@@ -16,7 +16,7 @@ import { defaultClient } from '../trace/client.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { wording } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/steps.ts';
 import { createRandomRun } from './randomRun.ts';
 import { replayRun } from './replayRun.ts';
 import { sweep } from './sweep.ts';
@@ -43,7 +43,7 @@ function fuzzedRun(seed: number): ExportedRun & { readonly hash: string } {
 
 function replayed(document: ScenarioDocument) {
   const scenario = decodeScenario(printScenario(document));
-  return runScenario(scenario, createInlineWorld(scenario.setup), wording);
+  return runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter);
 }
 
 const seeds = Array.from({ length: sweep(2, 16) }, (_, i) => i + 1);
@@ -173,7 +173,7 @@ describe('an exported run', () => {
       '{"version":1,"seed":2,"cluster":{"nodes":["S1",{"id":"S2","log":[1,{"term":2,"set":["x","1"]}],"up":false}],"learners":["S2"]},"steps":[{"run":100},{"campaign":"S1"},{"run":50},{"propose":{"to":"S1","set":["x","1"]}},{"run":20.5}]}';
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
-    runScenario(scenario, world, wording);
+    runScenario(scenario, world, englishReasonFormatter);
     expect(printScenario(exportScenario(exportedRun(world.simulation, 'mine')))).toBe(
       [
         '{',

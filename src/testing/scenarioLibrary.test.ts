@@ -5,12 +5,12 @@ import { exportedRun } from '../scenarios/export/exportedRun.ts';
 import { library } from '../scenarios/library.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import { wording } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/steps.ts';
 import { sampleOf } from './sweep.ts';
 
 function play(text: string): ScenarioOutcome {
   const scenario = decodeScenario(text);
-  return runScenario(scenario, createInlineWorld(scenario.setup, { thorough: true }), wording);
+  return runScenario(scenario, createInlineWorld(scenario.setup, { thorough: true }), englishReasonFormatter);
 }
 
 it('has every scenario once', () => {
@@ -33,7 +33,7 @@ describe.each(sampleOf(library, 12).map((each) => [each.id, each] as const))('%s
   it('comes back from an export with the same trace', () => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
-    const { state } = runScenario(scenario, world, wording);
+    const { state } = runScenario(scenario, world, englishReasonFormatter);
     const again = play(printScenario(exportScenario(exportedRun(world.simulation, name))));
     expect(again).toMatchObject({ reports: [], ok: breaks.length === 0 });
     expect(again.state).toEqual(state);

@@ -14,7 +14,7 @@ import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEnds } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
-import { wording } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/steps.ts';
 import { sampleOf } from './sweep.ts';
 
 type Nodes = ReturnType<typeof nodeStates>;
@@ -24,7 +24,7 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
   const { setup, story } = scenario;
   const told = createInlineWorld(setup);
   const ends = new ChapterEnds(told.simulation, story.chapters);
-  const { run } = runToCompletion(scenarioPieces(scenario, told, wording, ends.afterStep));
+  const { run } = runToCompletion(scenarioPieces(scenario, told, englishReasonFormatter, ends.afterStep));
   const shown = createInlineWorld(setup, { commands: run.commands });
   return ends.chapters().map((chapter) => {
     while (shown.simulation.eventCount < chapter.until.event && shown.runOne(Infinity));
@@ -35,7 +35,7 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
 /** Each `campaign` step of a timed story: its node, the node whose timer would have fired first, and the text of its chapter. */
 function forcedElections(scenario: Scenario): { readonly node: string; readonly first: string | undefined; readonly text: string }[] {
   if (scenario.setup.network.mode === 'manual') return [];
-  const { commands } = runToCompletion(scenarioPieces(scenario, createInlineWorld(scenario.setup), wording)).run;
+  const { commands } = runToCompletion(scenarioPieces(scenario, createInlineWorld(scenario.setup), englishReasonFormatter)).run;
   const chapters = play(scenario).map(({ chapter }) => chapter);
   const { simulation, runOne } = createInlineWorld(scenario.setup, { commands });
   const timeoutOf = (id: string): number => simulation.timersOf(id).electionAt ?? Infinity;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { createContext, Script } from 'node:vm';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { importers, reading } from '../../i18n/en/importerWords.ts';
+import { importerWords, importDialogWords } from '../../i18n/en/importerWords.ts';
 import { checkImportedTrace } from '../../importers/checks/checkForeign.ts';
 import { overallLogOutcome } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/foreignTrace.ts';
@@ -61,7 +61,7 @@ export const checkLogsCommand = defineCommand(
     if (operands.length === 0) throw new ArgumentError('Name the log files to check.');
     const sources = await openSources(operands, options, terminal);
     const trace = readTrace(sources, terminal);
-    for (const warning of trace.troubles) printError(`note: ${importers.trouble(trace, warning)}`);
+    for (const warning of trace.troubles) printError(`note: ${importerWords.trouble(trace, warning)}`);
     if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT.usage;
     const verdicts = runWithProgress(checkImportedTrace(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
     if (options.json || !terminal.isInteractive) {
@@ -79,7 +79,7 @@ async function openSources(
   terminal: Terminal,
 ): Promise<readonly LogSource[]> {
   const fault = expression === undefined ? null : validateExpression(expression);
-  if (fault !== null) throw new ArgumentError(importers.expressionFault(fault));
+  if (fault !== null) throw new ArgumentError(importerWords.expressionFault(fault));
   if (format !== undefined && expression !== undefined) throw new ArgumentError('Choose either --format or --expression.');
   const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
   const files: LookedAt[] = [];
@@ -125,7 +125,7 @@ async function chosenRange(files: readonly LookedAt[], from?: string, to?: strin
 
 function tooLargeMessage({ bytes, lines, offered }: TooMuch): string {
   const [from, to] = endsOf(offered);
-  return `${reading.range.detail(bytes, lines, readable.bytes, readable.lines)} Choose a part, such as their end: --from ${shellQuoted(from)} --to ${shellQuoted(to)}`;
+  return `${importDialogWords.range.detail(bytes, lines, readable.bytes, readable.lines)} Choose a part, such as their end: --from ${shellQuoted(from)} --to ${shellQuoted(to)}`;
 }
 
 function endsOf({ of, from, to }: LogRange): [from: string, to: string] {
@@ -158,6 +158,6 @@ function readTrace(sources: readonly LogSource[], terminal: Terminal): ImportedT
     // The error belongs to the script's realm, so `instanceof Error` is false.
     const { code } = error as { readonly code?: string };
     if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT' || source === undefined) throw error;
-    throw new UsageError(importers.slowExpression(`${importers.fileName(source.name)}:${source.expression?.linesStarted}`));
+    throw new UsageError(importerWords.slowExpression(`${importerWords.fileName(source.name)}:${source.expression?.linesStarted}`));
   }
 }

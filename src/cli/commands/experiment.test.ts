@@ -14,9 +14,9 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { fullOnly, sampleOf, sweep } from '../../testing/sweep.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { askWords } from '../../i18n/en/askWords.ts';
-import { wording } from '../../i18n/en/steps.ts';
-import { plain } from '../../i18n/text.ts';
+import { experimentWords } from '../../i18n/en/askWords.ts';
+import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { plainText } from '../../i18n/text.ts';
 import { experimentCommand } from './experiment.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
@@ -77,7 +77,7 @@ describe('a dot', () => {
         const scenario = decodeScenario((await call(id, '--play', `${column + 1}:${number}`)).out);
         const events: TraceEvent[] = [];
         const world = createInlineWorld(scenario.setup, { listener: (event) => events.push(event) });
-        const { state, reports } = runScenario(scenario, world, wording);
+        const { state, reports } = runScenario(scenario, world, englishReasonFormatter);
         // A local read may well be stale: that is what its question is about.
         const broken = state.violations.filter(({ property }) => id !== 'stale-reads' || !/linear/i.test(property));
         expect([reports, broken, state.time, events.length]).toEqual([[], [], played.endTime, played.endEvents]);
@@ -95,7 +95,7 @@ describe('a dot', () => {
       Array.from({ length: 20 }, (_, i) => runTrial(plan, 6, i + 1).dot).find(({ elections }) => elections === 3),
       'a dot',
     );
-    expect(plain(askWords.why(runTrial(plan, 6, dot.number)))).toMatch(
+    expect(plainText(experimentWords.why(runTrial(plan, 6, dot.number)))).toMatch(
       /^S2 and S3 asked for votes at the same time in terms 2 and 3\. S\d won term 4\./,
     );
   });
@@ -126,7 +126,11 @@ describe('experiment', () => {
     const scenario = decodeScenario((await call('election-timeout', '--for', 'consul', '--play', '1:3')).out);
     const played = runTrial(planExperiment(assertDefined(builtInExperiment('election-timeout'), 'the question'), {}, 'Consul'), 0, 3);
     const events: TraceEvent[] = [];
-    const { state } = runScenario(scenario, createInlineWorld(scenario.setup, { listener: (event) => events.push(event) }), wording);
+    const { state } = runScenario(
+      scenario,
+      createInlineWorld(scenario.setup, { listener: (event) => events.push(event) }),
+      englishReasonFormatter,
+    );
     expect([state.violations, state.time, events.some((event) => says(event, 'contactChecked'))]).toEqual([[], played.endTime, true]);
   });
 

@@ -14,8 +14,8 @@ import {
 import type { SettingValues } from '../../experiments/askSettings.ts';
 import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
 import { MODELLED_SYSTEMS } from '../../experiments/systems.ts';
-import { askWords as words } from '../../i18n/en/askWords.ts';
-import { plain } from '../../i18n/text.ts';
+import { experimentWords as words } from '../../i18n/en/askWords.ts';
+import { plainText } from '../../i18n/text.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
 import { tableText } from '../../session/homework/batch.ts';
@@ -141,5 +141,5 @@ function trialAsScenario(plan: ExperimentPlan, which: string): string {
     integer(1, TRIAL_COUNT_RANGE.high)(number, 'The trial of --play'),
   );
   const title = `${words.whichDot(plan, played.dot)}: ${words.time(played.dot.ms)}`;
-  return printScenario({ description: plain(words.why(played)), ...exportScenario({ ...played, title }) });
+  return printScenario({ description: plainText(words.why(played)), ...exportScenario({ ...played, title }) });
 }

@@ -3,9 +3,9 @@ import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fuzzSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
-import { en } from '../../i18n/en/en.ts';
-import { harmText } from '../../i18n/en/huntWords.ts';
-import { plain } from '../../i18n/text.ts';
+import { englishWords } from '../../i18n/en/en.ts';
+import { describeFailure } from '../../i18n/en/huntWords.ts';
+import { plainText } from '../../i18n/text.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
@@ -76,7 +76,7 @@ function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: Fuz
   const printLine = (line: string): void => print(`${line}\n`);
   const { seed, finding, run } = result;
   if (finding === null) return;
-  const detail = 'harm' in finding ? plain(harmText(finding.harm)) : finding.detail;
+  const detail = 'harm' in finding ? plainText(describeFailure(finding.harm)) : finding.detail;
   const command = `${commandPrefix('fuzz')} --seed ${seed}${reproductionOptions(settings)}`;
   printLine(`\nseed ${seed} (${result.arm}): ${style.red(finding.property)}, event ${finding.event} at ${finding.time} ms\n  ${detail}`);
   printLine(`  ${command}`);
@@ -101,7 +101,7 @@ function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: Fuz
   printLine(`\nA smaller run shows it, too. Commands: ${small.run.commands.length}, events: ${small.event}.`);
   printLine(`  ${small.detail}\n`);
   for (const event of eventsOfRun(small.run, small.event)) {
-    printLine(`${String(event.id).padStart(6)} ${event.time.toFixed(3).padStart(10)} ms  ${plain(en.happened(event))}`);
+    printLine(`${String(event.id).padStart(6)} ${event.time.toFixed(3).padStart(10)} ms  ${plainText(englishWords.happened(event))}`);
   }
   printLine(`\n${JSON.stringify(small.run)}`);
 }

@@ -1,7 +1,7 @@
 /** `raft-playground homework`: grades students' answers. docs/teaching.md */
-import { homework as words } from '../../i18n/en/homeworkWords.ts';
-import { linkTrouble } from '../../i18n/en/shareWords.ts';
-import { write } from '../../i18n/en/writeWords.ts';
+import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
+import { describeLinkError } from '../../i18n/en/shareWords.ts';
+import { writeRaftWords } from '../../i18n/en/writeWords.ts';
 import { judgeAll, tableText } from '../../session/homework/batch.ts';
 import { codeBatchOf } from '../../session/homework/codeBatch.ts';
 import { drawSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';
@@ -55,7 +55,7 @@ export const homeworkCommand = defineCommand(
     const isCode = hash === null || kindOf(hash) === 'w';
     const codeBatch = isCode ? codeBatchOf(text, hash === null ? null : parseTask(hash, readCodeTask)) : null;
     if (codeBatch !== null) {
-      if (!runsCode) throw new UsageError(write.homework.needsFlag);
+      if (!runsCode) throw new UsageError(writeRaftWords.homework.needsFlag);
       const { start = startCodeProcess, patienceMs } = context;
       const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? drawSeed(), version: packageVersion() };
       return (await gradeClass(codeBatch, format, grading, context)) ? EXIT.ok : EXIT.failed;
@@ -75,7 +75,7 @@ function parseTask<T>(hash: string, read: (hash: string) => T): T {
   try {
     return read(hash);
   } catch (error) {
-    if (error instanceof LinkDefect) throw new UsageError(`--task: ${linkTrouble(error.trouble)}`);
+    if (error instanceof LinkDefect) throw new UsageError(`--task: ${describeLinkError(error.trouble)}`);
     throw error;
   }
 }

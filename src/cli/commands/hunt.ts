@@ -12,9 +12,9 @@ import {
   isConclusive,
 } from '../../fuzzer/huntFind.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { hunting } from '../../i18n/en/huntWords.ts';
-import { slipSentence } from '../../i18n/en/slips.ts';
-import { plain } from '../../i18n/text.ts';
+import { fuzzWords } from '../../i18n/en/huntWords.ts';
+import { formatDiagnostic } from '../../i18n/en/slips.ts';
+import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { printScenario } from '../../scenarios/export/export.ts';
@@ -38,7 +38,8 @@ import { commaSeparated, integer, invalidValue, oneOf } from '../parser/values.t
 import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const FORMATS = {
-  scenario: (find: FuzzCounterexample, name: string) => printScenario({ ...find.scenario, name, description: plain(hunting.harm(find)) }),
+  scenario: (find: FuzzCounterexample, name: string) =>
+    printScenario({ ...find.scenario, name, description: plainText(fuzzWords.harm(find)) }),
   link: (find: FuzzCounterexample, title: string) => `${linkOfFind(find, title)}\n`,
   test: playwrightTestOfFind,
 };
@@ -126,17 +127,17 @@ function huntSeeds(
         print(asText([statusLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
       } else {
         for (const line of report) printError(line);
-        print(FORMATS[as ?? 'scenario'](counterexample, hunting.runTitle(counterexample)));
+        print(FORMATS[as ?? 'scenario'](counterexample, fuzzWords.runTitle(counterexample)));
       }
       return isZoo ? EXIT.ok : EXIT.failed;
     }
     for (const key of ['runs', 'events', 'incomplete', 'unreproduced'] as const) totals[key] += done[key];
-    if (seeds.last > seeds.first) printError(`seed ${seed}: ${hunting.noFind(done)}`);
+    if (seeds.last > seeds.first) printError(`seed ${seed}: ${fuzzWords.noFind(done)}`);
   }
   printError(
     isZoo
       ? `No run shows it: ${formatWithCommas(totals.runs)} runs with ${formatWithCommas(totals.events)} events.`
-      : hunting.noFind(totals),
+      : fuzzWords.noFind(totals),
   );
   if (isZoo) return EXIT.failed;
   return isConclusive(totals) ? EXIT.ok : EXIT.undecided;
@@ -148,18 +149,18 @@ function progressLine(seed: number, { phase, runs, events }: FuzzProgress): stri
 }
 
 function counterexampleLines(find: FuzzCounterexample, seed: number): string[] {
-  const blame = hunting.blame(find);
+  const blame = fuzzWords.blame(find);
   const source = find.blame && find.run.cluster.code?.text.split('\n')[find.blame.line - 1];
   const moments = find.moments.map((moment, i) => {
-    const { title, detail } = hunting.moment(find, moment);
-    return `  ${i + 1}. ${plain(title)} ${plain(detail)}`.trimEnd() + (moment.line === null ? '' : ` (line ${moment.line})`);
+    const { title, detail } = fuzzWords.moment(find, moment);
+    return `  ${i + 1}. ${plainText(title)} ${plainText(detail)}`.trimEnd() + (moment.line === null ? '' : ` (line ${moment.line})`);
   });
   const lines = [
-    `${hunting.label(find)}: ${plain(hunting.title(find))}`,
-    plain(hunting.harm(find)),
+    `${fuzzWords.label(find)}: ${plainText(fuzzWords.title(find))}`,
+    plainText(fuzzWords.harm(find)),
     ...(blame === null ? [] : [blame, `  ${find.blame?.line} | ${source?.trim()}`]),
     ...moments,
-    `Seed ${seed}. ${hunting.origin(find)}`,
+    `Seed ${seed}. ${fuzzWords.origin(find)}`,
   ];
   return lines.map((line) => escapeAndTruncate(line, 600));
 }
@@ -207,7 +208,7 @@ function loadCode(file: string, code: ClusterCode): ClusterCode {
   const { runs, slips } = checkUserCode(code.text, code.rule);
   const [error] = slips;
   if (runs || error === undefined) return code;
-  throw new UsageError(`${displayName(file)}${error.line === null ? '' : `:${error.line}`}: ${slipSentence(error)}`);
+  throw new UsageError(`${displayName(file)}${error.line === null ? '' : `:${error.line}`}: ${formatDiagnostic(error)}`);
 }
 
 function parseNodes(text: string, option: string): string[] {

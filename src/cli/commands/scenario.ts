@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import type { Resumable } from '../../base/pieces.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { progressWords } from '../../i18n/en/appWords.ts';
-import { wording } from '../../i18n/en/steps.ts';
+import { formatProgress } from '../../i18n/en/appWords.ts';
+import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { printScenario } from '../../scenarios/export/export.ts';
@@ -72,7 +72,9 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   const world = createInlineWorld(scenario.setup, { listener: (event) => traceFile?.add(event) });
   traceFile?.begin(world.simulation, () => world.violations());
   // The trace ends with a whole line, also after Ctrl+C.
-  const outcome = await runInterruptibly(scenarioPieces(scenario, world, wording), terminal).finally(() => traceFile?.close());
+  const outcome = await runInterruptibly(scenarioPieces(scenario, world, englishReasonFormatter), terminal).finally(() =>
+    traceFile?.close(),
+  );
   if (outcome === null) return EXIT.interrupted;
   const { eventCount, observed } = world.simulation;
   if (schedule !== undefined) {
@@ -102,10 +104,10 @@ async function runInterruptibly<T>(work: Resumable<WorkProgress, T>, terminal: T
       if (next.done === true) return next.value;
       if (terminal.now() < pauseAt) continue;
       const { share } = next.value;
-      terminal.progress(`${share === null ? '' : `${Math.floor(share * 100)} %, `}${progressWords(next.value)}`, LOG_PROGRESS_MS);
+      terminal.progress(`${share === null ? '' : `${Math.floor(share * 100)} %, `}${formatProgress(next.value)}`, LOG_PROGRESS_MS);
       await yieldToEventLoop();
       if (isInterrupted) {
-        terminal.printError(`stopped at ${progressWords(next.value)}; the state was not printed`);
+        terminal.printError(`stopped at ${formatProgress(next.value)}; the state was not printed`);
         return null;
       }
       pauseAt = terminal.now() + SLICE_MS;

@@ -5,7 +5,7 @@ import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { type ScenarioOutcome, scenarioPieces } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { wording } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { scenarioProblems } from '../reports/scenarioReport.ts';
 
 /** A run that goes on for longer is called off. */
@@ -53,7 +53,7 @@ export function tryDocument(text: string, { events, clock }: TrialBounds): Docum
   if (events === 0) return done('read');
   try {
     const world = createInlineWorld(scenario.setup);
-    const pieces = scenarioPieces(scenario, world, wording);
+    const pieces = scenarioPieces(scenario, world, englishReasonFormatter);
     for (;;) {
       const next = pieces.next();
       since = heard(since);

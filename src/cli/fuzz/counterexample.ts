@@ -9,8 +9,8 @@ import { exportScenario, printScenario } from '../../scenarios/export/export.ts'
 import { exportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
-import { harmText } from '../../i18n/en/huntWords.ts';
-import { plain } from '../../i18n/text.ts';
+import { describeFailure } from '../../i18n/en/huntWords.ts';
+import { plainText } from '../../i18n/text.ts';
 
 export interface ReducedFuzzRun {
   readonly run: Run;
@@ -29,7 +29,9 @@ export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): R
   if (trial === null) return null;
   const small = createReproductionRun(quarry, trial.setup, finding.harm);
   playCandidate(small, trial);
-  return small.finding && { run: small.simulation.run(), event: small.finding.event, detail: plain(harmText(small.finding.harm)) };
+  return (
+    small.finding && { run: small.simulation.run(), event: small.finding.event, detail: plainText(describeFailure(small.finding.harm)) }
+  );
 }
 
 /** The text of a scenario file that plays the run up to the event at which it fails. */

@@ -12,9 +12,9 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
 import type { DetectedFailure } from '../../fuzzer/watchedRun.ts';
-import { harmText } from '../../i18n/en/huntWords.ts';
-import { wording } from '../../i18n/en/steps.ts';
-import { plain } from '../../i18n/text.ts';
+import { describeFailure } from '../../i18n/en/huntWords.ts';
+import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { plainText } from '../../i18n/text.ts';
 import { runManualFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runBroadFaults } from '../../fuzzer/fuzzRun.ts';
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
@@ -54,7 +54,7 @@ export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: numb
   // With a bug on, the run is meant to go wrong. Without one, that is a failure, however well its schedule agrees.
   const isOwnFault = finding !== null && (options.bugs ?? []).length === 0;
   const own = isOwnFault
-    ? { property: finding.property, detail: plain(harmText(finding.harm)), event: finding.event, time: finding.time }
+    ? { property: finding.property, detail: plainText(describeFailure(finding.harm)), event: finding.event, time: finding.time }
     : null;
   return { seed, arm, events: eventCount, finding: own ?? found, undecided: isUndecided, run };
 }
@@ -139,7 +139,7 @@ function carriedOut({ document }: Schedule): {
       noteViolations(world, event, wrong);
     },
   });
-  const { reports } = runScenario(scenario, world, wording);
+  const { reports } = runScenario(scenario, world, englishReasonFormatter);
   const idle = reports.flatMap((report) =>
     report.kind === 'idle' || report.kind === 'failed' ? [`step ${report.step}: ${report.reason.kind}`] : [],
   );

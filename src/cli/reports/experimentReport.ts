@@ -6,7 +6,7 @@ import type { ExperimentResult } from '../../experiments/askAnswer.ts';
 import type { ExperimentPlan } from '../../experiments/askDots.ts';
 import { builtInExperiment, experimentDocuments } from '../../experiments/askLibrary.ts';
 import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
-import { askWords as words } from '../../i18n/en/askWords.ts';
+import { experimentWords as words } from '../../i18n/en/askWords.ts';
 import type { Style } from '../io/style.ts';
 
 /** The bundled experiments, with the defaults of their fields. */

@@ -1,6 +1,6 @@
 /** Formats the grades of answers that are runs. Answers that are code are printed by ../userCode/gradeClass.ts. */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { homework as words } from '../../i18n/en/homeworkWords.ts';
+import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { type Batch, totalsOf } from '../../session/homework/batch.ts';
 import { isCounted } from '../../session/homework/duplicates.ts';
 import type { Style } from '../io/style.ts';

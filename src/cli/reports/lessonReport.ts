@@ -1,6 +1,6 @@
 /** Formats a lesson for its author: the events of each step with their times, the right answers, and the goals. */
-import { happened } from '../../i18n/en/happened/happened.ts';
-import { plain } from '../../i18n/text.ts';
+import { describeEvent } from '../../i18n/en/happened/happened.ts';
+import { plainText } from '../../i18n/text.ts';
 import type { DoStep, Lesson, LessonStep, Option, PredictStep, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
 import type { SeenMoment } from '../../session/lessons/holds.ts';
 import { answerOf, decidedRules, heardBy, rightOf } from '../../session/lessons/lessonAnswers.ts';
@@ -76,7 +76,10 @@ function marked(options: readonly Option[], seen: SeenMoment): string[] {
 function eventsOf({ events }: { readonly events: readonly TraceEvent[] }): string[] {
   return events
     .filter((event) => interestOf(event) === 'decision')
-    .map((event) => `  ${event.time.toFixed(1).padStart(8)}  ${plain(happened(event))} [${event.notes.map(({ what }) => what).join(' ')}]`);
+    .map(
+      (event) =>
+        `  ${event.time.toFixed(1).padStart(8)}  ${plainText(describeEvent(event))} [${event.notes.map(({ what }) => what).join(' ')}]`,
+    );
 }
 
 function nodesOf({ nodes }: Pick<SeenMoment, 'nodes'>): string[] {

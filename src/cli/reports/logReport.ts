@@ -1,8 +1,8 @@
 /** Formats the result of `check-logs`: the JSON document, and the same findings as sentences. */
-import { counted } from '../../i18n/en/nouns.ts';
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { importers } from '../../i18n/en/importerWords.ts';
-import { lostLeader as leaderWords } from '../../i18n/en/lostLeader.ts';
+import { importerWords } from '../../i18n/en/importerWords.ts';
+import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { type CheckVerdict, linesOfViolation } from '../../importers/checks/checkVerdict.ts';
 import { overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/foreignTrace.ts';
@@ -22,7 +22,7 @@ import { asText } from '../io/terminal.ts';
 /** The sentences that accompany the JSON, on standard error. The last line stays in sight, so it has what matters most. */
 export function logFindings(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
-  const [summary, changes] = [importers.summary(trace, verdicts), leaderChangeLines(trace)];
+  const [summary, changes] = [importerWords.summary(trace, verdicts), leaderChangeLines(trace)];
   return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
 }
 
@@ -32,11 +32,11 @@ const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', 
 export function logSummary(trace: ImportedTrace, verdicts: readonly CheckVerdict[], style: Style): string {
   const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
   const sizes = [
-    counted(trace.files.length, 'file'),
-    counted(lineCount, 'line'),
-    ...(trace.lanes.length > 0 ? [counted(trace.lanes.length, 'node')] : []),
+    countWithNoun(trace.files.length, 'file'),
+    countWithNoun(lineCount, 'line'),
+    ...(trace.lanes.length > 0 ? [countWithNoun(trace.lanes.length, 'node')] : []),
   ];
-  const summary = importers.summary(trace, verdicts);
+  const summary = importerWords.summary(trace, verdicts);
   const verdict = summary.pop() ?? '';
   const changes = leaderChangeLines(trace);
   const answer = changes.pop();
@@ -63,22 +63,22 @@ export function logDocument(trace: ImportedTrace, verdicts: readonly CheckVerdic
     terms: termsOf(trace),
     outcome: overallLogOutcome(trace, verdicts),
     unread: unreadInputWarnings(trace).map((trouble) => ({
-      says: importers.trouble(trace, trouble),
-      line: importers.place(trace, trouble),
+      says: importerWords.trouble(trace, trouble),
+      line: importerWords.place(trace, trouble),
       count: trouble.count,
     })),
     verdicts: verdicts.map((verdict) => ({
       check: verdict.check,
       result: verdict.result,
-      says: importers.verdict(verdict),
+      says: importerWords.verdict(verdict),
       ...(verdict.result !== 'unasked' && { compared: verdict.asked }),
       ...(verdict.result === 'holds' && verdict.isPartial === true && { partial: true }),
       ...(verdict.result === 'holds' && verdict.initial !== undefined && { initialValues: verdict.initial }),
       ...(verdict.result === 'violated'
         ? {
             violations: verdict.found.map((found) => ({
-              says: importers.violation(trace, found),
-              lines: linesOfViolation(trace, found).map((line) => importers.place(trace, line)),
+              says: importerWords.violation(trace, found),
+              lines: linesOfViolation(trace, found).map((line) => importerWords.place(trace, line)),
             })),
           }
         : {}),
@@ -152,7 +152,7 @@ function timeText(report: LeaderReport, change: LeaderChange): string {
 }
 
 function placesOf(trace: ImportedTrace, statements: readonly LogStatement[]): string[] {
-  return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importers.place(trace, line))))];
+  return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importerWords.place(trace, line))))];
 }
 
 /** The proof comes first and the answer last, where a terminal leaves it in sight. */

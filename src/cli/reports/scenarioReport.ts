@@ -1,8 +1,14 @@
 /** Formats the outcome of `scenario` for people. */
-import { counted } from '../../i18n/en/nouns.ts';
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { formatWithCommas } from '../../base/numberText.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { REPORT_LINE_MAX, stepLines, uncheckedLine, UNDECIDED, violationLine } from '../../i18n/en/scenarioReport.ts';
+import {
+  MAX_REPORT_LINE_LENGTH,
+  formatStepReport,
+  formatEmptyExpectation,
+  LINEARIZABILITY_UNDECIDED,
+  formatViolationLine,
+} from '../../i18n/en/scenarioReport.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import type { ScenarioOutcome } from '../../scenarios/runner.ts';
 import { alignColumns, statusLine, type Style } from '../io/style.ts';
@@ -14,16 +20,19 @@ const MAX_LOG_ENTRIES = 16;
 
 /** Every note, failed step and violation. These lines accompany the JSON, on standard error. */
 export function scenarioProblems(scenario: Scenario, outcome: ScenarioOutcome): string[] {
-  const violations = outcome.state.violations.map((violation) => `violated: ${violationLine(violation)}`);
-  return [...stepProblems(scenario, outcome), ...(outcome.undecided ? [UNDECIDED] : []), ...violations].map(printableLine);
+  const violations = outcome.state.violations.map((violation) => `violated: ${formatViolationLine(violation)}`);
+  return [...stepProblems(scenario, outcome), ...(outcome.undecided ? [LINEARIZABILITY_UNDECIDED] : []), ...violations].map(printableLine);
 }
 
 function stepProblems({ steps }: Scenario, { reports, unchecked }: ScenarioOutcome): string[] {
-  return [...unchecked.map((each) => uncheckedLine(each, steps.length)), ...reports.flatMap((report) => stepLines(report, steps.length))];
+  return [
+    ...unchecked.map((each) => formatEmptyExpectation(each, steps.length)),
+    ...reports.flatMap((report) => formatStepReport(report, steps.length)),
+  ];
 }
 
 function printableLine(line: string): string {
-  return escapeAndTruncate(line, REPORT_LINE_MAX);
+  return escapeAndTruncate(line, MAX_REPORT_LINE_LENGTH);
 }
 
 /** What a terminal gets in place of the JSON: a table of the nodes, and the verdict last. */
@@ -45,7 +54,7 @@ export function scenarioSummary(
   const counts = statuses.map((status) => `${formatWithCommas(requests.filter((request) => request.status === status).length)} ${status}`);
   return asText([
     ...(scenario.name ? [style.bold(escapeAndTruncate(scenario.name, 200))] : []),
-    `${counted(scenario.steps.length, 'step')}, ${counted(eventCount, 'event')}, ${formatWithCommas(Math.round(time))} ms of virtual time`,
+    `${countWithNoun(scenario.steps.length, 'step')}, ${countWithNoun(eventCount, 'event')}, ${formatWithCommas(Math.round(time))} ms of virtual time`,
     ...(counts.length === 0 ? [] : [`Requests: ${counts.join(', ')}`]),
     '',
     style.dim(header),
@@ -66,13 +75,13 @@ function verdictLines(scenario: Scenario, outcome: ScenarioOutcome, style: Style
   const shown = [
     ...notes.slice(0, MAX_STEP_LINES),
     ...failures.slice(0, MAX_STEP_LINES).map((line) => statusLine('failed', line, style)),
-    ...firstOfEachProperty.map((violation) => statusLine('failed', printableLine(violationLine(violation)), style)),
+    ...firstOfEachProperty.map((violation) => statusLine('failed', printableLine(formatViolationLine(violation)), style)),
   ];
   const hidden = problems.length + violations.length - shown.length;
   return [
     ...shown,
     ...(hidden > 0 ? [style.dim(`${formatWithCommas(hidden)} more not shown. --json lists them all.`)] : []),
-    ...(outcome.undecided ? [statusLine('undecided', UNDECIDED, style)] : []),
+    ...(outcome.undecided ? [statusLine('undecided', LINEARIZABILITY_UNDECIDED, style)] : []),
     ...(outcome.ok && !outcome.undecided ? [statusLine('passed', 'No expectation failed, and no property was violated.', style)] : []),
   ];
 }

@@ -7,8 +7,8 @@ import { exportScenario, printScenario } from '../../scenarios/export/export.ts'
 import { type ExportedRun, exportedRun } from '../../scenarios/export/exportedRun.ts';
 import { writeLink } from '../../session/links/link.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
-import { ownTests } from '../../i18n/en/ownTests.ts';
-import { plain } from '../../i18n/text.ts';
+import { graderWords } from '../../i18n/en/ownTests.ts';
+import { plainText } from '../../i18n/text.ts';
 import { COMMAND, shellQuoted } from '../io/invocation.ts';
 import { createStyle } from '../io/style.ts';
 
@@ -33,7 +33,7 @@ function runUpTo({ run, event }: TestFinding, title: string): ExportedRun {
 }
 
 export function scenarioOfFinding(verdict: TestVerdict, finding: TestFinding): string {
-  return printScenario(exportScenario(runUpTo(finding, ownTests.titleOf(verdict))));
+  return printScenario(exportScenario(runUpTo(finding, graderWords.titleOf(verdict))));
 }
 
 /** Windows takes no longer command line. */
@@ -41,7 +41,7 @@ const LINK_MAX = 8000;
 
 /** From the # on. null: the run is too long for a link. */
 function linkOf(verdict: TestVerdict, finding: TestFinding): string | null {
-  const { run, title, endTime, endEvents } = runUpTo(finding, ownTests.titleOf(verdict));
+  const { run, title, endTime, endEvents } = runUpTo(finding, graderWords.titleOf(verdict));
   const { commands, version: _version, ...setup } = run;
   const branches = [{ id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands }];
   const kept = { setup, title, story: null, branches, branch: 0, time: endTime, events: endEvents };
@@ -71,13 +71,13 @@ function verdictLines(verdict: TestVerdict, file: SourceFile, { links, hasColor 
   const mark = status === 'passed' && finding !== null ? REMARK : marks[status];
   const { green, red, yellow } = createStyle(hasColor);
   const color = mark === marks.passed ? green : mark === marks.failed ? red : yellow;
-  const head = `  ${color(`${mark} ${escapeAndTruncate(ownTests.titleOf(verdict), LINE_SHOWN)}`)}`;
-  const explanation = ownTests.finding(verdict);
+  const head = `  ${color(`${mark} ${escapeAndTruncate(graderWords.titleOf(verdict), LINE_SHOWN)}`)}`;
+  const explanation = graderWords.finding(verdict);
   if (finding === null || explanation === null) return [head];
   if (isShort) return [`${head} (${explanation.harm})`];
   const details = [
-    plain(explanation.should),
-    plain(explanation.did),
+    plainText(explanation.should),
+    plainText(explanation.did),
     explanation.why === null ? `${explanation.harm}.` : `${explanation.harm}. ${explanation.why}`,
   ];
   const lines = details.filter((each) => each !== '').map((each) => escapeAndTruncate(each, SENTENCES_SHOWN));
@@ -90,7 +90,7 @@ function verdictLines(verdict: TestVerdict, file: SourceFile, { links, hasColor 
 }
 
 function groupOf({ test }: TestVerdict): string {
-  if (isSpecTest(test)) return ownTests.stages[coursePartOfTest(test)];
+  if (isSpecTest(test)) return graderWords.stages[coursePartOfTest(test)];
   if (test === 'kept') return 'Kept runs';
   return test === 'sameAgain' ? 'Made again' : test === 'randomFaults' ? 'Random faults' : 'The MIT lab';
 }
@@ -121,9 +121,9 @@ export class TestReport {
     const group = this.#group.splice(0);
     const asked = group.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
     if (group[0] === undefined) return;
-    if (asked.length === 0) return this.#print(`${groupOf(group[0])}: ${ownTests.noSnapshots}\n`);
+    if (asked.length === 0) return this.#print(`${groupOf(group[0])}: ${graderWords.noSnapshots}\n`);
     const { verbose, links } = this.#options;
-    const counts = ownTests.counts(group);
+    const counts = graderWords.counts(group);
     const failed = asked.filter(({ status }) => status === 'failed');
     // What a test waits for is reported by the one that fails, unless that is in a stage that wasn't asked for.
     const waiting = this.#hasFailed || failed.length > 0 ? undefined : asked.find(({ status }) => status === 'waiting');
@@ -142,12 +142,12 @@ export class TestReport {
     const { worst, verdicts, cleanRuns } = judgement;
     const first = verdicts.find(({ status }) => status === 'failed');
     const { green, red } = createStyle(this.#options.hasColor ?? false);
-    const lines = [(isPassed(judgement) ? green : red)(ownTests.summary(judgement))];
+    const lines = [(isPassed(judgement) ? green : red)(graderWords.summary(judgement))];
     if (first === undefined && cleanRuns > 0) lines.push(`Nothing broke in ${cleanRuns} runs with random faults.`);
-    if (worst !== null && worst !== first) lines.push(`The shortest run that shows it: ${ownTests.titleOf(worst)}`);
+    if (worst !== null && worst !== first) lines.push(`The shortest run that shows it: ${graderWords.titleOf(worst)}`);
     if (first !== undefined) {
       const line = first.finding?.line ?? null;
-      lines.push(`Begin with: ${ownTests.titleOf(first)}`, ...(line === null ? [] : [`  ${placeIn(this.#file, line)}`]));
+      lines.push(`Begin with: ${graderWords.titleOf(first)}`, ...(line === null ? [] : [`  ${placeIn(this.#file, line)}`]));
       if (this.#options.links === false) lines.push('To watch a failed test’s run, add --link.');
     }
     this.#print(`\n${lines.join('\n')}\n`);
@@ -158,16 +158,16 @@ export class TestReport {
 export function judgementDocument(judgement: CodeGradeResult, { links }: ReportOptions): object {
   const tests = judgement.verdicts.map((verdict) => {
     const { test, status, finding } = verdict;
-    const head = { test, stage: coursePartOfTest(test), title: ownTests.titleOf(verdict), status };
-    const explanation = ownTests.finding(verdict);
+    const head = { test, stage: coursePartOfTest(test), title: graderWords.titleOf(verdict), status };
+    const explanation = graderWords.finding(verdict);
     if (finding === null || explanation === null) return head;
     const { harm, line, event, node } = finding;
     const link = links && status === 'failed' ? { link: linkOf(verdict, finding) } : {};
     return {
       ...head,
       harm,
-      should: plain(explanation.should),
-      did: plain(explanation.did),
+      should: plainText(explanation.should),
+      did: plainText(explanation.did),
       why: explanation.why,
       line,
       node,
@@ -178,7 +178,7 @@ export function judgementDocument(judgement: CodeGradeResult, { links }: ReportO
   const { worst, randomRuns } = judgement;
   return {
     passed: isPassed(judgement),
-    summary: ownTests.summary(judgement),
+    summary: graderWords.summary(judgement),
     counts: tallyVerdicts(judgement.verdicts),
     worst: worst && { test: worst.test, harm: worst.finding?.harm },
     randomRuns,

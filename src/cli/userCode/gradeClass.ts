@@ -1,7 +1,7 @@
 /** `homework --run-code`: grades answers that are code, one after the other, and prints each row when it has it. */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { homework as words } from '../../i18n/en/homeworkWords.ts';
-import { write } from '../../i18n/en/writeWords.ts';
+import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
+import { writeRaftWords } from '../../i18n/en/writeWords.ts';
 import { tableText } from '../../session/homework/batch.ts';
 import { type CodeBatch, type CodeRow, codeTotalsOf } from '../../session/homework/codeBatch.ts';
 import { type GradingTerms, NOT_JUDGED } from '../../session/homework/codeGrade.ts';
@@ -24,7 +24,7 @@ const isGraded = ({ verdict }: CodeRow): boolean => !NOT_JUDGED.includes(verdict
 
 /** The widths of the columns are known before any verdict is. */
 function tablePrinter({ task, rows: all }: CodeBatch, terms: GradingTerms, style: Style): RowPrinter {
-  const { columns, name, verdict, verdicts, tests, note } = write.homework;
+  const { columns, name, verdict, verdicts, tests, note } = writeRaftWords.homework;
   const widest = (texts: readonly string[]): number =>
     texts.reduce((most, text) => Math.max(most, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
   const [nameWidth, verdictWidth] = [widest([columns.name, ...all.map(name)]), widest(verdicts)];
@@ -40,19 +40,19 @@ function tablePrinter({ task, rows: all }: CodeBatch, terms: GradingTerms, style
       .join('  ')
       .trimEnd();
   return {
-    head: `${write.homework.terms(terms)}\n\n${style.dim(line(columns))}\n`,
+    head: `${writeRaftWords.homework.terms(terms)}\n\n${style.dim(line(columns))}\n`,
     row: (row) =>
       `${colorByVerdict(line({ row: `${row.row}`, name: name(row), verdict: verdict(row), tests: tests(row), note: note(row) }), row, style)}\n`,
     foot(marked) {
       const { passed, students, notJudged } = codeTotalsOf(marked);
-      const rest = notJudged === 0 ? '' : `, ${notJudged} ${write.homework.notJudged}`;
+      const rest = notJudged === 0 ? '' : `, ${notJudged} ${writeRaftWords.homework.notJudged}`;
       return `\n${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: ${words.answers.of(passed, students)} ${words.answers.passed}${rest}\n`;
     },
   };
 }
 
 function csvPrinter(_batch: CodeBatch, terms: GradingTerms): RowPrinter {
-  const { table } = write.homework;
+  const { table } = writeRaftWords.homework;
   return { head: tableText(table([], terms)), row: (row) => tableText(table([row], terms).slice(1)), foot: () => '' };
 }
 
@@ -70,7 +70,7 @@ function jsonPrinter({ task }: CodeBatch, terms: GradingTerms): RowPrinter {
             leftOut: verdict.leftOut,
           }
         : null;
-    const note = write.homework.note(each);
+    const note = writeRaftWords.homework.note(each);
     return {
       row,
       name,

@@ -6,7 +6,7 @@ import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
 import type { CodeSlip } from '../../trace/code.ts';
-import { slipSentence } from '../../i18n/en/slips.ts';
+import { formatDiagnostic } from '../../i18n/en/slips.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import {
   isPassed,
@@ -44,7 +44,7 @@ export function problemText(file: SourceFile, { line, says }: CodeProblem): stri
   return `${line === null ? '' : `${placeIn(file, line)}\n`}${escapeAndTruncate(says, 1000)}\n`;
 }
 
-const problemOf = (slip: CodeSlip): CodeProblem => ({ line: slip.line, says: slipSentence(slip) });
+const problemOf = (slip: CodeSlip): CodeProblem => ({ line: slip.line, says: formatDiagnostic(slip) });
 
 /** After this long the event loop turns, so that messages leave. */
 const SLICE_MS = 50;

@@ -2,7 +2,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { slipSentence } from '../../i18n/en/slips.ts';
+import { formatDiagnostic } from '../../i18n/en/slips.ts';
 import { ExecRunner } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
 import { userPath } from '../io/invocation.ts';
@@ -61,7 +61,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
     return isPassed(judgement) ? EXIT.ok : EXIT.failed;
   } catch (error) {
     if (!(error instanceof UserCodeError)) throw error;
-    const says = slipSentence(error.slip);
+    const says = formatDiagnostic(error.slip);
     if (json) printDocument({ passed: false, summary: says, slips: [{ line: null, says }], tests: [] });
     else print(`${says}\n`);
     return EXIT.failed;

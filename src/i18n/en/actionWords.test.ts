@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { memberActions } from './actionWords.ts';
+import { memberActionWords } from './actionWords.ts';
 
 it('says to whom one can hand over, and why not', () => {
-  expect([memberActions.handOverTo('S2', 0), memberActions.handOverTo('S2', 3)]).toEqual(['To S2', 'To S2, 3 behind']);
-  expect(memberActions.notNow('nobodyLeads')).toBe('Not now: no node leads now.');
+  expect([memberActionWords.handOverTo('S2', 0), memberActionWords.handOverTo('S2', 3)]).toEqual(['To S2', 'To S2, 3 behind']);
+  expect(memberActionWords.notNow('nobodyLeads')).toBe('Not now: no node leads now.');
 });

@@ -6,7 +6,7 @@ import type { MemberAction } from '../../session/facts/members/memberFacts.ts';
 
 // The name of every action, and the messages shown when an action can't be performed.
 
-export const actions = {
+export const actionWords = {
   groups: {
     time: 'Time',
     nodes: 'Nodes',
@@ -96,7 +96,7 @@ export const actions = {
 
 // Labels of the actions on a node's membership, leadership and snapshot, and the reasons why one is unavailable.
 
-export const memberActions = {
+export const memberActionWords = {
   labels: {
     learner: 'Make learner',
     voter: 'Make voter',
@@ -127,5 +127,5 @@ export const memberActions = {
     notThere: 'it isn’t in this run',
     noOtherVoter: 'there is no other voter',
   } satisfies Record<MemberObstacle, string>,
-  notNow: (reason: MemberObstacle) => `Not now: ${memberActions.whyNot[reason]}.`,
+  notNow: (reason: MemberObstacle) => `Not now: ${memberActionWords.whyNot[reason]}.`,
 };

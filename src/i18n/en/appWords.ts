@@ -7,17 +7,17 @@ import type { Failure } from '../../session/contract/refused.ts';
 import type { DocumentTitle } from '../../session/facts/clusterFacts.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import { plain } from '../text.ts';
-import { agree, capital, inWords, nodes, placeText } from './nouns.ts';
-import { failed } from './refusals.ts';
+import { plainText } from '../text.ts';
+import { pluralize, capitalize, spellNumber, nodes, formatTimelinePosition } from './nouns.ts';
+import { formatFailureReason } from './refusals.ts';
 
 // Labels of the top bar, layouts, panels and overlays.
 
 const name = 'Raft Playground';
 
-export const app = {
+export const appWords = {
   name,
-  documentTitle,
+  documentTitle: formatDocumentTitle,
   starting: 'Starting the cluster: one worker per node.',
   drop: 'Drop a scenario, a picture of a run, or the logs of a real cluster.',
   why: 'Why',
@@ -152,7 +152,7 @@ export const app = {
 };
 
 /** Formats the browser tab's title. The cluster's state comes first, so that it stays visible in a narrow tab. */
-function documentTitle(title: DocumentTitle): string {
+function formatDocumentTitle(title: DocumentTitle): string {
   switch (title.is) {
     case 'starting':
       return name;
@@ -161,7 +161,7 @@ function documentTitle(title: DocumentTitle): string {
     case 'violated':
       return `${title.property} violated · ${name}`;
     case 'leads':
-      return `${plain(nodes(title.leaders))} ${agree(title.leaders.length, 'leads', 'lead')} term ${title.term}${title.hindered ? ', can’t commit' : ''} · ${name}`;
+      return `${plainText(nodes(title.leaders))} ${pluralize(title.leaders.length, 'leads', 'lead')} term ${title.term}${title.hindered ? ', can’t commit' : ''} · ${name}`;
     case 'leaderless':
       return `No node leads ${title.term === 0 ? 'yet' : `term ${title.term}`} · ${name}`;
   }
@@ -169,11 +169,11 @@ function documentTitle(title: DocumentTitle): string {
 
 // Labels shared by many parts of the page.
 
-export const ui = {
+export const commonWords = {
   copy: 'Copy',
   download: 'Download',
   /** Formats a position on the timeline: `12.480 s` or `event 12`. */
-  place: placeText,
+  place: formatTimelinePosition,
   cancel: 'Cancel',
   close: 'Close',
   /** Marks the currently selected choice in a menu. */
@@ -212,7 +212,7 @@ export const ui = {
 
 // Messages and recovery buttons shown when the simulation engine stops or doesn't respond.
 
-export const engine = {
+export const engineWords = {
   label: 'Engine',
   silent: (seconds: number) => `The engine hasn’t answered for ${seconds} seconds.`,
   maybe: 'It may be busy, or it may have crashed.',
@@ -226,7 +226,7 @@ export const engine = {
 
 // Titles of long-running engine operations, shown with their progress.
 
-const titles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
+const workTitles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
   scenario: 'Opening the scenario',
   seekTime: 'Going to that moment',
   seekEvent: 'Going to that moment',
@@ -237,17 +237,17 @@ const titles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
 };
 
 /** Formats the progress of a long-running operation: `step 3 of 18, 120,000 events, 4,500 ms of virtual time`. */
-export function progressWords({ step, events, time }: WorkProgress): string {
+export function formatProgress({ step, events, time }: WorkProgress): string {
   const at = step === null ? '' : `step ${formatWithCommas(step.number)} of ${formatWithCommas(step.of)}, `;
   return `${at}${formatWithCommas(events)} ${events === 1 ? 'event' : 'events'}, ${formatWithCommas(Math.round(time))} ms of virtual time`;
 }
 
 /** Labels of the progress indicator for long-running engine operations. */
-export const work = {
+export const progressWords = {
   label: 'Under way',
-  title: (op: WorkUnderWay['op']) => titles[op] ?? 'Working',
+  title: (op: WorkUnderWay['op']) => workTitles[op] ?? 'Working',
   percent: (share: number) => `${Math.floor(share * 100)} %`,
-  progress: progressWords,
+  progress: formatProgress,
   /** The progress announcement for screen readers, repeated from time to time. */
   spoken: (title: string, share: number | null) =>
     `${title}${share === null ? '' : `: ${Math.floor(share * 100)} percent`}. Escape cancels it.`,
@@ -256,7 +256,7 @@ export const work = {
 };
 
 /** Labels for situations in which the user has to choose how to continue: slow playback, a new run, or a violation. */
-export const moments = {
+export const promptWords = {
   /** Shown when the machine can't keep up with the requested playback speed. */
   slower: {
     short: (reached: string) => `(${reached})`,
@@ -277,7 +277,7 @@ export const moments = {
 };
 
 /** Describes an invalid number field of a form: the allowed range and what the user typed. `where` is the field's label. */
-export interface ExpectedNumber {
+export interface NumberFieldError {
   readonly where: string;
   readonly low: number;
   /** The upper limit, or null if there is none. */
@@ -289,8 +289,8 @@ export interface ExpectedNumber {
   readonly found: string | null;
 }
 
-export const forms = {
-  number: ({ where, low, high, whole, unit, found }: ExpectedNumber) => {
+export const formWords = {
+  number: ({ where, low, high, whole, unit, found }: NumberFieldError) => {
     const upTo = high === null ? `of at least ${low}` : `from ${low} to ${high}`;
     return `${where}: expected ${whole ? 'a whole number' : 'a number'} ${upTo}${unit}, found ${found === null ? 'nothing' : `“${found}”`}.`;
   },
@@ -306,12 +306,12 @@ export const forms = {
 
 // Messages about opening scenario files and exporting the run as one.
 
-export const files = {
+export const fileWords = {
   pasted: 'Pasted text',
   tooLarge: (name: string, bytes: number) => `${name}: expected a scenario of at most 5 MB, found ${Math.round(bytes / 1e6)} MB.`,
-  notOpened: (name: string, why: Failure) => `${name} couldn’t be opened: ${failed(why)}`,
+  notOpened: (name: string, why: Failure) => `${name} couldn’t be opened: ${formatFailureReason(why)}`,
   notHanded: 'The files from the command line can’t be opened. Start raft-playground with them again.',
-  notExported: (why: Failure) => `The run couldn’t be exported: ${failed(why)}`,
+  notExported: (why: Failure) => `The run couldn’t be exported: ${formatFailureReason(why)}`,
   cancelled: 'Cancelled. Nothing was written.',
   copied: {
     scenario: 'The scenario is on the clipboard.',
@@ -322,18 +322,18 @@ export const files = {
 
 // Messages about exporting a run as a schedule: a scenario in which every delivery, loss, timer and disk write is an explicit step.
 
-export const schedule = {
+export const scheduleWords = {
   ledTo: 'Only what led to this',
   ledToTitle: 'Download a scenario with only the steps that lead to this event',
   /** Returns the title from which the exported file's name is made. */
   fileTitle: (title: string | null, seed: number, event: EventId | null) =>
     `${title ?? `run seed ${seed}`} ${event === null ? 'by hand' : `event ${event}`}`,
-  failed: (why: Failure) => `The schedule couldn’t be written: ${failed(why)}`,
+  failed: (why: Failure) => `The schedule couldn’t be written: ${formatFailureReason(why)}`,
 };
 
 // Labels of the calm layout, which shows only the stage and a short narration, with buttons that reveal the other panels.
 
-export const calm = {
+export const calmLayoutWords = {
   /** The accessible name of the narration column. */
   now: 'Now',
   everything: { label: 'Show everything', on: 'Everything is shown. Show less (Shift E)', off: 'Show everything (Shift E)' },
@@ -343,7 +343,9 @@ export const calm = {
   startTitle: 'Start (Space)',
   first: {
     sentence: (computers: number) =>
-      computers === 1 ? 'One computer is about to elect itself.' : `${capital(inWords(computers))} computers are about to choose a leader.`,
+      computers === 1
+        ? 'One computer is about to elect itself.'
+        : `${capitalize(spellNumber(computers))} computers are about to choose a leader.`,
     then: 'After that it’s your turn: store something, then try to make them lose it.',
   },
   logs: {
@@ -364,7 +366,7 @@ export const calm = {
 };
 
 /** Labels of the status line between the stage and the timeline. It describes the latest event, or suggests three ways to start. */
-export const statusLine = {
+export const statusLineWords = {
   label: 'What just happened',
   /** Shown while a lesson is paused for the user's prediction. */
   asked: 'Paused for your answer. Or press play and just watch.',

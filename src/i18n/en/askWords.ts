@@ -26,35 +26,42 @@ import { usesTimeoutMultiplier, minAdvisedTimeout } from '../../experiments/syst
 import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberText.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { Text } from '../text.ts';
-import { reasonText, time } from './dotReasons.ts';
-import { agree, capital, counted } from './nouns.ts';
-import { flagWarnings, minimumRule, modelLeavesOut, stallOutlasted, systemLimit, systemRules } from './systemWords.ts';
+import type { RichText } from '../text.ts';
+import { explainTrial, formatMeasuredTime } from './dotReasons.ts';
+import { pluralize, capitalize, countWithNoun } from './nouns.ts';
+import {
+  systemConfigWarnings,
+  describeMinTimeout,
+  listModelAssumptions,
+  formatToleratedStall,
+  describeMaxTimeout,
+  describeTuningRules,
+} from './systemWords.ts';
 
 /** Formats an estimate to two significant digits: `5,300`, `23`, `0.4`. */
-function about(value: number): string {
-  return figure(Number(value.toPrecision(2)));
+function formatEstimate(value: number): string {
+  return formatNumber(Number(value.toPrecision(2)));
 }
 
-function figure(value: number): string {
+function formatNumber(value: number): string {
   const [whole = '', fraction] = String(value).split('.');
   return formatWithCommas(Number(whole)) + (fraction === undefined ? '' : `.${fraction}`);
 }
 
 /** Formats a setting's value the way its field shows and accepts it: `5–95 ms`, `on`. */
-function value(name: ExperimentSettingName, is: SettingValue): string {
+function formatSettingValue(name: ExperimentSettingName, is: SettingValue): string {
   const [kind] = settingDefinitions[name];
   if (typeof is === 'boolean') return is ? 'on' : 'off';
   if (typeof is === 'string') return is;
   const unit = 'unit' in kind && kind.unit !== '' ? ` ${kind.unit}` : '';
-  return (typeof is === 'number' ? figure(is) : is.map(figure).join('–')) + unit;
+  return (typeof is === 'number' ? formatNumber(is) : is.map(formatNumber).join('–')) + unit;
 }
 
 /** Describes the values that a field accepts, for its validation error. */
-function fieldTakes(field: ExperimentField): string {
+function describeAllowedValues(field: ExperimentField): string {
   if (field.kind === 'switch') return 'on or off';
   if (field.kind === 'choice') return field.choices.join(', ').replace(/, (?!.*, )/, ' or ');
-  const range = `from ${figure(field.range.low)} to ${value(field.name, field.range.high)}`;
+  const range = `from ${formatNumber(field.range.low)} to ${formatSettingValue(field.name, field.range.high)}`;
   if (field.kind !== 'span') return `${field.kind === 'count' ? 'a whole number' : 'a number'} ${range}`;
   const [low, high] = [0.1, 0.5].map((share) =>
     Number((field.range.low + share * (Math.min(field.range.high, field.range.low + 200) - field.range.low)).toPrecision(2)),
@@ -62,7 +69,7 @@ function fieldTakes(field: ExperimentField): string {
   return `a time or two times ${range}, such as ${low} or ${low}-${high}`;
 }
 
-const SETTINGS: Record<ExperimentSettingName, string> = {
+const SETTING_LABELS: Record<ExperimentSettingName, string> = {
   nodes: 'nodes',
   roundTripMs: 'round trip',
   lossPercent: 'messages lost',
@@ -97,27 +104,28 @@ const SETTINGS: Record<ExperimentSettingName, string> = {
 };
 
 /** Returns a column's label on the plot's axis: `300 ms`, `5 nodes, 20 ms`. */
-function column({ columns, question: { varies } }: ExperimentPlan, place: number): string {
+function columnLabel({ columns, question: { varies } }: ExperimentPlan, place: number): string {
   const { label, settings } = assertDefined(columns[place], 'the column');
   const one = (name: ExperimentSettingName): string => {
     const is = settings[name];
-    if (name === 'nodes' || name === 'clients') return counted(settings[name], name.slice(0, -1));
-    return typeof is === 'boolean' ? `${SETTINGS[name]} ${value(name, is)}` : value(name, is);
+    if (name === 'nodes' || name === 'clients') return countWithNoun(settings[name], name.slice(0, -1));
+    return typeof is === 'boolean' ? `${SETTING_LABELS[name]} ${formatSettingValue(name, is)}` : formatSettingValue(name, is);
   };
   return label ?? varies.map(one).join(', ');
 }
 
 /** Names a column for use inside a sentence: `a timeout of 300 ms`. */
-function columnNamed(plan: ExperimentPlan, place: number): string {
+function columnPhrase(plan: ExperimentPlan, place: number): string {
   const { varies } = plan.question;
-  if (varies.length === 0) return `“${column(plan, place)}”`;
+  if (varies.length === 0) return `“${columnLabel(plan, place)}”`;
   const { settings } = assertDefined(plan.columns[place], 'the column');
   const one = (name: ExperimentSettingName): string => {
-    const is = value(name, settings[name]);
-    if (name === 'nodes' || name === 'clients' || name === 'slowNodes') return counted(settings[name], SETTINGS[name].slice(0, -1));
+    const is = formatSettingValue(name, settings[name]);
+    if (name === 'nodes' || name === 'clients' || name === 'slowNodes')
+      return countWithNoun(settings[name], SETTING_LABELS[name].slice(0, -1));
     return name === 'roundTripMs' || name === 'timeoutMs'
       ? `${name === 'timeoutMs' ? 'a timeout' : 'a round trip'} of ${is}`
-      : `${SETTINGS[name]}: ${is}`;
+      : `${SETTING_LABELS[name]}: ${is}`;
   };
   return varies.map(one).join(' and ');
 }
@@ -170,14 +178,14 @@ const CAUSES: Record<TrialCause, string> = {
   tooLong: 'too long to simulate',
 };
 
-const PRINTED: Record<keyof PublishedStatistics, string> = {
+const STATISTIC_LABELS: Record<keyof PublishedStatistics, string> = {
   half: 'median',
   mean: 'mean',
   p999: '99.9th percentile',
   longest: 'longest time',
 };
 
-function printedKeys(printed: PublishedStatistics): (keyof PublishedStatistics)[] {
+function publishedKeys(printed: PublishedStatistics): (keyof PublishedStatistics)[] {
   return Object.keys(printed) as (keyof PublishedStatistics)[];
 }
 
@@ -187,7 +195,7 @@ export interface AdviceText {
   readonly detail: string;
 }
 
-function usualLabel(plan: ExperimentPlan): string {
+function baselineLabel(plan: ExperimentPlan): string {
   return baselineIsSystemDefault(plan) ? `${plan.system}’s default` : (plan.question.usual?.label ?? '');
 }
 
@@ -209,25 +217,25 @@ function belowMinimum(plan: ExperimentPlan, place: number): string {
   const { values, settings } = assertDefined(plan.columns[place], 'the column');
   const minimum = minAdvisedTimeout(settings);
   if (values.timeoutMs === undefined || resolveTiming(settings).nominalMs >= minimum.ms) return '';
-  return ` That’s too short for a real cluster: ${minimumRule(null, minimum)}.`;
+  return ` That’s too short for a real cluster: ${describeMinTimeout(null, minimum)}.`;
 }
 
 /** Builds the values and helpers that all advice sentences share. */
-function termsOf(plan: ExperimentPlan, answer: ExperimentResult) {
+function adviceContext(plan: ExperimentPlan, answer: ExperimentResult) {
   const { measure } = plan.question;
   const { dots } = MEASURES[measure];
   const at = (place: number): ColumnSummary => assertDefined(answer.columns[place], 'the column');
-  const name = (place: number): string => column(plan, place);
+  const name = (place: number): string => columnLabel(plan, place);
   const figures = (place: number): string =>
-    `half of the ${dots} are over in ${time(at(place).half)}, and 95 of 100 in ${time(at(place).p95)}`;
-  const withUsual = plan.usual === null ? '' : `With ${usualLabel(plan)} of ${name(plan.usual)}`;
+    `half of the ${dots} are over in ${formatMeasuredTime(at(place).half)}, and 95 of 100 in ${formatMeasuredTime(at(place).p95)}`;
+  const withUsual = plan.usual === null ? '' : `With ${baselineLabel(plan)} of ${name(plan.usual)}`;
   return { plan, answer, measure, dots, at, name, figures, withUsual };
 }
 
 const ADVICE: {
   readonly [Kind in ExperimentAdvice['kind']]: (
     given: ExperimentAdvice & { readonly kind: Kind },
-    terms: ReturnType<typeof termsOf>,
+    terms: ReturnType<typeof adviceContext>,
   ) => AdviceText;
 } = {
   counting: (_given, { dots }) => ({ headline: `Counting ${dots}…`, detail: '' }),
@@ -237,27 +245,27 @@ const ADVICE: {
   }),
   noAnswer: (_given, { plan, at }) => ({
     headline: 'None of these settings works reliably.',
-    detail: whyNever(plan, plan.columns.length - 1, at(plan.columns.length - 1)),
+    detail: explainUnfinished(plan, plan.columns.length - 1, at(plan.columns.length - 1)),
   }),
   stallsTooLong(given, { plan }) {
     const lease = hasLeaderLease(assertDefined(plan.columns[0], 'a column').settings)
       ? 'The leader steps down when its lease, half of the timeout, ends without answers. '
       : '';
-    const limit = plan.system !== null && usesTimeoutMultiplier(plan.system) ? ` ${systemLimit(plan.system)}` : '';
+    const limit = plan.system !== null && usesTimeoutMultiplier(plan.system) ? ` ${describeMaxTimeout(plan.system)}` : '';
     return {
-      headline: `Every one of these timeouts is too short for a stall of ${time(given.stallMs)}.`,
-      detail: `${lease}It would take a timeout of more than ${time(given.neededMs)}.${limit} Find the cause of the stalls instead.`,
+      headline: `Every one of these timeouts is too short for a stall of ${formatMeasuredTime(given.stallMs)}.`,
+      detail: `${lease}It would take a timeout of more than ${formatMeasuredTime(given.neededMs)}.${limit} Find the cause of the stalls instead.`,
     };
   },
   belowMinimum: ({ best, minimum }, { plan, name }) => ({
     headline: 'None of these timeouts leaves enough margin.',
     detail:
-      `${name(best)} is enough for these runs, which have no sudden delays. But ${minimumRule(plan.system, minimum)}. ${systemLimit(plan.system)}`.trim(),
+      `${name(best)} is enough for these runs, which have no sudden delays. But ${describeMinTimeout(plan.system, minimum)}. ${describeMaxTimeout(plan.system)}`.trim(),
   }),
   timeout(given, { plan, answer, at, name, figures, withUsual }) {
     const shorter = {
       gainsLittle: ' A shorter timeout gains almost nothing.',
-      stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a stall of ${time(given.stallMs)}.`,
+      stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a stall of ${formatMeasuredTime(given.stallMs)}.`,
       minimum: ' A shorter timeout leaves too little margin.',
     };
     const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
@@ -269,19 +277,19 @@ const ADVICE: {
         ? ', many failures never end.'
         : isUsualTooShort
           ? ' the margin is too small.'
-          : ` it’s ${time(other?.half ?? null)} and ${time(other?.p95 ?? null)}.`;
+          : ` it’s ${formatMeasuredTime(other?.half ?? null)} and ${formatMeasuredTime(other?.p95 ?? null)}.`;
     const { settings } = assertDefined(plan.columns[given.column], 'the column');
     const edge = edgeOfPlot(plan, given.best);
     const costMs = Math.max(0, (at(given.column).half ?? 0) - (at(given.best).half ?? 0));
     const best =
       given.shorter === 'minimum'
-        ? `These runs have no sudden delays, and do best at ${name(given.best)}${edge}. But ${minimumRule(plan.system, given.minimum)}. Taking ${name(given.column)} costs ${time(costMs)} more in a typical crash. `
+        ? `These runs have no sudden delays, and do best at ${name(given.best)}${edge}. But ${describeMinTimeout(plan.system, given.minimum)}. Taking ${name(given.column)} costs ${formatMeasuredTime(costMs)} more in a typical crash. `
         : edge === ''
           ? ''
           : `That’s${edge.slice(1)}. `;
     const why =
-      (given.shorter === 'gainsLittle' && retries(plan, answer, given.column)) ||
-      ` At ${name(given.column)}, a stall of more than ${stallOutlasted(settings)} can set off an election.`;
+      (given.shorter === 'gainsLittle' && explainRetries(plan, answer, given.column)) ||
+      ` At ${name(given.column)}, a stall of more than ${formatToleratedStall(settings)} can set off an election.`;
     return {
       headline: `Take ${name(given.column)}${plan.system === null ? '' : ` for ${plan.system}`}.${given.shorter === null ? '' : shorter[given.shorter]}`,
       detail: `${best}Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}${why}`,
@@ -295,12 +303,12 @@ const ADVICE: {
         ? 'no elections'
         : perDay < 1
           ? 'less than one election a day'
-          : `about ${about(perDay)} ${agree(Number(about(perDay)), 'election', 'elections')} a day`;
+          : `about ${formatEstimate(perDay)} ${pluralize(Number(formatEstimate(perDay)), 'election', 'elections')} a day`;
     const best = given.best ?? 0;
     const calm =
       given.column === best
         ? `With ${name(best)} or more, expect none${best === 0 ? '; no shorter timeout was tried' : ''}.`
-        : `These runs have none from ${name(best)} on${edgeOfPlot(plan, best)}. But ${minimumRule(plan.system, given.minimum)}, so take ${name(given.column ?? 0)} or more.`;
+        : `These runs have none from ${name(best)} on${edgeOfPlot(plan, best)}. But ${describeMinTimeout(plan.system, given.minimum)}, so take ${name(given.column ?? 0)} or more.`;
     const before = given.column === best ? best - 1 : -1;
     const risk =
       before >= 0 && at(before).figure === 0 && at(before).trippedByStalls
@@ -310,7 +318,7 @@ const ADVICE: {
       headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,
       detail:
         given.column === null
-          ? `Even the longest of these timeouts doesn’t prevent them all. ${plan.system !== null && usesTimeoutMultiplier(plan.system) ? systemLimit(plan.system) : ''}`.trim()
+          ? `Even the longest of these timeouts doesn’t prevent them all. ${plan.system !== null && usesTimeoutMultiplier(plan.system) ? describeMaxTimeout(plan.system) : ''}`.trim()
           : `${calm}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`,
     };
   },
@@ -320,7 +328,7 @@ const ADVICE: {
     const more =
       given.next === null
         ? ''
-        : ` With ${columnNamed(plan, given.next)} it’s ${time(at(given.next).half)} and ${time(at(given.next).p95)}.`;
+        : ` With ${columnPhrase(plan, given.next)} it’s ${formatMeasuredTime(at(given.next).half)} and ${formatMeasuredTime(at(given.next).p95)}.`;
     return {
       headline:
         slowNodes === 0
@@ -328,21 +336,21 @@ const ADVICE: {
           : given.next === null
             ? 'This much slowness makes little difference.'
             : `${slowNodes} of ${all} nodes may be slow${slowFirst === 'leader' ? '' : ', as long as the leader isn’t'}.`,
-      detail: `With ${columnNamed(plan, given.column)}, ${figures(given.column)}.${more}`,
+      detail: `With ${columnPhrase(plan, given.column)}, ${figures(given.column)}.${more}`,
     };
   },
   best: (given, { plan, dots, at, name, figures }) =>
     given.column === 0
       ? {
-          headline: `Nothing here does much better than ${columnNamed(plan, 0)}.`,
-          detail: `${capital(figures(0))}.${belowMinimum(plan, 0)}`,
+          headline: `Nothing here does much better than ${columnPhrase(plan, 0)}.`,
+          detail: `${capitalize(figures(0))}.${belowMinimum(plan, 0)}`,
         }
       : {
           headline:
             belowMinimum(plan, given.column) === ''
-              ? `Take ${plan.question.varies.length === 0 ? name(given.column) : columnNamed(plan, given.column)}.`
-              : `These runs do best with ${columnNamed(plan, given.column)}.${belowMinimum(plan, given.column)}`,
-          detail: `Half of the ${dots} then cost ${time(at(given.column).half)} or less, and 95 of 100 cost ${time(at(given.column).p95)} or less. With ${columnNamed(plan, 0)} it’s ${time(at(0).half)} and ${time(at(0).p95)}.`,
+              ? `Take ${plan.question.varies.length === 0 ? name(given.column) : columnPhrase(plan, given.column)}.`
+              : `These runs do best with ${columnPhrase(plan, given.column)}.${belowMinimum(plan, given.column)}`,
+          detail: `Half of the ${dots} then cost ${formatMeasuredTime(at(given.column).half)} or less, and 95 of 100 cost ${formatMeasuredTime(at(given.column).p95)} or less. With ${columnPhrase(plan, 0)} it’s ${formatMeasuredTime(at(0).half)} and ${formatMeasuredTime(at(0).p95)}.`,
         },
   freshRead(given, { plan, at }) {
     const { column: fresh, stalest } = given;
@@ -351,11 +359,11 @@ const ADVICE: {
       headline:
         fresh === null
           ? 'None of these reads can be relied on.'
-          : `Of the reads that are never stale here, ${columnNamed(plan, fresh)} is the quickest.`,
+          : `Of the reads that are never stale here, ${columnPhrase(plan, fresh)} is the quickest.`,
       detail:
         (stalest === null
           ? 'No read was stale in these runs, but a local read can be.'
-          : `With ${columnNamed(plan, stalest)}, ${formatWithCommas(at(stalest).aboveZero)} of ${formatWithCommas(at(stalest).dots)} reads were stale, by up to ${time(at(stalest).longest)}.`) +
+          : `With ${columnPhrase(plan, stalest)}, ${formatWithCommas(at(stalest).aboveZero)} of ${formatWithCommas(at(stalest).dots)} reads were stale, by up to ${formatMeasuredTime(at(stalest).longest)}.`) +
         lease,
     };
   },
@@ -363,38 +371,39 @@ const ADVICE: {
     const [quick, slow] = [at(given.column), at(given.slowest)];
     const [most, least] = given.factors.toSorted((a, b) => Math.abs(Math.log(b.times)) - Math.abs(Math.log(a.times)));
     const named = (setting: ExperimentSettingName): string =>
-      (settingDefinitions[setting][0].kind === 'count' ? 'number of ' : '') + SETTINGS[setting];
+      (settingDefinitions[setting][0].kind === 'count' ? 'number of ' : '') + SETTING_LABELS[setting];
     const growth =
       most && least
-        ? ` The ${named(most.setting)} changes the time by a factor of ${about(most.times)}, and the ${named(least.setting)} by ${about(least.times)}.`
+        ? ` The ${named(most.setting)} changes the time by a factor of ${formatEstimate(most.times)}, and the ${named(least.setting)} by ${formatEstimate(least.times)}.`
         : '';
     const published = plan.columns.flatMap(({ printed }, place) =>
-      printedKeys(printed).map(
-        (key) => `With ${name(place)}, the ${PRINTED[key]} is ${time(at(place)[key])} here and ${time(printed[key] ?? null)} as published.`,
+      publishedKeys(printed).map(
+        (key) =>
+          `With ${name(place)}, the ${STATISTIC_LABELS[key]} is ${formatMeasuredTime(at(place)[key])} here and ${formatMeasuredTime(printed[key] ?? null)} as published.`,
       ),
     );
     const apart = plan.columns.flatMap(({ printed }, place) =>
-      printedKeys(printed).map((key) => Math.abs((at(place)[key] ?? Infinity) / (printed[key] ?? 1) - 1)),
+      publishedKeys(printed).map((key) => Math.abs((at(place)[key] ?? Infinity) / (printed[key] ?? 1) - 1)),
     );
     if (apart.length > 0) {
       const percent = Math.ceil(100 * Math.max(...apart));
       const agreement =
         percent <= 25 ? `These runs come within ${percent} % of the published figures.` : 'These runs differ from the published figures.';
       if (plan.columns.every(({ values }) => values.timeoutMs === undefined)) return { headline: agreement, detail: published.join(' ') };
-      const worst = slow.half === null ? 'mostly elects no leader' : `takes ${time(slow.half)}`;
+      const worst = slow.half === null ? 'mostly elects no leader' : `takes ${formatMeasuredTime(slow.half)}`;
       return {
-        headline: `Half of the ${dots} are over in ${time(quick.half)} with ${name(given.column)}. ${name(given.slowest)} ${worst}.`,
+        headline: `Half of the ${dots} are over in ${formatMeasuredTime(quick.half)} with ${name(given.column)}. ${name(given.slowest)} ${worst}.`,
         detail: `${agreement} ${published.join(' ')}`,
       };
     }
     if (measure === 'write' && quick.figure !== null && slow.figure !== null)
       return {
-        headline: `From ${about(slow.figure)} to ${about(quick.figure)} commands a second, at most, from ${counted(plan.columns[given.column]?.settings.clients ?? 0, 'client')}.`,
-        detail: `With ${columnNamed(plan, given.column)} it’s ${about(quick.figure)} a second, and a command takes about ${time(quick.half)}. With ${columnNamed(plan, given.slowest)} it’s ${about(slow.figure)} a second and ${time(slow.half)}.${growth}`,
+        headline: `From ${formatEstimate(slow.figure)} to ${formatEstimate(quick.figure)} commands a second, at most, from ${countWithNoun(plan.columns[given.column]?.settings.clients ?? 0, 'client')}.`,
+        detail: `With ${columnPhrase(plan, given.column)} it’s ${formatEstimate(quick.figure)} a second, and a command takes about ${formatMeasuredTime(quick.half)}. With ${columnPhrase(plan, given.slowest)} it’s ${formatEstimate(slow.figure)} a second and ${formatMeasuredTime(slow.half)}.${growth}`,
       };
     return {
-      headline: `${capital(columnNamed(plan, given.column))} is the quickest: half of the ${dots} are over in ${time(quick.half)}.${belowMinimum(plan, given.column)}`,
-      detail: `With ${columnNamed(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${time(slow.half)}`}.${growth}`,
+      headline: `${capitalize(columnPhrase(plan, given.column))} is the quickest: half of the ${dots} are over in ${formatMeasuredTime(quick.half)}.${belowMinimum(plan, given.column)}`,
+      detail: `With ${columnPhrase(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${formatMeasuredTime(slow.half)}`}.${growth}`,
     };
   },
 };
@@ -404,7 +413,7 @@ const ADVICE: {
  * with the longest one that is at most a third of it, or else with the shortest. Empty if the shorter one doesn't fail more
  * often.
  */
-function retries(plan: ExperimentPlan, { columns }: ExperimentResult, advised: number): string {
+function explainRetries(plan: ExperimentPlan, { columns }: ExperimentResult, advised: number): string {
   const timeoutAt = (place: number): number => resolveTiming(assertDefined(plan.columns[place], 'the column').settings).timeout[0];
   const shorter = Math.max(
     0,
@@ -415,49 +424,50 @@ function retries(plan: ExperimentPlan, { columns }: ExperimentResult, advised: n
     return Math.round(100 - (100 * (causes.firstTry ?? 0)) / dots);
   });
   if (there <= here) return '';
-  return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${there} times in 100 at ${column(plan, shorter)}, and ${here} at ${column(plan, advised)}.`;
+  return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${there} times in 100 at ${columnLabel(plan, shorter)}, and ${here} at ${columnLabel(plan, advised)}.`;
 }
 
 function advice(plan: ExperimentPlan, answer: ExperimentResult): AdviceText {
-  const teller = ADVICE[answer.advice.kind] as (given: ExperimentAdvice, terms: ReturnType<typeof termsOf>) => AdviceText;
-  return teller(answer.advice, termsOf(plan, answer));
+  const buildAdvice = ADVICE[answer.advice.kind] as (given: ExperimentAdvice, terms: ReturnType<typeof adviceContext>) => AdviceText;
+  return buildAdvice(answer.advice, adviceContext(plan, answer));
 }
 
 /** Explains why the trials of a column never end. */
-function whyNever(plan: ExperimentPlan, place: number, { causes, dots }: ColumnSummary): string {
+function explainUnfinished(plan: ExperimentPlan, place: number, { causes, dots }: ColumnSummary): string {
   const { settings } = assertDefined(plan.columns[place], 'the column');
   const { roundTrip, write, timeout, heartbeatMs } = resolveTiming(settings);
   if (causes.noMajority === dots) return 'Too few nodes are up to elect a leader.';
   if (2 * (causes.tooLong ?? 0) > dots) return 'These runs need too many events to simulate.';
   if (plan.question.measure === 'read') return 'The node can’t confirm that it leads, so it doesn’t answer.';
   if (hasLeaderLease(settings) && 2 * (roundTrip[1] + heartbeatMs) >= timeout[0])
-    return `A heartbeat interval and a round trip of ${time(roundTrip[1])} don’t fit into the leader’s lease, half of the timeout.`;
-  if (roundTrip[0] >= timeout[1]) return `A round trip of ${time(roundTrip[0])} doesn’t fit into a timeout of at most ${time(timeout[1])}.`;
+    return `A heartbeat interval and a round trip of ${formatMeasuredTime(roundTrip[1])} don’t fit into the leader’s lease, half of the timeout.`;
+  if (roundTrip[0] >= timeout[1])
+    return `A round trip of ${formatMeasuredTime(roundTrip[0])} doesn’t fit into a timeout of at most ${formatMeasuredTime(timeout[1])}.`;
   if (roundTrip[1] + 2 * write[1] >= timeout[0])
-    return `A vote needs a round trip and two writes, up to ${time(roundTrip[1] + 2 * write[1])}. That rarely fits into a timeout of ${time(timeout[0])}.`;
+    return `A vote needs a round trip and two writes, up to ${formatMeasuredTime(roundTrip[1] + 2 * write[1])}. That rarely fits into a timeout of ${formatMeasuredTime(timeout[0])}.`;
   if (timeout[1] - timeout[0] <= roundTrip[1] + write[1])
     return 'The timeouts are so much alike that the nodes keep asking at the same time.';
   return 'Too many messages are lost or late for a leader to last.';
 }
 
 /** Lists the limitations of the experiment and of its model, each in a sentence or two. */
-function leftOut(plan: ExperimentPlan): string[] {
-  return [...plan.question.leavesOut, ...modelLeavesOut(plan)];
+function listLimitations(plan: ExperimentPlan): string[] {
+  return [...plan.question.leavesOut, ...listModelAssumptions(plan)];
 }
 
 /**
  * Returns the warnings and notes that accompany an exported system configuration. `assumed` names the fields whose values were
  * neither entered by the user nor presets.
  */
-function flagNotes(plan: ExperimentPlan, flags: AdvisedSystemConfig, assumed: readonly string[] = []) {
+function systemConfigNotes(plan: ExperimentPlan, flags: AdvisedSystemConfig, assumed: readonly string[] = []) {
   const inputs = plan.question.fields.map(({ name, label, value: preset }) => {
     const is = plan.values[name] ?? preset;
     const origin = assumed.includes(name) ? ' (assumed)' : JSON.stringify(is) === JSON.stringify(preset) ? ' (preset)' : '';
-    return `${label}: ${value(name, is)}${origin}`;
+    return `${label}: ${formatSettingValue(name, is)}${origin}`;
   });
   return {
-    warnings: flagWarnings(flags),
-    notes: [...(inputs.length === 0 ? [] : [`This rests on ${inputs.join('; ')}.`]), systemRules(flags)],
+    warnings: systemConfigWarnings(flags),
+    notes: [...(inputs.length === 0 ? [] : [`This rests on ${inputs.join('; ')}.`]), describeTuningRules(flags)],
   };
 }
 
@@ -466,34 +476,34 @@ function summaryTable(plan: ExperimentPlan, { columns }: ExperimentResult): stri
   const words = MEASURES[plan.question.measure];
   const hasFigure = columns.some((each) => each.figure !== null);
   const printed = plan.columns.map((each) =>
-    printedKeys(each.printed)
-      .map((key) => `${PRINTED[key]} ${time(each.printed[key] ?? null)}`)
+    publishedKeys(each.printed)
+      .map((key) => `${STATISTIC_LABELS[key]} ${formatMeasuredTime(each.printed[key] ?? null)}`)
       .join(', '),
   );
   const isPrinted = printed.some((text) => text !== '');
   const heads = ['half', '95 of 100', ...(isPrinted ? ['999 of 1,000'] : []), 'longest', 'mean', words.never];
   return [
-    [varied(plan), ...heads, ...(hasFigure ? [words.figure ?? ''] : []), ...(isPrinted ? ['as published'] : [])],
+    [variedSettings(plan), ...heads, ...(hasFigure ? [words.figure ?? ''] : []), ...(isPrinted ? ['as published'] : [])],
     ...columns.map((each, place) => [
-      column(plan, place),
-      ...[each.half, each.p95, ...(isPrinted ? [each.p999] : []), each.longest, each.mean].map(time),
+      columnLabel(plan, place),
+      ...[each.half, each.p95, ...(isPrinted ? [each.p999] : []), each.longest, each.mean].map(formatMeasuredTime),
       formatWithCommas(each.never),
-      ...(hasFigure ? [each.figure === null ? '' : about(each.figure)] : []),
+      ...(hasFigure ? [each.figure === null ? '' : formatEstimate(each.figure)] : []),
       ...(isPrinted ? [printed[place] ?? ''] : []),
     ]),
   ];
 }
 
 /** Names the settings that differ between columns. Empty if the columns are identified by their labels. */
-function varied({ question }: ExperimentPlan): string {
-  return question.varies.map((name) => SETTINGS[name]).join(' and ');
+function variedSettings({ question }: ExperimentPlan): string {
+  return question.varies.map((name) => SETTING_LABELS[name]).join(' and ');
 }
 
 /**
  * Builds the table for a spreadsheet: a header row, then one row of plain numbers for each trial. `ms` is empty if the trial
  * never ended.
  */
-function dotTable(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): string[][] {
+function trialTable(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): string[][] {
   const { varies } = plan.question;
   const keys = plan.columns.map(({ label, settings }) =>
     label === null ? varies.map((name) => [settings[name]].flat().join('–')) : [escapeAndTruncate(label, 400)],
@@ -506,27 +516,27 @@ function dotTable(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): strin
   ];
 }
 
-export const askWords = {
-  time,
-  about,
-  value,
-  fieldTakes,
-  column,
-  varied,
+export const experimentWords = {
+  time: formatMeasuredTime,
+  about: formatEstimate,
+  value: formatSettingValue,
+  fieldTakes: describeAllowedValues,
+  column: columnLabel,
+  varied: variedSettings,
   measures: MEASURES,
   causes: CAUSES,
-  printed: PRINTED,
+  printed: STATISTIC_LABELS,
   advice,
-  whyNever,
+  whyNever: explainUnfinished,
   /** Explains why one trial took as long as it did. */
-  why: ({ reason, dot }: Pick<ReplayableTrial, 'reason' | 'dot'>): Text => reasonText(reason, dot.ms),
+  why: ({ reason, dot }: Pick<ReplayableTrial, 'reason' | 'dot'>): RichText => explainTrial(reason, dot.ms),
   /** Names one trial: `failure 841 of 1,000 at 300 ms`. */
   whichDot: (plan: ExperimentPlan, dot: Pick<ExperimentTrial, 'column' | 'number'>): string =>
-    `${MEASURES[plan.question.measure].dot} ${formatWithCommas(dot.number)} of ${formatWithCommas(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${column(plan, dot.column)}` : `with ${columnNamed(plan, dot.column)}`}`,
-  usualLabel,
-  leftOut,
-  flagNotes,
+    `${MEASURES[plan.question.measure].dot} ${formatWithCommas(dot.number)} of ${formatWithCommas(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${columnLabel(plan, dot.column)}` : `with ${columnPhrase(plan, dot.column)}`}`,
+  usualLabel: baselineLabel,
+  leftOut: listLimitations,
+  flagNotes: systemConfigNotes,
   summaryTable,
-  dotTable,
+  dotTable: trialTable,
   leavesOut: 'What this leaves out',
 };

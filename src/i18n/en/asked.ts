@@ -2,12 +2,27 @@
  * Collects the messages that are loaded only when the user opens a dialog or panel that needs them: help, glossary, Figure 2, the
  * forms for new runs and comparisons, automatic clients, consoles, the event list, and sharing.
  */
-import { clients } from './clientDialogWords.ts';
-import { compare } from './compareWords.ts';
-import { console, feed } from './consoleWords.ts';
-import { figure2, glossary } from './glossary.ts';
-import { find, help } from './helpWords.ts';
-import { members, options, run } from './runWords.ts';
-import { embed, pictures, share } from './shareWords.ts';
+import { autoClientWords } from './clientDialogWords.ts';
+import { compareWords } from './compareWords.ts';
+import { consoleWords, eventListWords } from './consoleWords.ts';
+import { figure2Words, glossaryWords } from './glossary.ts';
+import { paletteWords, helpWords } from './helpWords.ts';
+import { memberWords, optionWords, newRunWords } from './runWords.ts';
+import { embedWords, imageExportWords, shareWords } from './shareWords.ts';
 
-export const asked = { clients, compare, console, embed, feed, figure2, find, glossary, help, members, options, pictures, run, share };
+export const onDemandWords = {
+  clients: autoClientWords,
+  compare: compareWords,
+  console: consoleWords,
+  embed: embedWords,
+  feed: eventListWords,
+  figure2: figure2Words,
+  find: paletteWords,
+  glossary: glossaryWords,
+  help: helpWords,
+  members: memberWords,
+  options: optionWords,
+  pictures: imageExportWords,
+  run: newRunWords,
+  share: shareWords,
+};

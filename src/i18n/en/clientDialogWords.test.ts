@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClientOperation } from '../../trace/client.ts';
-import { clients } from './clientDialogWords.ts';
+import { autoClientWords } from './clientDialogWords.ts';
 import type { ReplyReason } from '../../raft/notes.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;
@@ -19,30 +19,34 @@ const of = (is: Partial<ClientOperation> = {}): ClientOperation => ({
 const read = { op: 'read', key: 'x', mode: 'lease' } as const;
 
 it('an interval’s label says what was asked and what came of it, not whose it is', () => {
-  expect(clients.operation(of())).toBe('append list←c1.3');
-  expect(clients.operation(of({ outcome: 'ok', result: 4 }))).toBe('append list←c1.3 → 4');
-  expect(clients.operation(of({ asks: read, outcome: 'ok', result: '7' }))).toBe('read x → 7');
-  expect(clients.operation(of({ asks: read, outcome: 'ok' }))).toBe('read x → nothing');
+  expect(autoClientWords.operation(of())).toBe('append list←c1.3');
+  expect(autoClientWords.operation(of({ outcome: 'ok', result: 4 }))).toBe('append list←c1.3 → 4');
+  expect(autoClientWords.operation(of({ asks: read, outcome: 'ok', result: '7' }))).toBe('read x → 7');
+  expect(autoClientWords.operation(of({ asks: read, outcome: 'ok' }))).toBe('read x → nothing');
 });
 
 it('shortens an interval’s label to what it is about, and to its number', () => {
   const ok = { outcome: 'ok', result: 3 } as const;
-  expect(clients.labels(of(ok))).toEqual(['append list←c1.3 → 3', 'c1.3 → 3', 'c1.3', '#3', '3']);
-  expect(clients.labels(of({ ...ok, asks: read, result: '7' })).slice(0, 3)).toEqual(['read x → 7', 'x → 7', 'x']);
-  expect(clients.labels(of({ ...ok, asks: read, result: ['a', 'b'] })).slice(0, 3)).toEqual(['read x → 2 values', 'x → 2 values', 'read']);
+  expect(autoClientWords.labels(of(ok))).toEqual(['append list←c1.3 → 3', 'c1.3 → 3', 'c1.3', '#3', '3']);
+  expect(autoClientWords.labels(of({ ...ok, asks: read, result: '7' })).slice(0, 3)).toEqual(['read x → 7', 'x → 7', 'x']);
+  expect(autoClientWords.labels(of({ ...ok, asks: read, result: ['a', 'b'] })).slice(0, 3)).toEqual([
+    'read x → 2 values',
+    'x → 2 values',
+    'read',
+  ]);
   const remove = { op: 'propose', command: { delete: 'read me' } } as const;
-  expect(clients.labels(of({ asks: remove, outcome: 'ok', result: true })).slice(0, 2)).toEqual([
+  expect(autoClientWords.labels(of({ asks: remove, outcome: 'ok', result: true })).slice(0, 2)).toEqual([
     'delete read me → was there',
     'read me → was there',
   ]);
   // A key with the sign in it that stands before the value.
   const odd = { op: 'propose', command: { set: ['a=b', 'c1.1'] } } as const;
-  expect(clients.labels(of({ asks: odd }))[1]).toBe('c1.1');
+  expect(autoClientWords.labels(of({ asks: odd }))[1]).toBe('c1.1');
 });
 
 it('says what became of every try', () => {
-  const said = (outcome: Parameters<typeof clients.try>[0]['outcome'], endedAt: number | null, reason: ReplyReason | null = null) =>
-    clients.try({ outcome, endedAt, reason });
+  const said = (outcome: Parameters<typeof autoClientWords.try>[0]['outcome'], endedAt: number | null, reason: ReplyReason | null = null) =>
+    autoClientWords.try({ outcome, endedAt, reason });
   expect([said('waits', null), said('lost', null), said('lost', 50), said('timesOut', 70), said('ok', 90)]).toEqual([
     'waiting',
     'the request is lost',

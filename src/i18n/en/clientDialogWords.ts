@@ -5,13 +5,13 @@
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { RequestAttempt } from '../../session/facts/requestAttempts.ts';
 import type { ClientOperation, ClientSettings } from '../../trace/client.ts';
-import { labels, operation } from './clientWords.ts';
-import { counted, milliseconds } from './nouns.ts';
-import { plain } from '../text.ts';
-import { replyReason } from './refusals.ts';
+import { operationLabels, formatOperation } from './clientWords.ts';
+import { countWithNoun, formatMs } from './nouns.ts';
+import { plainText } from '../text.ts';
+import { describeRequestFailure } from './refusals.ts';
 
-export const clients = {
-  labels,
+export const autoClientWords = {
+  labels: operationLabels,
   add: 'Add client',
   stopAll: 'Stop all',
   timeShown: 'Time shown',
@@ -24,14 +24,14 @@ export const clients = {
   stopped: 'stopped',
   session: (on: boolean) => (on ? 'session' : 'no session'),
   stop: (id: ClientId) => `Stop ${id}`,
-  interval,
+  interval: describeInterval,
   choose: 'Each bar runs from the first request to the final answer. Choose a bar to see its tries.',
   chosen: 'Chosen operation',
-  operation,
-  story,
+  operation: formatOperation,
+  story: summarizeOperation,
   tries: 'Tries',
-  took: milliseconds,
-  try: tryClause,
+  took: formatMs,
+  try: describeAttempt,
   openEvent: 'Why? Open the event',
   form: {
     title: 'Add a client',
@@ -68,7 +68,7 @@ export const clients = {
 };
 
 /** Describes the outcome of one attempt of a request: `S2 is not the leader; ask S5`. */
-function tryClause({ outcome, endedAt, reason }: Pick<RequestAttempt, 'outcome' | 'endedAt' | 'reason'>): string {
+function describeAttempt({ outcome, endedAt, reason }: Pick<RequestAttempt, 'outcome' | 'endedAt' | 'reason'>): string {
   switch (outcome) {
     case 'waits':
       return 'waiting';
@@ -81,26 +81,28 @@ function tryClause({ outcome, endedAt, reason }: Pick<RequestAttempt, 'outcome' 
     case 'redirect':
     case 'refused':
     case 'unknown':
-      return reason === null ? 'no' : plain(replyReason(reason));
+      return reason === null ? 'no' : plainText(describeRequestFailure(reason));
   }
 }
 
 const outcomes: Record<ClientOperation['outcome'], string> = { open: 'still waiting', ok: 'done', gaveUp: 'given up' };
 
-function interval(of: ClientOperation): string {
+function describeInterval(of: ClientOperation): string {
   const { client, number, outcome, attempts } = of;
-  return `${client} #${number}: ${operation(of)}, ${outcomes[outcome]}, ${counted(attempts, 'try', 'tries')}`;
+  return `${client} #${number}: ${formatOperation(of)}, ${outcomes[outcome]}, ${countWithNoun(attempts, 'try', 'tries')}`;
 }
 
 /** Summarises an operation's timing, attempts and outcome. `nodes` are the nodes that the client contacted. */
-function story({ begunAt, endedAt, outcome, attempts, requests }: ClientOperation, nodes: readonly NodeId[]): string {
+function summarizeOperation({ begunAt, endedAt, outcome, attempts, requests }: ClientOperation, nodes: readonly NodeId[]): string {
   const tries = attempts === 1 ? 'one try' : `${attempts} tries`;
   const arrived = `${requests.length === 1 ? 'one request' : `${requests.length} requests`} reached a node`;
   const asked = nodes.length === 0 ? '' : `, ${nodes.join(', ')} asked`;
-  const told = `${tries}${asked}, ${arrived}`;
-  if (endedAt === null) return `Since ${seconds(begunAt)}, not answered yet: ${told}. It may or may not have taken effect.`;
-  const took = `${seconds(begunAt)} to ${seconds(endedAt)}, ${milliseconds(endedAt - begunAt)}`;
-  return outcome === 'ok' ? `Done, ${took}: ${told}.` : `Given up, ${took}: ${told}. The client never learned whether it took effect.`;
+  const attemptSummary = `${tries}${asked}, ${arrived}`;
+  if (endedAt === null) return `Since ${seconds(begunAt)}, not answered yet: ${attemptSummary}. It may or may not have taken effect.`;
+  const took = `${seconds(begunAt)} to ${seconds(endedAt)}, ${formatMs(endedAt - begunAt)}`;
+  return outcome === 'ok'
+    ? `Done, ${took}: ${attemptSummary}.`
+    : `Given up, ${took}: ${attemptSummary}. The client never learned whether it took effect.`;
 }
 
 function seconds(time: number): string {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { RequestFate, RequestRecord } from '../../trace/event.ts';
-import { client } from './clientWords.ts';
+import { clientWords } from './clientWords.ts';
 
 function request(is: Partial<RequestFate> = {}, asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } }): RequestRecord {
   return {
@@ -20,18 +20,18 @@ function request(is: Partial<RequestFate> = {}, asks: ClientRequest = { op: 'pro
 
 describe('what became of a request', () => {
   it('waits, and says where', () => {
-    expect(client.asked(request())).toBe('set x=7');
-    expect(client.outcome(request(), 19)).toBe('waiting for a majority at index 19');
-    expect(client.outcome(request(), null)).toBe('waiting for S2');
-    expect(client.outcome(request({}, { op: 'change', voters: ['S1'], learners: [] }), null)).toBe(
+    expect(clientWords.asked(request())).toBe('set x=7');
+    expect(clientWords.outcome(request(), 19)).toBe('waiting for a majority at index 19');
+    expect(clientWords.outcome(request(), null)).toBe('waiting for S2');
+    expect(clientWords.outcome(request({}, { op: 'change', voters: ['S1'], learners: [] }), null)).toBe(
       'waiting until the new members are committed',
     );
-    expect(client.outcome(request({}, { op: 'transfer', target: 'S3' }), null)).toBe('waiting until S3 leads');
+    expect(clientWords.outcome(request({}, { op: 'transfer', target: 'S3' }), null)).toBe('waiting until S3 leads');
   });
 
   it('is done, with the index and the time it took', () => {
-    expect(client.outcome(request({ status: 'ok' }), 19)).toBe('done at index 19');
-    expect([client.took(null), client.took(0), client.took(34)]).toEqual(['', 'at once', '34 ms']);
+    expect(clientWords.outcome(request({ status: 'ok' }), 19)).toBe('done at index 19');
+    expect([clientWords.took(null), clientWords.took(0), clientWords.took(34)]).toEqual(['', 'at once', '34 ms']);
   });
 
   it.each([
@@ -41,7 +41,7 @@ describe('what became of a request', () => {
     [{ cas: ['x', '1', '2'] }, false, 'not swapped, another value was there'],
     [{ append: ['l', 'v'] }, 3, 'appended, 3 in the list'],
   ] as const)('tells the result of %o → %s', (command, result, words) => {
-    expect(client.outcome(request({ status: 'ok', result }, { op: 'propose', command }), null)).toBe(words);
+    expect(clientWords.outcome(request({ status: 'ok', result }, { op: 'propose', command }), null)).toBe(words);
   });
 
   it.each([
@@ -53,13 +53,13 @@ describe('what became of a request', () => {
     [{ op: 'transfer', target: 'S3' }, null, 'hand over to S3', 'done, S3 leads'],
   ] as const)('tells what came of %o → %s', (asks, result, command, outcome) => {
     const done = request({ status: 'ok', result }, asks);
-    expect([client.asked(done), client.outcome(done, null)]).toEqual([command, outcome]);
+    expect([clientWords.asked(done), clientWords.outcome(done, null)]).toEqual([command, outcome]);
   });
 
   it('was refused, or is unknown when the leader was gone first', () => {
     const reason = { kind: 'notLeader', node: 'S2', leader: 'S5' } as const;
-    expect(client.outcome(request({ status: 'refused', reason, leader: 'S5' }), null)).toBe('S2 is not the leader; ask S5');
-    expect(client.outcome(request({ status: 'refused' }), null)).toBe('S2 refused');
-    expect(client.outcome(request({ status: 'unknown' }), 19)).toBe('S2 stopped leading before it could tell');
+    expect(clientWords.outcome(request({ status: 'refused', reason, leader: 'S5' }), null)).toBe('S2 is not the leader; ask S5');
+    expect(clientWords.outcome(request({ status: 'refused' }), null)).toBe('S2 refused');
+    expect(clientWords.outcome(request({ status: 'unknown' }), 19)).toBe('S2 stopped leading before it could tell');
   });
 });

@@ -7,13 +7,13 @@ import type { ClientAnswer } from '../../session/facts/requestAttempts.ts';
 import type { ClientOperation } from '../../trace/client.ts';
 import type { DictRefusal } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
-import { plain } from '../text.ts';
+import { plainText } from '../text.ts';
 import { formatCommand, formatMembers } from './commandWords.ts';
-import { clip, milliseconds, readModeWord } from './nouns.ts';
-import { refused, replyReason } from './refusals.ts';
+import { truncateText, formatMs, readModeWord } from './nouns.ts';
+import { describeRefusal, describeRequestFailure } from './refusals.ts';
 
 /** Formats a request on one line: `set x=7`, `read x (lease)`, `members S1 S2 +S3`, `hand over to S3`. */
-export function asked(request: ClientRequest): string {
+export function formatRequest(request: ClientRequest): string {
   switch (request.op) {
     case 'propose':
       return formatCommand(request.command);
@@ -32,22 +32,24 @@ export function asked(request: ClientRequest): string {
  * Describes a request's outcome as a clause: `done at index 19`, `S2 is not the leader; ask S5`. `index` is the request's log
  * index, or null if unknown.
  */
-function outcome(request: RequestRecord, index: LogIndex | null): string {
+function describeOutcome(request: RequestRecord, index: LogIndex | null): string {
   const at = index === null ? '' : ` at index ${index}`;
   switch (request.status) {
     case 'pending':
-      return index === null ? waiting(request) : `waiting for a majority${at}`;
+      return index === null ? describeWait(request) : `waiting for a majority${at}`;
     case 'ok':
-      return `${result(request)}${at}`;
+      return `${describeResult(request)}${at}`;
     case 'refused':
-      return request.reason === null ? `${request.to} refused` : plain(replyReason(request.reason));
+      return request.reason === null ? `${request.to} refused` : plainText(describeRequestFailure(request.reason));
     case 'unknown':
-      return request.reason === null ? `${request.to} stopped leading before it could tell` : plain(replyReason(request.reason));
+      return request.reason === null
+        ? `${request.to} stopped leading before it could tell`
+        : plainText(describeRequestFailure(request.reason));
   }
 }
 
 /** Describes the reply that a waiting client will eventually get. */
-function answerAhead(answer: ClientAnswer): string {
+function describeExpectedReply(answer: ClientAnswer): string {
   if (answer.kind === 'doomed') {
     return `Entry ${answer.index} on ${answer.node} will never be committed. The client will hear “outcome unknown” once ${answer.node} stops leading.`;
   }
@@ -55,18 +57,18 @@ function answerAhead(answer: ClientAnswer): string {
     const { node, index } = answer;
     return `The client will hear “done” once ${node} has applied entry ${index}, or “outcome unknown” if ${node} stops leading first.`;
   }
-  const told = { ok: '“done”', refused: '“refused”', unknown: '“outcome unknown”' }[answer.status];
-  return `The client will hear ${told}, in event ${answer.event}.`;
+  const reply = { ok: '“done”', refused: '“refused”', unknown: '“outcome unknown”' }[answer.status];
+  return `The client will hear ${reply}, in event ${answer.event}.`;
 }
 
 /** Says what a pending request without a log index is waiting for, as far as that is visible from outside the node. */
-function waiting(request: RequestRecord): string {
+function describeWait(request: RequestRecord): string {
   if (request.op === 'change') return 'waiting until the new members are committed';
   return request.op === 'transfer' ? `waiting until ${request.target} leads` : `waiting for ${request.to}`;
 }
 
 /** Describes the result of a successful request: `swapped`, `deleted`, `is 7`. */
-function result(request: RequestRecord): string {
+function describeResult(request: RequestRecord): string {
   switch (request.op) {
     case 'propose':
       return commandResult(request.command, request.result);
@@ -91,12 +93,12 @@ function commandResult(command: DictCommand | null, result: RequestRecord['resul
 function readResult(local: boolean, result: RequestRecord['result']): string {
   const stale = local ? ', perhaps stale' : '';
   if (result === null) return `is not there${stale}`;
-  return `is ${clip(Array.isArray(result) ? `[${result.join(', ')}]` : String(result))}${stale}`;
+  return `is ${truncateText(Array.isArray(result) ? `[${result.join(', ')}]` : String(result))}${stale}`;
 }
 
 // Labels of the client bar, in which the user sends requests manually (paper §8, dissertation §6.3 and §6.4).
 
-export const client = {
+export const clientWords = {
   form: 'Client request',
   operation: 'Operation',
   operations: { set: 'set', delete: 'delete', cas: 'compare-and-set', append: 'append', read: 'read' },
@@ -115,7 +117,7 @@ export const client = {
   noLeader: 'There’s no leader right now. Wait for an election, or choose a node to send to.',
   noNode: (node: NodeId) => `There’s no node ${node} in this cluster. Choose another one.`,
   /** Explains why a command can't be sent. */
-  problem: (of: DictRefusal) => plain(refused(of)),
+  problem: (of: DictRefusal) => plainText(describeRefusal(of)),
   addActing: 'Add an automatic client',
   session: {
     label: 'Client session',
@@ -128,11 +130,11 @@ export const client = {
       'A client with a name numbers its commands. The cluster applies each number only once, even if several nodes get it. ' +
       'Without a name, a retry takes effect again.',
   },
-  asked,
-  outcome,
-  answerAhead,
+  asked: formatRequest,
+  outcome: describeOutcome,
+  answerAhead: describeExpectedReply,
   states: { waiting: 'waiting', done: 'done', refused: 'refused', unknown: 'unknown' },
-  took,
+  took: formatDuration,
   notAgain: ', not applied again',
   fromSession: ', answered from its session, not applied again',
   none: 'nothing sent yet',
@@ -155,15 +157,15 @@ export const client = {
 };
 
 /** Formats a request's duration in virtual time: `34 ms`, or `at once` if it took no time. Empty for null. */
-function took(ms: number | null): string {
+function formatDuration(ms: number | null): string {
   if (ms === null) return '';
-  return ms === 0 ? 'at once' : milliseconds(ms);
+  return ms === 0 ? 'at once' : formatMs(ms);
 }
 
 // Short labels for the operations of automatic clients, which have to fit on a timeline mark (paper §8, dissertation §6.3).
 
 /** Formats a request without its session: `append list←c1.3`, `set x=c1.4`, `read x`. The written value already identifies the client. */
-export function asks(request: ClientRequest): string {
+export function formatRequestShort(request: ClientRequest): string {
   if (request.op === 'propose' && request.command !== null) {
     const { client: _client, seq: _seq, ...command } = request.command;
     return formatCommand(command);
@@ -175,7 +177,7 @@ export function asks(request: ClientRequest): string {
  * Formats an operation's result, such as `→ 4`: the list's length, the value read, or whether a deleted key existed. Empty if the
  * operation hasn't succeeded or has no result.
  */
-export function resultMark({ outcome, asks: asked, result }: ClientOperation): string {
+export function formatResultShort({ outcome, asks: asked, result }: ClientOperation): string {
   if (outcome !== 'ok') return '';
   const words = resultWords(result);
   if (asked.op === 'read') return `→ ${words || 'nothing'}`;
@@ -183,25 +185,25 @@ export function resultMark({ outcome, asks: asked, result }: ClientOperation): s
 }
 
 /** Formats an operation together with its result: `append list←c1.3 → 4`. */
-export function operation(of: ClientOperation): string {
-  return both(asks(of.asks), resultMark(of));
+export function formatOperation(of: ClientOperation): string {
+  return joinWithSpace(formatRequestShort(of.asks), formatResultShort(of));
 }
 
 /**
  * Returns alternative labels for an operation, longest first, so that the caller can pick one that fits: the full text, the text
  * without its verb, only the key or value, and the operation's number.
  */
-export function labels(of: ClientOperation): readonly string[] {
+export function operationLabels(of: ClientOperation): readonly string[] {
   const { asks: asked, number, result: found } = of;
-  const result = Array.isArray(found) && found.length > 1 ? `→ ${found.length} values` : resultMark(of);
-  const about = aboutOf(asked);
+  const result = Array.isArray(found) && found.length > 1 ? `→ ${found.length} values` : formatResultShort(of);
+  const about = valueOrKeyOf(asked);
   // For a read of a list, the key alone would say little.
   const brief = asked.op === 'read' && Array.isArray(found) ? 'read' : about;
-  return [both(asks(asked), result), both(about, result), brief, `#${number}`, String(number)];
+  return [joinWithSpace(formatRequestShort(asked), result), joinWithSpace(about, result), brief, `#${number}`, String(number)];
 }
 
 /** Returns the value that a request writes, or else its key. */
-function aboutOf(asked: ClientRequest): string {
+function valueOrKeyOf(asked: ClientRequest): string {
   if (asked.op === 'read') return asked.key;
   if (asked.op !== 'propose' || asked.command === null) return asked.op;
   const { command } = asked;
@@ -210,12 +212,12 @@ function aboutOf(asked: ClientRequest): string {
   return 'delete' in command ? command.delete : command.cas[2];
 }
 
-function both(first: string, second: string): string {
+function joinWithSpace(first: string, second: string): string {
   return second === '' ? first : `${first} ${second}`;
 }
 
 function resultWords(result: ClientReply['result']): string {
   if (result === null) return '';
   if (typeof result === 'boolean') return result ? 'was there' : 'was not there';
-  return clip(Array.isArray(result) ? `[${result.join(', ')}]` : String(result));
+  return truncateText(Array.isArray(result) ? `[${result.join(', ')}]` : String(result));
 }

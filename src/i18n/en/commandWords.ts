@@ -5,8 +5,8 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Command, DictCommand, NodeId, SessionStamp } from '../../raft/types.ts';
 import type { DiskSettings, LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
-import { joined, plain, say, type Text } from '../text.ts';
-import { clip, configLabel, grouped, milliseconds, node, readModeWord } from './nouns.ts';
+import { joinTexts, plainText, say, type RichText } from '../text.ts';
+import { truncateText, configLabel, nodeGroups, formatMs, node, readModeWord } from './nouns.ts';
 
 /**
  * Formats a log entry's command on one line: `set x=7`, `delete x`, `cas x: 7→8`, `append l←v`, `no-op`, `read x`,
@@ -16,12 +16,12 @@ export function formatCommand(command: Command): string {
   if (command === null) return 'no-op';
   if ('read' in command) return `read ${command.read}`;
   if ('config' in command) return `members ${configLabel(command.config)}`;
-  const stamp = stampLabel(command);
+  const stamp = formatSessionStamp(command);
   return `${formatDictCommand(command)}${stamp === null ? '' : ` (${stamp})`}`;
 }
 
 /** Formats a command's client and sequence number: `c1 #2`. Null if the command has no session. */
-export function stampLabel({ client, seq }: SessionStamp): string | null {
+export function formatSessionStamp({ client, seq }: SessionStamp): string | null {
   if (client === undefined) return null;
   return seq === undefined ? client : `${client} #${seq}`;
 }
@@ -38,23 +38,23 @@ function formatDictCommand(command: DictCommand): string {
 }
 
 /** Lists network links as rich text, in order of first appearance: `S1–S2` if both directions are in the list, `S1→S2` if only one is. */
-export function linksNamed(links: readonly LinkEnd[]): Text {
+export function describeLinks(links: readonly LinkEnd[]): RichText {
   const all = new Set(links.map((link) => `${link.from}→${link.to}`));
-  const told = new Set<string>();
-  const words: Text[] = [];
+  const seen = new Set<string>();
+  const words: RichText[] = [];
   for (const { from, to } of links) {
     const there = `${from}→${to}`;
     const back = `${to}→${from}`;
-    if (told.has(there)) continue;
-    told.add(there);
-    if (all.has(back)) told.add(back);
+    if (seen.has(there)) continue;
+    seen.add(there);
+    if (all.has(back)) seen.add(back);
     words.push(say`${node(from)}${all.has(back) ? '–' : '→'}${node(to)}`);
   }
-  return joined(words, ', ');
+  return joinTexts(words, ', ');
 }
 
 export function formatLinks(links: readonly LinkEnd[]): string {
-  return plain(linksNamed(links));
+  return plainText(describeLinks(links));
 }
 
 /** Lists the link settings that are present: `latency 26–44 ms, loss 10 %`. */
@@ -102,15 +102,15 @@ export function describeRunCommand(command: RunCommand): string {
     case 'resume':
       return `${command.type} ${command.node}`;
     case 'partition':
-      return command.groups.length === 0 ? 'isolate every node' : `partition ${plain(grouped(command.groups))}`;
+      return command.groups.length === 0 ? 'isolate every node' : `partition ${plainText(nodeGroups(command.groups))}`;
     case 'cut':
       return `cut ${formatLinks(command.links)}`;
     case 'heal':
       return command.links === null ? 'heal all links' : `heal ${formatLinks(command.links)}`;
     case 'propose':
-      return `${clip(formatCommand(command.command))} at ${command.to}`;
+      return `${truncateText(formatCommand(command.command))} at ${command.to}`;
     case 'read':
-      return `read ${clip(command.key, 24)} (${readModeWord(command.mode)}) at ${command.to}`;
+      return `read ${truncateText(command.key, 24)} (${readModeWord(command.mode)}) at ${command.to}`;
     case 'change':
       return `change members to ${formatMembers(command.voters, command.learners)} at ${command.via}`;
     case 'transfer':
@@ -129,7 +129,7 @@ export function describeRunCommand(command: RunCommand): string {
     case 'hold':
       return `${command.type} message ${command.message}`;
     case 'delay':
-      return `delay message ${command.message} by ${milliseconds(command.byMs)}`;
+      return `delay message ${command.message} by ${formatMs(command.byMs)}`;
     case 'network':
       return `${command.link === null ? 'network' : `link ${formatLinks([command.link])}`}: ${formatLinkSettings(command.settings)}`;
     case 'disk':
@@ -144,7 +144,7 @@ export function describeRunCommand(command: RunCommand): string {
     case 'clockRate':
       return `${command.node}’s clock at ${command.rate}×`;
     case 'advance':
-      return `advance ${command.node ?? 'all clocks'} by ${milliseconds(command.byMs)}`;
+      return `advance ${command.node ?? 'all clocks'} by ${formatMs(command.byMs)}`;
     default:
       return unreachable(command);
   }

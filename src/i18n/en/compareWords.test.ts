@@ -3,9 +3,9 @@ import { comparedFigures, differencesOf } from '../../session/facts/comparedFigu
 import { noFigures } from '../../session/contract/comparing.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
-import { compare } from './compareWords.ts';
+import { compareWords } from './compareWords.ts';
 
-const { figures } = compare;
+const { figures } = compareWords;
 
 it('tells the figures that differ in one sentence', () => {
   const busy = { ...emptyFrame, figures: { ...noFigures, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
@@ -26,7 +26,7 @@ it('calls the sides by what they differ in', () => {
   const a: RunSetup = { seed: 1, cluster, network: defaultNetwork, disk: defaultDisk };
   const named = (b: RunSetup) => {
     const all = differencesOf(a, b);
-    return [compare.subject(all), compare.side(all, a, 0), compare.side(all, b, 1)];
+    return [compareWords.subject(all), compareWords.side(all, a, 0), compareWords.side(all, b, 1)];
   };
   const with_ = (is: Partial<RunSetup['cluster']>): RunSetup => ({ ...a, cluster: { ...cluster, ...is } });
   expect(named(a)).toEqual(['nothing', 'first cluster', 'second cluster']);
@@ -35,7 +35,9 @@ it('calls the sides by what they differ in', () => {
 });
 
 it('says how many options differ', () => {
-  expect(compare.dialog.differs([])).toBe('The same so far.');
-  expect(compare.dialog.differs(['PreVote'])).toBe('Differs in PreVote.');
-  expect(compare.dialog.differs(['PreVote', 'CheckQuorum'])).toBe('Differs in 2 options. With only one, it’s easier to see what it does.');
+  expect(compareWords.dialog.differs([])).toBe('The same so far.');
+  expect(compareWords.dialog.differs(['PreVote'])).toBe('Differs in PreVote.');
+  expect(compareWords.dialog.differs(['PreVote', 'CheckQuorum'])).toBe(
+    'Differs in 2 options. With only one, it’s easier to see what it does.',
+  );
 });

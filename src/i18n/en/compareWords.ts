@@ -3,14 +3,14 @@ import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
 import type { ComparedFigure, Differences, FigureId, FigureValue } from '../../session/facts/comparedFigures.ts';
 import type { Refused } from '../../session/contract/refused.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import { app } from './appWords.ts';
+import { appWords } from './appWords.ts';
 import { describeRunCommand } from './commandWords.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import { plain } from '../text.ts';
-import { options as optionWords } from './runWords.ts';
-import { refused } from './refusals.ts';
+import { plainText } from '../text.ts';
+import { optionWords } from './runWords.ts';
+import { describeRefusal } from './refusals.ts';
 
-export const compare = {
+export const compareWords = {
   dialog: {
     title: 'Compare with a second cluster',
     detail: 'It runs beside this one, with the same seed and the same commands. Which option should differ?',
@@ -31,11 +31,11 @@ export const compare = {
     change: 'Change…',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),
-    refused: (time: number, reason: Refused) => `at ${formatMsAsSeconds(time)} s. ${plain(refused(reason))}`,
+    refused: (time: number, reason: Refused) => `at ${formatMsAsSeconds(time)} s. ${plainText(describeRefusal(reason))}`,
     before: (count: number) => `and ${count} before.`,
   },
-  subject,
-  side,
+  subject: listDifferences,
+  side: clusterLabel,
   figures: {
     caption: 'Figures of both clusters',
     /** The label of each metric, and a tooltip with its exact definition. */
@@ -50,8 +50,8 @@ export const compare = {
       rollbacks: { label: 'Steps back', title: 'How often a leader moved a nextIndex back' },
       committed: { label: 'Entries committed', title: 'The highest index that was ever committed' },
     } satisfies Record<FigureId, { label: string; title: string }>,
-    value: figureText,
-    spoken,
+    value: formatMetric,
+    spoken: announceMetrics,
   },
   key: {
     label: 'Key of the timeline',
@@ -65,14 +65,14 @@ export const compare = {
 };
 
 /** Lists what differs between the two clusters, such as `PreVote` or `PreVote, Bugs`. */
-function subject({ options, bugs, code }: Differences): string {
-  const all = [...options.map(({ key }) => optionWords.book[key].label), ...(bugs ? ['Bugs'] : []), ...(code ? ['Code'] : [])];
+function listDifferences({ options, bugs, code }: Differences): string {
+  const all = [...options.map(({ key }) => optionWords.table[key].label), ...(bugs ? ['Bugs'] : []), ...(code ? ['Code'] : [])];
   return all.length === 0 ? 'nothing' : all.join(', ');
 }
 
 /** Names one cluster by its values of the settings that differ. `which` is 0 for the first cluster and 1 for the second. */
-function side({ options, bugs, code }: Differences, { cluster }: RunSetup, which: 0 | 1): string {
-  const values = options.map((entry) => `${optionWords.book[entry.key].label} ${optionWords.value(entry, cluster.options)}`);
+function clusterLabel({ options, bugs, code }: Differences, { cluster }: RunSetup, which: 0 | 1): string {
+  const values = options.map((entry) => `${optionWords.table[entry.key].label} ${optionWords.value(entry, cluster.options)}`);
   if (bugs) values.push(cluster.bugs.length === 0 ? 'no bug' : cluster.bugs.join(', '));
   if (code) values.push(cluster.code?.nodes?.length === 0 ? 'the paper' : 'your code');
   return values.length === 0 ? (which === 0 ? 'first cluster' : 'second cluster') : values.join(', ');
@@ -84,7 +84,7 @@ function differs(names: readonly string[]): string {
   return more.length === 0 ? `Differs in ${first}.` : `Differs in ${names.length} options. With only one, it’s easier to see what it does.`;
 }
 
-function figureText(value: FigureValue): string {
+function formatMetric(value: FigureValue): string {
   switch (value.kind) {
     case 'count':
       return formatWithCommas(value.count);
@@ -93,16 +93,16 @@ function figureText(value: FigureValue): string {
     case 'term':
       return String(value.term);
     case 'leader':
-      return `${value.leaders.join(', ')}${value.hindered ? `, ${app.facts.hindered}` : ''}`;
+      return `${value.leaders.join(', ')}${value.hindered ? `, ${appWords.facts.hindered}` : ''}`;
     case 'nobody':
       return 'none';
   }
 }
 
 /** Lists the metrics that differ in one sentence, for screen readers. */
-function spoken(figures: readonly ComparedFigure[]): string {
-  const told = figures
+function announceMetrics(figures: readonly ComparedFigure[]): string {
+  const differing = figures
     .filter((figure) => figure.differs)
-    .map(({ id, a, b }) => `${compare.figures.rows[id].label}: ${figureText(a)} and ${figureText(b)}`);
-  return told.length === 0 ? 'No figure differs so far.' : `${told.join('; ')}.`;
+    .map(({ id, a, b }) => `${compareWords.figures.rows[id].label}: ${formatMetric(a)} and ${formatMetric(b)}`);
+  return differing.length === 0 ? 'No figure differs so far.' : `${differing.join('; ')}.`;
 }

@@ -11,11 +11,11 @@ import {
   type NodeFile,
 } from '../../session/facts/console/consoleLines.ts';
 import { entriesOf, frameOf, nodeFrame } from '../../session/facts/frame.testkit.ts';
-import { plain } from '../text.ts';
-import { console } from './consoleWords.ts';
+import { plainText } from '../text.ts';
+import { consoleWords } from './consoleWords.ts';
 
-const read = (line: ConsoleLine): string => plain(console.line(line.says));
-const fileText = (file: NodeFile): string => textOf(file, console.notOnDisk);
+const read = (line: ConsoleLine): string => plainText(consoleWords.line(line.says));
+const fileText = (file: NodeFile): string => textOf(file, consoleWords.notOnDisk);
 
 const heard = (id: number, leader: string): TraceEvent =>
   traceEvent({ id, time: id * 10, notes: [note('leaderKnown', 'recognisesLeader', { leader, term: id })] });
@@ -178,14 +178,14 @@ describe('a node’s files', () => {
     const file = fileOf({ ...node, durableIndex: 2 }, '.log');
     expect(file.durable).toEqual(['{"index":1,"term":1,"command":{"set":["x","3"]}}', '{"index":2,"term":1,"command":null}']);
     expect(file.volatile).toEqual(['{"index":3,"term":2,"command":{"delete":"x"}}']);
-    expect(fileText(file)).toBe([...file.durable, console.notOnDisk, ...file.volatile, ''].join('\n'));
+    expect(fileText(file)).toBe([...file.durable, consoleWords.notOnDisk, ...file.volatile, ''].join('\n'));
   });
 
   it('count from the snapshot', () => {
     const file = fileOf(nodeFrame('S2', { snapshotIndex: 12, entries: entriesOf([1, 2], 12), durableIndex: 13 }), '.log');
     expect([file.durable.length, file.volatile.length]).toEqual([1, 1]);
     expect(file.remark).toEqual({ kind: 'snapshot', upTo: 12 });
-    expect(console.remark({ kind: 'snapshot', upTo: 12 })).toBe('Entries up to 12 are in the snapshot.');
+    expect(consoleWords.remark({ kind: 'snapshot', upTo: 12 })).toBe('Entries up to 12 are in the snapshot.');
   });
 
   it('show a new term in memory beside the old one on disk', () => {

@@ -4,17 +4,17 @@ import type { Note } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
 import type { ConsoleFact, FileRemark, NodeFile } from '../../session/facts/console/consoleLines.ts';
-import { say, type Text } from '../text.ts';
+import { say, type RichText } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
 import {
-  characters,
-  clip,
+  formatCharRange,
+  truncateText,
   configClause,
-  configNodes,
-  counted,
+  configMembersText,
+  countWithNoun,
   entry,
   index,
-  indexRange,
+  formatIndexRange,
   node,
   nodes,
   readModeWord,
@@ -22,11 +22,11 @@ import {
   roleWord,
   term,
 } from './nouns.ts';
-import { replyReason } from './refusals.ts';
+import { describeRequestFailure } from './refusals.ts';
 
 // Labels and lines of a node's console and file views. The lines are terse, like the log output of the raftos lab.
 
-export const console = {
+export const consoleWords = {
   line,
   /** The separator between a file's durable lines and those only in memory, on screen and in downloads. */
   notOnDisk: '— not yet on disk —',
@@ -54,9 +54,9 @@ export const console = {
 };
 
 /** Commands on a console line are truncated to this many characters. */
-const COMMAND_LENGTH = 120;
+const MAX_COMMAND_LENGTH = 120;
 
-const process: Record<Extract<ConsoleFact, { kind: 'process' }>['did'], string> = {
+const processLines: Record<Extract<ConsoleFact, { kind: 'process' }>['did'], string> = {
   crashes: 'Crashed',
   restarts: 'Started from disk, as follower',
   isAdded: 'Started with an empty disk',
@@ -64,36 +64,36 @@ const process: Record<Extract<ConsoleFact, { kind: 'process' }>['did'], string> 
   resumes: 'Resumed',
 };
 
-const elections: Record<Extract<ConsoleFact, { kind: 'election' }>['because'], string> = {
+const electionCauses: Record<Extract<ConsoleFact, { kind: 'election' }>['because'], string> = {
   timeout: 'Election timeout',
   preVote: 'Pre-vote won',
   transfer: 'Told to take over',
 };
 
-function line(fact: ConsoleFact): Text {
+function line(fact: ConsoleFact): RichText {
   switch (fact.kind) {
     case 'leader':
       return say`Leader is now: ${fact.leader === null ? 'None' : node(fact.leader)}`;
     case 'process':
-      return [process[fact.did]];
+      return [processLines[fact.did]];
     case 'failed':
       return say`Stopped: ${fact.error}`;
     case 'begins':
       return say`… earlier lines aren’t shown`;
     case 'election':
-      return say`${elections[fact.because]}: candidate for ${term(fact.note.values.term)}`;
+      return say`${electionCauses[fact.because]}: candidate for ${term(fact.note.values.term)}`;
     case 'entries':
-      return entries(fact);
+      return entriesLine(fact);
     case 'note':
       return noteLine(fact.note);
   }
 }
 
 /** Formats the line for appended or applied entries: `Appended 16–18: set x=9, set z=1, …`. */
-function entries({ did, from, to, commands, more }: Extract<ConsoleFact, { kind: 'entries' }>): Text {
-  const which = `${did === 'append' ? 'Appended' : 'Applied'} ${indexRange(from, to)}`;
+function entriesLine({ did, from, to, commands, more }: Extract<ConsoleFact, { kind: 'entries' }>): RichText {
+  const which = `${did === 'append' ? 'Appended' : 'Applied'} ${formatIndexRange(from, to)}`;
   if (commands.length === 0) return [which];
-  return say`${which}: ${commands.map((command) => clip(formatCommand(command), COMMAND_LENGTH)).join(', ')}${more ? ', …' : ''}`;
+  return say`${which}: ${commands.map((command) => truncateText(formatCommand(command), MAX_COMMAND_LENGTH)).join(', ')}${more ? ', …' : ''}`;
 }
 
 /** Explains why a node's file is empty, or which state is kept outside it. */
@@ -129,14 +129,14 @@ function sources(snapshot: boolean): string {
 // Console lines for notes, the records of a node's decisions.
 
 /** Returns the console line for a note. Empty if this kind of note has no line. */
-function noteLine(note: Note): Text {
+function noteLine(note: Note): RichText {
   return voteLine(note) ?? logLine(note) ?? electionLine(note) ?? snapshotLine(note) ?? membersLine(note) ?? clientLine(note) ?? [];
 }
 
-function voteLine(note: Note): Text | null {
+function voteLine(note: Note): RichText | null {
   switch (note.what) {
     case 'becameLeader':
-      return say`Leader of ${term(note.values.term)}, with ${counted(note.values.votes, 'vote')}`;
+      return say`Leader of ${term(note.values.term)}, with ${countWithNoun(note.values.votes, 'vote')}`;
     case 'steppedDown': {
       const { from, currentTerm, messageTerm } = note.values;
       if (note.rule === 'removedLeader') return say`Follower in ${term(currentTerm)}: removed from the members`;
@@ -152,7 +152,7 @@ function voteLine(note: Note): Text | null {
   }
 }
 
-function logLine(note: Note): Text | null {
+function logLine(note: Note): RichText | null {
   switch (note.what) {
     case 'appendRefused': {
       const { leader, messageTerm, prevLogIndex } = note.values;
@@ -163,9 +163,9 @@ function logLine(note: Note): Text | null {
     case 'rolledBack':
       return say`Rebuilding ${node(note.values.peer)}’s log: nextIndex ${note.values.from} → ${note.values.to}, step ${note.values.rollbacks}`;
     case 'truncated':
-      return say`Deleted ${indexRange(note.values.from, note.values.to)}`;
+      return say`Deleted ${formatIndexRange(note.values.from, note.values.to)}`;
     case 'commitAdvanced':
-      return say`Committed ${indexRange(note.values.from + 1, note.values.to)}`;
+      return say`Committed ${formatIndexRange(note.values.from + 1, note.values.to)}`;
     case 'proposalRefused':
       return say`Not a leader: ${note.values.leader === null ? 'no leader known' : say`client sent to ${node(note.values.leader)}`}`;
     case 'proposalLost':
@@ -175,7 +175,7 @@ function logLine(note: Note): Text | null {
   }
 }
 
-function electionLine(note: Note): Text | null {
+function electionLine(note: Note): RichText | null {
   switch (note.what) {
     case 'preVoteStarted':
       return say`Election timeout: pre-vote for ${term(note.values.proposedTerm)}, still in ${term(note.values.term)}`;
@@ -209,7 +209,7 @@ function electionLine(note: Note): Text | null {
   }
 }
 
-function snapshotLine(note: Note): Text | null {
+function snapshotLine(note: Note): RichText | null {
   switch (note.what) {
     case 'snapshotTaken':
       return say`Snapshot up to ${note.values.to}, ${note.values.bytes} characters`;
@@ -221,10 +221,10 @@ function snapshotLine(note: Note): Text | null {
       return say`Stopped keeping the log for ${node(note.values.peer)}`;
     case 'snapshotSent': {
       const { peer, lastIncludedIndex, offset, bytes, total } = note.values;
-      return say`Sent ${node(peer)} the snapshot up to ${lastIncludedIndex}${bytes < total ? `, ${characters(offset, bytes)} of ${total}` : ''}`;
+      return say`Sent ${node(peer)} the snapshot up to ${lastIncludedIndex}${bytes < total ? `, ${formatCharRange(offset, bytes)} of ${total}` : ''}`;
     }
     case 'chunkTaken':
-      return say`Got ${characters(note.values.offset, note.values.bytes)} of ${node(note.values.leader)}’s snapshot`;
+      return say`Got ${formatCharRange(note.values.offset, note.values.bytes)} of ${node(note.values.leader)}’s snapshot`;
     case 'chunkRefused':
       return say`Refused ${node(note.values.leader)}’s snapshot`;
     case 'snapshotInstalled': {
@@ -237,12 +237,12 @@ function snapshotLine(note: Note): Text | null {
   }
 }
 
-function membersLine(note: Note): Text | null {
+function membersLine(note: Note): RichText | null {
   switch (note.what) {
     case 'configInForce':
-      return say`Members now: ${configNodes(note.values.config)}`;
+      return say`Members now: ${configMembersText(note.values.config)}`;
     case 'configReverted':
-      return say`Members again: ${configNodes(note.values.config)}`;
+      return say`Members again: ${configMembersText(note.values.config)}`;
     case 'catchUpStarted':
       return say`${nodes(note.values.peers)} to catch up to ${note.values.target}, round ${note.values.round}`;
     case 'catchUpGivenUp':
@@ -254,20 +254,20 @@ function membersLine(note: Note): Text | null {
   }
 }
 
-function clientLine(note: Note): Text | null {
+function clientLine(note: Note): RichText | null {
   switch (note.what) {
     case 'readServed':
-      return say`Read ${clip(note.values.key, 40)} (${readModeWord(note.values.mode)}${note.values.mode === 'local' ? ', perhaps stale' : ''})`;
+      return say`Read ${truncateText(note.values.key, 40)} (${readModeWord(note.values.mode)}${note.values.mode === 'local' ? ', perhaps stale' : ''})`;
     case 'leaseMissing':
       return ['No lease: asking a majority'];
     case 'sessionExpired':
-      return say`Session of ${clip(note.values.client, 40)} expired`;
+      return say`Session of ${truncateText(note.values.client, 40)} expired`;
     case 'commandRepeated':
-      return say`Not applied again: command ${note.values.seq} of ${clip(note.values.client, 40)}`;
+      return say`Not applied again: command ${note.values.seq} of ${truncateText(note.values.client, 40)}`;
     case 'sessionRefused':
-      return say`Refused ${entry(note.values.index)}: ${replyReason(note.values.reason)}`;
+      return say`Refused ${entry(note.values.index)}: ${describeRequestFailure(note.values.reason)}`;
     case 'requestRefused':
-      return say`Refused the ${requestNouns[note.values.op]}: ${replyReason(note.values.reason)}`;
+      return say`Refused the ${requestNouns[note.values.op]}: ${describeRequestFailure(note.values.reason)}`;
     case 'requestLost':
       return say`Lost the client of a ${requestNouns[note.values.op]}`;
     default:
@@ -277,7 +277,7 @@ function clientLine(note: Note): Text | null {
 
 // Labels and filters of the event list.
 
-export const feed = {
+export const eventListWords = {
   label: 'Events',
   ofNode: 'Events of one node',
   all: 'All',
@@ -292,6 +292,6 @@ export const feed = {
   toCursor: 'To the cursor',
   /** Labels a collapsed group of heartbeats. Counts heartbeat rounds, or messages if the group holds only the rest of an earlier round. */
   fold: ({ beats, events }: { beats: number; events: number }) =>
-    beats > 0 ? counted(beats, 'heartbeat') : counted(events, 'heartbeat message'),
+    beats > 0 ? countWithNoun(beats, 'heartbeat') : countWithNoun(events, 'heartbeat message'),
   lost: (count: number) => `, ${count} lost`,
 };

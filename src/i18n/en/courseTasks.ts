@@ -11,7 +11,7 @@ export interface StepTask {
 }
 
 /** A one-line summary of each part of the course. */
-export const stageTasks: Readonly<Record<CoursePart, { readonly about: string }>> = {
+export const coursePartTasks: Readonly<Record<CoursePart, { readonly about: string }>> = {
   stand: { about: 'Ask for votes, and count them.' },
   vote: { about: 'Give one vote a term, to a log that is up to date.' },
   copy: { about: 'Take a command, copy it to all nodes, and apply it.' },

@@ -2,26 +2,26 @@
 import type { TrialReason } from '../../experiments/measures.ts';
 import type { ElectionHistory, LostElection } from '../../experiments/trialRun.ts';
 import { unreachable } from '../../base/assert.ts';
-import { joined, say, type Text } from '../text.ts';
-import { agree, listed, node, nodes, term } from './nouns.ts';
+import { joinTexts, say, type RichText } from '../text.ts';
+import { pluralize, joinWithAnd, node, nodes, term } from './nouns.ts';
 
 /** Formats a measured time with two or three significant digits: `4.2 ms`, `547 ms`, `1.65 s`. Null is formatted as `never`. */
-export function time(ms: number | null): string {
+export function formatMeasuredTime(ms: number | null): string {
   if (ms === null) return 'never';
   if (ms >= 999.5) return `${Number((ms / 1000).toPrecision(3))} s`;
   return `${ms >= 10 ? Math.round(ms) : Number(ms.toPrecision(2))} ms`;
 }
 
 /** Lists the terms of failed elections, as in `terms 2, 3 and 4`. More than four are only counted. */
-function terms(lost: readonly LostElection[]): Text {
+function terms(lost: readonly LostElection[]): RichText {
   return lost.length > 4
     ? say`${lost.length} terms`
-    : say`${agree(lost.length, 'term', 'terms')} ${listed(lost.map((each) => ({ ...term(each.term), text: String(each.term) })))}`;
+    : say`${pluralize(lost.length, 'term', 'terms')} ${joinWithAnd(lost.map((each) => ({ ...term(each.term), text: String(each.term) })))}`;
 }
 
-function elections({ waitedMs, lost, won, slowestWrite }: ElectionHistory, ms: number | null): Text {
+function describeElections({ waitedMs, lost, won, slowestWrite }: ElectionHistory, ms: number | null): RichText {
   if (waitedMs === null) return say`No node got as far as an election.`;
-  const told = (by: LostElection['by'], sentence: (who: Text, when: Text) => Text): Text => {
+  const describeLost = (by: LostElection['by'], sentence: (who: RichText, when: RichText) => RichText): RichText => {
     const some = lost.filter((each) => each.by === by);
     return some.length === 0 ? [] : sentence(nodes([...new Set(some.flatMap(({ candidates }) => candidates))].sort()), terms(some));
   };
@@ -32,12 +32,12 @@ function elections({ waitedMs, lost, won, slowestWrite }: ElectionHistory, ms: n
     slowestWrite !== null &&
     20 * slowestWrite.ms >= (ms ?? 0) / (lost.length + 1) &&
     (4 * slowestWrite.ms > perElection || lost.some(({ by }) => by === 'late'));
-  return joined([
-    lost.length === 0 || 2 * waitedMs > (ms ?? Infinity) ? say`The first election began after ${time(waitedMs)}.` : [],
-    told('behind', (who, when) => say`${who} asked in ${when} with a log that was too old.`),
-    told('split', (who, when) => say`${who} asked for votes at the same time in ${when}.`),
-    told('kept', (who, when) => say`${who} asked in ${when}, before the others’ timers had given up the old leader.`),
-    told('late', (who, when) => say`The votes for ${who} didn’t come in time in ${when}.`),
+  return joinTexts([
+    lost.length === 0 || 2 * waitedMs > (ms ?? Infinity) ? say`The first election began after ${formatMeasuredTime(waitedMs)}.` : [],
+    describeLost('behind', (who, when) => say`${who} asked in ${when} with a log that was too old.`),
+    describeLost('split', (who, when) => say`${who} asked for votes at the same time in ${when}.`),
+    describeLost('kept', (who, when) => say`${who} asked in ${when}, before the others’ timers had given up the old leader.`),
+    describeLost('late', (who, when) => say`The votes for ${who} didn’t come in time in ${when}.`),
     ...won
       .slice(0, -1)
       .slice(-1)
@@ -45,44 +45,45 @@ function elections({ waitedMs, lost, won, slowestWrite }: ElectionHistory, ms: n
     last === undefined
       ? say`No node won.`
       : say`${node(last.node)} won ${term(last.term)}${ms === null ? ', but no leader lasted' : lost.length + won.length === 1 ? ' at the first try' : ''}.`,
-    isSlow ? say`One write to ${node(slowestWrite.node)}’s disk took ${time(slowestWrite.ms)}.` : [],
+    isSlow ? say`One write to ${node(slowestWrite.node)}’s disk took ${formatMeasuredTime(slowestWrite.ms)}.` : [],
   ]);
 }
 
 /** Explains a trial's measured time `ms`, which is null if the trial never ended. */
-export function reasonText(reason: TrialReason, ms: number | null): Text {
+export function explainTrial(reason: TrialReason, ms: number | null): RichText {
   switch (reason.kind) {
     case 'noMajority':
       if (reason.up === 0) return say`No node is up.`;
-      return say`Only ${reason.up} of ${reason.nodes} nodes ${agree(reason.up, 'is', 'are')} up, and a leader needs more than half.`;
+      return say`Only ${reason.up} of ${reason.nodes} nodes ${pluralize(reason.up, 'is', 'are')} up, and a leader needs more than half.`;
     case 'neverLed':
       return say`No leader lasts with these settings, even without a failure.`;
     case 'tooLong':
       return say`This run was stopped, because it needs too many events.`;
     case 'failover':
-      return elections(reason.elections, ms);
+      return describeElections(reason.elections, ms);
     case 'stall': {
-      const stood = say`${node(reason.node)} stalled for ${time(reason.stallMs)}.`;
-      return joined([
-        stood,
+      const stalled = say`${node(reason.node)} stalled for ${formatMeasuredTime(reason.stallMs)}.`;
+      return joinTexts([
+        stalled,
         reason.steppedDown ? say`It hadn’t heard from a majority for too long, so it stepped down.` : [],
-        reason.elections.waitedMs === null ? say`No election began, so it still leads.` : elections(reason.elections, ms),
+        reason.elections.waitedMs === null ? say`No election began, so it still leads.` : describeElections(reason.elections, ms),
       ]);
     }
     case 'write': {
       const { leader, last, lastIsSlow, stalledMs } = reason;
-      if (reason.elections.waitedMs !== null) return joined([say`The write had to wait for an election.`, elections(reason.elections, ms)]);
+      if (reason.elections.waitedMs !== null)
+        return joinTexts([say`The write had to wait for an election.`, describeElections(reason.elections, ms)]);
       if (last === null) return say`${node(leader)} never got a majority for the write.`;
       const whose = last === leader ? say`its own copy` : say`${node(last)}’s copy`;
-      return joined([
+      return joinTexts([
         say`${node(leader)} needed ${whose} for a majority${lastIsSlow ? say`, and ${node(last)} is slow` : ''}.`,
-        2 * stalledMs > (ms ?? 0) ? say`${node(leader)} itself stood still for ${time(stalledMs)}.` : [],
+        2 * stalledMs > (ms ?? 0) ? say`${node(leader)} itself stood still for ${formatMeasuredTime(stalledMs)}.` : [],
       ]);
     }
     case 'rollingRestart': {
       const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
       const { stopped, handedOver, disturbedBy } = reason;
-      return joined([
+      return joinTexts([
         handedOver > 0 ? say`The leader handed over ${times(handedOver)} before it was stopped.` : [],
         stopped > 0 ? say`The leader was stopped ${times(stopped)}, and the others had to wait for a timeout.` : [],
         disturbedBy.length > 0 ? say`${nodes(disturbedBy)} heard no leader after the restart, raised the term and deposed the leader.` : [],
@@ -91,10 +92,10 @@ export function reasonText(reason: TrialReason, ms: number | null): Text {
     }
     case 'read': {
       const who = node(reason.node);
-      const cut = reason.cutOffMs === null ? [] : say`${who} hadn’t reached the others for ${time(reason.cutOffMs)}.`;
-      if (ms === null) return joined([cut, say`${who} couldn’t confirm that it leads, so it gave no value.`]);
+      const cut = reason.cutOffMs === null ? [] : say`${who} hadn’t reached the others for ${formatMeasuredTime(reason.cutOffMs)}.`;
+      if (ms === null) return joinTexts([cut, say`${who} couldn’t confirm that it leads, so it gave no value.`]);
       const lacks = say`${who} answered without ${reason.missed === 1 ? 'a write that was' : `${reason.missed} writes that were`} already committed.`;
-      return joined([cut, reason.missed === 0 ? say`${who} answered with the newest value.` : lacks]);
+      return joinTexts([cut, reason.missed === 0 ? say`${who} answered with the newest value.` : lacks]);
     }
     default:
       return unreachable(reason);

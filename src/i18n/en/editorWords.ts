@@ -8,15 +8,15 @@ import type { NodeId } from '../../raft/types.ts';
 import { type MessageKind, messageKind } from '../../session/facts/messageKind.ts';
 import type { CodeMark, CodeSlip, CodeTrace } from '../../trace/code.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import { plain } from '../text.ts';
-import { agree, capital, inWords, listed, nodes } from './nouns.ts';
-import { slipSentence } from './slips.ts';
+import { plainText } from '../text.ts';
+import { pluralize, capitalize, spellNumber, joinWithAnd, nodes } from './nouns.ts';
+import { formatDiagnostic } from './slips.ts';
 
 const HALF_A_DAY_MS = 12 * 3600_000;
 
 const outcomes = { votes: 'votes', refuses: 'refuses', accepts: 'accepts', ignores: 'ignores it', leads: 'leads' };
 const sentAs: Partial<Record<MessageKind, string>> = { granted: ', granted', denied: ', refused', ack: ', accepted', refusal: ', refused' };
-const replaced = {
+const versionLabels = {
   reset: 'Before the reset',
   file: 'Before a file replaced it',
   version: 'Before you went back',
@@ -27,22 +27,22 @@ const replaced = {
 
 const yesOrNo = (holds: boolean): string => (holds ? 'yes' : 'no');
 
-function did(what: Extract<CodeMark, { kind: 'did' }>['what'], value: string | null): string {
-  const said = { resetElectionTimer: 'new timeout', apply: 'applies', save: 'saves', restore: 'restores', random: 'draws' }[what];
-  return value === null ? said : `${said} ${value}`;
+function describeNodeCall(what: Extract<CodeMark, { kind: 'did' }>['what'], value: string | null): string {
+  const verb = { resetElectionTimer: 'new timeout', apply: 'applies', save: 'saves', restore: 'restores', random: 'draws' }[what];
+  return value === null ? verb : `${verb} ${value}`;
 }
 
 /** Says which node handled which input in a traced event. `short` selects the wording for phones. */
 function stepTitle({ node, handlers }: CodeTrace, message: Message | null, short: boolean): string {
   const handler = handlers.at(-1) ?? '';
   if (message === null) {
-    const own: Partial<Record<string, string>> = {
+    const titles: Partial<Record<string, string>> = {
       onElectionTimeout: `${node} times out`,
       onHeartbeatTimeout: `${node} sends heartbeats`,
       onCommand: `${node} gets a command`,
       onSnapshot: `${node} takes a snapshot`,
     };
-    return own[handler] ?? `${node} runs ${handler}`;
+    return titles[handler] ?? `${node} runs ${handler}`;
   }
   const { from } = message;
   if (short) return `${node} ${message.type.endsWith('Reply') ? 'hears from' : 'answers'} ${from}`;
@@ -59,7 +59,7 @@ function stepTitle({ node, handlers }: CodeTrace, message: Message | null, short
   return `${node} ${heard[messageKind(message)] ?? `gets ${from}’s ${message.type}`}`;
 }
 
-function markSaid(mark: CodeMark): string {
+function describeTracePoint(mark: CodeMark): string {
   switch (mark.kind) {
     case 'called':
       return [mark.name, ...mark.values.map(({ name, text }) => `${name} ${text}`)].join(', ');
@@ -72,7 +72,7 @@ function markSaid(mark: CodeMark): string {
     case 'sent':
       return `${mark.message.type} to ${mark.message.to}${sentAs[messageKind(mark.message)] ?? ''}`;
     case 'did':
-      return did(mark.what, mark.value?.text ?? null);
+      return describeNodeCall(mark.what, mark.value?.text ?? null);
     case 'printed':
       return `prints ${mark.text}`;
     case 'returned':
@@ -83,22 +83,22 @@ function markSaid(mark: CodeMark): string {
 }
 
 /** The maximum number of trace points announced to a screen reader. The deciding line is announced even if it comes later. */
-const SPOKEN_MOST = 30;
+const MAX_ANNOUNCED_POINTS = 30;
 
 /** Describes a trace for screen readers, with one sentence for each trace point in execution order: "Line 44: 1 < 2, yes, S2 refuses." */
-function traceSaid({ node, marks, decided }: CodeTrace, outcome: keyof typeof outcomes | null): string {
+function announceTrace({ node, marks, decided }: CodeTrace, outcome: keyof typeof outcomes | null): string {
   return marks
     .flatMap((mark, i) => {
-      if (mark.kind === 'branched' || (i >= SPOKEN_MOST && i !== decided)) return [];
+      if (mark.kind === 'branched' || (i >= MAX_ANNOUNCED_POINTS && i !== decided)) return [];
       const subject = mark.kind === 'tested' ? `${mark.text} is ` : '';
       return [
-        `Line ${mark.line}: ${subject}${markSaid(mark)}${i === decided && outcome !== null ? `, ${node} ${outcomes[outcome]}` : ''}.`,
+        `Line ${mark.line}: ${subject}${describeTracePoint(mark)}${i === decided && outcome !== null ? `, ${node} ${outcomes[outcome]}` : ''}.`,
       ];
     })
     .join(' ');
 }
 
-export const editor = {
+export const editorWords = {
   file: 'my-raft.js',
   panel: { label: 'Code', part: 'The editor' },
   /** Names of the rails beside the stage, which are tabs on a phone. */
@@ -116,13 +116,13 @@ export const editor = {
     lookTitle: 'Go to the problem (F8)',
     run: (running: readonly NodeId[], all: number) => {
       if (running.length === 0) return '';
-      if (running.length === all && all > 2) return `All ${inWords(all)} nodes run this.`;
-      return `${plain(nodes(running))} ${agree(running.length, 'runs', 'run')} this.`;
+      if (running.length === all && all > 2) return `All ${spellNumber(all)} nodes run this.`;
+      return `${plainText(nodes(running))} ${pluralize(running.length, 'runs', 'run')} this.`;
     },
     stopped: (ids: readonly NodeId[]) =>
       ids.length > 2
-        ? `${capital(inWords(ids.length))} nodes have stopped.`
-        : `${plain(nodes(ids))} ${agree(ids.length, 'has', 'have')} stopped.`,
+        ? `${capitalize(spellNumber(ids.length))} nodes have stopped.`
+        : `${plainText(nodes(ids))} ${pluralize(ids.length, 'has', 'have')} stopped.`,
   },
   /** Labels of the bar above the source code, which shows the current event. */
   strip: {
@@ -145,13 +145,13 @@ export const editor = {
     answer: (holds: boolean, outcome: string | null) => `${yesOrNo(holds)}${outcome === null ? '' : `: ${outcome}`}`,
     outcome: (node: NodeId, outcome: keyof typeof outcomes) => `${node} ${outcomes[outcome]}`,
     sent: (to: NodeId, kind: MessageKind) => `to ${to}${sentAs[kind] ?? ''}`,
-    did,
+    did: describeNodeCall,
     returns: 'returns',
     round: (round: number, rounds: number) =>
       round === rounds ? `× ${formatWithCommas(rounds)}` : `${formatWithCommas(round)} of ${formatWithCommas(rounds)}`,
     turn: (by: -1 | 1) => (by < 0 ? 'The round before (Alt+,)' : 'The next round (Alt+.)'),
     all: (marks: readonly CodeMark[]) =>
-      marks.map((mark) => ('result' in mark && 'text' in mark ? `${mark.text}: ` : '') + markSaid(mark)).join('\n'),
+      marks.map((mark) => ('result' in mark && 'text' in mark ? `${mark.text}: ` : '') + describeTracePoint(mark)).join('\n'),
   },
   /** Hints at the editor's top and bottom edges, which count the executed lines that are scrolled out of view. */
   beyond: {
@@ -159,12 +159,12 @@ export const editor = {
     below: (lines: number) => `↓ ${lines} more ran`,
   },
   spoken: {
-    trace: traceSaid,
-    slip: (slip: CodeSlip) => `${slip.line === null ? '' : `Line ${slip.line}: `}${slipSentence(slip)}`,
+    trace: announceTrace,
+    slip: (slip: CodeSlip) => `${slip.line === null ? '' : `Line ${slip.line}: `}${formatDiagnostic(slip)}`,
   },
   /** Diagnostics and their quick fixes, shown under a line or above the source code. */
   slips: {
-    sentence: slipSentence,
+    sentence: formatDiagnostic,
     stuck:
       'This text didn’t come back, so the page ended it. Look for a regular expression that takes for ever, or for data that keeps growing.',
     stopped: (node: NodeId) => `${node} stopped here.`,
@@ -176,7 +176,7 @@ export const editor = {
   later: {
     label: 'Only from now on',
     title: 'The past keeps the old text, and nodes get your change at this moment',
-    all: (ids: readonly NodeId[]) => `Give it to ${ids.length > 2 ? `all ${inWords(ids.length)} nodes` : plain(nodes(ids))} now`,
+    all: (ids: readonly NodeId[]) => `Give it to ${ids.length > 2 ? `all ${spellNumber(ids.length)} nodes` : plainText(nodes(ids))} now`,
     one: (node: NodeId) => `Give it to ${node} only`,
   },
   remarks: {
@@ -213,7 +213,8 @@ export const editor = {
     none: 'Each time you change the text, the version before appears here.',
     preview: 'The chosen version',
     restore: 'Go back to this version',
-    before: (next: number | keyof typeof replaced) => (typeof next === 'number' ? `Before you changed line ${next}` : replaced[next]),
+    before: (next: number | keyof typeof versionLabels) =>
+      typeof next === 'number' ? `Before you changed line ${next}` : versionLabels[next],
     when: (time: number, now: number) =>
       new Date(time).toLocaleString(undefined, { timeStyle: 'medium', ...(now - time > HALF_A_DAY_MS && { dateStyle: 'medium' }) }),
   },
@@ -236,7 +237,7 @@ export const editor = {
     differs: (lines: readonly number[]) =>
       lines.length === 0
         ? 'It’s the playground’s own text, unchanged.'
-        : `It’s the playground’s own text, except for ${lines.length > 4 ? `the ${lines.length} marked lines` : `${agree(lines.length, 'line', 'lines')} ${plain(listed(lines))}`}.`,
+        : `It’s the playground’s own text, except for ${lines.length > 4 ? `the ${lines.length} marked lines` : `${pluralize(lines.length, 'line', 'lines')} ${plainText(joinWithAnd(lines))}`}.`,
     label: 'The code of this run',
     which: 'Which text',
     text: (number: number) => `Text ${number}`,

@@ -4,28 +4,28 @@ import type { Translation } from '../../scenarios/translation.ts';
 /** The English catalogue, as one loader for each part. Its type is the `Language` that every translation has to match. */
 export const english = {
   /** Messages needed for the first render. */
-  first: async () => (await import('./first.ts')).first,
+  first: async () => (await import('./first.ts')).firstWords,
   /** Messages that describe and explain events, needed once the run has started. */
-  later: async () => (await import('./later.ts')).later,
+  later: async () => (await import('./later.ts')).laterWords,
   /** Notifications about actions that succeeded or failed. */
-  notices: async () => (await import('./noticeWords.ts')).notices,
+  notices: async () => (await import('./noticeWords.ts')).noticeWords,
   /** Messages of dialogs and panels that are loaded only when the user opens one. */
-  asked: async () => (await import('./asked.ts')).asked,
-  library: async () => (await import('./libraryWords.ts')).inLibrary,
+  asked: async () => (await import('./asked.ts')).onDemandWords,
+  library: async () => (await import('./libraryWords.ts')).libraryWords,
   /** Controls for lessons, presentations and homework. A lesson's own text is in its file. */
-  teaching: async () => (await import('./teachingWords.ts')).teaching,
+  teaching: async () => (await import('./teachingWords.ts')).teachingWords,
   /** Translates the texts of lessons, stories, rules, invariants and bugs. They are written in English, so this returns them unchanged. */
   documents: () => Promise.resolve<Translation>((text) => text),
   /** The views of logs imported from other systems. */
-  foreign: async () => (await import('./foreignWords.ts')).foreign,
+  foreign: async () => (await import('./foreignWords.ts')).importedWords,
   /** The code editor. */
-  editor: async () => (await import('./editorWords.ts')).editor,
+  editor: async () => (await import('./editorWords.ts')).editorWords,
   /** Titles and results of the tests that grade user code. */
-  ownTests: async () => (await import('./ownTests.ts')).ownTests,
+  ownTests: async () => (await import('./ownTests.ts')).graderWords,
   /** The experiments page. */
-  numbers: async () => (await import('./numbersWords.ts')).numbers,
+  numbers: async () => (await import('./numbersWords.ts')).experimentPageWords,
   /** The fuzzer's panel and its counterexamples. */
-  hunt: async () => (await import('./huntWords.ts')).hunting,
+  hunt: async () => (await import('./huntWords.ts')).fuzzWords,
   /** The course "Write Raft". */
-  write: async () => (await import('./writeWords.ts')).write,
+  write: async () => (await import('./writeWords.ts')).writeRaftWords,
 };

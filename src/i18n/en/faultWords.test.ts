@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { pillStatus } from '../../session/facts/invariantsPill.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
-import { invariants } from './faultWords.ts';
+import { invariantWords } from './faultWords.ts';
 
 const violation = { property: '', time: 5, event: 9, detail: { kind: 'noVoter', node: 'S1', index: 2 } as const, nodes: [], index: null };
 const invariant = (number: number, property: string, is: Partial<InvariantStatus> = {}): InvariantStatus => ({
@@ -13,7 +13,7 @@ const invariant = (number: number, property: string, is: Partial<InvariantStatus
   violation: null,
   ...is,
 });
-const text = (list: InvariantStatus[], short = false) => invariants.pill(pillStatus(list, false), short);
+const text = (list: InvariantStatus[], short = false) => invariantWords.pill(pillStatus(list, false), short);
 
 test('only the five properties of Figure 3 are counted', () => {
   const list = [invariant(1, 'A', { figure3: true }), invariant(2, 'B'), invariant(3, 'C', { figure3: true })];
@@ -31,7 +31,7 @@ test('any violated invariant is named, the paper’s own first', () => {
 test('where nobody leads though somebody could, it is no green mark', () => {
   const holds = [invariant(1, 'A', { figure3: true })];
   expect(pillStatus(holds, true).state).toBe('stuck');
-  expect(invariants.pill(pillStatus(holds, true), false)).toBe('no leader');
+  expect(invariantWords.pill(pillStatus(holds, true), false)).toBe('no leader');
   expect(pillStatus([invariant(1, 'A', { violation })], true).state).toBe('violated');
 });
 

@@ -4,11 +4,11 @@ import type { NodeId } from '../../raft/types.ts';
 import type { AutopilotPace } from '../../session/contract/pageState.ts';
 import type { PillStatus } from '../../session/facts/invariantsPill.ts';
 import type { NoShape, PartitionShape } from '../../session/facts/partitionShapes.ts';
-import { agree } from './nouns.ts';
+import { pluralize } from './nouns.ts';
 
 // Labels of the controls for crashes, the autopilot, partitions, and network and disk settings.
 
-export const faults = {
+export const faultWords = {
   /** The crash button's label while there is no leader. */
   crash: 'Crash',
   crashLeader: (leader: NodeId | null) => `Crash ${leader ?? 'leader'}`,
@@ -91,13 +91,13 @@ export const faults = {
 
 // Messages about the known bugs of real Raft implementations, and about a run in which some are enabled.
 
-export const zoo = {
+export const knownBugWords = {
   node: (does: string) => `A node ${does}`,
   seenIn: (implementations: string) => `Seen in ${implementations}`,
   label: 'Bugs of this run',
   /** The prefix for the names of the enabled bugs, where there is room to list them. */
-  on: (count: number) => `${agree(count, 'bug', 'bugs')} on`,
-  without: (count: number) => `Same run without ${agree(count, 'the bug', 'the bugs')}`,
+  on: (count: number) => `${pluralize(count, 'bug', 'bugs')} on`,
+  without: (count: number) => `Same run without ${pluralize(count, 'the bug', 'the bugs')}`,
   sideBySide: 'Side by side',
   hunt: 'Hunt for it',
   rule: (sentence: string) => `The rule: ${sentence}`,
@@ -109,15 +109,15 @@ export const zoo = {
   titleWithout: (title: string) => `${title}, by the paper’s rule`,
   isWithout: (names: readonly string[]) =>
     `The same run without ${names.join(', ')}: the same seed and the same commands, by the paper’s rules.`,
-  putBack: (count: number) => agree(count, 'Put the bug back', 'Put the bugs back'),
+  putBack: (count: number) => pluralize(count, 'Put the bug back', 'Put the bugs back'),
 };
 
 // Labels of the invariants' status badge and list.
 
-export const invariants = {
+export const invariantWords = {
   label: 'Invariants',
   title: 'The properties that Raft promises, checked after every event',
-  pill,
+  pill: statusBadge,
   spokenViolated: ' violated',
   list: 'List of invariants',
   none: 'Nothing has been checked yet.',
@@ -134,7 +134,7 @@ export const invariants = {
 };
 
 /** Returns the text of the status badge: `5/5 properties hold`, or `Log Matching +1` if two are violated. */
-function pill({ state, first, more, holding, of }: PillStatus, short: boolean): string {
+function statusBadge({ state, first, more, holding, of }: PillStatus, short: boolean): string {
   if (state === 'checking') return 'checking';
   if (state === 'stuck') return short ? 'stuck' : 'no leader';
   if (state === 'undecided') return short ? 'unknown' : 'Linearizability unknown';

@@ -1,38 +1,49 @@
 /** Collects the messages that the page needs for its first render. They are preloaded and count towards the page's size budget. */
-import { actions, memberActions } from './actionWords.ts';
-import { app, calm, engine, files, forms, moments, schedule, statusLine, ui, work } from './appWords.ts';
-import { client } from './clientWords.ts';
-import { failure } from './failure.ts';
-import { faults, invariants, zoo } from './faultWords.ts';
-import { headline } from './headline.ts';
-import { messages } from './messageWords.ts';
+import { actionWords, memberActionWords } from './actionWords.ts';
+import {
+  appWords,
+  calmLayoutWords,
+  engineWords,
+  fileWords,
+  formWords,
+  promptWords,
+  scheduleWords,
+  statusLineWords,
+  commonWords,
+  progressWords,
+} from './appWords.ts';
+import { clientWords } from './clientWords.ts';
+import { failureWords } from './failure.ts';
+import { faultWords, invariantWords, knownBugWords } from './faultWords.ts';
+import { buildHeadline } from './headline.ts';
+import { messageWords } from './messageWords.ts';
 import { sectionLabels } from './nouns.ts';
-import { stage } from './stageWords.ts';
-import { story } from './story.ts';
-import { transport } from './transportWords.ts';
+import { stageWords } from './stageWords.ts';
+import { storyWords } from './story.ts';
+import { playbackWords } from './transportWords.ts';
 
-export const first = {
-  actions,
-  app,
-  calm,
-  client,
-  memberActions,
-  engine,
-  failure,
-  faults,
-  files,
-  forms,
-  headline,
-  invariants,
-  messages,
-  moments,
-  schedule,
+export const firstWords = {
+  actions: actionWords,
+  app: appWords,
+  calm: calmLayoutWords,
+  client: clientWords,
+  memberActions: memberActionWords,
+  engine: engineWords,
+  failure: failureWords,
+  faults: faultWords,
+  files: fileWords,
+  forms: formWords,
+  headline: buildHeadline,
+  invariants: invariantWords,
+  messages: messageWords,
+  moments: promptWords,
+  schedule: scheduleWords,
   sections: sectionLabels,
-  statusLine,
-  stage,
-  story,
-  transport,
-  ui,
-  work,
-  zoo,
+  statusLine: statusLineWords,
+  stage: stageWords,
+  story: storyWords,
+  transport: playbackWords,
+  ui: commonWords,
+  work: progressWords,
+  zoo: knownBugWords,
 };

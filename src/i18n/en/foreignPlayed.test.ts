@@ -5,7 +5,7 @@ import { axisOf } from '../../session/importedLogs/axis.ts';
 import { followed } from '../../session/importedLogs/played/follow.ts';
 import { toldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
 import { termsOf } from '../../session/importedLogs/logs.ts';
-import { played as words } from './foreignPlayed.ts';
+import { logReplayWords as words } from './foreignPlayed.ts';
 
 function chapters(trace: ImportedTrace): string[] {
   const story = toldStory({ trace, terms: termsOf(trace), axis: axisOf(trace) }, 0, Infinity);

@@ -5,7 +5,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Deviation, Followed } from '../../session/importedLogs/played/follow.ts';
 import type { Down, NodeNumber, ToldElection, ToldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
-import { agree, counted } from './nouns.ts';
+import { pluralize, countWithNoun } from './nouns.ts';
 
 /** Limits for a chapter: the characters in its title, the characters of a node's name in the title, and the words in its text. */
 const [TITLE_MAX, NAME_MAX, WORDS_MAX] = [40, 20, 60];
@@ -25,13 +25,13 @@ function chapter(story: ToldStory, { term, candidates, hasWinner }: ToldElection
 }
 
 /** Describes what happened before the election at index `at`, including the crashes and cuts that the replay assumes. */
-function before(story: ToldStory, at: number, resigned: readonly NodeNumber[]): string[] {
+function describeBefore(story: ToldStory, at: number, resigned: readonly NodeNumber[]): string[] {
   const [election, last] = [story.elections[at], story.elections[at - 1]];
   if (election === undefined) return [];
   const wasDown = (last?.down ?? []).filter(({ back }) => back === null);
   const fresh = election.down.filter(({ node }) => !wasDown.some((each) => each.node === node));
   const back = wasDown.filter(({ node }) => !election.down.some((each) => each.node === node));
-  const said = (some: readonly Down[]): string =>
+  const listNames = (some: readonly Down[]): string =>
     namesOf(
       story,
       some.map(({ node }) => node),
@@ -43,22 +43,22 @@ function before(story: ToldStory, at: number, resigned: readonly NodeNumber[]): 
   const [isLate, isNever] = [unheard.some(({ heard }) => heard !== null), unheard.some(({ heard }) => heard === null)];
   const gap = last === undefined ? 0 : election.term - last.term - 1;
   return [
-    ...(back.length > 0 ? [`${said(back)} ${agree(back.length, 'is', 'are')} up again.`] : []),
-    ...(sure.length > 0 ? [`${said(sure)} ${agree(sure.length, 'is', 'are')} down.`] : []),
-    ...(ended.length > 0 ? [`The lines from ${said(ended)} stop, so this run assumes a crash.`] : []),
+    ...(back.length > 0 ? [`${listNames(back)} ${pluralize(back.length, 'is', 'are')} up again.`] : []),
+    ...(sure.length > 0 ? [`${listNames(sure)} ${pluralize(sure.length, 'is', 'are')} down.`] : []),
+    ...(ended.length > 0 ? [`The lines from ${listNames(ended)} stop, so this run assumes a crash.`] : []),
     ...(cut.length > 0
       ? [
-          `${namesOf(story, cut)} ${isLate ? '' : 'never '}${agree(cut.length, 'hears', 'hear')} of this term${isLate ? (isNever ? ' late or never' : ' late') : ''}, so this run assumes a cut.`,
+          `${namesOf(story, cut)} ${isLate ? '' : 'never '}${pluralize(cut.length, 'hears', 'hear')} of this term${isLate ? (isNever ? ' late or never' : ' late') : ''}, so this run assumes a cut.`,
         ]
       : []),
     ...(resigned.length > 0
-      ? [`${namesOf(story, resigned)} no longer ${agree(resigned.length, 'leads', 'lead')} by then. This run uses a restart for that.`]
+      ? [`${namesOf(story, resigned)} no longer ${pluralize(resigned.length, 'leads', 'lead')} by then. This run uses a restart for that.`]
       : []),
     ...(gap > 0 ? [`No line names a candidate in the ${gap === 1 ? 'term' : `${gap} terms`} before.`] : []),
   ];
 }
 
-function election(story: ToldStory, { term, candidates, hasWinner, isHandedOver, down, unheard }: ToldElection): string {
+function describeElection(story: ToldStory, { term, candidates, hasWinner, isHandedOver, down, unheard }: ToldElection): string {
   const all = namesOf(story, candidates);
   const winner = namesOf(story, candidates.slice(0, 1));
   if (isHandedOver) return `${winner} is handed the leadership, and wins term ${term}.`;
@@ -67,24 +67,24 @@ function election(story: ToldStory, { term, candidates, hasWinner, isHandedOver,
       ? `${winner} campaigns in term ${term} and wins.`
       : `${all} campaign in term ${term}, and ${winner} wins.`;
   const isAlone = down.length + unheard.length + candidates.length === story.nodes.length;
-  return `${all} ${agree(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no node wins.${isAlone ? '' : ' This run drops the answers. The real reason may be another.'}`;
+  return `${all} ${pluralize(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no node wins.${isAlone ? '' : ' This run drops the answers. The real reason may be another.'}`;
 }
 
-function after(story: ToldStory, { written, down, unheard, hasWinner }: ToldElection, writes: number): string[] {
+function describeAfter(story: ToldStory, { written, down, unheard, hasWinner }: ToldElection, writes: number): string[] {
   const back = down.flatMap(({ node, back: at }) => (at === null ? [] : [node]));
   const heard = unheard.flatMap(({ node, heard: at }) => (at === null ? [] : [node]));
   return [
     ...(hasWinner && written > 0
       ? [
-          `${counted(written, 'entry', 'entries')} ${agree(written, 'follows', 'follow')}${written > writes ? `, ${writes} of them here` : ''}; what ${agree(written, 'it holds', 'they hold')} is made up.`,
+          `${countWithNoun(written, 'entry', 'entries')} ${pluralize(written, 'follows', 'follow')}${written > writes ? `, ${writes} of them here` : ''}; what ${pluralize(written, 'it holds', 'they hold')} is made up.`,
         ]
       : []),
-    ...(back.length > 0 ? [`${namesOf(story, back)} ${agree(back.length, 'starts', 'start')} again.`] : []),
-    ...(heard.length > 0 ? [`${namesOf(story, heard)} ${agree(heard.length, 'is', 'are')} in reach again.`] : []),
+    ...(back.length > 0 ? [`${namesOf(story, back)} ${pluralize(back.length, 'starts', 'start')} again.`] : []),
+    ...(heard.length > 0 ? [`${namesOf(story, heard)} ${pluralize(heard.length, 'is', 'are')} in reach again.`] : []),
   ];
 }
 
-const because: Readonly<Record<Deviation, (who: string) => string>> = {
+const deviationReasons: Readonly<Record<Deviation, (who: string) => string>> = {
   noMajority: (who) => `according to the lines, too few nodes can be reached for ${who} to win. Changes of members aren’t followed.`,
   refused: (who) => `according to the lines, the log of ${who} is behind, so it isn’t elected here.`,
   laterTerm: (who) => `${who} is in a later term here already.`,
@@ -92,14 +92,14 @@ const because: Readonly<Record<Deviation, (who: string) => string>> = {
   wins: () => 'a node wins here that didn’t win in the logs.',
 };
 
-export const played = {
+export const logReplayWords = {
   chapter,
   /** Returns the chapter text for the election at index `at`. */
   text: (story: ToldStory, at: number, { writes, resigned }: Pick<Followed, 'writes' | 'resigned'>): string => {
-    const told = story.elections[at];
-    return told === undefined
+    const logged = story.elections[at];
+    return logged === undefined
       ? ''
-      : [...before(story, at, resigned[at] ?? []), election(story, told), ...after(story, told, writes)]
+      : [...describeBefore(story, at, resigned[at] ?? []), describeElection(story, logged), ...describeAfter(story, logged, writes)]
           .join(' ')
           .split(/\s+/)
           .slice(0, WORDS_MAX)
@@ -110,11 +110,11 @@ export const played = {
     'Made from other systems’ logs: the same nodes campaign, win, fail and come back in the same order. Times, delays and the entries’ contents are made up.',
   ending: 'The run followed the logs up to here. From now on the nodes act on their own.',
   /** Explains why the replay stopped following the logs at the log position `where`. */
-  stopped: (story: ToldStory, told: ToldElection, why: Deviation, where: string) =>
-    `Not followed from ${where} on: ${because[why](namesOf(story, told.candidates.slice(0, 1)))}`,
+  stopped: (story: ToldStory, logged: ToldElection, why: Deviation, where: string) =>
+    `Not followed from ${where} on: ${deviationReasons[why](namesOf(story, logged.candidates.slice(0, 1)))}`,
   twoLeaders: (term: number, where: string) => `Not followed from ${where} on: two nodes lead term ${term}, which no correct Raft does.`,
   leftOut: (before: number, after: number) =>
-    `${[before > 0 ? `${counted(before, 'election')} before` : '', after > 0 ? `${counted(after, 'election')} after` : ''].filter((part) => part !== '').join(' and ')} ${before + after === 1 ? 'is' : 'are'} left out.`,
+    `${[before > 0 ? `${countWithNoun(before, 'election')} before` : '', after > 0 ? `${countWithNoun(after, 'election')} after` : ''].filter((part) => part !== '').join(' and ')} ${before + after === 1 ? 'is' : 'are'} left out.`,
   play: 'Play this here',
   playTitle: 'Replay the logs’ elections, crashes and cuts with this page’s nodes',
   again: 'Play it again',

@@ -9,22 +9,22 @@ import type { LogCheckOutcome } from '../../importers/checks/coverage.ts';
 import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedMessageType, ImportedOperation } from '../../importers/foreignTrace.ts';
 import type { KnownNodeState } from '../../importers/known.ts';
 import type { Role } from '../../raft/types.ts';
-import { played } from './foreignPlayed.ts';
-import { importers, reading } from './importerWords.ts';
-import { lostLeader } from './lostLeader.ts';
-import { counted } from './nouns.ts';
+import { logReplayWords } from './foreignPlayed.ts';
+import { importerWords, importDialogWords } from './importerWords.ts';
+import { lostLeaderWords } from './lostLeader.ts';
+import { countWithNoun } from './nouns.ts';
 
 // Client histories, as written by tests such as Jepsen's. Values and names are truncated to this many characters.
 
-const SHOWN = 24;
+const MAX_VALUE_LENGTH = 24;
 
 function value(text: string | null): string {
-  return text === null ? 'nil' : escapeAndTruncate(text, SHOWN);
+  return text === null ? 'nil' : escapeAndTruncate(text, MAX_VALUE_LENGTH);
 }
 
 /** Formats a client's name. Jepsen identifies clients by number, so a number gets the prefix `P`. */
 function client(name: string): string {
-  return /^\d+$/.test(name) ? `P${name}` : escapeAndTruncate(name, SHOWN);
+  return /^\d+$/.test(name) ? `P${name}` : escapeAndTruncate(name, MAX_VALUE_LENGTH);
 }
 
 /**
@@ -34,7 +34,7 @@ function client(name: string): string {
 function operation({ what, answer, outcome }: ImportedOperation): string {
   const end = outcome === 'refused' || answer === false ? ' ×' : outcome === 'unknown' ? ' ?' : '';
   const heard = outcome === 'ok' ? ` ${value(answer === null ? null : String(answer))}` : '';
-  if (what.of === 'unread') return `${escapeAndTruncate(what.words, SHOWN)}${end}`;
+  if (what.of === 'unread') return `${escapeAndTruncate(what.words, MAX_VALUE_LENGTH)}${end}`;
   if (what.of === 'dict') return `${dictCall(what.call)}${'read' in what.call ? heard : ''}${end}`;
   if (what.call.op === 'read') return `read${heard}${end}`;
   return what.call.op === 'write'
@@ -60,7 +60,7 @@ const history = {
   falseDetail: 'No order of the operations explains that answer.',
   key: 'About which key',
   named: (key: string, isFalse: boolean) =>
-    `${key === '' ? 'the register' : escapeAndTruncate(key, SHOWN)}${isFalse ? ', not linearizable' : ''}`,
+    `${key === '' ? 'the register' : escapeAndTruncate(key, MAX_VALUE_LENGTH)}${isFalse ? ', not linearizable' : ''}`,
   places: 'The axis shows line numbers.',
   outcomes,
   client,
@@ -73,7 +73,7 @@ const history = {
   lines: (asked: number, answered: number | null) => (answered === null ? `${asked}–` : `${asked}–${answered}`),
   smallest: 'The smallest part that can’t be explained',
   small: 'A part that can’t be explained',
-  partOf: (part: number, all: number) => `${part} of ${counted(all, 'operation')}`,
+  partOf: (part: number, all: number) => `${part} of ${countWithNoun(all, 'operation')}`,
   wholeHistory: 'Verdict',
   upTo: (line: number) => `Up to line ${formatWithCommas(line)}`,
   theLine: (line: number) => `Line ${formatWithCommas(line)}`,
@@ -86,13 +86,13 @@ const history = {
     `${formatWithCommas(ok)} ok, ${formatWithCommas(refused)} refused, ${formatWithCommas(unknown)} unknown`,
   whole: 'Whole history',
   wholeDetail: (operations: number, clients: number, lines: number) =>
-    `${counted(operations, 'operation')} of ${counted(clients, 'client')} in ${counted(lines, 'line')}`,
+    `${countWithNoun(operations, 'operation')} of ${countWithNoun(clients, 'client')} in ${countWithNoun(lines, 'line')}`,
 };
 
 // Sentences for the events in imported logs.
 
 /** An imported event with the context needed to describe it. `label` maps a node's id to its display name. */
-export interface SpokenEvent {
+export interface ImportedEventContext {
   readonly event: ImportedEvent;
   readonly message: ImportedMessage | null;
   readonly node: string;
@@ -108,7 +108,7 @@ const becomes: Readonly<Record<Role, string>> = {
   learner: 'learns',
 };
 
-function told({ event, message, node, known, label }: SpokenEvent): string {
+function describeImportedEvent({ event, message, node, known, label }: ImportedEventContext): string {
   const { says, kind } = event;
   const inTerm = known?.term === null || known === null ? '' : ` in term ${known.term}`;
   if (says.tally !== undefined) return `${node} counts ${says.tally.granted} for it and ${says.tally.refused} against${inTerm}.`;
@@ -140,11 +140,11 @@ function told({ event, message, node, known, label }: SpokenEvent): string {
         ? `${node} thinks ${label(says.leader) === node ? 'it' : label(says.leader)} is the leader${inTerm}.`
         : `${node} knows of no leader${inTerm}.`;
     case 'transfer':
-      return message === null ? `${node} hands leadership over.` : letter(message, event.receives !== null, label);
+      return message === null ? `${node} hands leadership over.` : describeMessage(message, event.receives !== null, label);
     case 'send':
     case 'receive':
     case 'refusal':
-      return message === null ? `${node} refuses something${inTerm}.` : letter(message, kind === 'receive', label);
+      return message === null ? `${node} refuses something${inTerm}.` : describeMessage(message, kind === 'receive', label);
     case 'tally':
     case 'note':
       return `${node} says something else.`;
@@ -152,31 +152,31 @@ function told({ event, message, node, known, label }: SpokenEvent): string {
 }
 
 /** Describes a message from the receiver's point of view if `isReceived`, or else from the sender's. */
-function letter({ type, from, to, term, granted }: ImportedMessage, hasCome: boolean, label: (node: string) => string): string {
+function describeMessage({ type, from, to, term, granted }: ImportedMessage, isReceived: boolean, label: (node: string) => string): string {
   const [a, b] = [label(from), label(to)];
   const inTerm = term === null ? '' : ` in term ${term}`;
   switch (type) {
     case 'RequestVote':
-      return hasCome ? `${b} is asked by ${a} for its vote${inTerm}.` : `${a} asks ${b} for its vote${inTerm}.`;
+      return isReceived ? `${b} is asked by ${a} for its vote${inTerm}.` : `${a} asks ${b} for its vote${inTerm}.`;
     case 'PreVote':
-      return hasCome ? `${b} is asked by ${a} whether it would vote for it.` : `${a} asks ${b} whether it would vote for it.`;
+      return isReceived ? `${b} is asked by ${a} whether it would vote for it.` : `${a} asks ${b} whether it would vote for it.`;
     case 'RequestVoteReply':
       if (granted === false) return `${a} refuses ${b} its vote${inTerm}.`;
-      return hasCome ? `${b} has the vote of ${a}${inTerm}.` : `${a} gives ${b} its vote${inTerm}.`;
+      return isReceived ? `${b} has the vote of ${a}${inTerm}.` : `${a} gives ${b} its vote${inTerm}.`;
     case 'PreVoteReply':
       return `${a} ${granted === false ? 'wouldn’t' : 'would'} vote for ${b}.`;
     case 'TimeoutNow':
-      return hasCome ? `${b} is told by ${a} to start an election now.` : `${a} tells ${b} to start an election now.`;
+      return isReceived ? `${b} is told by ${a} to start an election now.` : `${a} tells ${b} to start an election now.`;
     case 'AppendEntries':
-      return hasCome ? `${b} hears from its leader ${a}${inTerm}.` : `${a} sends ${b} entries or a heartbeat${inTerm}.`;
+      return isReceived ? `${b} hears from its leader ${a}${inTerm}.` : `${a} sends ${b} entries or a heartbeat${inTerm}.`;
     case 'AppendEntriesReply':
       return `${a} ${granted === false ? 'refuses what' : 'has what'} ${b} sent${inTerm}.`;
     case 'InstallSnapshot':
-      return hasCome ? `${b} gets a snapshot from ${a}.` : `${a} sends ${b} a snapshot.`;
+      return isReceived ? `${b} gets a snapshot from ${a}.` : `${a} sends ${b} a snapshot.`;
     case 'InstallSnapshotReply':
       return `${a} answers the snapshot of ${b}.`;
     case 'other':
-      return hasCome ? `${b} gets a message from ${a}.` : `${a} sends ${b} a message.`;
+      return isReceived ? `${b} gets a message from ${a}.` : `${a} sends ${b} a message.`;
   }
 }
 
@@ -208,7 +208,7 @@ function title(files: readonly ImportedFile[]): string {
   const read = files.filter(({ told, isServerLog }) => told > 0 || isServerLog);
   const [first] = read;
   if (first === undefined) return 'Nothing';
-  const format = first.format === null ? '' : importers.formats[first.format];
+  const format = first.format === null ? '' : importerWords.formats[first.format];
   if (read.length === 1) return `${escapeAndTruncate(first.name, 60)}, ${format}`;
   return first.format !== 'expression' && read.every((file) => file.format === first.format)
     ? `${read.length} logs of ${format}`
@@ -216,7 +216,7 @@ function title(files: readonly ImportedFile[]): string {
 }
 
 /** Summarises the verdicts of all checks for the status badge. */
-function pill(verdicts: readonly CheckVerdict[], outcome: LogCheckOutcome, short: boolean): string {
+function statusBadge(verdicts: readonly CheckVerdict[], outcome: LogCheckOutcome, short: boolean): string {
   const asked = verdicts.filter(({ result }) => result !== 'unasked').length;
   const violated = verdicts.filter(({ result }) => result === 'violated');
   const held = `${asked} of ${asked}${short ? '' : ' checked rules'} hold`;
@@ -224,7 +224,7 @@ function pill(verdicts: readonly CheckVerdict[], outcome: LogCheckOutcome, short
     case 'violated': {
       const check = violated.length === 1 ? violated[0]?.check : undefined;
       if (check === undefined) return `${violated.length} of ${asked} violated`;
-      return check === 'linearizability' ? 'Not linearizable' : `${importers.checks[check]} violated`;
+      return check === 'linearizability' ? 'Not linearizable' : `${importerWords.checks[check]} violated`;
     }
     case 'undecided':
       return 'No verdict';
@@ -237,12 +237,12 @@ function pill(verdicts: readonly CheckVerdict[], outcome: LogCheckOutcome, short
   }
 }
 
-export const foreign = {
-  ...importers,
+export const importedWords = {
+  ...importerWords,
   history,
-  lostLeader,
-  played,
-  told,
+  lostLeader: lostLeaderWords,
+  played: logReplayWords,
+  told: describeImportedEvent,
   roles,
   types,
   title,
@@ -255,7 +255,7 @@ export const foreign = {
     `${label}, ${role === null ? 'role unknown' : roles[role]}, ${term === null ? 'term unknown' : `term ${term}`}`,
   noEvent: 'Nothing has happened yet.',
   votedFor: (label: string) => `voted for ${label}`,
-  votes: (granted: number, refused: number) => `${counted(granted, 'vote')}${refused === 0 ? '' : `, ${refused} refused`}`,
+  votes: (granted: number, refused: number) => `${countWithNoun(granted, 'vote')}${refused === 0 ? '' : `, ${refused} refused`}`,
   picture: 'The nodes at the selected line',
   dotted: 'Dotted means that no line says it. These logs don’t show timers.',
   facts: {
@@ -266,7 +266,7 @@ export const foreign = {
     atLeast: (index: number) => `≥ ${index}`,
     unknown: 'unknown',
   },
-  pill,
+  pill: statusBadge,
   finding: 'Result of the checks',
   text: {
     label: 'The logs’ text',
@@ -337,7 +337,7 @@ export const foreign = {
     lanes: 'Timeline',
     history: 'Operations',
     verdicts: 'Verdicts',
-    run: played.tab,
+    run: logReplayWords.tab,
   },
-  reading,
+  reading: importDialogWords,
 };

@@ -2,13 +2,13 @@
 
 import type { NodeId } from '../../raft/types.ts';
 import type { Figure2Box, Figure2Rule } from '../../session/facts/bookFacts.ts';
-import { say, type Text } from '../text.ts';
-import { row } from './nouns.ts';
+import { say, type RichText } from '../text.ts';
+import { nodeCommaList } from './nouns.ts';
 
 // One entry of the glossary. `sentence` is a short definition that has to be true in every case. `forms` lists the spellings to
 // recognise in texts, and includes only those that can't mean anything else.
 
-export interface Meaning {
+export interface GlossaryEntry {
   readonly name: string;
   readonly sentence: string;
   /** The sources, in the notation that `sectionLabel` parses: `P5.1` is §5.1 of the paper, and `T9.6` is §9.6 of the dissertation. */
@@ -245,18 +245,18 @@ const terms = {
     where: 'In the panel of a leader, when you select it.',
     forms: ['lease', 'leases'],
   },
-} satisfies Record<string, Meaning>;
+} satisfies Record<string, GlossaryEntry>;
 
-export const glossary = {
-  terms: terms as Readonly<Record<keyof typeof terms, Meaning>>,
+export const glossaryWords = {
+  terms: terms as Readonly<Record<keyof typeof terms, GlossaryEntry>>,
   now: (value: string) => `Now: ${value}`,
   /** Lists the nodes to which a term such as "leader" currently applies. */
-  nodes: (ids: readonly NodeId[]): Text => (ids.length === 0 ? ['Now: none'] : say`Now: ${row(ids)}`),
+  nodes: (ids: readonly NodeId[]): RichText => (ids.length === 0 ? ['Now: none'] : say`Now: ${nodeCommaList(ids)}`),
 };
 
 // Labels of the Figure 2 panel, with each of the paper's rules paraphrased to fit on one row.
 
-export const figure2 = {
+export const figure2Words = {
   title: 'Figure 2, at work',
   detail: 'the paper’s page of rules, in our words',
   last: 'last fired',
@@ -301,7 +301,7 @@ export const figure2 = {
   seen: (seen: number, all: number) => `${seen} of ${all} rules have fired`,
   begin: 'Choose a rule to see on the timeline when it fired.',
   /** Shown if the rule fired in an event that the page no longer has loaded. */
-  notAtHand: 'That was long ago. Use the arrow on the left to go there.',
+  notLoaded: 'That was long ago. Use the arrow on the left to go there.',
   /** `seconds` is null in a manual run, in which every event happens at time 0. */
   at: (seconds: string | null, event: number) => (seconds === null ? `event ${event}` : `${seconds} s, event ${event}`),
   neverYet: 'This rule hasn’t fired yet in this run.',

@@ -8,8 +8,8 @@ import { entriesOf, frameOf, nodeFrame, votersOf } from '../../session/facts/fra
 import { earlierViolation } from '../../session/facts/brokenInvariants.ts';
 import type { Envelope } from '../../trace/event.ts';
 import { defaultOptions } from '../../trace/run.ts';
-import { plain } from '../text.ts';
-import { headline as sentences } from './headline.ts';
+import { plainText } from '../text.ts';
+import { buildHeadline as sentences } from './headline.ts';
 
 const headline = (frame: Frame) => sentences(headlineFacts(frame, defaultOptions), earlierViolation(frame));
 
@@ -36,7 +36,7 @@ function cutOff(side: string[]): Frame['cuts'] {
 
 function text(frame: Frame): string {
   const { title, detail } = headline(frame);
-  return `${title.map((sentence) => plain(sentence.text)).join(' ')} | ${plain(detail)}`;
+  return `${title.map((sentence) => plainText(sentence.text)).join(' ')} | ${plainText(detail)}`;
 }
 
 function envelope(message: Message): Envelope {
@@ -196,7 +196,7 @@ describe('with a leader', () => {
     const S4 = { role: 'candidate', currentTerm: 7, votes: { S4: true } } as const;
     const frame = frameOf(five({ S5: leader, S4 }).nodes.map((node) => (node.id === 'S4' ? node : { ...node, config })));
     const { detail } = sentences(headlineFacts(frame, { ...defaultOptions, checkQuorum: true }));
-    expect(plain(detail)).toBe('All running members have the committed log, up to entry 2.');
+    expect(plainText(detail)).toBe('All running members have the committed log, up to entry 2.');
     expect(text(frame)).toContain('S4’s higher term will make S5 step down.');
   });
 
@@ -350,6 +350,6 @@ describe('with the whole of Raft', () => {
   it('counts who is outside of the configuration neither behind nor missing', () => {
     const without = { config: members(['S1', 'S2', 'S3', 'S5']) };
     const frame = five({ S5: { ...leader, ...without }, S4: { ...without, entries: [], commitIndex: 0 } });
-    expect(plain(headline(frame).detail)).toBe('All running members have the committed log, up to entry 2.');
+    expect(plainText(headline(frame).detail)).toBe('All running members have the committed log, up to entry 2.');
   });
 });

@@ -5,27 +5,27 @@ import type { ElectionDetail, HeadlineFacts, LedOnce, QuietDetail } from '../../
 import type { LeaderDetail, LeaderTask, LogState, OldLeader, PlainLog, SnapshotState } from '../../session/facts/headline/leaderFacts.ts';
 import type { Hindrance } from '../../session/facts/whoLeads.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import { joined, say, type Text } from '../text.ts';
+import { joinTexts, say, type RichText } from '../text.ts';
 import {
-  agree,
-  assignment,
-  capital,
+  pluralize,
+  formatAssignment,
+  capitalize,
   configClause,
-  counted,
+  countWithNoun,
   entry,
   index,
-  inWords,
-  listed,
+  spellNumber,
+  joinWithAnd,
   node,
   nodes,
-  placeText,
-  tallyClause,
+  formatTimelinePosition,
+  describeTally,
   term,
 } from './nouns.ts';
 
 /** One sentence of the headline's title. */
 export interface TitleSentence {
-  readonly text: Text;
+  readonly text: RichText;
   /** The term in whose colour the sentence is shown, or null for the default text colour. */
   readonly term: Term | null;
   readonly tone: 'strong' | 'plain' | 'bad';
@@ -33,11 +33,11 @@ export interface TitleSentence {
 
 export interface Headline {
   readonly title: readonly TitleSentence[];
-  readonly detail: Text;
+  readonly detail: RichText;
 }
 
 /** If there are more candidates than this, the headline counts them instead of naming them. */
-const MOST_NAMED = 3;
+const MAX_NAMED_CANDIDATES = 3;
 
 /**
  * Builds the headline for the current moment.
@@ -45,13 +45,13 @@ const MOST_NAMED = 3;
  * @param waits whether playback is waiting for the user to press play
  * @param log the status of the latest write; if given, the detail names that write instead of log indexes
  */
-export function headline(facts: HeadlineFacts, broken: Violation | null = null, waits = false, log: PlainLog | null = null): Headline {
-  const { title, detail } = ofMoment(facts, waits, log);
+export function buildHeadline(facts: HeadlineFacts, broken: Violation | null = null, waits = false, log: PlainLog | null = null): Headline {
+  const { title, detail } = describeMoment(facts, waits, log);
   if (broken === null) return { title, detail };
   return { title: [...title, sentence(say`${broken.property} was violated at event ${broken.event}.`, null, 'bad')], detail };
 }
 
-function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): Headline {
+function describeMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): Headline {
   switch (facts.kind) {
     case 'starting':
       return { title: [sentence(say`Starting the nodes.`)], detail: [] };
@@ -62,7 +62,10 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
             ? [sentence(say`No node leads.`)]
             : facts.leaders.map((led) => sentence(say`${node(led.node)} leads ${term(led.term)}.`, led.term)),
         // During playback the clock already shows the time.
-        detail: joined([absence(facts.absent), waits ? say`Time stands still at ${placeText(facts.axis, facts.at)}.` : []]),
+        detail: joinTexts([
+          describeUnavailable(facts.absent),
+          waits ? say`Time stands still at ${formatTimelinePosition(facts.axis, facts.at)}.` : [],
+        ]),
       };
     case 'stuck':
       return {
@@ -73,7 +76,7 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
             'bad',
           ),
         ],
-        detail: say`${nodes(facts.could)} ${agree(facts.could.length, 'is', 'are')} up and ${agree(facts.could.length, 'reaches', 'reach')} a majority whose logs are no newer. ${facts.violated ? 'The cluster' : 'No property is violated, but the cluster'} makes no progress.`,
+        detail: say`${nodes(facts.could)} ${pluralize(facts.could.length, 'is', 'are')} up and ${pluralize(facts.could.length, 'reaches', 'reach')} a majority whose logs are no newer. ${facts.violated ? 'The cluster' : 'No property is violated, but the cluster'} makes no progress.`,
       };
     case 'everybodyDown':
       return {
@@ -81,7 +84,7 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
         detail: say`${facts.sound ? 'What was committed is safe on the disks of a majority.' : 'Only what they saved on disk is left.'} Restart a majority to go on.`,
       };
     case 'leads':
-      return { title: leads(facts), detail: leaderDetail(facts.detail, facts.leader, log) };
+      return { title: leaderTitle(facts), detail: leaderDetail(facts.detail, facts.leader, log) };
     case 'election':
       return {
         title: [sentence(say`No node leads ${term(facts.term)} yet.`, facts.term), sentence(election(facts), facts.term, 'plain')],
@@ -90,28 +93,28 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
     case 'tooFewUp':
       return {
         title: [sentence(say`No node can lead: ${fewUp(facts)} up.`)],
-        detail: say`An election needs ${inWords(facts.needed)} votes, and nothing more can commit. Restart a node.`,
+        detail: say`An election needs ${spellNumber(facts.needed)} votes, and nothing more can commit. Restart a node.`,
       };
     case 'asking':
       return {
-        title: [nobody(facts.term), ...facts.replaced.map(stillThinks), sentence(asking(facts), facts.term, 'plain')],
+        title: [noLeaderTitle(facts.term), ...facts.replaced.map(staleLeaderTitle), sentence(preVoteTitle(facts), facts.term, 'plain')],
         detail: say`Asking doesn’t raise the term. A node that a majority would vote for starts an election for ${term(facts.nextTerm)}.`,
       };
     case 'beginning':
       return {
         title: [
-          nobody(facts.term - 1),
-          sentence(say`${node(facts.node)}’s timer runs out first, at ${placeText('time', facts.at)}.`, null, 'plain'),
+          noLeaderTitle(facts.term - 1),
+          sentence(say`${node(facts.node)}’s timer runs out first, at ${formatTimelinePosition('time', facts.at)}.`, null, 'plain'),
         ],
         detail: say`${firstCampaign(facts)}${waits ? ' Press play and watch.' : ''}`,
       };
     case 'quiet':
-      return { title: [nobody(facts.term), ...facts.replaced.map(stillThinks)], detail: quietDetail(facts.detail) };
+      return { title: [noLeaderTitle(facts.term), ...facts.replaced.map(staleLeaderTitle)], detail: noElectionDetail(facts.detail) };
   }
 }
 
 /** Says what will happen when the first election timer fires, if nothing happens earlier. */
-function firstCampaign({ node: first, term: next, voters, preVote }: HeadlineOf<'beginning'>): Text {
+function firstCampaign({ node: first, term: next, voters, preVote }: HeadlineOf<'beginning'>): RichText {
   if (voters === 0) return say`Then ${node(first)} votes for itself and leads ${term(next)}.`;
   if (preVote) return say`Then ${node(first)} asks whether it could win ${term(next)}.`;
   return say`Then ${node(first)} asks for votes in ${term(next)}.`;
@@ -119,44 +122,48 @@ function firstCampaign({ node: first, term: next, voters, preVote }: HeadlineOf<
 
 type HeadlineOf<K extends HeadlineFacts['kind']> = Extract<HeadlineFacts, { kind: K }>;
 
-function sentence(text: Text, inTerm: Term | null = null, tone: TitleSentence['tone'] = 'strong'): TitleSentence {
+function sentence(text: RichText, inTerm: Term | null = null, tone: TitleSentence['tone'] = 'strong'): TitleSentence {
   return { text, term: inTerm === 0 ? null : inTerm, tone };
 }
 
-function nobody(inTerm: Term): TitleSentence {
+function noLeaderTitle(inTerm: Term): TitleSentence {
   return inTerm === 0 ? sentence(say`No node leads yet.`) : sentence(say`No node leads ${term(inTerm)}.`, inTerm);
 }
 
-const hindrances: Readonly<Record<Hindrance, string>> = {
+const blockedClauses: Readonly<Record<Hindrance, string>> = {
   paused: ', but is paused',
   reach: ', but can’t reach a majority',
   terms: ', but can’t commit',
 };
 
-function leads({ leader, rivals, term: own, hindrance, followed, replaced, challenge, task }: HeadlineOf<'leads'>): TitleSentence[] {
+function leaderTitle({ leader, rivals, term: own, hindrance, followed, replaced, challenge, task }: HeadlineOf<'leads'>): TitleSentence[] {
   const several = say`${nodes([leader, ...rivals])} ${rivals.length > 1 ? 'all' : 'both'} lead ${term(own)}.`;
   const rest =
-    hindrance !== null ? hindrances[hindrance] : followed !== null ? `, with ${inWords(followed.by)} of ${inWords(followed.of)}` : '';
+    hindrance !== null
+      ? blockedClauses[hindrance]
+      : followed !== null
+        ? `, with ${spellNumber(followed.by)} of ${spellNumber(followed.of)}`
+        : '';
   const title = [
     sentence(rivals.length > 0 ? several : say`${node(leader)} leads ${term(own)}${rest}.`, own),
-    ...replaced.map(stillThinks),
+    ...replaced.map(staleLeaderTitle),
   ];
   if (replaced.length > 0) return title;
-  if (challenge !== null) title.push(challenged(challenge));
+  if (challenge !== null) title.push(challengeTitle(challenge));
   else if (task !== null) title.push(sentence(taskTitle(task), own, 'plain'));
   return title;
 }
 
-function stillThinks({ node: old, term: led, commits = false }: LedOnce): TitleSentence {
+function staleLeaderTitle({ node: old, term: led, commits = false }: LedOnce): TitleSentence {
   return sentence(commits ? say`${node(old)} leads ${term(led)}.` : say`${node(old)} still thinks it leads ${term(led)}.`, led);
 }
 
-function challenged(challenge: Challenge): TitleSentence {
+function challengeTitle(challenge: Challenge): TitleSentence {
   switch (challenge.kind) {
     case 'hopeless': {
       const { candidates } = challenge;
       return sentence(
-        say`${nodes(candidates)} ${agree(candidates.length, 'asks', 'ask')} for votes and can’t win.`,
+        say`${nodes(candidates)} ${pluralize(candidates.length, 'asks', 'ask')} for votes and can’t win.`,
         challenge.term,
         'plain',
       );
@@ -165,49 +172,49 @@ function challenged(challenge: Challenge): TitleSentence {
       return sentence(election(challenge.vote), challenge.vote.term, 'plain');
     case 'ahead':
       return sentence(
-        say`${nodes(challenge.nodes)} ${agree(challenge.nodes.length, 'is', 'are')} in ${term(challenge.term)} already.`,
+        say`${nodes(challenge.nodes)} ${pluralize(challenge.nodes.length, 'is', 'are')} in ${term(challenge.term)} already.`,
         challenge.term,
         'plain',
       );
   }
 }
 
-function election({ candidates, needed, split, joint }: Vote): Text {
+function election({ candidates, needed, split, joint }: Vote): RichText {
   const [first] = candidates;
-  const need = inWords(needed);
+  const need = spellNumber(needed);
   if (first === undefined) return [];
-  if (joint !== null) return say`${node(first.node)} has ${tallyClause(joint, 'votes')}.`;
+  if (joint !== null) return say`${node(first.node)} has ${describeTally(joint, 'votes')}.`;
   if (candidates.length === 1)
     return say`${node(first.node)} has ${votes(first.votes)} ${first.votes === 0 ? 'yet ' : ''}and needs ${need}.`;
-  if (candidates.length > MOST_NAMED) {
-    const best = inWords(Math.max(...candidates.map((each) => each.votes)));
-    return say`${capital(inWords(candidates.length))} nodes ask for votes. The one in front has ${best} and needs ${need}.`;
+  if (candidates.length > MAX_NAMED_CANDIDATES) {
+    const best = spellNumber(Math.max(...candidates.map((each) => each.votes)));
+    return say`${capitalize(spellNumber(candidates.length))} nodes ask for votes. The one in front has ${best} and needs ${need}.`;
   }
   return split ? say`The vote is split: ${tally(candidates)}.` : say`${tally(candidates)}. It takes ${need} to win.`;
 }
 
-function tally(candidates: readonly CandidateFacts[]): Text {
-  return joined(
-    candidates.map((each, i) => say`${node(each.node)} has ${i === 0 ? votes(each.votes) : inWords(each.votes)}`),
+function tally(candidates: readonly CandidateFacts[]): RichText {
+  return joinTexts(
+    candidates.map((each, i) => say`${node(each.node)} has ${i === 0 ? votes(each.votes) : spellNumber(each.votes)}`),
     ', ',
   );
 }
 
 function votes(count: number): string {
   if (count === 0) return 'no vote';
-  return count === 1 ? 'one vote' : `${inWords(count)} votes`;
+  return count === 1 ? 'one vote' : `${spellNumber(count)} votes`;
 }
 
 function fewUp({ up, voters }: HeadlineOf<'tooFewUp'>): string {
-  return up === 0 ? 'no node is' : `only ${inWords(up)} of ${inWords(voters)} nodes ${agree(up, 'is', 'are')}`;
+  return up === 0 ? 'no node is' : `only ${spellNumber(up)} of ${spellNumber(voters)} nodes ${pluralize(up, 'is', 'are')}`;
 }
 
-function asking({ askers, promised }: HeadlineOf<'asking'>): Text {
+function preVoteTitle({ askers, promised }: HeadlineOf<'asking'>): RichText {
   if (askers.length > 1) return say`${nodes(askers)} ask whether they could win.`;
-  return say`${nodes(askers)} asks whether it could win. So far it would get ${tallyClause(promised, 'votes')}.`;
+  return say`${nodes(askers)} asks whether it could win. So far it would get ${describeTally(promised, 'votes')}.`;
 }
 
-function taskTitle(task: LeaderTask): Text {
+function taskTitle(task: LeaderTask): RichText {
   switch (task.kind) {
     case 'transfer':
       return say`It hands over to ${node(task.target)}.`;
@@ -215,14 +222,14 @@ function taskTitle(task: LeaderTask): Text {
       return say`Two majorities have to agree.`;
     case 'catchUp': {
       const joining = task.joining.map((each) => each.node);
-      return say`${nodes(joining)} ${agree(joining.length, 'catches', 'catch')} up to become ${agree(joining.length, 'a voter', 'voters')}.`;
+      return say`${nodes(joining)} ${pluralize(joining.length, 'catches', 'catch')} up to become ${pluralize(joining.length, 'a voter', 'voters')}.`;
     }
     case 'asked':
-      return say`${nodes(task.askers)} ${agree(task.askers.length, 'asks', 'ask')} whether ${agree(task.askers.length, 'it', 'they')} could win.`;
+      return say`${nodes(task.askers)} ${pluralize(task.askers.length, 'asks', 'ask')} whether ${pluralize(task.askers.length, 'it', 'they')} could win.`;
   }
 }
 
-function leaderDetail(detail: LeaderDetail, leader: NodeId, log: PlainLog | null): Text {
+function leaderDetail(detail: LeaderDetail, leader: NodeId, log: PlainLog | null): RichText {
   switch (detail.kind) {
     case 'deposed':
       return deposed(detail);
@@ -237,22 +244,22 @@ function leaderDetail(detail: LeaderDetail, leader: NodeId, log: PlainLog | null
     case 'task':
       return taskDetail(detail.task, detail.leader);
     case 'log':
-      return joined([
-        absence(detail.absent),
+      return joinTexts([
+        describeUnavailable(detail.absent),
         detail.cutOff.length === 0 ? [] : say`${node(leader)} can’t reach ${nodes(detail.cutOff)}.`,
-        detail.snapshot !== null ? snapshotState(detail.snapshot) : log === null ? logState(detail.log) : plainLogState(log, leader),
+        detail.snapshot !== null ? snapshotState(detail.snapshot) : log === null ? logState(detail.log) : describeLastWrite(log, leader),
       ]);
   }
 }
 
 /** Explains that a node in a later term will depose a leader that still has its majority. */
-function deposed({ leader, by, behindCut }: Deposing): Text {
+function deposed({ leader, by, behindCut }: Deposing): RichText {
   const end = say`${node(by)}’s higher term will make ${node(leader)} step down.`;
   return behindCut === null ? end : say`${node(by)} reaches ${fewPeers(behindCut)}. When the cut heals, ${end}`;
 }
 
-function noMajority({ leader, peers, short, checkQuorum, next }: Extract<LeaderDetail, { kind: 'noMajority' }>): Text {
-  const halves = joined(
+function noMajority({ leader, peers, short, checkQuorum, next }: Extract<LeaderDetail, { kind: 'noMajority' }>): RichText {
+  const halves = joinTexts(
     short.map(({ name, voters }) => say`the ${name} ${nodes(voters)}`),
     ' nor of ',
   );
@@ -261,19 +268,19 @@ function noMajority({ leader, peers, short, checkQuorum, next }: Extract<LeaderD
   return next === null ? reach : say`${reach} ${node(next)} will try to lead next.`;
 }
 
-function fewPeers(peers: readonly NodeId[]): Text {
+function fewPeers(peers: readonly NodeId[]): RichText {
   return peers.length === 0 ? ['no other node'] : say`only ${nodes(peers)}`;
 }
 
 /** Describes one stale leader. Prefers one that can still commit, then one that has just learnt of the newer term, then the first. */
-function oldLeader(olds: readonly OldLeader[]): Text {
+function oldLeader(olds: readonly OldLeader[]): RichText {
   const old = olds.find(({ because }) => because === 'commits') ?? olds.find(({ because }) => because === 'told') ?? olds[0];
   if (old === undefined) return [];
   if (old.because === 'commits') return say`and ${node(old.node)} can commit too.`;
-  return say`but only one has a majority. ${harmless(old)}`;
+  return say`but only one has a majority. ${whyStaleLeaderIsHarmless(old)}`;
 }
 
-function harmless(old: Exclude<OldLeader, { readonly because: 'commits' }>): Text {
+function whyStaleLeaderIsHarmless(old: Exclude<OldLeader, { readonly because: 'commits' }>): RichText {
   switch (old.because) {
     case 'told':
       return say`${node(old.by)} has just told ${node(old.node)} that its term is over.`;
@@ -286,7 +293,7 @@ function harmless(old: Exclude<OldLeader, { readonly because: 'commits' }>): Tex
   }
 }
 
-function taskDetail(task: LeaderTask, leader: NodeId): Text {
+function taskDetail(task: LeaderTask, leader: NodeId): RichText {
   switch (task.kind) {
     case 'transfer': {
       const state = task.told ? 'has everything and was told to start an election' : 'first gets the entries it’s missing';
@@ -298,40 +305,40 @@ function taskDetail(task: LeaderTask, leader: NodeId): Text {
     }
     case 'catchUp': {
       const matches = task.joining.map((each) => say`${node(each.node)} has ${each.matchIndex} of ${index(task.target)}`);
-      return say`New voters get the log before they count: ${listed(matches)}.`;
+      return say`New voters get the log before they count: ${joinWithAnd(matches)}.`;
     }
     case 'asked':
       return say`Asking doesn’t raise the term, and nodes that hear ${node(leader)} say no to ${node(task.askers[0] ?? '')}.`;
   }
 }
 
-function snapshotState(snapshot: SnapshotState): Text {
+function snapshotState(snapshot: SnapshotState): RichText {
   if (snapshot.kind === 'several') return say`${nodes(snapshot.nodes)} get a snapshot.`;
   const { node: receiver, through, bytes, total } = snapshot;
   return say`${node(receiver)} gets the snapshot through ${index(through)}${total === null ? '' : `: ${bytes} of ${total} characters`}.`;
 }
 
-function plainLogState(log: PlainLog, leader: NodeId): Text {
+function describeLastWrite(log: PlainLog, leader: NodeId): RichText {
   switch (log.kind) {
     case 'elected':
       return say`A majority voted for ${node(leader)}. As long as the others hear its heartbeats, none of them asks for votes.`;
     case 'copying':
-      return say`${node(leader)} is sending ${assignment(log)} to the others. Once it knows that ${inWords(log.needed)} of the ${inWords(log.voters)} have saved it, ${assignment(log)} is committed.`;
+      return say`${node(leader)} is sending ${formatAssignment(log)} to the others. Once it knows that ${spellNumber(log.needed)} of the ${spellNumber(log.voters)} have saved it, ${formatAssignment(log)} is committed.`;
     case 'committed':
-      return say`${assignment(log)} is committed. More than half of the nodes have saved it, and every later leader will have it too.`;
+      return say`${formatAssignment(log)} is committed. More than half of the nodes have saved it, and every later leader will have it too.`;
     case 'inherited':
-      return say`${assignment(log)} is still there. ${node(leader)} had saved it before it won this election.`;
+      return say`${formatAssignment(log)} is still there. ${node(leader)} had saved it before it won this election.`;
   }
 }
 
-function logState(log: LogState): Text {
+function logState(log: LogState): RichText {
   switch (log.kind) {
     case 'ownTerm':
       return say`Entries from older terms are committed together with the first one from ${term(log.term)}.`;
     case 'copies': {
       if (log.missing === 0) return say`Enough disks have the next entry, but the leader hasn’t heard yet.`;
-      const what = log.waiting === 1 ? say`Entry ${index(log.last)} needs` : say`${counted(log.waiting, 'entry', 'entries')} need`;
-      return say`${what} ${counted(log.missing, 'more copy', 'more copies')} to commit.`;
+      const what = log.waiting === 1 ? say`Entry ${index(log.last)} needs` : say`${countWithNoun(log.waiting, 'entry', 'entries')} need`;
+      return say`${what} ${countWithNoun(log.missing, 'more copy', 'more copies')} to commit.`;
     }
     case 'empty':
       return say`The log is empty until a client writes something.`;
@@ -339,31 +346,31 @@ function logState(log: LogState): Text {
       if (log.by.length === 0) return say`Everything up to ${entry(log.commit)} was thought to be committed.`;
       return log.everybody
         ? say`All running nodes think the log is committed up to ${entry(log.commit)}.`
-        : say`${nodes(log.by)} ${agree(log.by.length, 'thinks', 'think')} everything up to ${entry(log.commit)} is committed.`;
+        : say`${nodes(log.by)} ${pluralize(log.by.length, 'thinks', 'think')} everything up to ${entry(log.commit)} is committed.`;
     case 'behind':
-      return say`The log is committed up to ${entry(log.commit)}. ${nodes(log.nodes)} ${agree(log.nodes.length, 'is', 'are')} behind.`;
+      return say`The log is committed up to ${entry(log.commit)}. ${nodes(log.nodes)} ${pluralize(log.nodes.length, 'is', 'are')} behind.`;
     case 'whole':
       return say`All running ${log.outsiders ? 'members' : 'nodes'} have the committed log, up to ${entry(log.commit)}.`;
   }
 }
 
-function electionDetail({ next, absent, hopeless, replaced }: ElectionDetail, split: boolean, needed: number): Text {
+function electionDetail({ next, absent, hopeless, replaced }: ElectionDetail, split: boolean, needed: number): RichText {
   if (split) {
     const again = say`No candidate can get ${votes(needed)}.`;
     return next === null ? again : say`${again} ${node(next)} will time out first and try again.`;
   }
   const odd = hopeless === null ? [] : [say`${node(hopeless)} can’t reach a majority, so it can’t win.`];
   for (const old of replaced) odd.push(say`${node(old.node)} still thinks it leads ${term(old.term)}.`);
-  const sentences = joined([odd.length < 2 ? absence(absent) : [], ...odd]);
+  const sentences = joinTexts([odd.length < 2 ? describeUnavailable(absent) : [], ...odd]);
   return sentences.length > 0 ? sentences : say`A node votes once a term, and only if the candidate’s log is at least as new as its own.`;
 }
 
-function quietDetail(detail: QuietDetail): Text {
+function noElectionDetail(detail: QuietDetail): RichText {
   if (detail.kind === 'manual') {
     const { inFlight, recorded } = detail;
     if (recorded) return say`The rest of this run is recorded.`;
     if (inFlight === 0) return say`Nothing happens on its own here. Trigger a timeout to begin.`;
-    return say`${counted(inFlight, 'message')} ${agree(inFlight, 'waits', 'wait')} until you deliver ${agree(inFlight, 'it', 'them')}.`;
+    return say`${countWithNoun(inFlight, 'message')} ${pluralize(inFlight, 'waits', 'wait')} until you deliver ${pluralize(inFlight, 'it', 'them')}.`;
   }
   const { next } = detail;
   const timer =
@@ -372,13 +379,13 @@ function quietDetail(detail: QuietDetail): Text {
       : !next.first
         ? say`The followers hear no leader.`
         : say`The followers hear no leader. ${node(next.node)} will time out first and ask for votes in ${term(next.term)}.`;
-  return joined([absence(detail.absent), timer]);
+  return joinTexts([describeUnavailable(detail.absent), timer]);
 }
 
 /** Lists the unavailable nodes: `S1 is down.` or `S1 is down, S2 is paused.` */
-function absence({ down, paused }: Absent): Text {
+function describeUnavailable({ down, paused }: Absent): RichText {
   const clause = (ids: readonly NodeId[], word: string) =>
-    ids.length === 0 ? [] : say`${nodes(ids)} ${agree(ids.length, 'is', 'are')} ${word}`;
-  const clauses = joined([clause(down, 'down'), clause(paused, 'paused')], ', ');
+    ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, 'is', 'are')} ${word}`;
+  const clauses = joinTexts([clause(down, 'down'), clause(paused, 'paused')], ', ');
   return clauses.length === 0 ? [] : say`${clauses}.`;
 }

@@ -5,10 +5,10 @@ import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { describeRunCommand } from './commandWords.ts';
-import { capital } from './nouns.ts';
+import { capitalize } from './nouns.ts';
 
 /** The text of the help dialog: how to use the page and read its pictures. The names of keyboard actions are in `actionWords.ts`. */
-export const help = {
+export const helpWords = {
   title: 'How this page works',
   detail: 'Every node runs all of Raft in its own worker. The same seed, cluster and actions always give the same run.',
   marksTitle: 'What the marks mean',
@@ -136,7 +136,7 @@ const vocabulary: SearchVocabulary = {
   ],
 };
 
-export const find = {
+export const paletteWords = {
   vocabulary,
   title: 'Find anything',
   hint: 'crash, split brain, 12.4 s, set x=1 …',
@@ -165,7 +165,7 @@ export const find = {
   file: { label: 'A saved run', detail: 'from a file' },
   meaning: (word: string) => `What “${word}” means`,
   select: (node: NodeId) => `Select ${node}`,
-  command: (command: RunCommand) => capital(describeRunCommand(command)),
+  command: (command: RunCommand) => capitalize(describeRunCommand(command)),
   partition: (shape: string, sides: readonly number[]) => `Partition: ${shape}${sides.length === 0 ? '' : `, ${sides.join(' | ')}`}`,
   open: (name: string) => `Open “${name}”`,
   lesson: (name: string) => `Lesson “${name}”`,

@@ -8,9 +8,9 @@ import type { Judged, NoVerdict } from '../../session/homework/batch.ts';
 import { type Duplicate, isCounted } from '../../session/homework/duplicates.ts';
 import type { ActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalReached, Reached, TaskVerdict } from '../../session/homework/judgeAnswer.ts';
-import { plain, say, type Sentences, type Text, told } from '../text.ts';
-import { clip, counted, entry, inWords, node, term } from './nouns.ts';
-import { linkTrouble } from './shareWords.ts';
+import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
+import { truncateText, countWithNoun, entry, spellNumber, node, term } from './nouns.ts';
+import { describeLinkError } from './shareWords.ts';
 
 const actionNames: Readonly<Record<ActionKind, string>> = {
   request: 'send requests',
@@ -25,52 +25,52 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   conditions: 'network, disk, clocks',
 };
 
-const goals: Sentences<TaskGoal> = {
+const goals: SentenceTable<TaskGoal> = {
   leader: ({ node: id }) => say`${node(id)} is leader`,
   leaders: ({ count }) =>
-    count === 0 ? ['no node is leader'] : [`${inWords(count)} ${count === 1 ? 'node is leader' : 'nodes are leader at once'}`],
+    count === 0 ? ['no node is leader'] : [`${spellNumber(count)} ${count === 1 ? 'node is leader' : 'nodes are leader at once'}`],
   down: ({ node: id }) => say`${node(id)} is down`,
   term: (goal) => say`a node has reached ${term(goal.term)}`,
   committed: ({ node: id, index }) => say`${node(id)}’s commitIndex has reached ${index}`,
   committedByAll: ({ index }) => say`every node’s commitIndex has reached ${index}`,
   entry: (goal) => say`${node(goal.node)} holds ${entry(goal.index)} from ${term(goal.term)}`,
   gone: (goal) => say`no node holds ${entry(goal.index)} from ${term(goal.term)}`,
-  value: ({ node: id, key, value }) => say`${clip(key, 30)} is ${clip(value, 30)} on ${node(id)}`,
+  value: ({ node: id, key, value }) => say`${truncateText(key, 30)} is ${truncateText(value, 30)} on ${node(id)}`,
   broken: ({ property }) => say`${property} is violated`,
 };
 
-function goal(of: TaskGoal): Text {
-  return told(goals, of);
+function goal(of: TaskGoal): RichText {
+  return sentenceFor(goals, of);
 }
 
-const missing = ({ goals: all }: Reached): GoalReached | undefined => all.find(({ holds }) => !holds);
+const firstUnmetGoal = ({ goals: all }: Reached): GoalReached | undefined => all.find(({ holds }) => !holds);
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 /** Truncates a student's name for use in a sentence. */
-const called = (name: string): string => clip(name, 40);
+const shortName = (name: string): string => truncateText(name, 40);
 
 /** The explanation of each verdict, as a clause without a full stop. Empty if the answer passed. */
-const notes: Sentences<TaskVerdict | NoVerdict> = {
+const verdictNotes: SentenceTable<TaskVerdict | NoVerdict> = {
   passed: () => [],
   notYet: (reached) => {
-    const lacks = missing(reached);
+    const lacks = firstUnmetGoal(reached);
     return lacks === undefined ? [] : say`${lacks.first === null ? 'not reached' : 'reached, but undone later'}: ${goal(lacks.goal)}`;
   },
   overLimit: ({ of, most }) =>
-    of === 'actions' ? say`more than ${counted(most, 'action')}` : say`longer than ${formatMsAsSeconds(most)} s`,
+    of === 'actions' ? say`more than ${countWithNoun(most, 'action')}` : say`longer than ${formatMsAsSeconds(most)} s`,
   notAllowed: ({ number, action }) => say`action ${number}, “${actionNames[action]}”, isn’t allowed`,
-  otherTask: ({ title }) => say`an answer to another task, “${clip(title, 60)}”`,
-  otherSeed: ({ of }) => (of === null ? say`the seed doesn’t belong to this name` : say`made with ${called(of)}’s seed`),
+  otherTask: ({ title }) => say`an answer to another task, “${truncateText(title, 60)}”`,
+  otherSeed: ({ of }) => (of === null ? say`the seed doesn’t belong to this name` : say`made with ${shortName(of)}’s seed`),
   otherStart: () => say`the run was changed before the task begins`,
   otherCore: ({ core }) => say`made by version ${core} of the core, which plays it differently`,
   tooLong: ({ most }) => say`more than ${formatWithCommas(most)} events`,
-  unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : linkTrouble(trouble).replace(/\.$/, '')],
+  unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : describeLinkError(trouble).replace(/\.$/, '')],
   missing: () => say`no link`,
 };
 
-function sameNote({ same, mayBeCopied, verdict }: Judged): string | null {
+function copyNote({ same, mayBeCopied, verdict }: Judged): string | null {
   if (same === null || !mayBeCopied) return null;
-  const count = 'actions' in verdict ? counted(verdict.actions, 'action') : 'actions';
-  return same.times ? `same ${count} at the same times as ${called(same.as)}` : `same ${count} as ${called(same.as)}`;
+  const count = 'actions' in verdict ? countWithNoun(verdict.actions, 'action') : 'actions';
+  return same.times ? `same ${count} at the same times as ${shortName(same.as)}` : `same ${count} as ${shortName(same.as)}`;
 }
 
 const verdicts: Readonly<Record<(TaskVerdict | NoVerdict)['kind'], string>> = {
@@ -93,25 +93,25 @@ const columns = { name: 'name', verdict: 'verdict', actions: 'actions', time: 'v
 const nameless = (row: number): string => `row ${row}`;
 
 /** The verdict shown for a duplicate answer, so that a spreadsheet that counts "passed" gets the same total as the page. */
-export const NOT_COUNTED = 'not counted';
+export const NOT_COUNTED_LABEL = 'not counted';
 
-const rowVerdict = (row: Judged): string => (isCounted(row) ? verdicts[row.verdict.kind] : NOT_COUNTED);
+const rowVerdict = (row: Judged): string => (isCounted(row) ? verdicts[row.verdict.kind] : NOT_COUNTED_LABEL);
 
 /** Explains that a row isn't counted because it duplicates another row. Null if it isn't a duplicate. */
 export function duplicateNote(duplicateOf: Duplicate | undefined): string | null {
   return duplicateOf === undefined
     ? null
-    : `${NOT_COUNTED}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
+    : `${NOT_COUNTED_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
-function note(judged: Judged): string {
-  const { verdict, linkNames } = judged;
+function note(graded: Judged): string {
+  const { verdict, linkNames } = graded;
   return [
-    duplicateNote(judged.duplicateOf),
-    plain(told(notes, verdict)),
-    linkNames === null ? null : `the link is ${called(linkNames)}’s`,
-    sameNote(judged),
+    duplicateNote(graded.duplicateOf),
+    plainText(sentenceFor(verdictNotes, verdict)),
+    linkNames === null ? null : `the link is ${shortName(linkNames)}’s`,
+    copyNote(graded),
   ]
     .filter(Boolean)
     .join('; ');
@@ -119,7 +119,7 @@ function note(judged: Judged): string {
 
 const quoted = (kinds: readonly ActionKind[]): string => kinds.map((kind) => `“${actionNames[kind]}”`).join(', ');
 
-export const homework = {
+export const homeworkWords = {
   title: 'Homework',
   goal,
   actionNames,
@@ -130,10 +130,10 @@ export const homework = {
   /** Builds the table for export, with a header row first. */
   table: (rows: readonly Judged[]): (string | number | null)[][] => [
     Object.values(columns),
-    ...rows.map((judged) => {
-      const { verdict, name, row } = judged;
+    ...rows.map((graded) => {
+      const { verdict, name, row } = graded;
       const counted = 'actions' in verdict ? [verdict.actions, Number(formatMsAsSeconds(verdict.ms))] : [null, null];
-      return [name ?? nameless(row), rowVerdict(judged), ...counted, note(judged), row];
+      return [name ?? nameless(row), rowVerdict(graded), ...counted, note(graded), row];
     }),
   ],
   nameless,
@@ -184,7 +184,7 @@ export const homework = {
     detail:
       'Paste one link per line, or a table with a column of links. Include the task’s link to choose the task. Otherwise the task with the most answers counts.',
     judged: (count: number, title: string | null, real: string) =>
-      `${counted(count, 'answer')}${title === null ? '' : ` to “${title}”`}, judged in ${real} s on this device`,
+      `${countWithNoun(count, 'answer')}${title === null ? '' : ` to “${title}”`}, judged in ${real} s on this device`,
     judging: (done: number, of: number) => `Judging ${done} of ${of}`,
     field: 'Links or a table',
     judge: 'Judge answers',
@@ -197,7 +197,7 @@ export const homework = {
     notYet: 'not yet',
     invalid: 'without a valid answer',
     of: (part: number, whole: number) => `${part} of ${whole}`,
-    notCounted: NOT_COUNTED,
+    notCounted: NOT_COUNTED_LABEL,
     figures: (fewest: number, median: number) => `fewest actions ${fewest}, median ${median}`,
     open: (name: string) => `Open the run of ${name}`,
     openShort: 'Open run',
@@ -241,10 +241,10 @@ export const homework = {
     all: 'All answers',
   },
   /** Describes the verdict on one answer in full sentences. */
-  said: (verdict: TaskVerdict) => {
-    const about = plain(told(notes, verdict));
+  summary: (verdict: TaskVerdict) => {
+    const about = plainText(sentenceFor(verdictNotes, verdict));
     if (verdict.kind === 'passed')
-      return `Passed with ${counted(verdict.actions, 'action')}, ${formatMsAsSeconds(verdict.ms)} s after the start.`;
+      return `Passed with ${countWithNoun(verdict.actions, 'action')}, ${formatMsAsSeconds(verdict.ms)} s after the start.`;
     return verdict.kind === 'notYet' ? `Not yet. ${capital(about)}.` : `This doesn’t count: ${about}.`;
   },
   noTask: 'The task in this link can’t be started. Ask your teacher for the link again.',

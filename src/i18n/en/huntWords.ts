@@ -18,11 +18,11 @@ import {
 } from '../../fuzzer/huntFind.ts';
 import { noteOnTop } from '../../trace/reasonRanks.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import { plain, say, type Piece, type Sentences, type Text, told } from '../text.ts';
-import { briefly, ofNote } from './happened/happened.ts';
-import { agree, counted, entry, node, nodes, term } from './nouns.ts';
-import { slipSentence } from './slips.ts';
-import { violation } from './violations.ts';
+import { plainText, say, type TextArgument, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
+import { describeEventBriefly, describeNote } from './happened/happened.ts';
+import { pluralize, countWithNoun, entry, node, nodes, term } from './nouns.ts';
+import { formatDiagnostic } from './slips.ts';
+import { describeViolation } from './violations.ts';
 
 const parts: Readonly<Record<NodeStatePart, string>> = {
   log: 'log',
@@ -31,7 +31,7 @@ const parts: Readonly<Record<NodeStatePart, string>> = {
   data: 'data',
 };
 
-function lagText(lag: ClusterLag): Text {
+function lagText(lag: ClusterLag): RichText {
   switch (lag.kind) {
     case 'leaderless':
       return say`the latest term still has no leader`;
@@ -42,9 +42,9 @@ function lagText(lag: ClusterLag): Text {
     case 'unsaved':
       return say`${node(lag.node)}’s disk still differs from its memory`;
     case 'uncommitted':
-      return say`${node(lag.node)} has committed only ${lag.index} of its ${counted(lag.last, 'entry', 'entries')}`;
+      return say`${node(lag.node)} has committed only ${lag.index} of its ${countWithNoun(lag.last, 'entry', 'entries')}`;
     case 'unapplied':
-      return say`${node(lag.node)} has applied only ${lag.index} of its ${counted(lag.last, 'entry', 'entries')}`;
+      return say`${node(lag.node)} has applied only ${lag.index} of its ${countWithNoun(lag.last, 'entry', 'entries')}`;
     case 'astray':
       return say`${node(lag.node)} still doesn’t follow ${node(lag.leader)}`;
     case 'differs':
@@ -52,36 +52,36 @@ function lagText(lag: ClusterLag): Text {
   }
 }
 
-const harms: Sentences<FailureKind> = {
-  violated: (of) => violation(of.violation.detail),
-  stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${slipSentence(of.slip)}` : `: ${of.error}`}`,
+const failureSentences: SentenceTable<FailureKind> = {
+  violated: (of) => describeViolation(of.violation.detail),
+  stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${formatDiagnostic(of.slip)}` : `: ${of.error}`}`,
   overlong: (of) => say`After ${formatWithCommas(of.events)} events the run still goes on.`,
   storm: () => say`Everything works again, but the nodes keep answering each other without a pause.`,
   restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
   noLeader: ({ core, timeouts }) =>
     core === null
       ? say`Everything works again, but after ${timeouts} election timeouts there’s still no leader.`
-      : say`${nodes(core)} ${agree(core.length, 'is', 'can reach each other and are')} a majority, but after ${timeouts} election timeouts there’s still no leader.`,
+      : say`${nodes(core)} ${pluralize(core.length, 'is', 'can reach each other and are')} a majority, but after ${timeouts} election timeouts there’s still no leader.`,
   noCommit: (of) => say`${nodes(of.core)} are a majority and have elected a leader, but a new command is never committed.`,
   unequal: (of) => say`Everything has worked again for a long time, but ${lagText(of.lag)}.`,
   neverCatchesUp: (of) =>
-    say`${node(of.node)} is connected, but doesn’t catch up while writes continue: after ${counted(of.writes, 'write')} it has applied ${of.applied} of the ${of.committed} entries that ${node(of.leader)} has committed.`,
+    say`${node(of.node)} is connected, but doesn’t catch up while writes continue: after ${countWithNoun(of.writes, 'write')} it has applied ${of.applied} of the ${of.committed} entries that ${node(of.leader)} has committed.`,
   unanswered: (of) => say`Everything works again and all logs are equal, but request ${of.request} still has no answer.`,
   misled: (of) =>
     of.told === 'ok'
-      ? say`The client of request ${of.request} heard OK, but its command is in the log ${counted(of.times, 'time')}.`
+      ? say`The client of request ${of.request} heard OK, but its command is in the log ${countWithNoun(of.times, 'time')}.`
       : say`The client of request ${of.request} was refused, but its command is in the log.`,
   wrongResult: (of) => say`The client of request ${of.request} was told ${of.told}, but the log gives ${of.right}.`,
 };
 
 /** Describes a failure that the fuzzer found, in a full sentence. */
-export function harmText(harm: FailureKind): Text {
-  return told(harms, harm);
+export function describeFailure(harm: FailureKind): RichText {
+  return sentenceFor(failureSentences, harm);
 }
 
 // Titles and key moments of a counterexample.
 
-function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation): Text {
+function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation): RichText {
   const who = node('node' in of ? of.node : first);
   if (of.kind === 'secondLeader') return say`${node(of.first)} and ${who} both lead ${term(of.term)}`;
   if (of.kind === 'electedWithoutQuorum') return say`${who} leads without a majority`;
@@ -92,7 +92,7 @@ function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation
   if (of.kind === 'commitsWithoutQuorum') return say`${who} committed ${entry(of.index)} without a majority`;
   if (of.kind === 'fell') return say`${who}’s ${of.what} went down`;
   if (of.kind === 'matchFell') return say`${who}’s matchIndex for ${node(of.peer)} went down`;
-  const titles: Readonly<Record<string, Text>> = {
+  const titles: Readonly<Record<string, RichText>> = {
     'Leader Append-Only': say`${who} changed its own log while it led`,
     'Log Matching': say`${who}’s log is a mix of two leaders’ logs`,
     'State Machine Safety': say`${who} has other data than the rest`,
@@ -106,7 +106,7 @@ function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation
   return titles[property] ?? say`${who} broke ${property}`;
 }
 
-const titles: Sentences<FailureKind> = {
+const failureTitles: SentenceTable<FailureKind> = {
   violated: (of) => violationTitle(of.violation),
   stopped: (of) => say`${node(of.node)} stopped with an error`,
   overlong: () => say`The run doesn’t end`,
@@ -130,14 +130,14 @@ const titles: Sentences<FailureKind> = {
 const valueOf = (value: Divergence['is']): string => (value === null ? 'empty' : String(value));
 const differs =
   (name: string) =>
-  (who: Piece, { is, paper }: Divergence): Text =>
+  (who: TextArgument, { is, paper }: Divergence): RichText =>
     say`${who}’s ${name} is ${valueOf(is)} now. By the paper it’s ${valueOf(paper)}.`;
 const would =
   (yes: string, no: string) =>
-  (who: Piece, { paper }: Divergence): Text =>
+  (who: TextArgument, { paper }: Divergence): RichText =>
     say`By the paper, ${who} ${paper === true ? yes : no} here.`;
 
-const departures: Readonly<Record<StepAspect, (who: Piece, departure: Divergence) => Text>> = {
+const divergenceSentences: Readonly<Record<StepAspect, (who: TextArgument, departure: Divergence) => RichText>> = {
   term: differs('currentTerm'),
   claims: (who, { is, paper }) => say`${who} says that its log ends with ${valueOf(is)}, but it ends with ${valueOf(paper)}.`,
   grants: would('gives its vote', 'refuses its vote'),
@@ -153,7 +153,7 @@ const departures: Readonly<Record<StepAspect, (who: Piece, departure: Divergence
   lastApplied: differs('lastApplied'),
   writes: (who) => say`By the paper, ${who} writes something else to its disk here.`,
   replies: (who) => say`By the paper, ${who} doesn’t give the client this answer here.`,
-  sends: (who, { is, paper }) => say`${who} sends ${counted(Number(is), 'message')}. By the paper it sends ${valueOf(paper)}.`,
+  sends: (who, { is, paper }) => say`${who} sends ${countWithNoun(Number(is), 'message')}. By the paper it sends ${valueOf(paper)}.`,
   timer: would('restarts its election timer', 'lets its election timer run'),
 };
 
@@ -161,15 +161,15 @@ const departures: Readonly<Record<StepAspect, (who: Piece, departure: Divergence
 function moment(
   { harm, event: last }: FuzzCounterexample,
   { event, divergence }: KeyMoment,
-): { readonly title: Text; readonly detail: Text } {
+): { readonly title: RichText; readonly detail: RichText } {
   // For a manually triggered step, describe what the node did instead of the command that triggered it.
   const note = event.kind === 'command' ? noteOnTop(event) : null;
-  const title = say`${note === null ? briefly(event) : ofNote(event, note).brief}.`;
-  if (divergence !== null) return { title, detail: departures[divergence.aspect](node(event.node ?? ''), divergence) };
-  return { title, detail: event.id === last ? harmText(harm) : [] };
+  const title = say`${note === null ? describeEventBriefly(event) : describeNote(event, note).brief}.`;
+  if (divergence !== null) return { title, detail: divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence) };
+  return { title, detail: event.id === last ? describeFailure(harm) : [] };
 }
 
-function blame({ blame: of }: FuzzCounterexample): string | null {
+function describeBlame({ blame: of }: FuzzCounterexample): string | null {
   if (of === null) return null;
   if (of.by === 'change') return `Your line ${of.line} did it.`;
   return of.by === 'gap' ? `Something is missing after your line ${of.line}.` : `Begin to look at your line ${of.line}.`;
@@ -182,11 +182,11 @@ function label({ harm, property }: FuzzCounterexample): string {
   return harm.kind === 'stopped' ? 'A node stops' : 'No progress';
 }
 
-const runs = (count: number): string => `${formatWithCommas(count)} ${agree(count, 'run', 'runs')}`;
-const steps = ({ scenario }: FuzzCounterexample): string => counted(scenario.steps?.length ?? 0, 'step');
+const runs = (count: number): string => `${formatWithCommas(count)} ${pluralize(count, 'run', 'runs')}`;
+const steps = ({ scenario }: FuzzCounterexample): string => countWithNoun(scenario.steps?.length ?? 0, 'step');
 
 /** Summarises a fuzzing session that found no counterexample, and says whether that result is conclusive. */
-export function noFind(evidence: FuzzRunCounts): string {
+export function describeNoCounterexample(evidence: FuzzRunCounts): string {
   const { runs: all, incomplete, unreproduced } = evidence;
   if (unreproduced > 0) return `No verdict: ${runs(unreproduced)} went wrong, but not again as a scenario.`;
   if (!isConclusive(evidence)) return `No verdict: ${runs(incomplete)} of ${formatWithCommas(all)} couldn’t be checked to the end.`;
@@ -198,20 +198,20 @@ function cancelled(evidence: FuzzRunCounts, isShrinking: boolean): string {
   const head = `Cancelled after ${runs(evidence.runs)}.`;
   if (isShrinking) return `${head} The last one broke, and wasn’t made short yet.`;
   if (evidence.runs === 0) return head;
-  return `${head} ${isConclusive(evidence) ? 'Nothing had broken.' : noFind(evidence)}`;
+  return `${head} ${isConclusive(evidence) ? 'Nothing had broken.' : describeNoCounterexample(evidence)}`;
 }
 
-export const hunting = {
-  title: ({ harm }: FuzzCounterexample): Text => told(titles, harm),
-  harm: ({ harm }: FuzzCounterexample): Text => harmText(harm),
+export const fuzzWords = {
+  title: ({ harm }: FuzzCounterexample): RichText => sentenceFor(failureTitles, harm),
+  harm: ({ harm }: FuzzCounterexample): RichText => describeFailure(harm),
   label,
   moment,
-  blame,
-  origin: (find: FuzzCounterexample) =>
-    `Random run ${formatWithCommas(find.origin.run)} broke after ${formatWithCommas(find.origin.events)} events. It’s down to ${steps(find)}.`,
-  noFind,
-  testName: (find: FuzzCounterexample) => `Never again: ${plain(told(titles, find.harm))}`,
-  runTitle: (find: FuzzCounterexample) => `Found: ${label(find)}`,
+  blame: describeBlame,
+  origin: (counterexample: FuzzCounterexample) =>
+    `Random run ${formatWithCommas(counterexample.origin.run)} broke after ${formatWithCommas(counterexample.origin.events)} events. It’s down to ${steps(counterexample)}.`,
+  noFind: describeNoCounterexample,
+  testName: (counterexample: FuzzCounterexample) => `Never again: ${plainText(sentenceFor(failureTitles, counterexample.harm))}`,
+  runTitle: (counterexample: FuzzCounterexample) => `Found: ${label(counterexample)}`,
   find: {
     moments: 'How it comes about',
     line: (line: number) => `Line ${line}`,
@@ -231,7 +231,7 @@ export const hunting = {
     with: 'With the mistake',
     isWithout: 'The same steps, with every node following the paper.',
     sideBySide: 'Side by side',
-    withoutTitle: (find: FuzzCounterexample) => `Found: ${label(find)}, by the paper’s rules`,
+    withoutTitle: (counterexample: FuzzCounterexample) => `Found: ${label(counterexample)}, by the paper’s rules`,
     keep: 'Keep',
     share: 'Share',
     keepTest: 'Keep as a test',
@@ -249,22 +249,24 @@ export const hunting = {
     close: 'Close',
     waits: 'Random runs will try your code in the background',
     status: (evidence: FuzzRunCounts) =>
-      isConclusive(evidence) ? `${runs(evidence.runs - evidence.incomplete)} in the background: nothing broken` : noFind(evidence),
+      isConclusive(evidence)
+        ? `${runs(evidence.runs - evidence.incomplete)} in the background: nothing broken`
+        : describeNoCounterexample(evidence),
     shrinks: 'A run in the background broke something. Making it short …',
-    broken: (find: FuzzCounterexample) => `Found in the background: ${label(find)}`,
+    broken: (counterexample: FuzzCounterexample) => `Found in the background: ${label(counterexample)}`,
     alarmTitle: 'Found in the background. Click to see the run.',
     more: 'Keep looking',
     stuck: 'A run in the background didn’t come back and was ended',
     tryAgain: 'Try again',
-    earlier: (find: FuzzCounterexample) => `Before your change: ${label(find)}`,
+    earlier: (counterexample: FuzzCounterexample) => `Before your change: ${label(counterexample)}`,
     changed: 'The code has changed',
     checking: 'The steps haven’t run with your change yet.',
     mended: 'Mended',
-    isMended: (find: FuzzCounterexample) =>
-      `With your change, the same ${steps(find)} ${find.scenario.steps?.length === 1 ? 'breaks' : 'break'} nothing.`,
+    isMended: (counterexample: FuzzCounterexample) =>
+      `With your change, the same ${steps(counterexample)} ${counterexample.scenario.steps?.length === 1 ? 'breaks' : 'break'} nothing.`,
     was: (title: string) => `Before the change: ${title}.`,
-    next: (find: FuzzCounterexample) => `Show the next find: ${label(find)}`,
-    better: (find: FuzzCounterexample) => `Show a better one: ${steps(find)}`,
+    next: (counterexample: FuzzCounterexample) => `Show the next find: ${label(counterexample)}`,
+    better: (counterexample: FuzzCounterexample) => `Show a better one: ${steps(counterexample)}`,
     still: 'It still breaks after your change.',
     nothing: 'Nothing has been found in this text.',
   },
@@ -275,7 +277,8 @@ export const hunting = {
     what: 'What to hunt',
     kinds: { bug: 'A bug of the zoo', run: 'This cluster', core: 'Plain Raft' },
     about: {
-      run: (size: number) => `Every run has this cluster’s ${counted(size, 'node')}, options, network and disks, and its bugs or code.`,
+      run: (size: number) =>
+        `Every run has this cluster’s ${countWithNoun(size, 'node')}, options, network and disks, and its bugs or code.`,
       core: 'The paper’s rules, in clusters of 1 to 7 nodes with random options. Nothing should break.',
     },
     bug: 'Bug',

@@ -18,7 +18,7 @@ import type { ImportedOperation, ImportedTrace } from '../../importers/foreignTr
 import { type ExpressionError, type ExpressionGroupName, EXPRESSION_GROUP_NAMES } from '../../importers/formats/expression.ts';
 import type { LogFormatId, LineRef } from '../../importers/stamps.ts';
 import type { ImportWarning } from '../../importers/trouble.ts';
-import { counted } from './nouns.ts';
+import { countWithNoun } from './nouns.ts';
 
 // Names of formats and checks, import warnings, and verdicts.
 
@@ -52,7 +52,7 @@ const checks: Readonly<Record<LogCheckId, string>> = {
   runInvariants: 'The run’s own checks',
 };
 
-const unasked: Readonly<Record<UncheckedReason, string>> = {
+const uncheckedReasons: Readonly<Record<UncheckedReason, string>> = {
   notSaid: 'No line says anything of the kind.',
   noPair: 'It compares two values, and the lines give no two that belong together.',
   needsEntries: 'It needs the terms of log entries, and no line gives them.',
@@ -63,7 +63,7 @@ const unasked: Readonly<Record<UncheckedReason, string>> = {
   needsBeginning: 'Only a part of the history was read: what came before it may explain any answer.',
 };
 
-const briefly: Readonly<Record<UncheckedReason, string>> = {
+const shortUncheckedReasons: Readonly<Record<UncheckedReason, string>> = {
   notSaid: 'no line says it',
   noPair: 'nothing to compare',
   needsEntries: 'needs terms of entries',
@@ -82,7 +82,7 @@ const undecided: Readonly<Record<UndecidedReason, (compared: string) => string>>
 };
 
 /** The unit, in singular and plural, of the evidence that each check examined, as in `3 votes`. */
-const restsOn: Readonly<Record<LogCheckId, readonly [one: string, many: string]>> = {
+const evidenceUnits: Readonly<Record<LogCheckId, readonly [one: string, many: string]>> = {
   electionSafety: ['term with a leader', 'terms with a leader'],
   oneVote: ['vote', 'votes'],
   monotoneTerm: ['line with a term', 'lines with a term'],
@@ -103,21 +103,21 @@ const restsOn: Readonly<Record<LogCheckId, readonly [one: string, many: string]>
 
 type Files = Pick<ImportedTrace, 'files'>;
 
-const PATH_SHOWN = 60;
+const MAX_PATH_LENGTH = 60;
 
 /** Shortens a long path to its end, which is the part that distinguishes it from other paths. */
 function fileName(path: string): string {
-  const end = path.length > PATH_SHOWN ? `…${path.slice(-PATH_SHOWN).replace(/^[^\\/]*(?=[\\/])/, '')}` : path;
-  return escapeAndTruncate(end, 2 * PATH_SHOWN);
+  const end = path.length > MAX_PATH_LENGTH ? `…${path.slice(-MAX_PATH_LENGTH).replace(/^[^\\/]*(?=[\\/])/, '')}` : path;
+  return escapeAndTruncate(end, 2 * MAX_PATH_LENGTH);
 }
 
 /** Formats a position in a file: `n1.log:163`. */
-function place({ files }: Files, { file, line }: LineRef): string {
+function formatLineRef({ files }: Files, { file, line }: LineRef): string {
   return `${fileName(files[file]?.name ?? '')}:${line}`;
 }
 
-function trouble(trace: Files, { kind, count, format, ms, archive, field, ...at }: ImportWarning): string {
-  const where = place(trace, at);
+function describeWarning(trace: Files, { kind, count, format, ms, archive, field, ...at }: ImportWarning): string {
+  const where = formatLineRef(trace, at);
   const file = fileName(trace.files[at.file]?.name ?? '');
   const more = count > 1 ? `, and ${formatWithCommas(count - 1)} more like it` : '';
   switch (kind) {
@@ -180,7 +180,7 @@ function duration(ms = 0): string {
   return ms >= 1000 ? `${Number((ms / 1000).toFixed(3))} s` : `${Number(ms.toFixed(3))} ms`;
 }
 
-function expressionFault(found: ExpressionError): string {
+function describeExpressionError(found: ExpressionError): string {
   switch (found.fault) {
     case 'invalid':
       return `This is no regular expression: ${escapeAndTruncate(found.why, 100)}.`;
@@ -198,36 +198,37 @@ function slowExpression(where: string): string {
 function verdict(verdict: CheckVerdict): string {
   switch (verdict.result) {
     case 'holds':
-      return `Holds${verdict.isPartial === true ? ' in the lines that were read' : ''}: ${basis(verdict)}.${assumed(verdict.initial)}`;
+      return `Holds${verdict.isPartial === true ? ' in the lines that were read' : ''}: ${basis(verdict)}.${describeAssumptions(verdict.initial)}`;
     case 'violated':
-      return `Violated ${verdict.count === 1 ? 'once' : `${formatWithCommas(verdict.count)} times`}: ${counted(verdict.asked, ...restsOn[verdict.check])}.`;
+      return `Violated ${verdict.count === 1 ? 'once' : `${formatWithCommas(verdict.count)} times`}: ${countWithNoun(verdict.asked, ...evidenceUnits[verdict.check])}.`;
     case 'undecided':
       return undecided[verdict.why](basis(verdict));
     case 'unasked':
-      return unasked[verdict.why];
+      return uncheckedReasons[verdict.why];
   }
 }
 
-const INITIAL_SHOWN = 3;
+const MAX_INITIAL_VALUES = 3;
 
-function assumed(initial: readonly InitialRegisterValue[] = []): string {
+function describeAssumptions(initial: readonly InitialRegisterValue[] = []): string {
   if (initial.length === 0) return '';
   const shown = initial
-    .slice(0, INITIAL_SHOWN)
+    .slice(0, MAX_INITIAL_VALUES)
     .map(({ key, value }) => `${key === '' ? 'the register' : `key ${name(key)}`} began as ${name(value)}`);
-  const more = initial.length > INITIAL_SHOWN ? `, and the like of ${counted(initial.length - INITIAL_SHOWN, 'more key')}` : '';
+  const more =
+    initial.length > MAX_INITIAL_VALUES ? `, and the like of ${countWithNoun(initial.length - MAX_INITIAL_VALUES, 'more key')}` : '';
   return ` This assumes that ${shown.join(', ')}${more}: no operation before writes that initial value.`;
 }
 
 /** Says in a few words how much evidence a check examined, or why it couldn't run. */
 function basis(verdict: CheckVerdict): string {
-  return verdict.result === 'unasked' ? briefly[verdict.why] : counted(verdict.asked, ...restsOn[verdict.check]);
+  return verdict.result === 'unasked' ? shortUncheckedReasons[verdict.why] : countWithNoun(verdict.asked, ...evidenceUnits[verdict.check]);
 }
 
 function violation(trace: ImportedTrace, found: LogViolation): string {
   const at = (event: number): string => {
     const told = trace.events[event];
-    return told === undefined ? '' : place(trace, told);
+    return told === undefined ? '' : formatLineRef(trace, told);
   };
   const all = (events: readonly number[]): string => events.map(at).join(', ');
   const label = (lane: number): string => name(trace.lanes[lane]?.label ?? '');
@@ -276,13 +277,13 @@ function violation(trace: ImportedTrace, found: LogViolation): string {
     case 'commitsOldTerm':
       return `${label(found.lane)} leads term ${found.term} and commits up to entry ${found.index}, which is from term ${found.entryTerm} (${all(found.events)}).`;
     case 'state':
-      return `${stateBreach(found)} (${found.lines.map((line) => place(trace, line)).join(', ')}).`;
+      return `${describeStateViolation(found)} (${found.lines.map((line) => formatLineRef(trace, line)).join(', ')}).`;
     case 'notLinearizable':
-      return falseHistory(trace, found.history);
+      return describeNonLinearizable(trace, found.history);
   }
 }
 
-function stateBreach({ breach }: StateViolation): string {
+function describeStateViolation({ breach }: StateViolation): string {
   const [one = '', other = ''] = breach.nodes.map(name);
   switch (breach.is) {
     case 'recorded':
@@ -311,16 +312,16 @@ function listed(items: readonly string[], type: 'conjunction' | 'disjunction' = 
 }
 
 /** Returns the heading for a failed check: `Election Safety is violated`. */
-function broken(check: LogCheckId): string {
+function violationHeading(check: LogCheckId): string {
   return check === 'runInvariants' ? 'An invariant is violated' : `${checks[check]} is violated`;
 }
 
 /** The checks that fail when a committed entry is lost. */
-const OF_LOST_ENTRIES: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
+const DATA_LOSS_CHECKS: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
 
 /** Answers the question "Was any data lost?" in one sentence. */
 function lostEntries(verdicts: readonly CheckVerdict[]): string {
-  const rules = verdicts.filter(({ check }) => OF_LOST_ENTRIES.has(check));
+  const rules = verdicts.filter(({ check }) => DATA_LOSS_CHECKS.has(check));
   if (rules.some(({ result }) => result === 'violated')) return 'These lines show that a node lost, or led without, a committed entry.';
   const held = rules.filter(({ result }) => result === 'holds');
   if (held.length > 0)
@@ -338,7 +339,7 @@ function summary(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): strin
   const main = firstLogViolation(verdicts);
   if (main !== null) {
     const sentence = (check: LogCheckId, found: LogViolation): string =>
-      `${broken(check)}: ${violation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
+      `${violationHeading(check)}: ${violation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
     const others = verdicts.flatMap((each) =>
       each.result === 'violated' && each.check !== main.check ? each.found.slice(0, 1).map((found) => sentence(each.check, found)) : [],
     );
@@ -349,7 +350,8 @@ function summary(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): strin
     (each) => each.result === 'undecided' || (each.check === 'linearizability' && each.result === 'unasked' && trace.operations.length > 0),
   );
   const [lost] = unreadInputWarnings(trace);
-  const cause = lost !== undefined ? trouble(trace, lost) : open[0] === undefined ? '' : `${checks[open[0].check]}: ${verdict(open[0])}`;
+  const cause =
+    lost !== undefined ? describeWarning(trace, lost) : open[0] === undefined ? '' : `${checks[open[0].check]}: ${verdict(open[0])}`;
   const answers = {
     violated: '',
     undecided: `No verdict. ${cause}`,
@@ -366,15 +368,15 @@ function summary(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): strin
     ...list('Not decided', named('undecided')),
     ...list('Not checked', named('unasked')),
     lostEntries(verdicts),
-    answers[overallLogOutcome(trace, verdicts)] + held.map(({ initial }) => assumed(initial)).join(''),
+    answers[overallLogOutcome(trace, verdicts)] + held.map(({ initial }) => describeAssumptions(initial)).join(''),
   ];
 }
 
 function answerPlace(trace: ImportedTrace, { operation, line }: NonLinearizableHistory): string {
-  return place(trace, { file: trace.operations[operation]?.asked.file ?? 0, line });
+  return formatLineRef(trace, { file: trace.operations[operation]?.asked.file ?? 0, line });
 }
 
-function falseHistory({ operations }: ImportedTrace, { key, operation, line, held }: NonLinearizableHistory): string {
+function describeNonLinearizable({ operations }: ImportedTrace, { key, operation, line, held }: NonLinearizableHistory): string {
   const wrong = operations[operation];
   if (wrong === undefined) return '';
   const where = key === '' ? 'the register' : name(key);
@@ -410,20 +412,20 @@ function name(text: string): string {
   return escapeAndTruncate(text, 40);
 }
 
-export const importers = {
+export const importerWords = {
   formats,
   checks,
   fileName,
-  place,
-  trouble,
+  place: formatLineRef,
+  trouble: describeWarning,
   verdict,
   basis,
   violation,
-  broken,
+  broken: violationHeading,
   lostEntries,
   summary,
   call,
-  expressionFault,
+  expressionFault: describeExpressionError,
   slowExpression,
 };
 
@@ -442,12 +444,12 @@ const groups: Readonly<Record<ExpressionGroupName, string>> = {
 };
 
 function size(bytes: number): string {
-  if (bytes < 1000) return counted(bytes, 'byte');
+  if (bytes < 1000) return countWithNoun(bytes, 'byte');
   if (bytes >= 1e9) return `${(bytes / 1e9).toFixed(1)} GB`;
   return bytes < 1e6 ? `${(bytes / 1000).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 }
 
-export const reading = {
+export const importDialogWords = {
   title: (files: number) => (files === 1 ? 'Reading a log' : `Reading ${files} logs`),
   detail: 'Nothing leaves this page, and the run on show stays as it is.',
   unread: 'Nothing here can be read',

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../session/facts/frame.testkit.ts';
 import { progressOf } from '../../session/facts/why/stage.testkit.ts';
-import { confirmations, grouped, logInMemory, logOnDisk, nodeTitle, until } from './inspectorWords.ts';
+import { formatRoundAcks, formatThousands, formatLogInMemory, formatLogOnDisk, nodeTitle, formatTimeUntil } from './inspectorWords.ts';
 
 describe('the inspector’s words', () => {
   it('part a log at what is durable', () => {
     const node = nodeFrame('S1', { snapshotIndex: 12, entries: entriesOf([1, 2, 2], 12), durableIndex: 14 });
-    expect([logOnDisk(node), logInMemory(node)]).toEqual(['≤12, 13–14', '15']);
+    expect([formatLogOnDisk(node), formatLogInMemory(node)]).toEqual(['≤12, 13–14', '15']);
     const fresh = nodeFrame('S1', { entries: entriesOf([1, 1]), durableIndex: 0 });
-    expect([logOnDisk(fresh), logInMemory(fresh)]).toEqual(['none', '1–2']);
+    expect([formatLogOnDisk(fresh), formatLogInMemory(fresh)]).toEqual(['none', '1–2']);
     const settled = nodeFrame('S1', { snapshotIndex: 12 });
-    expect([logOnDisk(settled), logInMemory(settled)]).toEqual(['≤12', 'none']);
+    expect([formatLogOnDisk(settled), formatLogInMemory(settled)]).toEqual(['≤12', 'none']);
   });
 
   it('name a node by its role in the cluster, not by its own belief alone', () => {
@@ -23,7 +23,11 @@ describe('the inspector’s words', () => {
   });
 
   it('count down to a moment', () => {
-    expect([until(142.2, 100), until(100, 100), until(20_100, 100)]).toEqual(['in 42 ms', 'now', 'in 20.0 s']);
+    expect([formatTimeUntil(142.2, 100), formatTimeUntil(100, 100), formatTimeUntil(20_100, 100)]).toEqual([
+      'in 42 ms',
+      'now',
+      'in 20.0 s',
+    ]);
   });
 });
 
@@ -35,7 +39,7 @@ it('counts who has confirmed a read, in each half', () => {
     config,
     progress: { S2: known, S3: { ...known, ackedRound: 6 }, S4: { ...known, ackedRound: 6 } },
   });
-  expect(confirmations(leader, 7)).toBe('2 of 2 and 1 of 2');
-  expect(confirmations(leader, 8)).toBe('1 of 2 and 1 of 2');
-  expect(grouped(1234567)).toBe('1,234,567');
+  expect(formatRoundAcks(leader, 7)).toBe('2 of 2 and 1 of 2');
+  expect(formatRoundAcks(leader, 8)).toBe('1 of 2 and 1 of 2');
+  expect(formatThousands(1234567)).toBe('1,234,567');
 });

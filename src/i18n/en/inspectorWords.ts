@@ -9,8 +9,8 @@ import { halvesOf } from '../../session/facts/members/memberFacts.ts';
 import type { Slowness } from '../../trace/command.ts';
 import type { MessageId } from '../../trace/names.ts';
 import { formatCommand, formatMsRange } from './commandWords.ts';
-import { slownessText } from './happened/acts.ts';
-import { configLabel, counted, indexRange, inTime, readModeWord } from './nouns.ts';
+import { describeSlowness } from './happened/acts.ts';
+import { configLabel, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';
 
 // Formatting of nodes and times for the inspector.
 
@@ -20,10 +20,10 @@ function seconds(time: number): string {
 }
 
 /** Formats the virtual time left until `at`, for a countdown that is redrawn every frame: `in 42 ms` or `now`. */
-export function until(at: number, now: number): string {
+export function formatTimeUntil(at: number, now: number): string {
   const left = at - now;
   if (left <= 0) return 'now';
-  return inTime(left);
+  return formatCountdown(left);
 }
 
 /** Names a node's role and status: `follower`, `old leader`, `crashed`, `paused leader`. */
@@ -42,17 +42,17 @@ export function nodeTitle(node: NodeFrame, frame: Frame): string {
 }
 
 /** Formats the indexes of a node's log that are on disk: `≤12, 13–18` with a snapshot up to 12, or `none`. */
-export function logOnDisk(node: NodeFrame): string {
+export function formatLogOnDisk(node: NodeFrame): string {
   return ranges(node.snapshotIndex, node.snapshotIndex + 1, Math.min(node.durableIndex, lastLogIndex(node)));
 }
 
 /** Formats the indexes of a node's log that are only in memory, or returns `none`. */
-export function logInMemory(node: NodeFrame): string {
+export function formatLogInMemory(node: NodeFrame): string {
   return ranges(0, Math.max(node.durableIndex, node.snapshotIndex) + 1, lastLogIndex(node));
 }
 
 function ranges(snapshot: number, from: number, to: number): string {
-  const words = [snapshot > 0 ? `≤${snapshot}` : null, to >= from ? indexRange(from, to) : null].filter((each) => each !== null);
+  const words = [snapshot > 0 ? `≤${snapshot}` : null, to >= from ? formatIndexRange(from, to) : null].filter((each) => each !== null);
   return words.length === 0 ? 'none' : words.join(', ');
 }
 
@@ -60,7 +60,7 @@ function ranges(snapshot: number, from: number, to: number): string {
  * Formats how many voters have acknowledged a heartbeat round, out of the majority needed: `2 of 3`, or `2 of 3 and 1 of 2` in a
  * joint configuration (dissertation §6.4).
  */
-export function confirmations(node: NodeFrame, round: number): string {
+export function formatRoundAcks(node: NodeFrame, round: number): string {
   const has = (id: string) => id === node.id || (node.progress[id]?.ackedRound ?? 0) >= round;
   return halvesOf(node.config)
     .map(({ voters, majority }) => `${voters.filter(has).length} of ${majority}`)
@@ -68,14 +68,14 @@ export function confirmations(node: NodeFrame, round: number): string {
 }
 
 /** Formats an integer with thousands separators, independently of the locale: `10,240`. */
-export function grouped(count: number): string {
+export function formatThousands(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-export const inspector = {
+export const inspectorWords = {
   close: 'Close',
   seconds,
-  until,
+  until: formatTimeUntil,
   expected: 'Expected: ',
   howItCame: 'How it came about',
   followed: 'What followed',
@@ -192,7 +192,7 @@ export const inspector = {
       pause: 'paused: it will resume on its own',
       busy: 'paused: it waits for the processor',
     },
-    slowAs: (settings: Slowness) => (slownessText(settings) === '' ? '' : ` · slow: ${slownessText(settings)}`),
+    slowAs: (settings: Slowness) => (describeSlowness(settings) === '' ? '' : ` · slow: ${describeSlowness(settings)}`),
     clockAt: (rate: number) => ` · clock at ${rate}×`,
     restart: 'Restart',
     crash: 'Crash',
@@ -215,8 +215,8 @@ export const inspector = {
     notFsynced: 'not fsynced',
     logOnDisk: 'log[] on disk',
     logNotFsynced: 'log[] not fsynced',
-    diskLog: logOnDisk,
-    memoryLog: logInMemory,
+    diskLog: formatLogOnDisk,
+    memoryLog: formatLogInMemory,
     volatile: 'Volatile',
     knownLeader: 'leader it knows',
     leader: 'Leader',
@@ -289,7 +289,7 @@ export const inspector = {
     hint: (request: RequestId, round: number, index: LogIndex | null) =>
       `Request ${request} will be answered once heartbeat round ${round} is confirmed and index ${index ?? '?'} is applied (T6.4)`,
     waitsForTerm: 'waits for own term',
-    confirmations,
+    confirmations: formatRoundAcks,
   },
   sessions: {
     title: 'Sessions',
@@ -307,18 +307,18 @@ export const inspector = {
     lastEntryHint: 'lastIncludedIndex and lastIncludedTerm',
     indexAndTerm: (index: LogIndex) => `${index}, term `,
     size: 'size',
-    characters: (count: number) => `${grouped(count)} ${count === 1 ? 'character' : 'characters'}`,
+    characters: (count: number) => `${formatThousands(count)} ${count === 1 ? 'character' : 'characters'}`,
     onDisk: 'on disk',
     durable: (yes: boolean) => (yes ? 'yes' : 'not yet'),
     holds: 'holds',
-    contents: (keys: number, sessions: number) => `${counted(keys, 'key')}, ${counted(sessions, 'session')}`,
+    contents: (keys: number, sessions: number) => `${countWithNoun(keys, 'key')}, ${countWithNoun(sessions, 'session')}`,
     configuration: 'configuration',
     members: configLabel,
     incoming: 'Incoming snapshot',
     from: (leader: NodeId) => `from ${leader}`,
     received: 'received',
     receivedHint: 'The chunks are only in memory. After a crash the node needs them all again',
-    bytes: (bytes: number, total: number | null) => `${grouped(bytes)}${total === null ? '' : ` of ${grouped(total)}`}`,
+    bytes: (bytes: number, total: number | null) => `${formatThousands(bytes)}${total === null ? '' : ` of ${formatThousands(total)}`}`,
     receivedLabel: 'Received',
   },
 };
@@ -331,7 +331,7 @@ function peerState(state: Progress['state'], short: boolean): string {
 
 // Labels of the "What if" controls, which predict the effect of a crash, restart, timeout or message on a node.
 
-export const whatIf = {
+export const whatIfWords = {
   region: (node: NodeId) => `What if something happened to ${node} now`,
   lead: 'What if it …',
   label: 'What if it',

@@ -3,7 +3,7 @@
 import { formatWithCommas } from '../../base/numberText.ts';
 import type { RunFacts } from '../../session/page/storage/keptRow.ts';
 import type { StoryLevel } from '../../trace/scenario.ts';
-import { capital, counted } from './nouns.ts';
+import { capitalize, countWithNoun } from './nouns.ts';
 
 const ago = new Intl.RelativeTimeFormat('en-GB', { numeric: 'auto' });
 
@@ -39,7 +39,7 @@ const library = {
   chapter: (chapter: number, of: number) => `chapter ${chapter} of ${of}`,
   breaks: (property: string) => `breaks ${property === 'Liveness' ? 'liveness' : property}`,
   /** Returns a known bug's title without the prefix that its scenario has, as in `Zoo 3: writes term and vote apart`. */
-  bugName: (name: string) => capital(name.replace(/^Zoo \d+: /, '')),
+  bugName: (name: string) => capitalize(name.replace(/^Zoo \d+: /, '')),
   goOn: {
     title: 'Go on',
     stopped: (chapter: number, of: number, days: number) => `You stopped at chapter ${chapter} of ${of}, ${ago.format(-days, 'day')}.`,
@@ -49,9 +49,9 @@ const library = {
     next: 'Next',
     open: 'Open',
   },
-  mistakes: (count: number) => counted(count, 'mistake from real code', 'mistakes from real code'),
+  mistakes: (count: number) => countWithNoun(count, 'mistake from real code', 'mistakes from real code'),
   all: (count: number) => `All ${count}`,
-  found: (count: number, query: string) => `${counted(count, 'run')} for “${query}”`,
+  found: (count: number, query: string) => `${countWithNoun(count, 'run')} for “${query}”`,
   nearest: (query: string) => `No run matches “${query}”. These come closest`,
   nothingLeft: 'No run matches these filters.',
   noRecent: 'Your earlier runs will appear here.',
@@ -69,7 +69,7 @@ const recent = {
   /** Summarises a saved run. `place` is the formatted position of its cursor. */
   facts: ({ nodes, branches, events, atEnd, compared }: RunFacts, place: string) =>
     [
-      counted(nodes, 'node', 'nodes'),
+      countWithNoun(nodes, 'node', 'nodes'),
       ...(branches === 1 ? [] : [`${branches} branches`]),
       ...(compared ? ['side by side'] : []),
       `${formatWithCommas(events)} ${events === 1 ? 'event' : 'events'}`,
@@ -100,7 +100,7 @@ const recent = {
     full: 'This device is full, so nothing new is saved. Files still work.',
   },
   earlier: 'An earlier version of this page made this run, so it may play differently now.',
-  broken: (reason: string) => `This run can’t be opened. ${capital(reason)}`,
+  broken: (reason: string) => `This run can’t be opened. ${capitalize(reason)}`,
   gone: 'This run is no longer saved.',
   /** The title of a saved run whose name can't be read. */
   unnamed: 'A run',
@@ -118,4 +118,4 @@ function size(characters: number): string {
 
 // The part of the catalogue that is loaded together with the library.
 
-export const inLibrary = { library, recent };
+export const libraryWords = { library, recent };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nodeFrame } from '../../session/facts/frame.testkit.ts';
-import { cellStamp, cellText, cellTitle, logs } from './logWords.ts';
+import { logCellBadge, logCellText, logCellTooltip, logMatrixWords } from './logWords.ts';
 
 describe('a cell', () => {
   it.each([
@@ -16,59 +16,61 @@ describe('a cell', () => {
     [{ config: { voters: ['S1', 'S2', 'S4'], votersOutgoing: ['S1', 'S2'], learners: [] } }, '2▸3v'],
     [{ set: ['<b>', '&amp;'] }, '<b>←&amp;'],
   ] as const)('says %o as %s', (command, text) => {
-    expect(cellText(command)).toBe(text);
+    expect(logCellText(command)).toBe(text);
   });
 
   it('leaves room for the value beside a long key, and does not lay out a long value', () => {
-    expect(cellText({ set: ['temperature', '7'] })).toBe('tempera…←7');
-    expect(cellText({ set: ['x', 'v'.repeat(8192)] }).length).toBeLessThan(30);
+    expect(logCellText({ set: ['temperature', '7'] })).toBe('tempera…←7');
+    expect(logCellText({ set: ['x', 'v'.repeat(8192)] }).length).toBeLessThan(30);
   });
 
   it('tells the whole entry in its title', () => {
     const value = 'v'.repeat(100);
     const entry = { index: 19, term: 4, command: { set: ['x', value] as const } };
-    expect(cellTitle('S5', entry, 'durable', false)).toBe(`S5, index 19, term 4: set x=${value}\non disk, not committed`);
-    expect(cellTitle('S5', entry, 'memory', true)).toContain('S5 (crashed)');
+    expect(logCellTooltip('S5', entry, 'durable', false)).toBe(`S5, index 19, term 4: set x=${value}\non disk, not committed`);
+    expect(logCellTooltip('S5', entry, 'memory', true)).toContain('S5 (crashed)');
   });
 
   it('shows which command of its client it is, where there is a session', () => {
     const command = { set: ['x', '7'], client: 'c1', seq: 2 } as const;
-    expect(cellText(command)).toBe('x←7');
-    expect(cellStamp(command)).toBe('#2');
-    expect(cellStamp({ set: ['x', '7'] })).toBe(null);
-    expect(cellStamp({ config: { voters: ['S1'], votersOutgoing: [], learners: [] } })).toBe('cfg');
-    expect(cellTitle('S5', { index: 19, term: 4, command }, 'durable', false)).toContain('set x=7 (c1 #2)');
+    expect(logCellText(command)).toBe('x←7');
+    expect(logCellBadge(command)).toBe('#2');
+    expect(logCellBadge({ set: ['x', '7'] })).toBe(null);
+    expect(logCellBadge({ config: { voters: ['S1'], votersOutgoing: [], learners: [] } })).toBe('cfg');
+    expect(logCellTooltip('S5', { index: 19, term: 4, command }, 'durable', false)).toContain('set x=7 (c1 #2)');
   });
 
   it('names the members in its title', () => {
     const config = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2'], learners: [] };
-    expect(cellTitle('S5', { index: 19, term: 4, command: { config } }, 'durable', false)).toContain('members S1 S2 | S1 S4');
+    expect(logCellTooltip('S5', { index: 19, term: 4, command: { config } }, 'durable', false)).toContain('members S1 S2 | S1 S4');
   });
 });
 
 describe('around the log matrix', () => {
   it('says what the next entry needs', () => {
-    expect(logs.need({ kind: 'none' })).toBe('');
-    expect(logs.need({ kind: 'leader' })).toBe('needs a leader');
-    expect(logs.need({ kind: 'ownTerm', term: 4 })).toBe('needs an entry from term 4');
-    expect(logs.need({ kind: 'copies', missing: 1 })).toBe('needs 1 more');
-    expect(logs.need({ kind: 'copies', missing: 2, of: 3 })).toBe('entry 3 needs 2 more');
-    expect(logs.need({ kind: 'copies', missing: 0 })).toBe('has enough copies');
+    expect(logMatrixWords.need({ kind: 'none' })).toBe('');
+    expect(logMatrixWords.need({ kind: 'leader' })).toBe('needs a leader');
+    expect(logMatrixWords.need({ kind: 'ownTerm', term: 4 })).toBe('needs an entry from term 4');
+    expect(logMatrixWords.need({ kind: 'copies', missing: 1 })).toBe('needs 1 more');
+    expect(logMatrixWords.need({ kind: 'copies', missing: 2, of: 3 })).toBe('entry 3 needs 2 more');
+    expect(logMatrixWords.need({ kind: 'copies', missing: 0 })).toBe('has enough copies');
   });
 
   it('names a node by what is most to be known of it', () => {
     const node = nodeFrame('S1', { role: 'leader' });
-    expect(logs.role(node, false, 'voter')).toBe('leader');
-    expect(logs.role(node, true, 'voter')).toBe('old leader');
-    expect(logs.role({ ...node, status: 'paused' }, true, 'voter')).toBe('paused');
-    expect(logs.role({ ...node, role: 'follower' }, false, 'leaving')).toBe('leaving');
-    expect(logs.role({ ...node, role: 'preCandidate' }, false, 'joining')).toBe('pre-candidate');
-    expect(logs.role({ ...node, status: 'down', error: 'x' }, false, 'voter')).toBe('stopped');
+    expect(logMatrixWords.role(node, false, 'voter')).toBe('leader');
+    expect(logMatrixWords.role(node, true, 'voter')).toBe('old leader');
+    expect(logMatrixWords.role({ ...node, status: 'paused' }, true, 'voter')).toBe('paused');
+    expect(logMatrixWords.role({ ...node, role: 'follower' }, false, 'leaving')).toBe('leaving');
+    expect(logMatrixWords.role({ ...node, role: 'preCandidate' }, false, 'joining')).toBe('pre-candidate');
+    expect(logMatrixWords.role({ ...node, status: 'down', error: 'x' }, false, 'voter')).toBe('stopped');
   });
 
   it('counts both halves of a joint configuration', () => {
     const half = (name: 'old half' | 'new half' | 'voters', voters: string[]) => ({ name, voters, majority: 2 });
-    expect(logs.majority([half('voters', ['S1', 'S2', 'S3'])])).toBe('majority = 2 of 3');
-    expect(logs.majority([half('old half', ['S1', 'S2', 'S3']), half('new half', ['S1', 'S4'])])).toBe('joint: 2 of 3 and 2 of 2');
+    expect(logMatrixWords.majority([half('voters', ['S1', 'S2', 'S3'])])).toBe('majority = 2 of 3');
+    expect(logMatrixWords.majority([half('old half', ['S1', 'S2', 'S3']), half('new half', ['S1', 'S4'])])).toBe(
+      'joint: 2 of 3 and 2 of 2',
+    );
   });
 });

@@ -7,21 +7,21 @@ import type { CellFate } from '../../session/facts/clusterFacts.ts';
 import type { CommitNeed } from '../../session/facts/entryCopies.ts';
 import type { DoomedRun } from '../../session/facts/logFacts.ts';
 import type { Half, Membership } from '../../session/facts/members/memberFacts.ts';
-import { plain } from '../text.ts';
+import { plainText } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
-import { agree, counted, nodes } from './nouns.ts';
+import { pluralize, countWithNoun, nodes } from './nouns.ts';
 
 // The text of one cell.
 
 // A cell shows about five characters, so longer text is cut here to save layout work.
-const SHOWN = 24;
+const MAX_CELL_LENGTH = 24;
 
 /**
  * Abbreviates a command to fit a cell of the log matrix: `x←7`, `no-op`, `del x`, `x:7→8`, `l+v`, `?x`. A configuration is `3v`
  * for three voters, `3v+1` with a learner, or `3▸4v` while joint.
  */
-export function cellText(command: Command): string {
-  return longText(command).slice(0, SHOWN);
+export function logCellText(command: Command): string {
+  return longText(command).slice(0, MAX_CELL_LENGTH);
 }
 
 function longText(command: Command): string {
@@ -32,7 +32,7 @@ function longText(command: Command): string {
   if ('delete' in command) return `del ${command.delete}`;
   if ('cas' in command) {
     const [key, expected, next] = command.cas;
-    return `${shortKey(key)}:${(expected ?? '∅').slice(0, SHOWN)}→${next}`;
+    return `${shortKey(key)}:${(expected ?? '∅').slice(0, MAX_CELL_LENGTH)}→${next}`;
   }
   if ('append' in command) return `${shortKey(command.append[0])}+${command.append[1]}`;
   return unreachable(command);
@@ -48,7 +48,7 @@ function configText({ voters, votersOutgoing, learners }: Configuration): string
  * Returns the badge in a cell's corner: the session's sequence number such as `#2`, `cfg` for a configuration, or null if there
  * is none.
  */
-export function cellStamp(command: Command): string | null {
+export function logCellBadge(command: Command): string | null {
   if (command !== null && 'config' in command) return 'cfg';
   if (command === null || 'read' in command || command.seq === undefined) return null;
   return `#${command.seq}`;
@@ -58,7 +58,7 @@ function shortKey(key: string): string {
   return key.length > 8 ? `${key.slice(0, 7)}…` : key;
 }
 
-const fateWords: Record<CellFate, string> = {
+const statusWords: Record<CellFate, string> = {
   committed: 'committed',
   committedHere: 'committed, though not yet on this node’s disk',
   believed: 'believed committed: with a bug on, nothing is promised',
@@ -68,14 +68,14 @@ const fateWords: Record<CellFate, string> = {
 };
 
 /** Returns a cell's tooltip, which shows the whole entry without truncating its values. */
-export function cellTitle(node: NodeId, entry: Entry, fate: CellFate, down: boolean): string {
+export function logCellTooltip(node: NodeId, entry: Entry, fate: CellFate, down: boolean): string {
   const where = down ? `${node} (crashed)` : node;
-  return `${where}, index ${entry.index}, term ${entry.term}: ${formatCommand(entry.command)}\n${fateWords[fate]}`;
+  return `${where}, index ${entry.index}, term ${entry.term}: ${formatCommand(entry.command)}\n${statusWords[fate]}`;
 }
 
 // Labels, annotations and legend of the log matrix.
 
-export const logs = {
+export const logMatrixWords = {
   title: 'Logs',
   grid: 'Logs: arrow keys go from entry to entry',
   views: 'Whose knowledge is shown',
@@ -87,7 +87,7 @@ export const logs = {
   spareTitle: (count: number) => {
     if (count < 0) return 'No majority is up and connected, so no node can be elected and nothing commits.';
     if (count === 0) return 'If one more voter fails, no node can be elected and nothing commits.';
-    return `Whichever ${counted(count, 'voter fails', 'voters fail')} now, the others can still elect a leader and commit.`;
+    return `Whichever ${countWithNoun(count, 'voter fails', 'voters fail')} now, the others can still elect a leader and commit.`;
   },
   follow: 'follow',
   followTitle: 'Follow the commit line again',
@@ -102,9 +102,9 @@ export const logs = {
   copies: (knower: NodeId | null) => (knower === null ? 'copies on disk' : `copies ${knower} knows`),
   copiesTitle,
   noEntry: (index: LogIndex) => `index ${index}: no entry yet`,
-  need,
+  need: describeCommitBlocker,
   doomCopies: ({ copies, voters }: Pick<DoomedRun, 'copies' | 'voters'>) => `${copies} of ${voters} copies:`,
-  doom,
+  doom: describeDoomedEntries,
   role,
   rowLabel: (node: Pick<NodeFrame, 'id' | 'currentTerm'>, role: string) => `${node.id}, ${role}, term ${node.currentTerm}`,
   applied: (node: NodeId, upTo: LogIndex) => `${node} has applied everything up to index ${upTo}`,
@@ -117,9 +117,9 @@ export const logs = {
       : `${leader}’s matchIndex[${peer}] = ${match}. ${leader} knows that ${peer} has saved everything up to this entry.`,
   nextTitle: (leader: NodeId, peer: NodeId, next: LogIndex) =>
     `${leader}’s nextIndex[${peer}] = ${next}. ${leader} will send ${peer} this entry next.`,
-  cellText,
-  cellStamp,
-  cellTitle,
+  cellText: logCellText,
+  cellStamp: logCellBadge,
+  cellTitle: logCellTooltip,
   /** Labels the log that the user drew as a prediction in a lesson. */
   drawing: 'your drawing',
   cellTerm: (term: Term) => `t${term}`,
@@ -177,7 +177,7 @@ function committed(believers: readonly NodeId[] | null): string {
 }
 
 /** Says what the next entry still needs to be committed. Shown to the right of the commit line. */
-function need(fact: CommitNeed): string {
+function describeCommitBlocker(fact: CommitNeed): string {
   switch (fact.kind) {
     case 'none':
       return '';
@@ -193,14 +193,14 @@ function need(fact: CommitNeed): string {
 }
 
 /** Says why a block of entries will be overwritten, which is usually `never a majority`. */
-function doom({ why, leader, believers }: Pick<DoomedRun, 'why' | 'leader' | 'believers'>): string {
+function describeDoomedEntries({ why, leader, believers }: Pick<DoomedRun, 'why' | 'leader' | 'believers'>): string {
   switch (why) {
     case 'never':
       return 'never a majority';
     case 'many':
       return 'but not committed';
     case 'believed':
-      return `${plain(nodes(believers))} ${agree(believers.length, 'thinks', 'think')} another entry is committed`;
+      return `${plainText(nodes(believers))} ${pluralize(believers.length, 'thinks', 'think')} another entry is committed`;
     case 'leader':
       return leader === null ? 'another log differs' : `${leader} has other entries here`;
   }

@@ -12,7 +12,7 @@ import {
   sampleBytes,
 } from '../../importers/read.testkit.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
-import { lostLeader as words } from './lostLeader.ts';
+import { lostLeaderWords as words } from './lostLeader.ts';
 
 const cases = loadExcerpts('partial.txt');
 const traceOf = (name: string) => importNamedTexts(assertDefined(cases.get(name), name));

@@ -15,23 +15,33 @@ import {
   type ServerProduct,
   type LeaderLossCause,
 } from '../../importers/why/leaderReport.ts';
-import { causes, either, has, length, names, range, statement, times, why } from './lostLeaderClauses.ts';
-import { agree, capital, counted, inWords } from './nouns.ts';
+import {
+  leaderLossCauseNouns,
+  formatPossibleCauses,
+  hasStatement,
+  formatDuration,
+  formatMemberNames,
+  formatDurationRange,
+  describeLogStatement,
+  formatOccurrences,
+  describeLeaderChangeCause,
+} from './lostLeaderClauses.ts';
+import { pluralize, capitalize, countWithNoun, spellNumber } from './nouns.ts';
 
 /** Summarises a group of leader changes that have the same cause: `twice: a slow disk`. */
-function group(changes: readonly LeaderChange[]): string {
-  const clausesOfAll = new Set(changes.map(why));
+function summarizeGroup(changes: readonly LeaderChange[]): string {
+  const clausesOfAll = new Set(changes.map(describeLeaderChangeCause));
   const cause = changes[0]?.cause ?? 'unknown';
   const tied = new Set(changes.flatMap(({ isTie, rivals = [] }) => (isTie === true ? rivals : [])));
   const isSure = cause === 'unknown' || changes.every(({ certain }) => certain);
-  const common = tied.size > 0 ? either([cause, ...tied]) : `${isSure ? '' : 'probably '}${causes[cause]}`;
-  return `${times(changes.length)}: ${clausesOfAll.size === 1 ? [...clausesOfAll].join('') : common}`;
+  const common = tied.size > 0 ? formatPossibleCauses([cause, ...tied]) : `${isSure ? '' : 'probably '}${leaderLossCauseNouns[cause]}`;
+  return `${formatOccurrences(changes.length)}: ${clausesOfAll.size === 1 ? [...clausesOfAll].join('') : common}`;
 }
 
 /** Turns a clause into a sentence. Only ordinary opening words are capitalised, so that a member's name keeps its case. */
-const sentence = (clause: string): string => `${/^(?:the|a|no|probably) /.test(clause) ? capital(clause) : clause}.`;
+const sentence = (clause: string): string => `${/^(?:the|a|no|probably) /.test(clause) ? capitalize(clause) : clause}.`;
 
-const joined = (...parts: readonly string[]): string =>
+const joinSentences = (...parts: readonly string[]): string =>
   parts
     .filter((part) => part !== '')
     .join(' ')
@@ -44,101 +54,112 @@ function clock({ isTimed, isUtc }: LeaderReport, ms: number): string {
 }
 
 /** Names the members whose logs are missing, as the subject of a sentence. */
-function unlogged({ coverage: { missing, hasUnnamed } }: LeaderReport): string {
-  return missing.length === 0 || hasUnnamed ? 'Other members' : names(missing);
+function membersWithoutLogs({ coverage: { missing, hasUnnamed } }: LeaderReport): string {
+  return missing.length === 0 || hasUnnamed ? 'Other members' : formatMemberNames(missing);
 }
 
 function withoutLeader(report: LeaderReport, change: LeaderChange): string {
   const { to, withoutLeaderMs, leaderlessUntil, leaderless, until, at } = change;
   const [least = 0] = withoutLeaderMs ?? [];
-  const isSkipping = has(change, 'termsSkipped');
+  const isSkipping = hasStatement(change, 'termsSkipped');
   if (to !== null && withoutLeaderMs === null) return '';
   if (to !== null && withoutLeaderMs !== null)
     return change.isDated && !isSkipping
-      ? `No node led for ${range(withoutLeaderMs)}.`
-      : `The lines don’t show for how long no node led (${range(withoutLeaderMs)}).`;
+      ? `No node led for ${formatDurationRange(withoutLeaderMs)}.`
+      : `The lines don’t show for how long no node led (${formatDurationRange(withoutLeaderMs)}).`;
   if (leaderlessUntil !== null && leaderlessUntil >= until)
-    return `No node leads when the logs end${withoutLeaderMs === null || isSkipping || until - at < 1 ? '' : `, ${length(until - at)} later`}.`;
-  if (least >= report.electionTimeout.ms) return `No node led for at least ${length(least)}, and no line shows a new leader.`;
-  const known = leaderless === null || leaderless.ms < 1 ? '' : `${names([leaderless.who])} knew no leader for ${length(leaderless.ms)}.`;
-  return joined(known, othersMayLead(report, change) || 'No line shows a new leader.');
+    return `No node leads when the logs end${withoutLeaderMs === null || isSkipping || until - at < 1 ? '' : `, ${formatDuration(until - at)} later`}.`;
+  if (least >= report.electionTimeout.ms) return `No node led for at least ${formatDuration(least)}, and no line shows a new leader.`;
+  const known =
+    leaderless === null || leaderless.ms < 1
+      ? ''
+      : `${formatMemberNames([leaderless.who])} knew no leader for ${formatDuration(leaderless.ms)}.`;
+  return joinSentences(known, othersMayLead(report, change) || 'No line shows a new leader.');
 }
 
 function othersMayLead(report: LeaderReport, { loss }: LeaderChange): string {
   if (!report.coverage.lacksMajority) return '';
-  return `${unlogged(report)}, whose logs are missing, may have ${loss === 'reported' ? 'kept it or elected another' : 'elected a leader'}.`;
+  return `${membersWithoutLogs(report)}, whose logs are missing, may have ${loss === 'reported' ? 'kept it or elected another' : 'elected a leader'}.`;
 }
 
 /** Returns the headline for logs without a leader change: who led, and for how long the logs prove it. */
-function quietHeadline(report: LeaderReport): string {
+function noChangeHeadline(report: LeaderReport): string {
   const { firstLeader, ledUntil, isSingleServer } = report;
   if (firstLeader === null) return 'No line says which member was elected.';
-  const [leader, { at, term }] = [names(firstLeader.who), firstLeader];
+  const [leader, { at, term }] = [formatMemberNames(firstLeader.who), firstLeader];
   const [led, since] = [`${leader} led${term === null ? '' : ` term ${term}`}`, clock(report, at)];
   const when = since === '' ? '' : ` at ${since}`;
   if (isSingleServer) return `${leader} was elected alone${term === null ? '' : `, in term ${term}`}. No line names another member.`;
   if (ledUntil === null) return `${led}${when}.`;
   if (ledUntil - at < 1000) return `${led} when its log ends${when === '' ? '' : `,${when}`}.`;
-  return `${led}${since === '' ? '' : ` from ${since}`} to the end of its log, ${length(ledUntil - at)} later.`;
+  return `${led}${since === '' ? '' : ` from ${since}`} to the end of its log, ${formatDuration(ledUntil - at)} later.`;
 }
 
 /** Returns the headline for logs that begin without a leader. */
 function openingHeadline(report: LeaderReport, change: LeaderChange): string {
   const { to, term, cause, withoutLeaderMs, leaderless } = change;
   const [least = 0] = withoutLeaderMs ?? [];
-  const gap = least < 1 ? '' : `No node led for at least ${length(least)}.`;
+  const gap = least < 1 ? '' : `No node led for at least ${formatDuration(least)}.`;
   if (to !== null) {
     const won = `${escapeAndTruncate(to, 40)} became leader${term === null ? '' : ` in term ${term}`}.`;
-    return joined(won, gap, cause === 'unknown' ? 'No line says who led before, or why it stopped.' : sentence(why(change)));
+    return joinSentences(
+      won,
+      gap,
+      cause === 'unknown' ? 'No line says who led before, or why it stopped.' : sentence(describeLeaderChangeCause(change)),
+    );
   }
-  const asked = has(change, 'stood') ? ' and asked for votes' : '';
-  const none = `${names(leaderless === null ? [] : [leaderless.who], 'A member')} had no leader${asked}. No line shows a member becoming leader.`;
-  return joined(none, gap === '' ? othersMayLead(report, change) : gap, sentence(why(change)));
+  const asked = hasStatement(change, 'stood') ? ' and asked for votes' : '';
+  const none = `${formatMemberNames(leaderless === null ? [] : [leaderless.who], 'A member')} had no leader${asked}. No line shows a member becoming leader.`;
+  return joinSentences(none, gap === '' ? othersMayLead(report, change) : gap, sentence(describeLeaderChangeCause(change)));
 }
 
 const twoLeadersOf = ({ twoLeaders: [first] }: LeaderReport): string =>
-  first === undefined ? '' : `${statement(first)} That is no change of leader: Raft allows one leader in a term.`;
+  first === undefined ? '' : `${describeLogStatement(first)} That is no change of leader: Raft allows one leader in a term.`;
 
 function headline(report: LeaderReport, change = report.changes[report.main]): string {
-  if (change === undefined) return twoLeadersOf(report) || joined(quietHeadline(report));
+  if (change === undefined) return twoLeadersOf(report) || joinSentences(noChangeHeadline(report));
   const { from, certain, loss, went } = change;
   if (from === null) return openingHeadline(report, change);
   const leader = escapeAndTruncate(from, 40);
   if (loss === 'inferred') {
-    const told = (['slowSync', 'lateHeartbeat'] as const).flatMap((kind) => went.find((each) => each.kind === kind) ?? []);
+    const delays = (['slowSync', 'lateHeartbeat'] as const).flatMap((kind) => went.find((each) => each.kind === kind) ?? []);
     const lost = 'That is longer than followers wait, so it probably lost the lead. No line shows the election.';
-    return joined(...told.map(statement), lost, has(change, 'slowSync') ? '' : sentence(why(change)));
+    return joinSentences(
+      ...delays.map(describeLogStatement),
+      lost,
+      hasStatement(change, 'slowSync') ? '' : sentence(describeLeaderChangeCause(change)),
+    );
   }
   const down = went.filter(({ kind }) => kind === 'alreadyDown').flatMap(({ who }) => who);
   const isTooFew = change.to === null && change.leaderlessUntil !== null && change.who.includes(from);
   const before =
     down.length === 0
       ? ''
-      : `${names(down)} ${agree(down.length, 'was', 'were')} already down${isTooFew ? ', so too few members were left for an election' : ''}.`;
-  const result = !change.who.includes(from) && has(change, 'quorumLost') ? `, so ${leader} lost its majority` : '';
-  if (certain) return joined(sentence(why(change) + result), before, withoutLeader(report, change));
+      : `${formatMemberNames(down)} ${pluralize(down.length, 'was', 'were')} already down${isTooFew ? ', so too few members were left for an election' : ''}.`;
+  const result = !change.who.includes(from) && hasStatement(change, 'quorumLost') ? `, so ${leader} lost its majority` : '';
+  if (certain) return joinSentences(sentence(describeLeaderChangeCause(change) + result), before, withoutLeader(report, change));
   const how =
     loss === 'reported'
       ? 'was no longer heard'
-      : has(change, 'quorumLost')
+      : hasStatement(change, 'quorumLost')
         ? 'stepped down, as it no longer heard a majority'
         : 'lost the lead';
-  return joined(`${leader} ${how}.`, before, withoutLeader(report, change), sentence(why(change)));
+  return joinSentences(`${leader} ${how}.`, before, withoutLeader(report, change), sentence(describeLeaderChangeCause(change)));
 }
 
 /** Returns the summary for logs that show no lost leader: the limits of that finding, and the worst problem that they do show. */
-function quietSummary(report: LeaderReport): string {
+function noChangeSummary(report: LeaderReport): string {
   const { firstLeader, remarks, closeCalls, coverage, ledUntil, isSingleServer, electionTimeout } = report;
   const [longest] = closeCalls.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
   const remark = remarks.find(({ lines, kind }) => lines.length > 0 && kind !== 'notRaft');
   const worst = [remark, remark === undefined || (longest?.ms ?? 0) >= electionTimeout.ms ? longest : undefined];
-  const found = worst.flatMap((each) => (each === undefined ? [] : statement(each)));
-  if (firstLeader === null) return joined('A log at level “warn”, or a filtered one, leaves that out.', ...found);
+  const found = worst.flatMap((each) => (each === undefined ? [] : describeLogStatement(each)));
+  if (firstLeader === null) return joinSentences('A log at level “warn”, or a filtered one, leaves that out.', ...found);
   const isPartial = !isSingleServer && (coverage.lacksMajority || ledUntil === null);
   const limit =
     coverage.filtered.length > 0 && ledUntil === null ? 'A filter may have removed such lines.' : 'The other members’ logs may show one.';
   const hasLimit = isPartial && (coverage.missing.length > 0 || coverage.hasUnnamed || coverage.filtered.length > 0);
-  return joined('No line shows a later change of leader.', hasLimit ? limit : '', ...found);
+  return joinSentences('No line shows a later change of leader.', hasLimit ? limit : '', ...found);
 }
 
 /** Says how many of the leader changes were intentional. Empty if none was. */
@@ -150,21 +171,23 @@ function wantedChanges(changes: readonly LeaderChange[], lost: number): string {
     return `${wanted.length === 1 ? 'This change of leader' : 'Every change of leader in these logs'} was ${verdict}.`;
   const isRest = wanted.length + lost === changes.length;
   if (wanted.length === 1) return `${isRest ? 'The other change' : 'One change'} was ${verdict}.`;
-  return `${isRest ? `The other ${inWords(wanted.length)}` : capital(inWords(wanted.length))} changes were ${verdict}.`;
+  return `${isRest ? `The other ${spellNumber(wanted.length)}` : capitalize(spellNumber(wanted.length))} changes were ${verdict}.`;
 }
 
 /** Returns the summary shown below the headline. */
 function summary(report: LeaderReport): string {
   const { changes, remarks, twoLeaders } = report;
   if (twoLeaders.length > 0 && changes.length === 0) return '';
-  if (changes.every(isInitialElection)) return joined(quietSummary(report), twoLeadersOf(report));
+  if (changes.every(isInitialElection)) return joinSentences(noChangeSummary(report), twoLeadersOf(report));
   const overlong = changes.filter(({ isOverlong }) => isOverlong).length;
   const lost = changes.filter(({ from, loss, wanted, isOverlong }) => from !== null && loss === 'shown' && !wanted && !isOverlong).length;
-  const planned = overlong === 1 ? 'A planned change' : `${capital(inWords(overlong))} planned changes`;
+  const planned = overlong === 1 ? 'A planned change' : `${capitalize(spellNumber(overlong))} planned changes`;
   const skips = changes.flatMap(({ went }) => went.filter(({ kind }) => kind === 'termsSkipped'));
-  return joined(
-    lost === 0 ? '' : `The leader was lost ${skips.length > 0 ? 'at least ' : ''}${times(lost)} in these logs.`,
-    skips.length > 1 ? 'The lines skip several runs of terms, in which other members may have led.' : skips.map(statement).join(''),
+  return joinSentences(
+    lost === 0 ? '' : `The leader was lost ${skips.length > 0 ? 'at least ' : ''}${formatOccurrences(lost)} in these logs.`,
+    skips.length > 1
+      ? 'The lines skip several runs of terms, in which other members may have led.'
+      : skips.map(describeLogStatement).join(''),
     overlong === 0 ? '' : `${planned} of leader went wrong: no new leader followed in time.`,
     wantedChanges(changes, lost),
     remarks.some(({ kind }) => kind === 'full') ? 'Space ran out, and writes fail then even with a leader.' : '',
@@ -217,20 +240,20 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
     command: 'chronyc tracking',
   }),
   ended: (who, program, change) =>
-    has(change, 'logStops') && change.isTie !== true
+    hasStatement(change, 'logStops') && change.isTie !== true
       ? {
           text: `Why the process ended. A kill -9, a lack of memory and a crash all look like this, and so does a stop whose lines were filtered out. Ask on ${who}.`,
           command: 'journalctl -k | grep -i "out of memory"',
         }
       : {
-          text: `${has(change, 'crashed') || has(change, 'outOfMemory') || has(change, 'outOfSpace') ? 'What led up to the error' : 'Whether the process was stopped or crashed'}. Ask on ${who}.`,
+          text: `${hasStatement(change, 'crashed') || hasStatement(change, 'outOfMemory') || hasStatement(change, 'outOfSpace') ? 'What led up to the error' : 'Whether the process was stopped or crashed'}. Ask on ${who}.`,
           command: journal(program),
         },
   stopped: (who, program) => ({ text: `Who told ${who} to stop. Look for a rollout or a reboot at that time.`, command: journal(program) }),
   moved: () => ({ text: 'Who asked for the hand-over: an operator, a script or a scheduler.' }),
   members: (_, program) => ({ text: 'Who changed the members, and which of them run now.', ...memberList(program) }),
   disturbed: (who, _, change) => ({
-    text: `Why ${who} had been out of touch. Read its log from the minute before. ${has(change, 'laterTermOfNonVoter') ? 'If it had been removed, empty its data directory before it comes back, or update to hashicorp/raft 1.3.11.' : 'With pre-vote, such a member leaves the leader alone.'}`,
+    text: `Why ${who} had been out of touch. Read its log from the minute before. ${hasStatement(change, 'laterTermOfNonVoter') ? 'If it had been removed, empty its data directory before it comes back, or update to hashicorp/raft 1.3.11.' : 'With pre-vote, such a member leaves the leader alone.'}`,
   }),
   address: (who) => ({ text: `Where to find ${who} now. Compare the answer with the list of members.`, command: 'getent hosts NAME' }),
   timeouts: (_, program) => ({
@@ -247,15 +270,15 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
   }),
 };
 
-function open({ program, closeCalls: [call] }: LeaderReport, change: LeaderChange | undefined): OpenQuestion | null {
+function openQuestion({ program, closeCalls: [call] }: LeaderReport, change: LeaderChange | undefined): OpenQuestion | null {
   if (change === undefined || isInitialElection(change)) {
     if (call === undefined) return null;
     return {
-      text: `Why ${names(call.who)} was silent. etcd blames the disk or the load, but it also does that when the machine stands still.`,
+      text: `Why ${formatMemberNames(call.who)} was silent. etcd blames the disk or the load, but it also does that when the machine stands still.`,
       command: syncTimes(program),
     };
   }
-  const question = questions[change.cause](names(change.who), program, change);
+  const question = questions[change.cause](formatMemberNames(change.who), program, change);
   if (change.isOverlong)
     return {
       text: 'Why no leader followed. Look at which members were running, and whether they reached each other.',
@@ -265,15 +288,18 @@ function open({ program, closeCalls: [call] }: LeaderReport, change: LeaderChang
   if (change.isTie === true)
     return {
       ...question,
-      text: `Which of these it was. If it was ${causes[change.cause]}: ${question.text.replace(/^\w/, (letter) => letter.toLowerCase())}`,
+      text: `Which of these it was. If it was ${leaderLossCauseNouns[change.cause]}: ${question.text.replace(/^\w/, (letter) => letter.toLowerCase())}`,
     };
-  return { ...question, text: `Whether it was ${either(change.rivals)} instead, which fits these lines too. ${question.text}` };
+  return {
+    ...question,
+    text: `Whether it was ${formatPossibleCauses(change.rivals)} instead, which fits these lines too. ${question.text}`,
+  };
 }
 
 /** Says which logs are missing or filtered, and what can't be concluded as a result. Empty if every member's log is complete. */
-function absent(report: LeaderReport, change = report.changes[report.main]): string {
+function describeMissingLogs(report: LeaderReport, change = report.changes[report.main]): string {
   const { missing, hasUnnamed, lacksMajority, filtered } = report.coverage;
-  const logsOf = (all: readonly string[]): string => `The ${agree(all.length, 'log', 'logs')} of ${names(all)}`;
+  const logsOf = (all: readonly string[]): string => `The ${pluralize(all.length, 'log', 'logs')} of ${formatMemberNames(all)}`;
   const leader = change === undefined ? report.firstLeader?.who[0] : change.from;
   const isUnnamed = hasUnnamed && !report.isSingleServer;
   const isMissing = missing.length > 0 || isUnnamed;
@@ -281,50 +307,50 @@ function absent(report: LeaderReport, change = report.changes[report.main]): str
   const silence =
     unreported.length === 0
       ? 'Silence there is no evidence.'
-      : `So ${names(unreported)} may have written other lines meanwhile: only the missing report of the lost leader counts.`;
-  return joined(
-    missing.length === 0 ? '' : `${logsOf(missing)} ${agree(missing.length, 'is', 'are')} missing.`,
+      : `So ${formatMemberNames(unreported)} may have written other lines meanwhile: only the missing report of the lost leader counts.`;
+  return joinSentences(
+    missing.length === 0 ? '' : `${logsOf(missing)} ${pluralize(missing.length, 'is', 'are')} missing.`,
     isUnnamed
       ? `If the cluster has ${missing.length === 0 ? 'other' : 'more'} members, their logs are missing${missing.length === 0 ? '' : ' too'}.`
       : '',
     typeof leader === 'string' && missing.includes(leader)
-      ? `Only ${names([leader])}’s own log can show ${change === undefined ? 'for how long it led' : 'whether it was told to stop, crashed or kept running'}.`
+      ? `Only ${formatMemberNames([leader])}’s own log can show ${change === undefined ? 'for how long it led' : 'whether it was told to stop, crashed or kept running'}.`
       : '',
     isMissing && lacksMajority ? 'The members without a log can be a majority, and may have had a leader that no line here shows.' : '',
     filtered.length === 0
       ? ''
-      : `${logsOf(filtered)} ${agree(filtered.length, 'has', 'have')} no ordinary lines, as after grep or at level “warn”. ${silence}`,
+      : `${logsOf(filtered)} ${pluralize(filtered.length, 'has', 'have')} no ordinary lines, as after grep or at level “warn”. ${silence}`,
   );
 }
 
 /** Formats the time without a leader for the table of changes. If the logs begin or end without a leader, there is no upper bound. */
-function gap({ from, to, withoutLeaderMs, leaderlessUntil, until }: LeaderChange): string {
+function formatLeaderlessTime({ from, to, withoutLeaderMs, leaderlessUntil, until }: LeaderChange): string {
   if (leaderlessUntil !== null && leaderlessUntil >= until) return 'until the end';
   if (withoutLeaderMs === null) return 'unknown';
-  if (from !== null && to !== null) return range(withoutLeaderMs);
-  return withoutLeaderMs[0] < 1 ? 'unknown' : `at least ${length(withoutLeaderMs[0])}`;
+  if (from !== null && to !== null) return formatDurationRange(withoutLeaderMs);
+  return withoutLeaderMs[0] < 1 ? 'unknown' : `at least ${formatDuration(withoutLeaderMs[0])}`;
 }
 
-export const lostLeader = {
+export const lostLeaderWords = {
   label: 'Why the leader changed',
   headline,
   summary,
-  statement,
-  why,
-  open,
-  absent,
-  length,
-  gap,
+  statement: describeLogStatement,
+  why: describeLeaderChangeCause,
+  open: openQuestion,
+  absent: describeMissingLogs,
+  length: formatDuration,
+  gap: formatLeaderlessTime,
   fromTo: ({ from, to, leaderlessUntil }: LeaderChange) =>
     `${escapeAndTruncate(from ?? '?', 40)} → ${escapeAndTruncate(to ?? (leaderlessUntil === null ? '?' : 'none'), 40)}`,
-  group,
+  group: summarizeGroup,
   band: (change: LeaderChange) =>
     change.to !== null && change.withoutLeaderMs !== null
-      ? `no leader for ${gap(change)}`
+      ? `no leader for ${formatLeaderlessTime(change)}`
       : (change.leaderlessUntil ?? -Infinity) >= change.until
         ? 'no leader'
         : 'no leader shown',
-  clocksApart: (ms: number) => `The members’ clocks differ by ${length(ms)}. Times from different files may be off by that much.`,
+  clocksApart: (ms: number) => `The members’ clocks differ by ${formatDuration(ms)}. Times from different files may be off by that much.`,
   sections: {
     twoLeaders: 'Two leaders in one term',
     went: 'How it went',
@@ -334,8 +360,8 @@ export const lostLeader = {
     looked: 'What else the lines show',
   },
   closeness: ({ electionTimeout: { ms, isLogged } }: LeaderReport) =>
-    `After ${length(ms)} without a heartbeat, a follower may ask for votes${isLogged ? '' : ', unless you changed the election timeout'}. These silences came closest.`,
-  left: (ms: number) => (ms > 0 ? `${length(ms, 1000)} left` : 'too long'),
+    `After ${formatDuration(ms)} without a heartbeat, a follower may ask for votes${isLogged ? '' : ', unless you changed the election timeout'}. These silences came closest.`,
+  left: (ms: number) => (ms > 0 ? `${formatDuration(ms, 1000)} left` : 'too long'),
   table: {
     label: 'Changes of leader',
     when: 'when',
@@ -347,7 +373,7 @@ export const lostLeader = {
   },
   lines: {
     title: 'The lines behind it',
-    of: (lines: number, files: number) => `of ${formatWithCommas(lines)} in ${counted(files, 'file')}`,
+    of: (lines: number, files: number) => `of ${formatWithCommas(lines)} in ${countWithNoun(files, 'file')}`,
     shown: 'Which lines',
     only: 'Only these',
     around: 'All around',

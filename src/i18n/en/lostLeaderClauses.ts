@@ -5,18 +5,20 @@
 import { formatWithCommas } from '../../base/numberText.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { LeaderChange, LogStatement, LeaderLossCause, StatementKind } from '../../importers/why/leaderReport.ts';
-import { plain } from '../text.ts';
-import { agree, inWords, listed } from './nouns.ts';
+import { plainText } from '../text.ts';
+import { pluralize, spellNumber, joinWithAnd } from './nouns.ts';
 
-const NAMES_MAX = 5;
+const MAX_LISTED_NAMES = 5;
 
 /** Lists up to five member names in sorted order, and counts the rest. Returns `otherwise` for an empty list. */
-export function names(all: readonly string[], otherwise = 'a member'): string {
+export function formatMemberNames(all: readonly string[], otherwise = 'a member'): string {
   const shown = all
     .toSorted()
-    .slice(0, NAMES_MAX)
+    .slice(0, MAX_LISTED_NAMES)
     .map((name) => escapeAndTruncate(name, 40));
-  return all.length === 0 ? otherwise : plain(listed(all.length > NAMES_MAX ? [...shown, `${all.length - NAMES_MAX} more`] : shown));
+  return all.length === 0
+    ? otherwise
+    : plainText(joinWithAnd(all.length > MAX_LISTED_NAMES ? [...shown, `${all.length - MAX_LISTED_NAMES} more`] : shown));
 }
 
 const units = [
@@ -30,7 +32,7 @@ const units = [
  * Formats a duration in a suitable unit: `3 ms`, `0.41 s`, `1.1 s`, `38 s`, `21 minutes`.
  * @param like a duration in milliseconds whose unit is used instead, so that both ends of a range match
  */
-export function length(ms: number, like = ms): string {
+export function formatDuration(ms: number, like = ms): string {
   const [, size, unit] = units.find(([from]) => like >= from) ?? [0, 1, 'ms'];
   const count = ms / size;
   return `${Number(count.toFixed(unit !== 's' || count >= 10 ? 0 : count >= 1 ? 1 : 2))} ${unit}`;
@@ -40,14 +42,14 @@ export function length(ms: number, like = ms): string {
  * Formats a range of durations by its bounds, never by its midpoint: `1.1 to 2 s`, `up to 38 s`. Nearly equal bounds are shown as
  * one value.
  */
-export function range([least, most]: readonly [number, number]): string {
-  if (most < 1) return 'under 1 ms';
-  if (most - least < 5 || length(least, most) === length(most)) return length(most);
-  return least < most / 50 ? `up to ${length(most)}` : `${parseFloat(length(least, most))} to ${length(most)}`;
+export function formatDurationRange([min, max]: readonly [number, number]): string {
+  if (max < 1) return 'under 1 ms';
+  if (max - min < 5 || formatDuration(min, max) === formatDuration(max)) return formatDuration(max);
+  return min < max / 50 ? `up to ${formatDuration(max)}` : `${parseFloat(formatDuration(min, max))} to ${formatDuration(max)}`;
 }
 
 /** Formats a number of occurrences: `once`, `twice`, `three times`. */
-export const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${inWords(count)} times`);
+export const formatOccurrences = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${spellNumber(count)} times`);
 
 /** The fields of a log statement, formatted for insertion into a sentence. */
 interface StatementParts {
@@ -64,7 +66,8 @@ interface StatementParts {
 const statements: Readonly<Record<StatementKind, (parts: StatementParts) => string>> = {
   led: ({ who, term }) => `${who} was the leader${term}.`,
   missed: ({ who, whom }) => `${who} heard nothing from ${whom} for an election timeout, and asked for votes.`,
-  stood: ({ who, count }) => `${who} asked for votes${count > 99 ? ' again and again' : count > 1 ? `, ${times(count)} in all` : ''}.`,
+  stood: ({ who, count }) =>
+    `${who} asked for votes${count > 99 ? ' again and again' : count > 1 ? `, ${formatOccurrences(count)} in all` : ''}.`,
   quorumLost: ({ who }) => `${who} no longer heard a majority, so it stepped down.`,
   gaveUp: ({ who }) => `${who} stopped leading.`,
   voteRefused: ({ whom }) => `${whom} said no. A member does that if it has a leader, a newer log, or has voted already.`,
@@ -125,12 +128,12 @@ const statements: Readonly<Record<StatementKind, (parts: StatementParts) => stri
 };
 
 /** Describes one fact found in the logs, in full sentences. */
-export function statement({ kind, who, whom, ms, term, lastTerm, count }: LogStatement): string {
+export function describeLogStatement({ kind, who, whom, ms, term, lastTerm, count }: LogStatement): string {
   const text = statements[kind]({
-    who: names(who, 'The leader'),
-    whom: names(whom, 'another member'),
-    was: agree(who.length, 'was', 'were'),
-    took: length(ms ?? 0),
+    who: formatMemberNames(who, 'The leader'),
+    whom: formatMemberNames(whom, 'another member'),
+    was: pluralize(who.length, 'was', 'were'),
+    took: formatDuration(ms ?? 0),
     term: term === null ? '' : ` in term ${term}`,
     terms: (lastTerm ?? term) === term ? `term ${term}` : `terms ${term} to ${lastTerm}`,
     count,
@@ -140,33 +143,36 @@ export function statement({ kind, who, whom, ms, term, lastTerm, count }: LogSta
 }
 
 /** Returns whether the course of a leader change includes a statement of this kind. */
-export const has = ({ went }: LeaderChange, kind: StatementKind): boolean => went.some((each) => each.kind === kind);
+export const hasStatement = ({ went }: LeaderChange, kind: StatementKind): boolean => went.some((each) => each.kind === kind);
 
 /** A clause for each cause of a lost leader. */
 const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChange) => string>> = {
   disk: (who, change) =>
-    change.who.length > 1 || (!change.certain && has(change, 'quorumLost')) ? 'the disks were slow' : `${who}’s disk was slow`,
-  cpu: (who, change) => `${who} ${agree(change.who.length, 'was', 'were')} overloaded`,
+    change.who.length > 1 || (!change.certain && hasStatement(change, 'quorumLost')) ? 'the disks were slow' : `${who}’s disk was slow`,
+  cpu: (who, change) => `${who} ${pluralize(change.who.length, 'was', 'were')} overloaded`,
   stalled: (who) => `${who} stood still`,
   network: (who, change) =>
-    has(change, 'quorumLost') || change.from === null ? `the network cut ${who} off from the others` : `the network to ${who} failed`,
+    hasStatement(change, 'quorumLost') || change.from === null
+      ? `the network cut ${who} off from the others`
+      : `the network to ${who} failed`,
   clock: (who) => `the clock of ${who} jumped`,
   ended: (who, change) =>
     change.who.length > 1
-      ? change.certain || has(change, 'closed')
+      ? change.certain || hasStatement(change, 'closed')
         ? `the processes of ${who} ended`
         : `${who} weren’t running, as their addresses refused connections`
-      : has(change, 'outOfMemory')
+      : hasStatement(change, 'outOfMemory')
         ? `${who} ran out of memory`
         : change.certain || change.went.some(({ kind }) => kind === 'closed' || kind === 'logStops')
           ? `${who}’s process ended`
           : `${who} wasn’t running, as its address refused connections`,
-  stopped: (who, change) => `${who} ${agree(change.who.length, 'was', 'were')} told to stop${handOver(change)}`,
+  stopped: (who, change) => `${who} ${pluralize(change.who.length, 'was', 'were')} told to stop${handOver(change)}`,
   moved: (who, change) =>
-    has(change, 'handOverBegun')
-      ? `${who} began to hand over${has(change, 'handOverFailed') ? ', and that failed' : ', as asked'}`
-      : `${who} handed over${heir(change)}, as asked`,
-  members: (who, change) => (has(change, 'removed') ? `${who} was removed from the cluster` : `the new voter ${who} didn’t answer`),
+    hasStatement(change, 'handOverBegun')
+      ? `${who} began to hand over${hasStatement(change, 'handOverFailed') ? ', and that failed' : ', as asked'}`
+      : `${who} handed over${successorClause(change)}, as asked`,
+  members: (who, change) =>
+    hasStatement(change, 'removed') ? `${who} was removed from the cluster` : `the new voter ${who} didn’t answer`,
   disturbed: (who, { from }) => `${who} came back with a later term, so ${escapeAndTruncate(from ?? '', 40)} stepped down`,
   address: (who) => `the address of ${who} led nowhere`,
   timeouts: () => 'the election timeout is too short for this cluster',
@@ -175,15 +181,15 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
   unknown: () => 'no line says why',
 };
 
-const heir = ({ to }: LeaderChange): string => (to === null ? '' : ` to ${escapeAndTruncate(to, 40)}`);
+const successorClause = ({ to }: LeaderChange): string => (to === null ? '' : ` to ${escapeAndTruncate(to, 40)}`);
 
 function handOver(change: LeaderChange): string {
-  if (has(change, 'handOverFailed')) return ', and the hand-over failed';
-  return has(change, 'handedOver') ? ` and handed over${heir(change)} first` : '';
+  if (hasStatement(change, 'handOverFailed')) return ', and the hand-over failed';
+  return hasStatement(change, 'handedOver') ? ` and handed over${successorClause(change)} first` : '';
 }
 
 /** A noun phrase for each cause of a lost leader, such as `a slow disk`. */
-export const causes: Readonly<Record<LeaderLossCause, string>> = {
+export const leaderLossCauseNouns: Readonly<Record<LeaderLossCause, string>> = {
   disk: 'a slow disk',
   cpu: 'an overloaded machine',
   stalled: 'a machine that stood still',
@@ -202,8 +208,8 @@ export const causes: Readonly<Record<LeaderLossCause, string>> = {
 };
 
 /** Lists causes as alternatives: `a slow disk or an overloaded machine`. */
-export const either = (all: readonly LeaderLossCause[]): string => {
-  const nouns = all.map((cause) => causes[cause]);
+export const formatPossibleCauses = (all: readonly LeaderLossCause[]): string => {
+  const nouns = all.map((cause) => leaderLossCauseNouns[cause]);
   return nouns.length < 2 ? nouns.join('') : `${nouns.slice(0, -1).join(', ')} or ${nouns.at(-1)}`;
 };
 
@@ -211,10 +217,10 @@ export const either = (all: readonly LeaderLossCause[]): string => {
 const observed: Partial<Record<LeaderLossCause, string>> = { network: ' didn’t answer', disturbed: ' had a later term' };
 
 /** Describes the cause of a leader change as a clause, starting with "probably" if the logs don't prove it. */
-export function why(change: LeaderChange): string {
-  const who = names(change.who, 'the leader');
+export function describeLeaderChangeCause(change: LeaderChange): string {
+  const who = formatMemberNames(change.who, 'the leader');
   if (change.isTie === true) {
-    return `${who}${has(change, 'logStops') ? '’s log stops' : (observed[change.cause] ?? ' was held up')}, which fits ${either([change.cause, ...(change.rivals ?? [])])}`;
+    return `${who}${hasStatement(change, 'logStops') ? '’s log stops' : (observed[change.cause] ?? ' was held up')}, which fits ${formatPossibleCauses([change.cause, ...(change.rivals ?? [])])}`;
   }
   const clause = clauses[change.cause](who, change);
   return change.certain || change.cause === 'unknown' ? clause : `probably ${clause}`;

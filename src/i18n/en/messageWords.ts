@@ -4,13 +4,13 @@ import type { InstallSnapshot, InstallSnapshotReply, Message } from '../../raft/
 import { formatCommand } from './commandWords.ts';
 import type { Entry, LogIndex } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
-import { say, type Text } from '../text.ts';
-import { clip, counted, indexRange, node } from './nouns.ts';
+import { say, type RichText } from '../text.ts';
+import { truncateText, countWithNoun, formatIndexRange, node } from './nouns.ts';
 
-export const messages = { title: messageTitle, fields: messageFields };
+export const messageWords = { title: messageTitle, fields: messageFields };
 
 /** The maximum number of characters of a snapshot's data to display. */
-const DATA_SHOWN = 2000;
+const MAX_DATA_LENGTH = 2000;
 
 /** One field of a Raft message, formatted for display. */
 export interface MessageField {
@@ -30,7 +30,7 @@ export function messageTitle(message: Message): string {
     case 'AppendEntries':
       return message.entries.length === 0
         ? 'AppendEntries: heartbeat'
-        : `AppendEntries: ${counted(message.entries.length, 'entry', 'entries')}`;
+        : `AppendEntries: ${countWithNoun(message.entries.length, 'entry', 'entries')}`;
     case 'AppendEntriesReply':
       return `AppendEntries reply: ${message.success ? 'accepted' : 'refused'}`;
     case 'PreVote':
@@ -56,8 +56,8 @@ export function messageNoun(message: Message): string {
     case 'RequestVoteReply':
       return message.voteGranted ? 'vote' : 'refusal of a vote';
     case 'AppendEntries': {
-      const span = spanOf(message.entries);
-      return span === null ? 'heartbeat' : `AppendEntries ${indexRange(span.from, span.to)}`;
+      const span = indexSpanOf(message.entries);
+      return span === null ? 'heartbeat' : `AppendEntries ${formatIndexRange(span.from, span.to)}`;
     }
     case 'AppendEntriesReply':
       return message.success ? 'acknowledgement' : 'refusal';
@@ -66,7 +66,9 @@ export function messageNoun(message: Message): string {
     case 'PreVoteReply':
       return message.voteGranted ? 'pre-vote' : 'refusal of a pre-vote';
     case 'InstallSnapshot':
-      return isWhole(message) ? `snapshot up to ${message.lastIncludedIndex}` : `chunk of the snapshot up to ${message.lastIncludedIndex}`;
+      return isWholeSnapshot(message)
+        ? `snapshot up to ${message.lastIncludedIndex}`
+        : `chunk of the snapshot up to ${message.lastIncludedIndex}`;
     case 'InstallSnapshotReply':
       return message.installed ? 'acknowledgement of a snapshot' : 'answer to a chunk';
     case 'TimeoutNow':
@@ -77,17 +79,17 @@ export function messageNoun(message: Message): string {
 }
 
 /** Names a message and its sender as clickable text: `S3’s heartbeat`. */
-export function messageWithSender({ id, message }: Envelope): Text {
+export function messageWithSender({ id, message }: Envelope): RichText {
   return say`${node(message.from)}’s ${{ text: messageNoun(message), names: { message: id } }}`;
 }
 
 /** Names a message, its sender and its receiver as clickable text: `S3’s heartbeat to S2`. */
-export function messageOnItsWay(envelope: Envelope): Text {
+export function messageWithRoute(envelope: Envelope): RichText {
   return say`${messageWithSender(envelope)} to ${node(envelope.message.to)}`;
 }
 
 /** Returns the first and last index of `entries`, or null if there are none. */
-export function spanOf(entries: readonly Entry[]): { from: LogIndex; to: LogIndex } | null {
+export function indexSpanOf(entries: readonly Entry[]): { from: LogIndex; to: LogIndex } | null {
   const first = entries[0];
   const last = entries.at(-1);
   return first === undefined || last === undefined ? null : { from: first.index, to: last.index };
@@ -105,10 +107,10 @@ export function messageFields(message: Message): MessageField[] {
         field('candidateId', message.from),
         field('lastLogIndex', message.lastLogIndex),
         field('lastLogTerm', message.lastLogTerm),
-        hinted('transfer', message.transfer, 'the leader itself asked for this election, so no node ignores it'),
+        fieldWithHint('transfer', message.transfer, 'the leader itself asked for this election, so no node ignores it'),
       ];
     case 'RequestVoteReply':
-      return [field('term', message.term), askedField(message.forTerm), field('voteGranted', message.voteGranted)];
+      return [field('term', message.term), forTermField(message.forTerm), field('voteGranted', message.voteGranted)];
     case 'AppendEntries':
       return [
         field('term', message.term),
@@ -122,14 +124,16 @@ export function messageFields(message: Message): MessageField[] {
     case 'AppendEntriesReply':
       return [
         field('term', message.term),
-        askedField(message.forTerm),
+        forTermField(message.forTerm),
         field('success', message.success),
-        ...(message.success ? [hinted('matchIndex', message.matchIndex, 'both logs match up to this index')] : refusalHints(message)),
+        ...(message.success
+          ? [fieldWithHint('matchIndex', message.matchIndex, 'both logs match up to this index')]
+          : refusalHints(message)),
         roundField(message.round),
       ];
     case 'PreVote':
       return [
-        hinted('term', message.term, 'the term that the sender asks about. No node switches to it yet'),
+        fieldWithHint('term', message.term, 'the term that the sender asks about. No node switches to it yet'),
         preVoteRoundField(message.round),
         field('candidateId', message.from),
         field('lastLogIndex', message.lastLogIndex),
@@ -137,8 +141,8 @@ export function messageFields(message: Message): MessageField[] {
       ];
     case 'PreVoteReply':
       return [
-        hinted('term', message.term, 'the sender’s own term, so that a node that is behind can catch up'),
-        askedField(message.forTerm),
+        fieldWithHint('term', message.term, 'the sender’s own term, so that a node that is behind can catch up'),
+        forTermField(message.forTerm),
         preVoteRoundField(message.round),
         field('voteGranted', message.voteGranted),
       ];
@@ -161,49 +165,53 @@ function snapshotFields(message: InstallSnapshot | InstallSnapshotReply): Messag
       field('lastIncludedIndex', message.lastIncludedIndex),
       field('lastIncludedTerm', message.lastIncludedTerm),
       field('offset', message.offset),
-      field('data[]', message.data === '' ? 'none' : clip(message.data, DATA_SHOWN)),
+      field('data[]', message.data === '' ? 'none' : truncateText(message.data, MAX_DATA_LENGTH)),
       field('done', message.done),
       roundField(message.round),
     ];
   }
   return [
     field('term', message.term),
-    askedField(message.forTerm),
-    hinted('lastIncludedIndex', message.lastIncludedIndex, 'which snapshot this answers'),
-    hinted('installed', message.installed, 'whether the sender now has everything up to that index'),
-    ...(message.installed ? [] : [hinted('nextOffset', message.nextOffset, 'where the next chunk should begin')]),
+    forTermField(message.forTerm),
+    fieldWithHint('lastIncludedIndex', message.lastIncludedIndex, 'which snapshot this answers'),
+    fieldWithHint('installed', message.installed, 'whether the sender now has everything up to that index'),
+    ...(message.installed ? [] : [fieldWithHint('nextOffset', message.nextOffset, 'where the next chunk should begin')]),
     roundField(message.round),
   ];
 }
 
-function isWhole({ offset, done }: InstallSnapshot): boolean {
+function isWholeSnapshot({ offset, done }: InstallSnapshot): boolean {
   return offset === 0 && done;
 }
 
 /** Says which part of a snapshot a message carries: `whole, up to 12`, `up to 12, from 40 on`, `up to 12, last chunk`. */
 function chunkName(message: InstallSnapshot): string {
   const { lastIncludedIndex, offset, done } = message;
-  if (isWhole(message)) return `whole, up to ${lastIncludedIndex}`;
+  if (isWholeSnapshot(message)) return `whole, up to ${lastIncludedIndex}`;
   return `up to ${lastIncludedIndex}, ${done ? 'last chunk' : offset === 0 ? 'first chunk' : `from ${offset} on`}`;
 }
 
-function askedField(forTerm: number): MessageField {
-  return hinted('forTerm', forTerm, 'the term of the request. An answer to an earlier term’s request doesn’t count');
+function forTermField(forTerm: number): MessageField {
+  return fieldWithHint('forTerm', forTerm, 'the term of the request. An answer to an earlier term’s request doesn’t count');
 }
 
 function preVoteRoundField(round: number): MessageField {
-  return hinted('round', round, 'how many times the node has asked. Only answers to its latest request count');
+  return fieldWithHint('round', round, 'how many times the node has asked. Only answers to its latest request count');
 }
 
 function roundField(round: number): MessageField {
-  return hinted('round', round, 'the leader’s heartbeat round: answers confirm that it still led when the round began');
+  return fieldWithHint('round', round, 'the leader’s heartbeat round: answers confirm that it still led when the round began');
 }
 
 function refusalHints(message: Extract<Message, { type: 'AppendEntriesReply' }>): MessageField[] {
   return [
-    hinted('prevLogIndex', message.prevLogIndex, 'which AppendEntries this answers'),
-    hinted('conflictTerm', message.conflictTerm ?? 'none', 'the follower’s term at that index, or none if its log is shorter'),
-    hinted('conflictIndex', message.conflictIndex, 'where that term begins in the follower’s log, or the index after its last entry'),
+    fieldWithHint('prevLogIndex', message.prevLogIndex, 'which AppendEntries this answers'),
+    fieldWithHint('conflictTerm', message.conflictTerm ?? 'none', 'the follower’s term at that index, or none if its log is shorter'),
+    fieldWithHint(
+      'conflictIndex',
+      message.conflictIndex,
+      'where that term begins in the follower’s log, or the index after its last entry',
+    ),
   ];
 }
 
@@ -216,6 +224,6 @@ function field(name: string, value: string | number | boolean): MessageField {
   return { name, value: String(value) };
 }
 
-function hinted(name: string, value: string | number | boolean, hint: string): MessageField {
+function fieldWithHint(name: string, value: string | number | boolean, hint: string): MessageField {
   return { name, value: String(value), hint };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { notices } from './noticeWords.ts';
+import { noticeWords } from './noticeWords.ts';
 
-const { text, actionLabel } = notices;
+const { text, actionLabel } = noticeWords;
 
 describe('a notice', () => {
   it('of a scenario says what it is, and at which step what differs', () => {

@@ -1,41 +1,41 @@
 /** Defines the text of notifications, the short messages that report the result of an action, and the labels of their buttons. */
 import type { NodeId } from '../../raft/types.ts';
 import type { KeptFact, NoticeFact, NoticeLabel, RunName, RunPlace } from '../../session/contract/notice.ts';
-import { plain } from '../text.ts';
+import { plainText } from '../text.ts';
 import { describeRunCommand } from './commandWords.ts';
-import { memberActions } from './actionWords.ts';
-import { capital, listed, nodes, placeText } from './nouns.ts';
-import { failed, refused, replyReason, requestRefused, stepFault } from './refusals.ts';
-import { transport } from './transportWords.ts';
+import { memberActionWords } from './actionWords.ts';
+import { capitalize, joinWithAnd, nodes, formatTimelinePosition } from './nouns.ts';
+import { formatFailureReason, describeRefusal, describeRequestFailure, describeRequestRefusal, describeStepFailure } from './refusals.ts';
+import { playbackWords } from './transportWords.ts';
 
-export const notices = {
+export const noticeWords = {
   label: 'Messages',
   close: 'Close this message',
-  text,
+  text: noticeText,
   actionLabel,
   runName,
   runPlace,
-  failed,
+  failed: formatFailureReason,
 };
 
-function text(fact: NoticeFact): string {
+function noticeText(fact: NoticeFact): string {
   switch (fact.kind) {
     case 'opened':
       return `Opened ${fact.name === null ? 'the scenario' : `“${fact.name}”`}: ${fact.events} events. Play it, or go through it with the arrow keys.`;
     case 'mismatch':
       return `Step ${fact.step} expected ${fact.path} to be ${fact.expected}, but it is ${fact.got}.`;
     case 'stepFailed':
-      return `Step ${fact.step} ${plain(stepFault(fact.reason))}`;
+      return `Step ${fact.step} ${plainText(describeStepFailure(fact.reason))}`;
     case 'stepBroke':
       return `In step ${fact.step} ${fact.node} stopped: ${fact.reason}`;
     case 'documentRefused':
-      return `${fact.document}: ${plain(refused(fact.reason))}`;
+      return `${fact.document}: ${plainText(describeRefusal(fact.reason))}`;
     case 'refused':
-      return plain(refused(fact.reason));
+      return plainText(describeRefusal(fact.reason));
     case 'refusedByA':
-      return `Commands go to both clusters, and A can’t do this one. ${plain(refused(fact.reason))}`;
+      return `Commands go to both clusters, and A can’t do this one. ${plainText(describeRefusal(fact.reason))}`;
     case 'leftOut':
-      return `With this code ${fact.count === 1 ? 'one step doesn’t fit' : `${fact.count} steps don’t fit. The first is`}: ${describeRunCommand(fact.command)}. ${plain(refused(fact.reason))}`;
+      return `With this code ${fact.count === 1 ? 'one step doesn’t fit' : `${fact.count} steps don’t fit. The first is`}: ${describeRunCommand(fact.command)}. ${plainText(describeRefusal(fact.reason))}`;
     case 'noLeaderToCrash':
       return `No node leads ${fact.inB ? 'in B ' : ''}right now, so there is no leader to crash.`;
     case 'branched':
@@ -49,7 +49,7 @@ function text(fact: NoticeFact): string {
     case 'playsDifferently':
     case 'notKept':
     case 'runsLetGo':
-      return kept(fact);
+      return storageNotice(fact);
     case 'nothingToUndo':
       return 'Nothing was done before this moment, so there is nothing to undo.';
     case 'nothingToRedo':
@@ -71,17 +71,17 @@ function text(fact: NoticeFact): string {
     case 'twinNotStarted':
     case 'twinLost':
     case 'twinSilent':
-      return ofComparison(fact);
+      return comparisonNotice(fact);
     case 'outside':
-      return outside(fact.nodes);
+      return nonMemberNotice(fact.nodes);
     case 'notNow':
-      return `Not now, ${fact.node}: ${memberActions.whyNot[fact.reason]}.`;
+      return `Not now, ${fact.node}: ${memberActionWords.whyNot[fact.reason]}.`;
     case 'onBranch':
-      return `This is now the branch “${transport.branch(fact)}”.`;
+      return `This is now the branch “${playbackWords.branch(fact)}”.`;
     case 'outcomeUnknown':
-      return `${fact.node} can’t say what happened to the request: ${fact.reason === null ? 'it stopped leading' : plain(replyReason(fact.reason))}.`;
+      return `${fact.node} can’t say what happened to the request: ${fact.reason === null ? 'it stopped leading' : plainText(describeRequestFailure(fact.reason))}.`;
     case 'requestRefused':
-      return plain(requestRefused(fact));
+      return plainText(describeRequestRefusal(fact));
     case 'noClientActs':
       return 'No automatic client is running.';
     case 'newerVersion':
@@ -91,26 +91,26 @@ function text(fact: NoticeFact): string {
 
 type ComparisonKind = 'onlyInA' | 'crashesFollowerInB' | 'twinNotStarted' | 'twinLost' | 'twinSilent';
 
-function ofComparison(fact: Extract<NoticeFact, { kind: ComparisonKind }>): string {
+function comparisonNotice(fact: Extract<NoticeFact, { kind: ComparisonKind }>): string {
   switch (fact.kind) {
     case 'onlyInA':
-      return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plain(refused(fact.reason))}`;
+      return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plainText(describeRefusal(fact.reason))}`;
     case 'crashesFollowerInB': {
       const there = fact.leader === null ? 'no node leads' : `${fact.leader} leads`;
       return `${fact.crashed} crashes in both clusters. In B ${there}, so B doesn’t lose its leader.`;
     }
     case 'twinNotStarted':
-      return `The second cluster couldn’t start: ${failed(fact.reason)}`;
+      return `The second cluster couldn’t start: ${formatFailureReason(fact.reason)}`;
     case 'twinLost':
-      return `The second cluster stopped, and the comparison with it: ${failed(fact.reason)}`;
+      return `The second cluster stopped, and the comparison with it: ${formatFailureReason(fact.reason)}`;
     case 'twinSilent':
       return `The second cluster’s engine hasn’t answered for ${fact.seconds} seconds.`;
   }
 }
 
-function outside(ids: readonly NodeId[]): string {
+function nonMemberNotice(ids: readonly NodeId[]): string {
   const several = ids.length > 1;
-  return `${plain(nodes(ids))} ${several ? 'are' : 'is'} outside the configuration: make ${several ? 'them learners or voters' : 'it a learner or a voter'}.`;
+  return `${plainText(nodes(ids))} ${several ? 'are' : 'is'} outside the configuration: make ${several ? 'them learners or voters' : 'it a learner or a voter'}.`;
 }
 
 function actionLabel(of: NoticeLabel): string {
@@ -143,10 +143,10 @@ function runName({ name, title, copy }: RunName): string {
 }
 
 function runPlace(at: RunPlace): string {
-  return 'time' in at ? placeText('time', at.time) : placeText('events', at.event);
+  return 'time' in at ? formatTimelinePosition('time', at.time) : formatTimelinePosition('events', at.event);
 }
 
-function kept(fact: KeptFact): string {
+function storageNotice(fact: KeptFact): string {
   switch (fact.kind) {
     case 'whereYouWere': {
       const futures = fact.branches === 1 ? '' : ` ${fact.branches === 2 ? 'Both' : `All ${fact.branches}`} futures are here.`;
@@ -155,12 +155,12 @@ function kept(fact: KeptFact): string {
     case 'backIn':
       return `Back in ${fact.title === null ? 'the run that was open' : `“${fact.title}”`}, where you left it.`;
     case 'keptNotOpened':
-      return `Your last run can’t be opened again. It’s saved in the library. ${capital(failed(fact.reason))}`;
+      return `Your last run can’t be opened again. It’s saved in the library. ${capitalize(formatFailureReason(fact.reason))}`;
     case 'playsDifferently':
       return `This run plays differently now than when it was saved. The first difference is between events ${fact.after + 1} and ${fact.by}.`;
     case 'notKept':
       return `${fact.why === 'full' ? 'This device is full, so your run isn’t saved.' : 'This browser doesn’t save your run.'} If you reload the page, it’s lost. Share gives you a link to it.`;
     case 'runsLetGo':
-      return `There was no more room, so this page deleted your oldest ${fact.runs.length === 1 ? 'run' : 'runs'}: ${plain(listed(fact.runs.map((run) => `“${runName(run)}”`)))}.`;
+      return `There was no more room, so this page deleted your oldest ${fact.runs.length === 1 ? 'run' : 'runs'}: ${plainText(joinWithAnd(fact.runs.map((run) => `“${runName(run)}”`)))}.`;
   }
 }

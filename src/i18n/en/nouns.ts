@@ -5,84 +5,84 @@ import { formatMsAsSeconds } from '../../base/numberText.ts';
 import type { Configuration, LogIndex, NodeId, ReadMode, RequestOp, Role, Term } from '../../raft/types.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import type { TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
-import { joined, type NamedPart, type Piece, plain, say, type Text } from '../text.ts';
+import { joinTexts, type ReferencePart, type TextArgument, plainText, say, type RichText } from '../text.ts';
 
 /** Returns a node's name as a clickable reference. */
-export function node(id: NodeId): NamedPart {
+export function node(id: NodeId): ReferencePart {
   return { text: id, names: { node: id } };
 }
 
 /** Returns `term 3` as a reference to that term. */
-export function term(number: Term): NamedPart {
+export function term(number: Term): ReferencePart {
   return { text: `term ${number}`, names: { term: number } };
 }
 
 /** Returns `entry 16` as a reference to that log entry. */
-export function entry(index: LogIndex): NamedPart {
+export function entry(index: LogIndex): ReferencePart {
   return { text: `entry ${index}`, names: { entry: index } };
 }
 
 /** Returns a bare log index, such as `16`, as a reference to that entry. */
-export function index(index: LogIndex): NamedPart {
+export function index(index: LogIndex): ReferencePart {
   return { text: String(index), names: { entry: index } };
 }
 
 /** Returns `entry 16` or `entries 16–18`, with references to the first and last entry. */
-export function entries(from: LogIndex, to: LogIndex): Text {
+export function entries(from: LogIndex, to: LogIndex): RichText {
   return from === to ? [entry(from)] : say`entries ${index(from)}–${index(to)}`;
 }
 
 /** Formats an inclusive range of log indexes: `16` or `16–18`. */
-export function indexRange(from: LogIndex, to: LogIndex): string {
+export function formatIndexRange(from: LogIndex, to: LogIndex): string {
   return from === to ? `${from}` : `${from}–${to}`;
 }
 
 /** Joins items as an English list: `S1`, `S1 and S2`, `S1, S2 and S3`. Returns `nobody` for an empty list. */
-export function listed(items: readonly Piece[]): Text {
+export function joinWithAnd(items: readonly TextArgument[]): RichText {
   if (items.length === 0) return ['nobody'];
   // Intl.ListFormat isn't used, because loading its locale data adds 15 ms to the page's startup.
-  return items.reduce<Text>((text, item, i) => say`${text}${i === 0 ? '' : i === items.length - 1 ? ' and ' : ', '}${item}`, []);
+  return items.reduce<RichText>((text, item, i) => say`${text}${i === 0 ? '' : i === items.length - 1 ? ' and ' : ', '}${item}`, []);
 }
 
 /** Lists nodes as clickable references: `S1, S2 and S3`. */
-export function nodes(ids: readonly NodeId[]): Text {
-  return listed(ids.map(node));
+export function nodes(ids: readonly NodeId[]): RichText {
+  return joinWithAnd(ids.map(node));
 }
 
 /** Lists nodes separated only by commas: `S1, S2, S3`. */
-export function row(ids: readonly NodeId[]): Text {
-  return joined(
+export function nodeCommaList(ids: readonly NodeId[]): RichText {
+  return joinTexts(
     ids.map((id) => [node(id)]),
     ', ',
   );
 }
 
 /** Lists groups of nodes, such as the sides of a partition: `S3 S4 | S5 S1 S2`. */
-export function grouped(groups: readonly (readonly NodeId[])[]): Text {
-  return joined(
-    groups.map((group) => joined(group.map((id) => [node(id)]))),
+export function nodeGroups(groups: readonly (readonly NodeId[])[]): RichText {
+  return joinTexts(
+    groups.map((group) => joinTexts(group.map((id) => [node(id)]))),
     ' | ',
   );
 }
 
 /** Returns the singular form `one` if `count` is 1, and the plural form `many` otherwise. Works for verbs too: `is` or `are`. */
-export function agree(count: number, one: string, many: string): string {
+export function pluralize(count: number, one: string, many: string): string {
   return count === 1 ? one : many;
 }
 
 /** Formats a count with its noun: `1 entry`, `3 entries`. The plural defaults to `one` plus "s". */
-export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${agree(count, one, many)}`;
+export function countWithNoun(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${pluralize(count, one, many)}`;
 }
 
 const smallNumbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
 /** Spells out the numbers 0 to 9, with 0 as `none`. Other numbers are returned as digits. */
-export function inWords(count: number): string {
+export function spellNumber(count: number): string {
   return smallNumbers[count] ?? String(count);
 }
 
-export function capital(word: string): string {
+export function capitalize(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);
 }
 
@@ -90,55 +90,55 @@ export function capital(word: string): string {
  * Describes a configuration as a clause: `S1, S2 and S3 vote; S4 listens`, or if it is joint, `a majority of S1 and S2 and a
  * majority of S3 and S4 have to agree`.
  */
-export function configClause({ voters, votersOutgoing, learners }: Configuration): Text {
-  const learn = learners.length === 0 ? '' : say`; ${nodes(learners)} ${agree(learners.length, 'listens', 'listen')}`;
+export function configClause({ voters, votersOutgoing, learners }: Configuration): RichText {
+  const learn = learners.length === 0 ? '' : say`; ${nodes(learners)} ${pluralize(learners.length, 'listens', 'listen')}`;
   if (votersOutgoing.length > 0)
     return say`a majority of ${nodes(votersOutgoing)} and a majority of ${nodes(voters)} have to agree${learn}`;
-  return say`${nodes(voters)} ${agree(voters.length, 'votes', 'vote')}${learn}`;
+  return say`${nodes(voters)} ${pluralize(voters.length, 'votes', 'vote')}${learn}`;
 }
 
 /**
  * Lists a configuration's members compactly: `S1 S2 S3`, `S1 S2 | S2 S3` if it is joint (old voters first), or `S1 S2 +S3` if S3
  * is a learner.
  */
-export function configNodes({ voters, votersOutgoing, learners }: Configuration): Text {
+export function configMembersText({ voters, votersOutgoing, learners }: Configuration): RichText {
   const halves = votersOutgoing.length === 0 ? [voters] : [votersOutgoing, voters];
-  return joined([grouped(halves), ...learners.map((id) => say`+${node(id)}`)]);
+  return joinTexts([nodeGroups(halves), ...learners.map((id) => say`+${node(id)}`)]);
 }
 
 /** Returns the result of `configMembersText` as a plain string. */
 export function configLabel(config: Configuration): string {
-  return plain(configNodes(config));
+  return plainText(configMembersText(config));
 }
 
 /** Truncates user-supplied text to at most `length` characters, including the ellipsis. */
-export function clip(text: string, length = 48): string {
+export function truncateText(text: string, length = 48): string {
   return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
 }
 
 /** Formats a write as `x = 1`, with non-breaking spaces. The key and the value are truncated to 12 characters. */
-export function assignment({ key, value }: { readonly key: string; readonly value: string }): string {
-  return `${clip(key, 12)}\u00a0=\u00a0${value === '' ? '“”' : clip(value, 12)}`;
+export function formatAssignment({ key, value }: { readonly key: string; readonly value: string }): string {
+  return `${truncateText(key, 12)}\u00a0=\u00a0${value === '' ? '“”' : truncateText(value, 12)}`;
 }
 
 /** Formats a remaining time, given in milliseconds, as `in 131 ms`. */
-export function inTime(left: number): string {
-  return `in ${timeLeft(left)}`;
+export function formatCountdown(left: number): string {
+  return `in ${formatTimeLeft(left)}`;
 }
 
 /** Formats a remaining time as whole milliseconds (at least 1), or as seconds from 10 s upwards. */
-export function timeLeft(left: number): string {
+export function formatTimeLeft(left: number): string {
   return left >= 10_000 ? `${(left / 1000).toFixed(1)} s` : `${Math.max(1, Math.round(left))} ms`;
 }
 
 /** Formats milliseconds, with up to two decimals below 10 ms and none above: `0.25 ms`, `131 ms`. */
-export function milliseconds(ms: number): string {
+export function formatMs(ms: number): string {
   const rounded = ms >= 10 ? Math.round(ms) : Math.round(ms * 100) / 100;
   return `${rounded} ms`;
 }
 
 /** Formats the range of `length` characters that starts at the zero-based `offset`, counting from 1: `characters 41–80`. */
-export function characters(offset: number, length: number): string {
+export function formatCharRange(offset: number, length: number): string {
   if (length === 0) return 'no characters';
   return length === 1 ? `character ${offset + 1}` : `characters ${offset + 1}–${offset + length}`;
 }
@@ -162,7 +162,7 @@ export const requestNouns: Record<RequestOp, string> = {
 };
 
 /** Formats a position on the timeline, whose axis is either time or events: `12.480 s` or `event 12`. */
-export function placeText(axis: TimelineAxis, at: number): string {
+export function formatTimelinePosition(axis: TimelineAxis, at: number): string {
   return axis === 'time' ? `${formatMsAsSeconds(at)} s` : `event ${Math.round(at)}`;
 }
 
@@ -172,7 +172,7 @@ export function placeText(axis: TimelineAxis, at: number): string {
  * Describes progress towards a majority: `1 of the 3 votes it needs`. In a joint configuration it covers both sets of voters: `a
  * majority of the old half, 1 of the 2 votes it needs from the new`.
  */
-export function tallyClause({ halves }: VoteCount, what: 'votes' | 'copies'): string {
+export function describeTally({ halves }: VoteCount, what: 'votes' | 'copies'): string {
   return halves
     .map(({ name, have, majority }, i) => {
       const half = i > 0 ? 'the new' : `the ${name}`;
@@ -184,7 +184,7 @@ export function tallyClause({ halves }: VoteCount, what: 'votes' | 'copies'): st
 }
 
 /** Formats progress towards a majority as a comparison: `1 < 3`, or `2 ≥ 2, 1 < 2` in a joint configuration (old voters first). */
-export function tallyValue({ halves }: VoteCount): string {
+export function formatTally({ halves }: VoteCount): string {
   return halves.map(({ have, majority }) => `${have} ${have >= majority ? '≥' : '<'} ${majority}`).join(', ');
 }
 
@@ -197,7 +197,7 @@ export interface SectionLabel {
   readonly title: string;
 }
 
-const texts = {
+const publications = {
   P: 'In Search of an Understandable Consensus Algorithm (Extended Version), Ongaro and Ousterhout: “the paper”',
   T: 'Consensus: Bridging Theory and Practice, Ongaro: “the dissertation”',
 } as const;
@@ -211,7 +211,7 @@ export function sectionLabel(section: string): SectionLabel {
   if (found === null) return { label: section, title: section };
   const [, text, figure, number] = found;
   const label = figure === undefined ? `§${number}` : `Figure ${figure}`;
-  return { label, title: `${label} in ${texts[text as 'P' | 'T']}` };
+  return { label, title: `${label} in ${publications[text as 'P' | 'T']}` };
 }
 
 /**

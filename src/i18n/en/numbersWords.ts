@@ -10,13 +10,13 @@ import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import type { LogQuestionWords } from '../../session/experiments/askOfLogs.ts';
 import type { ValueOrigin } from '../../session/experiments/asking.ts';
 import type { DotPlace } from '../../session/experiments/dotCalls.ts';
-import { type AdviceText, askWords } from './askWords.ts';
-import { capital, counted } from './nouns.ts';
-import { flagWarnings } from './systemWords.ts';
+import { type AdviceText, experimentWords } from './askWords.ts';
+import { capitalize, countWithNoun } from './nouns.ts';
+import { systemConfigWarnings } from './systemWords.ts';
 
-const { measures, time } = askWords;
+const { measures, time } = experimentWords;
 
-const dotsOf = ({ question }: ExperimentPlan): string => measures[question.measure].dots;
+const trialsNoun = ({ question }: ExperimentPlan): string => measures[question.measure].dots;
 
 /** Hints shown while the user edits a field. */
 const HINTS: Partial<Record<ExperimentSettingName, string>> = {
@@ -27,7 +27,7 @@ const HINTS: Partial<Record<ExperimentSettingName, string>> = {
   failing: 'The leader is one of them.',
 };
 
-const WAITS: Record<ExperimentSettings['timers'], string> = {
+const TIMER_CAPTIONS: Record<ExperimentSettings['timers'], string> = {
   paper: 'Each node waits between this and twice as long',
   ticks: 'Each node waits between 0.9 and 1.9 times this',
   hashicorp: 'Each node checks on its leader after one to two times this',
@@ -42,13 +42,13 @@ const SPANS: Record<MeasureName, string> = {
   read: 'out of date',
 };
 
-function covered(ms: number): string {
+function formatLogSpan(ms: number): string {
   const [size, unit] = ms >= 7_200_000 ? [3_600_000, 'hour'] : ms >= 120_000 ? [60_000, 'minute'] : [1000, 'second'];
-  return counted(Math.ceil(ms / size), unit);
+  return countWithNoun(Math.ceil(ms / size), unit);
 }
 
-export const numbers = {
-  ...askWords,
+export const experimentPageWords = {
+  ...experimentWords,
   questions: {
     choose: 'Other questions',
     label: 'Questions',
@@ -73,9 +73,9 @@ export const numbers = {
   count: {
     label: 'Runs made',
     soFar: (plan: ExperimentPlan, made: number) =>
-      `${formatWithCommas(made)} of ${formatWithCommas(plan.question.times * plan.columns.length)} ${dotsOf(plan)}`,
+      `${formatWithCommas(made)} of ${formatWithCommas(plan.question.times * plan.columns.length)} ${trialsNoun(plan)}`,
     all: (plan: ExperimentPlan, made: number, ms: number) =>
-      `${formatWithCommas(made)} ${dotsOf(plan)}, run in this page in ${time(Number(ms.toPrecision(2)))}`,
+      `${formatWithCommas(made)} ${trialsNoun(plan)}, run in this page in ${time(Number(ms.toPrecision(2)))}`,
     fewer: (times: number) => `The file asks for ${formatWithCommas(times)} in each column. The command line makes them all.`,
     stop: 'Stop',
     goOn: 'Continue',
@@ -86,20 +86,20 @@ export const numbers = {
     if (typeof count === 'object') return { headline: 'The runs couldn’t be made.', detail: `The browser says: ${count.failed}.` };
     return count === 'stopped' && answer.advice.kind === 'counting'
       ? { headline: 'Stopped before there were enough runs for advice.', detail: 'Continue, or change a number.' }
-      : askWords.advice(plan, answer);
+      : experimentWords.advice(plan, answer);
   },
   /** Returns the warnings that must accompany any advice for a real system. */
   warnings(plan: ExperimentPlan, answer: ExperimentResult): string[] {
     const flags = advisedSystemConfig(plan, answer);
-    return flags === null ? [] : flagWarnings(flags);
+    return flags === null ? [] : systemConfigWarnings(flags);
   },
   ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderReport): LogQuestionWords => ({
     timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',
-    caveat: `These logs ${isTimed && until > from ? `cover ${covered(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
+    caveat: `These logs ${isTimed && until > from ? `cover ${formatLogSpan(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
   }),
   alwaysLeftOut: 'Processors and bandwidth have no limit here, and all nodes are equally far apart.',
   neverAt: (plan: ExperimentPlan, column: number, summary: ColumnSummary) =>
-    `${capital(askWords.column(plan, column))}: ${measures[plan.question.measure].never}. ${askWords.whyNever(plan, column, summary)}`,
+    `${capitalize(experimentWords.column(plan, column))}: ${measures[plan.question.measure].never}. ${experimentWords.whyNever(plan, column, summary)}`,
   answer: 'Answer',
   views: { label: 'Shown as', dots: 'Dots', curves: 'Curves', table: 'Table' },
   plot: {
@@ -107,13 +107,13 @@ export const numbers = {
     keys: 'Left and right choose a column. Up and down choose a longer or a shorter run, with Shift the very next one. Enter plays it.',
     caption(plan: ExperimentPlan): string {
       const { measure, varies } = plan.question;
-      const by = varies.length === 0 ? '' : `, by ${askWords.varied(plan)}`;
+      const by = varies.length === 0 ? '' : `, by ${experimentWords.varied(plan)}`;
       const { timeoutMs, timers = 'paper' } = plan.columns[0]?.settings ?? {};
       const drawn = varies.join() === 'timeoutMs' && typeof timeoutMs === 'number';
-      return `${measures[measure].axis}${by}${drawn ? ` in ms. ${WAITS[timers]}` : ''}. Each dot is one ${measures[measure].dot}.`;
+      return `${measures[measure].axis}${by}${drawn ? ` in ms. ${TIMER_CAPTIONS[timers]}` : ''}. Each dot is one ${measures[measure].dot}.`;
     },
     curvesCaption: (plan: ExperimentPlan) =>
-      `${measures[plan.question.measure].axis}, and how many of the ${dotsOf(plan)} were over by then.`,
+      `${measures[plan.question.measure].axis}, and how many of the ${trialsNoun(plan)} were over by then.`,
     half: 'half',
     p95: '95 of 100',
     longer: (count: number) => `${formatWithCommas(count)} longer`,
@@ -134,7 +134,7 @@ export const numbers = {
         : `${time(dot.ms)} ${SPANS[plan.question.measure]}${spans.length > 1 ? ', in all' : ''}`,
     whole: 'Open on the stage',
   },
-  runTitle: (plan: ExperimentPlan, dot: DotPlace) => capital(askWords.whichDot(plan, dot)),
+  runTitle: (plan: ExperimentPlan, dot: DotPlace) => capitalize(experimentWords.whichDot(plan, dot)),
   flags: {
     button: (system: ModelledSystem) => `For ${system}…`,
     buttonTitle: 'Settings for etcd, Consul, Vault, Nomad or TiKV',

@@ -1,13 +1,13 @@
 /** Defines the title and description of every test that grades user code. */
 import type { GraderTestId, SpecTestId } from '../../grader/testList.ts';
 
-type SentenceWords = readonly [title: string, why: string, ...scenes: string[]];
+type SpecTestWords = readonly [title: string, why: string, ...scenes: string[]];
 
 /**
  * The text of each spec test: its title, the reason for the rule that it tests, and then a description of each test case. The
  * last description also applies to all further cases.
  */
-export const sentenceWords: Readonly<Record<SpecTestId, SentenceWords>> = {
+export const specTestWords: Readonly<Record<SpecTestId, SpecTestWords>> = {
   standsOnTimeout: [
     'A node that hears no leader stands in the next term.',
     'Every election has a term of its own, so that its votes can’t be mixed up with earlier ones.',

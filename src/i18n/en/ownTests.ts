@@ -17,16 +17,16 @@ import {
   type TestSkipReason,
 } from '../../grader/testVerdict.ts';
 import type { NodeId, Role } from '../../raft/types.ts';
-import { joined, say, type Text } from '../text.ts';
-import { harmText, noFind } from './huntWords.ts';
-import { agree, capital, clip, counted, inWords, listed, node, nodes, roleWord, term } from './nouns.ts';
-import { remarkReason } from './ownTestRemarks.ts';
-import { longTestWords, sentenceWords } from './ownTestTitles.ts';
-import { slipSentence } from './slips.ts';
-import { violation } from './violations.ts';
+import { joinTexts, say, type RichText } from '../text.ts';
+import { describeFailure, describeNoCounterexample } from './huntWords.ts';
+import { pluralize, capitalize, truncateText, countWithNoun, spellNumber, joinWithAnd, node, nodes, roleWord, term } from './nouns.ts';
+import { explainTestRemark } from './ownTestRemarks.ts';
+import { longTestWords, specTestWords } from './ownTestTitles.ts';
+import { formatDiagnostic } from './slips.ts';
+import { describeViolation } from './violations.ts';
 
 function title(test: GraderTestId): string {
-  if (isSpecTest(test)) return sentenceWords[test][0];
+  if (isSpecTest(test)) return specTestWords[test][0];
   return /^[A-Z]/.test(test) ? `${test}: ${longTestWords[test]}.` : longTestWords[test];
 }
 
@@ -34,20 +34,20 @@ function role(is: Role): string {
   return is === 'leader' ? 'the leader' : `a ${roleWord(is)}`;
 }
 
-function voteFor(id: NodeId | null): Text {
+function voteFor(id: NodeId | null): RichText {
   return id === null ? say`no vote` : say`a vote for ${node(id)}`;
 }
 
-function logEnd(id: NodeId, end: LastLogPosition): Text {
+function logEnd(id: NodeId, end: LastLogPosition): RichText {
   return end.index === 0 ? say`${node(id)}’s log is empty.` : say`${node(id)}’s log ends with entry ${end.index}, from ${term(end.term)}.`;
 }
 
-const MOST_COMMANDS = 7;
+const MAX_LISTED_COMMANDS = 7;
 
 /** Formats a list of commands. A long list is shortened to the part around its first difference from `other`. */
-function commands(list: readonly string[], other: readonly string[]): Text {
+function commands(list: readonly string[], other: readonly string[]): RichText {
   if (list.length === 0) return say`nothing`;
-  if (list.length <= MOST_COMMANDS) return listed(list);
+  if (list.length <= MAX_LISTED_COMMANDS) return joinWithAnd(list);
   const differs = list.findIndex((each, i) => each !== other[i]);
   const from = Math.max(0, (differs < 0 ? list.length : differs) - 2);
   const shown = [...(from > 0 ? ['…'] : []), ...list.slice(from, from + 4), ...(from + 4 < list.length ? ['…'] : [])];
@@ -60,11 +60,11 @@ const limits = {
   ms: (amount: number) => `${Math.ceil(amount / 100) / 10} s for a command`,
   electionMs: (amount: number) => `${Math.ceil(amount / 100) / 10} s for an election`,
   bytes: (amount: number) => `${formatWithCommas(amount)} bytes of messages`,
-  requests: (amount: number) => counted(amount, 'request'),
+  requests: (amount: number) => countWithNoun(amount, 'request'),
   logBytes: (amount: number) => `${formatWithCommas(amount)} bytes of log`,
 };
 
-const unfitReasons: Readonly<Record<TestSkipReason, string>> = {
+const skipReasons: Readonly<Record<TestSkipReason, string>> = {
   refusedPreVote: 'asks for pre-votes and doesn’t get a majority, so it never becomes the candidate that this test needs',
   skipsTerms: 'skips terms when it stands, so the nodes aren’t in the terms that this test needs',
   stepsDown: 'steps down when no majority answers, and this test needs it to go on leading',
@@ -74,10 +74,13 @@ const unfitReasons: Readonly<Record<TestSkipReason, string>> = {
   sendsNoSnapshot: 'doesn’t send the snapshot that this test needs',
 };
 
-const MOST_FIELDS = 5;
+const MAX_LISTED_FIELDS = 5;
 
-function formatReasons({ fields, preVotes }: MessageFormatDifference): Text[] {
-  const names = [...fields.slice(0, MOST_FIELDS).map((name) => clip(name, 24)), ...(fields.length > MOST_FIELDS ? ['…'] : [])];
+function formatReasons({ fields, preVotes }: MessageFormatDifference): RichText[] {
+  const names = [
+    ...fields.slice(0, MAX_LISTED_FIELDS).map((name) => truncateText(name, 24)),
+    ...(fields.length > MAX_LISTED_FIELDS ? ['…'] : []),
+  ];
   return [
     ...(fields.length > 0 ? [say`Your messages have fields that our nodes neither send nor read (${names.join(', ')}).`] : []),
     ...(preVotes ? [say`Our nodes grant a pre-vote in their own term, which your code may not expect.`] : []),
@@ -85,27 +88,27 @@ function formatReasons({ fields, preVotes }: MessageFormatDifference): Text[] {
 }
 
 /** The expected behaviour and the actual behaviour in a failed test. */
-type Contrast = readonly [should: Text, did: Text];
+type ExpectedAndActual = readonly [should: RichText, did: RichText];
 
-const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismatch, { kind: K }>) => Contrast } = {
+const mismatchSentences: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismatch, { kind: K }>) => ExpectedAndActual } = {
   role: (of) => [say`${node(of.node)} should be ${role(of.wanted)} now.`, say`It’s ${role(of.got)}.`],
   term: (of) => [say`${node(of.node)} should be in ${term(of.wanted)} now.`, say`It’s in ${term(of.got)}.`],
   votedFor: (of) => [say`${node(of.node)}’s votedFor should hold ${voteFor(of.wanted)}.`, say`It holds ${voteFor(of.got)}.`],
   vote: ({ node: voter, candidate, wanted, logs }) => [
-    joined([
+    joinTexts([
       ...(logs === null ? [] : [logEnd(candidate, logs.candidate), logEnd(voter, logs.voter)]),
       say`So ${node(voter)} has to ${wanted ? 'vote for' : 'refuse'} ${node(candidate)}.`,
     ]),
     wanted ? say`${node(candidate)} doesn’t get the vote.` : say`${node(voter)} votes for ${node(candidate)}.`,
   ],
   elected: (of) => [
-    say`${node(of.node)} has ${inWords(of.votes)} of ${inWords(of.size)} votes, counting its own. So it has to ${of.wanted ? 'lead' : 'wait'}.`,
+    say`${node(of.node)} has ${spellNumber(of.votes)} of ${spellNumber(of.size)} votes, counting its own. So it has to ${of.wanted ? 'lead' : 'wait'}.`,
     of.wanted ? say`It doesn’t become the leader.` : say`It becomes the leader.`,
   ],
   notElected: (of) => [say`${node(of.node)} has to win an election first.`, say`It stands four times, and doesn’t win.`],
   unsent: (of) => [
     say`${node(of.node)} should send a message to every other node.`,
-    say`${nodes(of.to)} ${agree(of.to.length, 'gets', 'get')} none.`,
+    say`${nodes(of.to)} ${pluralize(of.to.length, 'gets', 'get')} none.`,
   ],
   resent: (of) => [say`nextIndex for ${node(of.to)} should be past ${of.command} now.`, say`${node(of.node)} sends ${of.command} again.`],
   timer: (of) =>
@@ -122,7 +125,7 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
     say`It has applied ${commands(of.got, of.wanted)}.`,
   ],
   committed: (of) => [
-    say`${capital(inWords(of.holders))} of ${inWords(of.size)} nodes ${agree(of.holders, 'has', 'have')} ${of.command}, and ${node(of.node)} ${of.wanted ? 'should' : 'must not'} commit it.`,
+    say`${capitalize(spellNumber(of.holders))} of ${spellNumber(of.size)} nodes ${pluralize(of.holders, 'has', 'have')} ${of.command}, and ${node(of.node)} ${of.wanted ? 'should' : 'must not'} commit it.`,
     of.wanted ? say`It still hasn’t at the end of the test.` : say`It does.`,
   ],
   commitIndex: (of) => [say`${node(of.node)}’s commitIndex should be at least ${of.wanted}.`, say`It’s ${of.got}.`],
@@ -131,7 +134,7 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
     of.got === 0 ? say`It has no snapshot.` : say`It ends with entry ${of.got}.`,
   ],
   unanswered: (of) => [say`The client that sent ${of.command} should hear OK from ${node(of.node)}.`, say`It doesn’t.`],
-  unfit: (of) => [[], say`${node(of.node)} ${unfitReasons[of.reason]}.`],
+  unfit: (of) => [[], say`${node(of.node)} ${skipReasons[of.reason]}.`],
 
   noLeader: (of) => [
     say`A majority of the nodes can reach each other, so one should lead.`,
@@ -141,28 +144,28 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
     say`No majority can reach each other, so none of the connected nodes should lead.`,
     say`${node(of.node)} leads.`,
   ],
-  termsDiffer: (of) => [say`All nodes should be in the same term.`, say`They’re in terms ${listed(of.terms)}.`],
+  termsDiffer: (of) => [say`All nodes should be in the same term.`, say`They’re in terms ${joinWithAnd(of.terms)}.`],
   noAgreement: (of) => [
-    say`${of.servers === 1 ? 'Some node' : `${capital(inWords(of.servers))} nodes`} should apply the command ${clip(of.command, 12)}.`,
+    say`${of.servers === 1 ? 'Some node' : `${capitalize(spellNumber(of.servers))} nodes`} should apply the command ${truncateText(of.command, 12)}.`,
     say`After ${inSeconds(of.ms)} that still hasn’t happened.`,
   ],
   wrongPlace: (of) => [
-    say`${clip(of.command, 12)} should be command number ${of.wanted} in the log.`,
+    say`${truncateText(of.command, 12)} should be command number ${of.wanted} in the log.`,
     of.got === null ? say`The node no longer leads, and refuses it.` : say`It’s number ${of.got}.`,
   ],
   appliedTooSoon: (of) => [say`No majority has command number ${of.place}, so no node should apply it.`, say`A node has applied it.`],
   appliedOther: (of) => [
-    say`Command number ${of.place} is ${clip(of.wanted, 12)}, and every node should apply that.`,
-    say`${node(of.node)} applies ${clip(of.got, 12)}.`,
+    say`Command number ${of.place} is ${truncateText(of.wanted, 12)}, and every node should apply that.`,
+    say`${node(of.node)} applies ${truncateText(of.got, 12)}.`,
   ],
   overLimit: (of) => [say`The lab allows ${limits[of.what](of.most)} here.`, say`Your Raft needs ${limits[of.what](of.got)}.`],
 
-  property: (of) => [say`${of.violation.property} should hold.`, violation(of.violation.detail)],
-  stopped: (of) => [[], say`${node(of.node)} stops. ${of.slip === null ? of.error : slipSentence(of.slip)}`],
+  property: (of) => [say`${of.violation.property} should hold.`, describeViolation(of.violation.detail)],
+  stopped: (of) => [[], say`${node(of.node)} stops. ${of.slip === null ? of.error : formatDiagnostic(of.slip)}`],
   endless: (of) => [say`The nodes should come to rest.`, say`After ${formatWithCommas(of.events)} events they still answer each other.`],
-  otherFormat: (of) => [[], joined([say`It goes wrong among our nodes, but not when all nodes run your code.`, ...formatReasons(of)])],
-  hunted: (of) => [[], harmText(of.found)],
-  inconclusive: (of) => [[], [noFind(of.evidence)]],
+  otherFormat: (of) => [[], joinTexts([say`It goes wrong among our nodes, but not when all nodes run your code.`, ...formatReasons(of)])],
+  hunted: (of) => [[], describeFailure(of.found)],
+  inconclusive: (of) => [[], [describeNoCounterexample(of.evidence)]],
   unsteady: (of) => [
     say`The same messages should always get the same answers.`,
     of.made === 'again'
@@ -172,18 +175,18 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
 };
 
 /** A label for each severity. A label claims only what this one run has shown. */
-const harmNames: Readonly<Record<FindingSeverity, string>> = {
+const severityLabels: Readonly<Record<FindingSeverity, string>> = {
   differs: 'Differs from the paper, with no harm in this run',
   noProgress: 'Makes no progress in this run',
   unsafe: 'Breaks a safety property in this run',
   losesData: 'Loses data in this run',
 };
 
-function stops({ mismatch, harm }: TestFinding): boolean {
+function isNodeStop({ mismatch, harm }: TestFinding): boolean {
   return harm === 'noProgress' && (mismatch.kind === 'stopped' || (mismatch.kind === 'hunted' && mismatch.found.kind === 'stopped'));
 }
 
-function harmOf({ status }: TestVerdict, finding: TestFinding): string {
+function severityLabel({ status }: TestVerdict, finding: TestFinding): string {
   const { kind } = finding.mismatch;
   if (status === 'waiting') return 'Waits for another test';
   if (kind === 'otherFormat') return 'Skipped: it can’t be judged among our nodes';
@@ -191,15 +194,15 @@ function harmOf({ status }: TestVerdict, finding: TestFinding): string {
   if (status === 'skipped') return 'Skipped: it doesn’t fit this way of writing Raft';
   if (status === 'passed') return kind === 'overLimit' ? 'Remark: over the lab’s limit' : 'Remark: differs from the paper';
   if (kind === 'unsteady') return 'Can’t be replayed';
-  return stops(finding) ? 'A node stops' : harmNames[finding.harm];
+  return isNodeStop(finding) ? 'A node stops' : severityLabels[finding.harm];
 }
 
 /** The explanation of a test's failure, remark or skip, ready for display. */
-export interface FindingText {
+export interface TestFindingText {
   /** The test case's situation and the expected behaviour. May be empty. */
-  readonly should: Text;
+  readonly should: RichText;
   /** The actual behaviour. */
-  readonly did: Text;
+  readonly did: RichText;
   /** The reason for the tested rule, or for a remark the consequence of the deviation. Null if there is nothing to add. */
   readonly why: string | null;
   /** The severity in a few words, such as "Loses data in this run". */
@@ -207,31 +210,31 @@ export interface FindingText {
 }
 
 /** Returns the `why` of a finding. A rule's reason describes what breaking it can cause, so it is given only for a failure. */
-function whyOf({ test, status }: TestVerdict, { mismatch, isEarly }: TestFinding): string | null {
-  if (status === 'passed') return remarkReason(test, mismatch);
+function findingReason({ test, status }: TestVerdict, { mismatch, isEarly }: TestFinding): string | null {
+  if (status === 'passed') return explainTestRemark(test, mismatch);
   if (status !== 'failed' || !isSpecTest(test) || isEarly === true || mismatch.kind === 'stopped') return null;
-  return `Why the rule is there: ${sentenceWords[test][1]}`;
+  return `Why the rule is there: ${specTestWords[test][1]}`;
 }
 
-function findingText(verdict: TestVerdict): FindingText | null {
+function findingText(verdict: TestVerdict): TestFindingText | null {
   const { test, status, finding } = verdict;
   if (finding === null) return null;
   const { mismatch, scene, broke } = finding;
-  const [should, did] = (contrasts[mismatch.kind] as (of: TestMismatch) => Contrast)(mismatch);
-  const [, , ...scenes] = isSpecTest(test) ? sentenceWords[test] : [];
+  const [should, did] = (mismatchSentences[mismatch.kind] as (of: TestMismatch) => ExpectedAndActual)(mismatch);
+  const [, , ...scenes] = isSpecTest(test) ? specTestWords[test] : [];
   const early =
     status === 'skipped' ? 'The run doesn’t get to this test’s question.' : 'Something goes wrong before this test gets to its question.';
   const happens = finding.isEarly === true ? early : (scenes[Math.min(scene, scenes.length - 1)] ?? '');
-  const isTold = broke === undefined || mismatch.kind === 'property';
+  const isViolationCovered = broke === undefined || mismatch.kind === 'property';
   return {
-    should: mismatch.kind === 'unfit' || mismatch.kind === 'otherFormat' ? [] : joined([say`${happens}`, should]),
-    did: joined([did, isTold ? [] : say`The same run breaks ${broke.property}: ${violation(broke.detail)}`]),
-    why: whyOf(verdict, finding),
-    harm: harmOf(verdict, finding),
+    should: mismatch.kind === 'unfit' || mismatch.kind === 'otherFormat' ? [] : joinTexts([say`${happens}`, should]),
+    did: joinTexts([did, isViolationCovered ? [] : say`The same run breaks ${broke.property}: ${describeViolation(broke.detail)}`]),
+    why: findingReason(verdict, finding),
+    harm: severityLabel(verdict, finding),
   };
 }
 
-const worstHarms: Readonly<Record<FindingSeverity, string>> = {
+const severitySummaries: Readonly<Record<FindingSeverity, string>> = {
   differs: 'The code differs from the paper, but none of these runs lost data or got stuck.',
   noProgress: 'In at least one run the cluster makes no progress.',
   unsafe: 'A safety property breaks, which can lead to lost or wrong data.',
@@ -240,7 +243,7 @@ const worstHarms: Readonly<Record<FindingSeverity, string>> = {
 
 /** Lists what the number of passed tests doesn't show: `2 remarks`, `5 skipped`. */
 function caveats({ remarks, skipped }: TestTally): string[] {
-  return [...(remarks > 0 ? [counted(remarks, 'remark')] : []), ...(skipped > 0 ? [`${skipped} skipped`] : [])];
+  return [...(remarks > 0 ? [countWithNoun(remarks, 'remark')] : []), ...(skipped > 0 ? [`${skipped} skipped`] : [])];
 }
 
 /** Counts tests by status: `all 12 pass`, `11 pass, 1 remark, 1 skipped`, `9 pass, 1 fails, 2 wait`. */
@@ -253,7 +256,7 @@ function counts(verdicts: readonly TestVerdict[]): string {
     [failed, 'fails', 'fail'],
     [waiting, 'waits', 'wait'],
   ] as const;
-  const asked = parts.flatMap(([some, one, many]) => (some === 0 ? [] : [`${some} ${agree(some, one, many)}`]));
+  const asked = parts.flatMap(([some, one, many]) => (some === 0 ? [] : [`${some} ${pluralize(some, one, many)}`]));
   return [...asked, ...caveats(tally), ...(leftOut > 0 ? [`${leftOut} left out`] : [])].join(', ');
 }
 
@@ -266,7 +269,7 @@ function score(verdicts: readonly TestVerdict[]): string {
   const more = caveats(tally);
   if (passed < asked) return `${[`${passed} of ${asked} tests pass`, ...more].join(', ')}.`;
   if (more.length === 0 && passed > 1) return `All ${passed} tests pass.`;
-  return `${[`${counted(passed, 'test')} ${agree(passed, 'passes', 'pass')}`, ...more].join(', ')}.`;
+  return `${[`${countWithNoun(passed, 'test')} ${pluralize(passed, 'passes', 'pass')}`, ...more].join(', ')}.`;
 }
 
 /** Summarises how many tests pass, the most severe finding, and what wasn't tested. */
@@ -274,16 +277,18 @@ function summary({ verdicts, worst }: Pick<CodeGradeResult, 'verdicts' | 'worst'
   const { failed, waiting, leftOut } = tallyVerdicts(verdicts);
   const applying = verdicts.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
   const finding = worst?.finding ?? null;
-  const unjudged = verdicts.filter((each) => each.finding?.mismatch.kind === 'otherFormat').length;
+  const ungraded = verdicts.filter((each) => each.finding?.mismatch.kind === 'otherFormat').length;
   return [
-    failed + waiting === 0 ? score(verdicts) : `Of ${counted(applying.length, 'test')}, ${counts(applying)}.`,
-    ...(finding === null ? [] : [stops(finding) ? 'A node stops.' : worstHarms[finding.harm]]),
-    ...(unjudged === 0 ? [] : [`${counted(unjudged, 'test')} can’t be judged among our nodes, since your messages differ from theirs.`]),
+    failed + waiting === 0 ? score(verdicts) : `Of ${countWithNoun(applying.length, 'test')}, ${counts(applying)}.`,
+    ...(finding === null ? [] : [isNodeStop(finding) ? 'A node stops.' : severitySummaries[finding.harm]]),
+    ...(ungraded === 0
+      ? []
+      : [`${countWithNoun(ungraded, 'test')} can’t be judged among our nodes, since your messages differ from theirs.`]),
     ...(leftOut === 0 ? [] : [`The ${leftOut} tests of snapshots are left out.`]),
   ].join(' ');
 }
 
-export const ownTests = {
+export const graderWords = {
   title,
   /** Returns a test's title. A regression test has its own name, which is used instead. */
   titleOf: ({ test, name }: TestVerdict): string => name ?? title(test),

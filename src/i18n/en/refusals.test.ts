@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ReplyReason } from '../../raft/notes.ts';
 import type { Refused } from '../../session/contract/refused.ts';
-import { plain } from '../text.ts';
-import { refused, replyReason, requestRefused } from './refusals.ts';
+import { plainText } from '../text.ts';
+import { describeRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
 
 test.each<[Refused, string]>([
   [{ kind: 'unknownNode', node: 'S9', known: ['S1', 'S2', 'S3'] }, 'There is no node S9 here; the nodes are S1, S2, S3.'],
@@ -35,15 +35,17 @@ test.each<[Refused, string]>([
     'No RequestVoteReply of term 1 is on its way from S1 to S2.',
   ],
 ])('%j', (why, sentence) => {
-  expect(plain(refused(why))).toBe(sentence);
+  expect(plainText(describeRefusal(why))).toBe(sentence);
 });
 
 test('a refused request names the section of the rule that decided', () => {
   const refusal = { node: 'S1', reason: { kind: 'changeUnderWay', node: 'S1' } as const };
-  expect(plain(requestRefused({ ...refusal, section: 'P6, T4.1' }))).toBe(
+  expect(plainText(describeRequestRefusal({ ...refusal, section: 'P6, T4.1' }))).toBe(
     'S1 refuses (P6, T4.1): S1 has another change under way; one at a time.',
   );
-  expect(plain(requestRefused({ ...refusal, section: null }))).toBe('S1 refuses: S1 has another change under way; one at a time.');
+  expect(plainText(describeRequestRefusal({ ...refusal, section: null }))).toBe(
+    'S1 refuses: S1 has another change under way; one at a time.',
+  );
 });
 
 test.each<[ReplyReason, string]>([
@@ -62,11 +64,11 @@ test.each<[ReplyReason, string]>([
   [{ kind: 'leadLostBeforeApplied', node: 'S1', index: 2 }, 'S1 stopped leading before entry 2 was applied; it may still commit'],
   [{ kind: 'stopped', node: 'S1', error: 'boom' }, 'S1 stopped: boom'],
 ])('%j', (reason, clause) => {
-  expect(plain(replyReason(reason))).toBe(clause);
+  expect(plainText(describeRequestFailure(reason))).toBe(clause);
 });
 
 test('nodes, terms and entries can be clicked', () => {
-  expect(replyReason({ kind: 'ownTermUncommitted', node: 'S1', currentTerm: 2, commitTerm: 1 })).toContainEqual({
+  expect(describeRequestFailure({ kind: 'ownTermUncommitted', node: 'S1', currentTerm: 2, commitTerm: 1 })).toContainEqual({
     text: 'term 2',
     names: { term: 2 },
   });

@@ -6,8 +6,8 @@ import type { StepFault } from '../../scenarios/decodedScenario.ts';
 import type { Failure, Refused, RequestRefusal } from '../../session/contract/refused.ts';
 import type { Setting } from '../../trace/command.ts';
 import type { Grain } from '../../trace/grain.ts';
-import { plain, say, type Sentences, type Text, told } from '../text.ts';
-import { capital, entry, node, placeText, row, term } from './nouns.ts';
+import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
+import { capitalize, entry, node, formatTimelinePosition, nodeCommaList, term } from './nouns.ts';
 
 const settings: Record<Setting, string> = {
   delay: 'a delay',
@@ -45,8 +45,8 @@ const noneAhead: Record<Grain, string> = {
   violation: 'No property is violated',
 };
 
-const sentences: Sentences<Refused> = {
-  unknownNode: (of) => say`There is no node ${of.node} here; the nodes are ${row(of.known)}.`,
+const sentences: SentenceTable<Refused> = {
+  unknownNode: (of) => say`There is no node ${of.node} here; the nodes are ${nodeCommaList(of.known)}.`,
   isAlready: (of) => say`${node(of.node)} is ${of.status} already.`,
   isNot: (of) => say`${node(of.node)} is not ${of.status}.`,
   notUp: (of) => say`${node(of.node)} is ${of.status}; it has to be up for that.`,
@@ -78,9 +78,9 @@ const sentences: Sentences<Refused> = {
   linkToItself: (of) => say`${node(of.node)} has no link to itself.`,
   notInFlight: (of) => say`Message ${of.message} is not in flight any more.`,
 
-  belowLeast: (of) => say`${capital(settings[of.setting])} has to be a number of at least ${of.least}, not ${of.value}.`,
-  noRange: (of) => say`${capital(settings[of.setting])} has to be a range from low to high in ms, not ${of.low} to ${of.high}.`,
-  noProbability: (of) => say`${capital(settings[of.setting])} has to be a probability from 0 to 1, not ${of.value}.`,
+  belowLeast: (of) => say`${capitalize(settings[of.setting])} has to be a number of at least ${of.least}, not ${of.value}.`,
+  noRange: (of) => say`${capitalize(settings[of.setting])} has to be a range from low to high in ms, not ${of.low} to ${of.high}.`,
+  noProbability: (of) => say`${capitalize(settings[of.setting])} has to be a probability from 0 to 1, not ${of.value}.`,
 
   emptyKey: () => say`The key is empty; give it a name, such as x.`,
   tooLong: (of) =>
@@ -100,7 +100,7 @@ const sentences: Sentences<Refused> = {
   sandboxFailed: (of) => say`The sandbox that runs the code has stopped: ${of.error}.`,
   atRest: () => say`Nothing more will happen on its own. Restart a node or send a command.`,
   noneAhead: (of) =>
-    say`${noneAhead[of.grain]} ${of.until === null ? 'before the run comes to rest' : `before ${placeText('time', of.until)}, where the search stopped`}. You haven’t moved.`,
+    say`${noneAhead[of.grain]} ${of.until === null ? 'before the run comes to rest' : `before ${formatTimelinePosition('time', of.until)}, where the search stopped`}. You haven’t moved.`,
   unknownBranch: (of) => say`There is no branch ${of.branch}.`,
   notYet: (of) => say`Event ${of.event} hasn’t happened yet.`,
   longSchedule: (of) => say`The run has ${of.events} events up to here, and a schedule can hold at most ${of.most}. Go back in time first.`,
@@ -112,39 +112,39 @@ const sentences: Sentences<Refused> = {
  * Explains why a node refuses a request, citing the rule's source: `S1 refuses (P6, T4.1): S1 has another change under way; one
  * at a time.`
  */
-export function requestRefused({ node: id, reason, section }: RequestRefusal): Text {
-  const why = reason === null ? 'it doesn’t say why' : replyReason(reason);
+export function describeRequestRefusal({ node: id, reason, section }: RequestRefusal): RichText {
+  const why = reason === null ? 'it doesn’t say why' : describeRequestFailure(reason);
   return say`${node(id)} refuses${section === null ? '' : ` (${section})`}: ${why}.`;
 }
 
 /** Explains in full sentences why a command or operation was refused. */
-export function refused(of: Refused): Text {
-  return told(sentences, of);
+export function describeRefusal(of: Refused): RichText {
+  return sentenceFor(sentences, of);
 }
 
 /** Formats the reason for a failure, for use after a colon. A reason that is already a string is returned unchanged. */
-export function failed(why: Failure): string {
-  return typeof why === 'string' ? why : plain(refused(why));
+export function formatFailureReason(why: Failure): string {
+  return typeof why === 'string' ? why : plainText(describeRefusal(why));
 }
 
 /** Reasons why a scenario step failed. Each continues a sentence that begins with the step, such as `Step 3`. */
-const stepFaults: Sentences<StepFault> = {
-  unsupported: (of) => say`was left out. ${refused(of.refusal)}`,
+const stepFailures: SentenceTable<StepFault> = {
+  unsupported: (of) => say`was left out. ${describeRefusal(of.refusal)}`,
   fewerEvents: (of) => say`finds only ${of.done} of ${of.count} events: nothing else is due`,
   cannotWait: (of) =>
     say`can’t leave virtual time at ${of.until} ms after ${of.count} events: ${of.until < of.now ? `it is ${of.now} ms by then` : `another is due at ${String(of.next)} ms`}`,
   tooManyEvents: (of) => say`is where the run ends. ${of.most} events have happened, the most that a scenario can have.`,
-  limit: (of) => say`is where the run ends. ${refused(of.limit)}`,
+  limit: (of) => say`is where the run ends. ${describeRefusal(of.limit)}`,
 };
 
 /** Explains why a scenario step failed. The caller puts the subject, such as `Step 3`, in front. */
-export function stepFault(fault: StepFault): Text {
-  return told(stepFaults, fault);
+export function describeStepFailure(fault: StepFault): RichText {
+  return sentenceFor(stepFailures, fault);
 }
 
 // Reasons why a client's request failed, each as a clause: `S2 is not the leader; ask S5` (paper §8).
 
-const clauses: Sentences<ReplyReason> = {
+const clauses: SentenceTable<ReplyReason> = {
   notLeader: (of) => say`${node(of.node)} is not the leader; ${of.leader === null ? 'it knows of none' : say`ask ${node(of.leader)}`}`,
   handsOver: (of) => say`${node(of.node)} is handing over leadership to ${node(of.target)}`,
 
@@ -163,8 +163,9 @@ const clauses: Sentences<ReplyReason> = {
   ownTermUncommitted: (of) =>
     say`${node(of.node)} has committed nothing of its ${term(of.currentTerm)} yet (its last committed entry is of ${term(of.commitTerm)})`,
   changeUnderWay: (of) => say`${node(of.node)} has another change under way; one at a time`,
-  severalVoters: (of) => say`this changes ${of.moved.length} voters (${row(of.moved)}); without joint consensus it is one at a time`,
-  tooFarBehind: (of) => say`${row(of.joining)} did not come near enough in ${of.rounds} rounds; the cluster stays as it is`,
+  severalVoters: (of) =>
+    say`this changes ${of.moved.length} voters (${nodeCommaList(of.moved)}); without joint consensus it is one at a time`,
+  tooFarBehind: (of) => say`${nodeCommaList(of.joining)} did not come near enough in ${of.rounds} rounds; the cluster stays as it is`,
   silent: (of) =>
     say`${node(of.peer)} has not answered for ${of.timeoutMs} ms and is at ${entry(of.matchIndex)} of ${of.lastIndex}; the cluster stays as it is`,
 
@@ -180,6 +181,6 @@ const clauses: Sentences<ReplyReason> = {
 };
 
 /** Explains in a clause why a client's request failed. */
-export function replyReason(reason: ReplyReason): Text {
-  return told(clauses, reason);
+export function describeRequestFailure(reason: ReplyReason): RichText {
+  return sentenceFor(clauses, reason);
 }

@@ -6,7 +6,7 @@ import type { ExerciseRuleName } from '../../grader/rules/ruleExercises.ts';
 import type { Json } from '../../trace/scenario.ts';
 
 /** The text of one exercise: its instructions, parameter descriptions, hints and common mistakes. */
-export interface RuleTask {
+export interface RuleExerciseText {
   /** A name of two or three words, for lists. */
   readonly name: string;
   readonly question: string;
@@ -43,7 +43,7 @@ const occasions: Readonly<Record<string, string>> = {
   voteRefused: 'has just refused a candidate',
 };
 
-export const ruleTasks: Readonly<Record<ExerciseRuleName, RuleTask>> = {
+export const ruleExerciseTexts: Readonly<Record<ExerciseRuleName, RuleExerciseText>> = {
   quorumSize: {
     name: 'Majority',
     question: 'How many nodes are a majority?',

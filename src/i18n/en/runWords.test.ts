@@ -1,11 +1,11 @@
 import { describe, expect, it, test } from 'vitest';
 import { optionBook } from '../../session/facts/optionBook.ts';
 import { defaultOptions } from '../../trace/run.ts';
-import { plain } from '../text.ts';
-import { members, options } from './runWords.ts';
+import { plainText } from '../text.ts';
+import { memberWords, optionWords } from './runWords.ts';
 
 describe('a change of members, in words', () => {
-  const said = (fact: Parameters<typeof members.plan>[0]) => plain(members.plan(fact));
+  const said = (fact: Parameters<typeof memberWords.plan>[0]) => plainText(memberWords.plan(fact));
 
   it('names who catches up, and the leader that steps down', () => {
     const consequences = { catchUp: ['S4', 'S5'], stepsDown: 'S1' };
@@ -30,20 +30,20 @@ describe('a change of members, in words', () => {
 
   it('says which configuration is in force', () => {
     const config = { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: ['S4'] };
-    expect(plain(members.now({ config, index: 7, committed: false }))).toBe(
+    expect(plainText(memberWords.now({ config, index: 7, committed: false }))).toBe(
       'Now S1, S2 and S3 vote; S4 listens. That comes from entry 7, which isn’t committed yet.',
     );
-    expect(plain(members.now({ config: { ...config, voters: [] }, index: 0, committed: true }))).toBe('No configuration yet.');
+    expect(plainText(memberWords.now({ config: { ...config, voters: [] }, index: 0, committed: true }))).toBe('No configuration yet.');
   });
 });
 
 test('each option is told in a sentence or two', () => {
-  for (const { key } of optionBook) expect(options.book[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
+  for (const { key } of optionBook) expect(optionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
 });
 
 test('values are told as a reader says them', () => {
   const changed = { ...defaultOptions, membership: 'single', maxInflightAppends: 4 } as const;
-  const told = Object.fromEntries(optionBook.map((entry) => [entry.key, options.value(entry, changed)]));
+  const told = Object.fromEntries(optionBook.map((entry) => [entry.key, optionWords.value(entry, changed)]));
   expect(told).toMatchObject({
     preVote: 'off',
     fastBacktracking: 'on',
@@ -54,6 +54,6 @@ test('values are told as a reader says them', () => {
     hashicorpTimers: 'off',
   });
   const threshold = optionBook.find(({ key }) => key === 'snapshotThreshold');
-  const every = (entries: number) => threshold && options.value(threshold, { ...defaultOptions, snapshotThreshold: entries });
+  const every = (entries: number) => threshold && optionWords.value(threshold, { ...defaultOptions, snapshotThreshold: entries });
   expect([every(8), every(1)]).toEqual(['8 entries', '1 entry']);
 });

@@ -4,14 +4,14 @@ import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import type { Failure } from '../../session/contract/refused.ts';
 import type { ActiveConfiguration, Consequences, Plan } from '../../session/facts/members/memberFacts.ts';
 import type { OptionEntry } from '../../session/facts/optionBook.ts';
-import { joined, say, type Text } from '../text.ts';
-import { agree, capital, configClause, counted, inWords, node, nodes } from './nouns.ts';
-import { failed, requestRefused } from './refusals.ts';
+import { joinTexts, say, type RichText } from '../text.ts';
+import { pluralize, capitalize, configClause, countWithNoun, spellNumber, node, nodes } from './nouns.ts';
+import { formatFailureReason, describeRequestRefusal } from './refusals.ts';
 
-export const run = {
+export const newRunWords = {
   title: 'New run',
   howMany: 'How many nodes?',
-  gives,
+  gives: describeFaultTolerance,
   more: 'More settings',
   changed: (settings: number) => `${settings} changed`,
   stays: 'Your current run stays in the Library, under Recent.',
@@ -26,7 +26,7 @@ export const run = {
   start: 'Start',
   notValid: 'Some fields aren’t valid yet.',
   broken: (fields: number) => (fields === 1 ? 'One field needs a look.' : `${fields} fields need a look.`),
-  notStarted: (why: Failure) => `The new run didn’t start: ${failed(why)}`,
+  notStarted: (why: Failure) => `The new run didn’t start: ${formatFailureReason(why)}`,
   timing: 'Timing',
   timingPreset: 'Timing preset',
   network: 'Network',
@@ -80,12 +80,12 @@ export const run = {
 };
 
 /** Describes how many failures a cluster of this size tolerates. */
-function gives(nodes: number): string {
+function describeFaultTolerance(nodes: number): string {
   if (nodes === 1) return 'One node decides alone. When it’s down, everything stops.';
   if (nodes === 2) return 'Two nodes stop working as soon as one is down.';
   const spare = Math.floor((nodes - 1) / 2);
-  const like = nodes % 2 === 0 ? `, just like ${inWords(nodes - 1)}` : '';
-  return `${capital(inWords(nodes))} nodes keep working while ${inWords(spare)} ${agree(spare, 'is', 'are')} down${like}.`;
+  const like = nodes % 2 === 0 ? `, just like ${spellNumber(nodes - 1)}` : '';
+  return `${capitalize(spellNumber(nodes))} nodes keep working while ${spellNumber(spare)} ${pluralize(spare, 'is', 'are')} down${like}.`;
 }
 
 // Names and values of the Raft options, for the settings form and for comparisons of two clusters.
@@ -93,9 +93,9 @@ function gives(nodes: number): string {
 const none = { noLimit: 'no limit', never: 'never' };
 const choices: Record<RaftOptions['membership'], string> = { joint: 'joint', single: 'one by one' };
 
-export const options = {
+export const optionWords = {
   /** The label and plain description of each option. */
-  book: {
+  table: {
     preVote: {
       label: 'PreVote',
       sentence:
@@ -169,7 +169,7 @@ function optionValue(entry: OptionEntry, values: RaftOptions): string {
       const count = values[entry.key];
       if (count === null) return none[entry.none];
       if (entry.unit === null) return String(count);
-      return entry.unit === 'entries' ? counted(count, 'entry', 'entries') : counted(count, 'character');
+      return entry.unit === 'entries' ? countWithNoun(count, 'entry', 'entries') : countWithNoun(count, 'character');
     }
     case 'choice':
       return choices[values[entry.key]];
@@ -180,9 +180,9 @@ function optionValue(entry: OptionEntry, values: RaftOptions): string {
 
 // Labels of the members dialog, and descriptions of what a membership change will do.
 
-export const members = {
+export const memberWords = {
   title: 'Members',
-  now,
+  now: describeCurrentConfig,
   propose: 'Propose',
   nobodyToAsk: 'Only a leader can change the members, and there’s none right now.',
   nothingChanges: 'Nothing changes yet.',
@@ -204,13 +204,13 @@ export const members = {
    * Explains why the leader refuses a change. `plans` holds the heading for each kind of change; if nothing changes, the heading
    * of the cluster's own method is shown.
    */
-  refused: requestRefused,
+  refused: describeRequestRefusal,
   plans: { learners: 'One entry', single: 'One voter at a time', joint: 'Joint consensus', refused: 'Not allowed' },
-  plan,
+  plan: describePlan,
 };
 
 /** Describes the current configuration: `Now S1, S2 and S3 vote; S4 listens. That comes from entry 7, which isn’t committed yet.` */
-function now({ config, index, committed }: ActiveConfiguration): Text {
+function describeCurrentConfig({ config, index, committed }: ActiveConfiguration): RichText {
   if (config.voters.length === 0) return say`No configuration yet.`;
   const since =
     index === 0
@@ -219,19 +219,19 @@ function now({ config, index, committed }: ActiveConfiguration): Text {
   return say`Now ${configClause(config)}. ${since}`;
 }
 
-function plan(fact: Plan): Text {
+function describePlan(fact: Plan): RichText {
   switch (fact.kind) {
     case 'none':
       return say`Nothing changes yet. Make a node a voter or a learner, or take it out.`;
     case 'learners':
       return say`The leader writes one entry. No node gains or loses a vote, so the majorities stay as they are (T4.2.1).`;
     case 'single':
-      return joined([
+      return joinTexts([
         say`The leader writes one entry, and uses the new list at once. Every new majority overlaps every old one (T4.1).`,
         ...consequences(fact.consequences),
       ]);
     case 'joint':
-      return joined([
+      return joinTexts([
         say`The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (P6).`,
         ...consequences(fact.consequences),
       ]);
@@ -244,9 +244,9 @@ function plan(fact: Plan): Text {
   }
 }
 
-function consequences({ catchUp, stepsDown }: Consequences): Text[] {
+function consequences({ catchUp, stepsDown }: Consequences): RichText[] {
   return [
-    catchUp.length === 0 ? [] : say`${nodes(catchUp)} ${agree(catchUp.length, 'catches', 'catch')} up first (T4.2.1).`,
+    catchUp.length === 0 ? [] : say`${nodes(catchUp)} ${pluralize(catchUp.length, 'catches', 'catch')} up first (T4.2.1).`,
     stepsDown === null ? [] : say`${node(stepsDown)} leads, but won’t be a voter. It will step down when the change is committed (T4.2.2).`,
   ];
 }

@@ -2,50 +2,53 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { NodeStop, StepReport, UncheckedPath } from '../../scenarios/runner.ts';
 import type { ScenarioState } from '../../trace/scenario.ts';
-import { plain } from '../text.ts';
-import { stepFault } from './refusals.ts';
-import { slipSentence } from './slips.ts';
-import { wording } from './steps.ts';
+import { plainText } from '../text.ts';
+import { describeStepFailure } from './refusals.ts';
+import { formatDiagnostic } from './slips.ts';
+import { englishReasonFormatter } from './steps.ts';
 
 /**
  * The maximum length of a report line, in characters. It is enough for a whole violation, unless that contains very long keys or
  * values.
  */
-export const REPORT_LINE_MAX = 1500;
+export const MAX_REPORT_LINE_LENGTH = 1500;
 
-export const UNDECIDED = 'Linearizability is undecided: the search for an order of the clients’ operations gave up.';
+export const LINEARIZABILITY_UNDECIDED = 'Linearizability is undecided: the search for an order of the clients’ operations gave up.';
 
 /** Names a step by both its number and its JSON path: `step 3 of 18 (steps[2])`. */
-export function stepPlace(step: number, steps: number): string {
+export function formatStepPosition(step: number, steps: number): string {
   return `step ${step} of ${steps} (steps[${step - 1}])`;
 }
 
 /** Formats the report on one step. `steps` is the total number of steps in the scenario. */
-export function stepLines(report: StepReport, steps: number): string[] {
-  const place = stepPlace(report.step, steps);
+export function formatStepReport(report: StepReport, steps: number): string[] {
+  const place = formatStepPosition(report.step, steps);
   switch (report.kind) {
     case 'mismatch':
       return report.differences.map(({ path, expected, got }) => `${place}: ${path}: expected ${expected}, got ${got}`);
     case 'failed':
-      return [`${place} ${plain(stepFault(report.reason))}`];
+      return [`${place} ${plainText(describeStepFailure(report.reason))}`];
     case 'broken':
-      return [stopLine(report)];
+      return [formatNodeError(report)];
     case 'idle':
-      return [`note: ${place} had nothing to do: ${wording.idle(report.reason)}`];
+      return [`note: ${place} had nothing to do: ${englishReasonFormatter.idle(report.reason)}`];
   }
 }
 
 /** Formats the warning for an expectation that is empty and therefore checks nothing. */
-export function uncheckedLine({ step, path }: UncheckedPath, steps: number): string {
+export function formatEmptyExpectation({ step, path }: UncheckedPath, steps: number): string {
   const what = path === '' ? 'names no value, so it checks nothing' : `has {} for ${path}, which checks nothing: that is not empty`;
-  return `note: ${stepPlace(step, steps)} ${what}`;
+  return `note: ${formatStepPosition(step, steps)} ${what}`;
 }
 
 /** Formats the line for a node that stopped with an error. */
-export function stopLine({ node, reason, slip }: NodeStop): string {
-  return escapeAndTruncate(`${node} stopped by itself: ${reason}${slip === undefined ? '' : `. ${slipSentence(slip)}`}`, REPORT_LINE_MAX);
+export function formatNodeError({ node, reason, slip }: NodeStop): string {
+  return escapeAndTruncate(
+    `${node} stopped by itself: ${reason}${slip === undefined ? '' : `. ${formatDiagnostic(slip)}`}`,
+    MAX_REPORT_LINE_LENGTH,
+  );
 }
 
-export function violationLine({ property, time, event, detail }: ScenarioState['violations'][number]): string {
+export function formatViolationLine({ property, time, event, detail }: ScenarioState['violations'][number]): string {
   return `${property}, at ${time} ms in event ${event}: ${detail}`;
 }

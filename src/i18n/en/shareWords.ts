@@ -5,18 +5,18 @@ import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { AuthorView, LinkTrouble } from '../../session/links/linkContents.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import { plain, say, type Sentences, told } from '../text.ts';
-import { counted } from './nouns.ts';
-import { failed } from './refusals.ts';
-import { transport } from './transportWords.ts';
+import { plainText, say, type SentenceTable, sentenceFor } from '../text.ts';
+import { countWithNoun } from './nouns.ts';
+import { formatFailureReason } from './refusals.ts';
+import { playbackWords } from './transportWords.ts';
 
 // Explains why a shared link can't be opened.
 
-export function linkTrouble(of: LinkTrouble): string {
-  return plain(told(troubles, of));
+export function describeLinkError(of: LinkTrouble): string {
+  return plainText(sentenceFor(linkErrors, of));
 }
 
-const troubles: Sentences<LinkTrouble> = {
+const linkErrors: SentenceTable<LinkTrouble> = {
   noRun: () => say`This address doesn’t contain a run.`,
   newer: ({ version }) =>
     say`This link was made by a later version of the page (its format is ${version}). Reload the page to get that version.`,
@@ -28,7 +28,7 @@ const troubles: Sentences<LinkTrouble> = {
 
 // Labels of the share dialog, and the messages shown when a link can't be opened or plays differently.
 
-export const share = {
+export const shareWords = {
   title: 'Share',
   detail: 'Anyone who opens this link sees your run at this moment, and can continue from here.',
   link: 'Link',
@@ -56,17 +56,17 @@ export const share = {
   characters: 'characters',
   parts: { run: 'Run', branches: 'Branches', moment: 'Moment', view: 'View' },
   always: 'A link always holds the run',
-  run: (seed: number, nodes: number, acts: number) => `seed ${seed}, ${counted(nodes, 'node')}, ${counted(acts, 'command')}`,
+  run: (seed: number, nodes: number, acts: number) => `seed ${seed}, ${countWithNoun(nodes, 'node')}, ${countWithNoun(acts, 'command')}`,
   offered: (title: string) => `“${title}”, which comes with the page`,
   branches: (branches: readonly BranchInfo[], shown: number) =>
-    branches.map((branch) => `${transport.branch(branch)}${branch.id === shown ? ' (open)' : ''}`).join(' · '),
+    branches.map((branch) => `${playbackWords.branch(branch)}${branch.id === shown ? ' (open)' : ''}`).join(' · '),
   /** `time` is null if the run has no clock and counts events instead. */
   moment: (event: EventId, time: VirtualMs | null) => {
     if (event === 0 && (time ?? 0) === 0) return 'the beginning';
     return `${time === null ? '' : `${formatMsAsSeconds(time)} s, `}event ${event}`;
   },
   view: (panel: string | null, selected: string | null, speed: number, compared: boolean) =>
-    [panel, selected === null ? null : `${selected} selected`, transport.speedText(speed), compared ? 'second cluster' : null]
+    [panel, selected === null ? null : `${selected} selected`, playbackWords.speedText(speed), compared ? 'second cluster' : null]
       .filter((part) => part !== null)
       .join(', '),
   selected: {
@@ -78,8 +78,8 @@ export const share = {
   },
   core: (version: number) => `Made by version ${version} of the core. If another version plays this run differently, it will say so.`,
 
-  trouble: linkTrouble,
-  notOpened: failed,
+  trouble: describeLinkError,
+  notOpened: formatFailureReason,
   gone: 'This browser no longer has the run that was here. The runs that it saved are in the library.',
   noLesson: (name: string) => `This version of the page has no lesson named ${name}.`,
   noChapter: (at: string) => `This run has no chapter and no event ${at}, so it opened at the beginning.`,
@@ -99,7 +99,7 @@ export const share = {
 
 // Labels of the dialog that exports a run as an image, the captions in the image, and the messages shown when one is opened.
 
-export const pictures = {
+export const imageExportWords = {
   title: 'Picture',
   detail: 'The picture contains the run. Drop it on this page to open it.',
   shows: 'Shows',
@@ -125,7 +125,7 @@ export const pictures = {
   opensAt: (address: string) => `This picture’s file opens the run at ${address}`,
   /** The caption under the logs, which counts the entries that were cut off on either side. */
   cut: (before: number, after: number) => {
-    const earlier = before === 0 ? [] : [`… ${counted(before, 'earlier entry', 'earlier entries')}`];
+    const earlier = before === 0 ? [] : [`… ${countWithNoun(before, 'earlier entry', 'earlier entries')}`];
     const later = after === 0 ? [] : [`… ${after} more after these`];
     return [...earlier, ...later].join('   ');
   },
@@ -133,7 +133,7 @@ export const pictures = {
 };
 
 /** Labels of the dialog that shows the HTML for embedding a run in another page. */
-export const embed = {
+export const embedWords = {
   title: 'Embed',
   detail: 'for slides, course pages and docs',
   lines: 'Lines for another page',

@@ -7,12 +7,12 @@ import { questionOf, whysOf } from '../../session/facts/why/whyNode.ts';
 import { offeredQuestion, turnOffers } from '../../session/facts/yourTurn.ts';
 import { sweep } from '../../testing/sweep.ts';
 import { defaultDisk, defaultNetwork, defaultOptions, freshCluster } from '../../trace/run.ts';
-import { plain } from '../text.ts';
-import { headline } from './headline.ts';
-import { dict, yourTurn } from './sideWords.ts';
+import { plainText } from '../text.ts';
+import { buildHeadline } from './headline.ts';
+import { dictWords, suggestionWords } from './sideWords.ts';
 
 it('says over the dicts who is behind, or that something is wrong', () => {
-  const said = (fact: Parameters<typeof dict.summary>[0]) => plain(dict.summary(fact));
+  const said = (fact: Parameters<typeof dictWords.summary>[0]) => plainText(dictWords.summary(fact));
   expect(said({ kind: 'behind', nodes: ['S3', 'S4'] })).toBe('S3 and S4 are behind');
   expect(said({ kind: 'wrong', nodes: ['S2', 'S3'] })).toBe(
     'S2 and S3 applied as many entries, but their data differs: State Machine Safety is broken',
@@ -24,11 +24,11 @@ it('says over the dicts who is behind, or that something is wrong', () => {
 
 it('says under a dict how it stands', () => {
   const column = { down: false, wrong: false, behind: 0 };
-  expect(dict.foot(column, null)).toBe('');
-  expect(dict.foot({ ...column, behind: 3 }, null)).toBe('3 behind');
-  expect(dict.foot({ ...column, behind: 3 }, 12)).toBe('restored ≤12, 3 behind');
-  expect(dict.foot({ ...column, down: true }, 12)).toBe('memory lost');
-  expect(dict.foot({ ...column, wrong: true }, 12)).toBe('differs');
+  expect(dictWords.foot(column, null)).toBe('');
+  expect(dictWords.foot({ ...column, behind: 3 }, null)).toBe('3 behind');
+  expect(dictWords.foot({ ...column, behind: 3 }, 12)).toBe('restored ≤12, 3 behind');
+  expect(dictWords.foot({ ...column, down: true }, 12)).toBe('memory lost');
+  expect(dictWords.foot({ ...column, wrong: true }, 12)).toBe('differs');
 });
 
 // What the calm page's column says and offers, in real runs.
@@ -56,14 +56,18 @@ class Reader {
   }
 
   get buttons(): string[] {
-    return turnOffers(this.page.state.frame).map((offer) => spaced(yourTurn.offer(offer)));
+    return turnOffers(this.page.state.frame).map((offer) => spaced(suggestionWords.offer(offer)));
   }
 
   get words(): string {
     const { frame } = this.page.state;
-    const { title, detail } = headline(headlineFacts(frame, defaultOptions), null, false, plainLog(frame));
+    const { title, detail } = buildHeadline(headlineFacts(frame, defaultOptions), null, false, plainLog(frame));
     const question = offeredQuestion(frame);
-    return spaced([...title.map(({ text }) => plain(text)), plain(detail), question === null ? '' : yourTurn.question(question)].join(' '));
+    return spaced(
+      [...title.map(({ text }) => plainText(text)), plainText(detail), question === null ? '' : suggestionWords.question(question)].join(
+        ' ',
+      ),
+    );
   }
 }
 

@@ -4,12 +4,12 @@
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
 import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/logFacts.ts';
 import type { OfferedQuestion, TurnOffer } from '../../session/facts/yourTurn.ts';
-import { say, type Text } from '../text.ts';
-import { agree, assignment, clip, nodes, placeText, roleWord } from './nouns.ts';
+import { say, type RichText } from '../text.ts';
+import { pluralize, formatAssignment, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
 
 // Labels of the table that shows every node's key-value data side by side.
 
-export const dict = {
+export const dictWords = {
   title: 'Dictionary',
   subtitle: 'applied entries only',
   plainTitle: 'Data',
@@ -18,22 +18,22 @@ export const dict = {
   applied: 'applied',
   down: 'down',
   appliedUpTo: (index: LogIndex) => `applied ${index}`,
-  empty: (coming: string | null) => `${coming === null ? 'A value' : clip(coming, 24)} appears here once it’s committed.`,
+  empty: (coming: string | null) => `${coming === null ? 'A value' : truncateText(coming, 24)} appears here once it’s committed.`,
   summary,
-  foot,
+  foot: columnFooter,
   restoredTitle: (node: NodeId, index: LogIndex) =>
     `${node} restored its data from the snapshot up to entry ${index}, and hasn’t applied anything since.`,
 };
 
 /** Returns the line above the table, which says whether the nodes agree, are behind, or have different data. */
-function summary(fact: DictSummary): Text {
+function summary(fact: DictSummary): RichText {
   switch (fact.kind) {
     case 'nothing':
       return [];
     case 'wrong':
       return say`${nodes(fact.nodes)} applied as many entries, but their data differs: State Machine Safety is broken`;
     case 'behind':
-      return say`${nodes(fact.nodes)} ${agree(fact.nodes.length, 'is', 'are')} behind`;
+      return say`${nodes(fact.nodes)} ${pluralize(fact.nodes.length, 'is', 'are')} behind`;
     case 'agree':
       return [fact.all ? 'all nodes agree' : 'all running nodes agree'];
   }
@@ -43,7 +43,7 @@ function summary(fact: DictSummary): Text {
  * Returns the footer of a node's column: how far the node is behind, or why its data is missing or wrong. `restored` is the last
  * index of a snapshot that it has just restored, or null.
  */
-function foot(column: Pick<DictColumn, 'down' | 'wrong' | 'behind'>, restored: LogIndex | null): string {
+function columnFooter(column: Pick<DictColumn, 'down' | 'wrong' | 'behind'>, restored: LogIndex | null): string {
   if (column.down) return 'memory lost';
   if (column.wrong) return 'differs';
   const behind = column.behind > 0 ? `${column.behind} behind` : '';
@@ -53,9 +53,9 @@ function foot(column: Pick<DictColumn, 'down' | 'wrong' | 'behind'>, restored: L
 
 // Text that appears only when the page is printed.
 
-export const handout = {
+export const handoutWords = {
   untitled: 'A Raft cluster',
-  now: (time: number, event: number) => `The logs at ${placeText('time', time)}, after event ${event}`,
+  now: (time: number, event: number) => `The logs at ${formatTimelinePosition('time', time)}, after event ${event}`,
   role: (role: Role, old: boolean) => (old ? 'old leader' : roleWord(role)),
   status: { down: 'crashed', paused: 'paused' },
   marks: 'Marks',
@@ -68,7 +68,7 @@ export const handout = {
 
 // Labels of the guided layout, which frames a lesson, a story or a homework task.
 
-export const told = {
+export const guidedLayoutWords = {
   place: (at: number, of: number) => `${at} of ${of}`,
   leave: 'Leave',
   leaveTitle: 'Leave, and play on your own',
@@ -91,11 +91,11 @@ export const told = {
 
 // Labels of the actions and questions that the calm layout suggests once the run has started.
 
-export const yourTurn = {
+export const suggestionWords = {
   label: 'Your turn',
   /** Announced to screen readers when the action buttons appear. */
   announced: 'You can write now.',
-  offer,
+  offer: suggestionLabel,
   titles: {
     write: 'Ask the leader to store this value',
     crash: 'Switch the leader off. It keeps what’s on its disk',
@@ -116,10 +116,10 @@ export const yourTurn = {
   allFields: (node: NodeId) => `Everything that ${node} stores`,
 };
 
-function offer(what: TurnOffer): string {
+function suggestionLabel(what: TurnOffer): string {
   switch (what.kind) {
     case 'write':
-      return `Write ${assignment(what)}`;
+      return `Write ${formatAssignment(what)}`;
     case 'crash':
     case 'restart':
       return `${what.kind === 'crash' ? 'Crash' : 'Restart'} ${what.node ?? 'the leader'}`;
@@ -131,7 +131,7 @@ function offer(what: TurnOffer): string {
 }
 
 function question({ kind, about: { node }, hopeless = false, write }: OfferedQuestion): string {
-  const entry = write === undefined ? 'this entry' : assignment(write);
+  const entry = write === undefined ? 'this entry' : formatAssignment(write);
   return {
     thinksItLeads: `Why does ${node} still think it leads?`,
     notElected: hopeless ? `Why can’t ${node} win?` : `Why isn’t ${node} the leader yet?`,

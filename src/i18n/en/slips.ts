@@ -2,8 +2,8 @@
 import { formatWithCommas } from '../../base/numberText.ts';
 import type { CodeSlip, SyntaxProblem, WantedValue } from '../../trace/code.ts';
 
-const meant = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);
-const said = (says: string): string => (says === '' ? '' : ` On standard error it said:\n${says}`);
+const didYouMean = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);
+const stderrSuffix = (says: string): string => (says === '' ? '' : ` On standard error it said:\n${says}`);
 const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
 const syntax: Readonly<Record<SyntaxProblem, (token: string) => string>> = {
@@ -44,7 +44,7 @@ const unsupported = {
   parameterProperty: 'Types are only taken out here, so this parameter won’t become a field. Assign the field in the constructor.',
 };
 
-const fieldsMean: Readonly<Record<string, string>> = {
+const fieldExamples: Readonly<Record<string, string>> = {
   currentTerm: 'currentTerm: 0',
   votedFor: 'votedFor: null',
   log: 'log: [{ term: 0 }]',
@@ -66,7 +66,7 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
   noRule: ({ rule }) => `This text has no function named ${rule}.`,
   missingField: ({ field, near }) =>
     near === null
-      ? `Every node needs the field ${field}. Add ${fieldsMean[field] ?? field} to persistentState or volatileState.`
+      ? `Every node needs the field ${field}. Add ${fieldExamples[field] ?? field} to persistentState or volatileState.`
       : `Every node needs the field ${field}, under that name. Rename ${near}.`,
   fieldTaken: ({ field, by }) =>
     by === 'both'
@@ -76,9 +76,9 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
   threw: ({ says }) => `The code threw an error: ${says === '' ? 'it has no message' : says.replace(/\.$/, '')}.`,
   noValue: ({ text, value, field }) =>
     `${text} is ${value} here, so it has no ${field ?? 'fields'}.${/log\b.*[\])]$|^entry/i.test(text) ? ' The log has no entry at that index.' : ''}`,
-  notAFunction: ({ text, near }) => `${text} isn’t a function.${meant(near)}`,
+  notAFunction: ({ text, near }) => `${text} isn’t a function.${didYouMean(near)}`,
   notAList: ({ text, value }) => `${text} is ${value} here, and only a list can be gone through.`,
-  unknownName: ({ name, near }) => `Nothing is named ${name} here.${meant(near)}`,
+  unknownName: ({ name, near }) => `Nothing is named ${name} here.${didYouMean(near)}`,
   constant: ({ name }) => `${name} is a constant and can’t be changed. Declare it with let, or compare with ===.`,
   tooEarly: ({ name }) => `${name} is used before the line that gives it a value.`,
   endlessLoop: () => 'This loop never ends. Check that each round changes what its condition looks at.',
@@ -101,7 +101,7 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
   badField: ({ field, value, wanted: kind }) =>
     `node.${field} is ${value}, and has to be ${wanted[kind]}.${value === '-1' ? ' Entries count from 1 as in the paper, and 0 means none.' : ''}`,
   badRole: ({ value, near }) =>
-    `node.role is ${value}, and has to be 'follower', 'candidate' or 'leader'.${meant(near === null ? null : `'${near}'`)}`,
+    `node.role is ${value}, and has to be 'follower', 'candidate' or 'leader'.${didYouMean(near === null ? null : `'${near}'`)}`,
   badEntry: ({ index, value }) =>
     value === 'undefined'
       ? `The log has a gap at node.log[${index}].`
@@ -113,7 +113,7 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
   unknownType: ({ value, near }) =>
     value === 'undefined'
       ? "This message has no type. Add one, such as type: 'RequestVote'."
-      : `Raft has no message of type ${value}.${near === null ? ' Use RequestVote, AppendEntries, InstallSnapshot, or their Reply.' : meant(`'${near}'`)}`,
+      : `Raft has no message of type ${value}.${near === null ? ' Use RequestVote, AppendEntries, InstallSnapshot, or their Reply.' : didYouMean(`'${near}'`)}`,
   badMessage: ({ type, field, value, wanted: kind }) => `In this ${type}, ${field} is ${value}. It has to be ${wanted[kind]}.`,
   badArgument: ({ call, value, wanted: kind }) => `node.${call}() got ${value}. It needs ${wanted[kind]}.`,
   badAnswer: ({ rule, value, wanted: kind }) =>
@@ -127,16 +127,16 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
     near === null
       ? `There’s no function ${name} yet, so the node does nothing in that case.`
       : `${near} is never called. Did you mean ${name}?`,
-  misspeltField: ({ field, near, read }) => `${read ? `Nothing ever sets ${field}` : `Nothing ever reads ${field}`}.${meant(near)}`,
+  misspeltField: ({ field, near, read }) => `${read ? `Nothing ever sets ${field}` : `Nothing ever reads ${field}`}.${didYouMean(near)}`,
   assignsInCondition: ({ name }) => `A single = gives ${name} a new value. To compare, write ===.`,
   changedMessage: ({ text, sent }) =>
     sent
       ? `The message has already been sent, so its receiver won’t see this change to ${text}. Set the field before you send.`
       : `This changes ${text} only in this node’s copy of the message. No other node will see it.`,
 
-  exited: ({ status, says }) => `The program ended (${status}) while it still had to answer.${said(says)}`,
+  exited: ({ status, says }) => `The program ended (${status}) while it still had to answer.${stderrSuffix(says)}`,
   silent: ({ input, seconds, says }) =>
-    `The program didn’t answer ${input} within ${seconds} seconds. It has to write one line for each line that it reads, and flush it.${said(says)}`,
+    `The program didn’t answer ${input} within ${seconds} seconds. It has to write one line for each line that it reads, and flush it.${stderrSuffix(says)}`,
   garbage: ({ text }) =>
     `The program has to answer each line with one JSON object, and wrote this: ${text}\nPrint your own notes to standard error.`,
   badReply: ({ field, value }) => `In the program’s answer, ${field} is ${value}. docs/own-node.md says what it has to be.`,
@@ -145,6 +145,6 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
 };
 
 /** Returns the message for a diagnostic. It has no line number, because the caller decides where to show that. */
-export function slipSentence(slip: CodeSlip): string {
+export function formatDiagnostic(slip: CodeSlip): string {
   return (sentences[slip.kind] as (slip: CodeSlip) => string)(slip);
 }

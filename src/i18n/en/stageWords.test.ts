@@ -14,14 +14,14 @@ import {
   preVoteReply,
   timeoutNow,
 } from '../../trace/event.testkit.ts';
-import { stage } from './stageWords.ts';
+import { stageWords } from './stageWords.ts';
 
 describe('a node', () => {
   const config = votersOf(5);
   const told = (is: Partial<NodeFrame>, others: readonly NodeFrame[] = [], now = 0) => {
     const node = nodeFrame('S1', { config, ...is });
     const view = nodeView(frameOf([node, ...others]), node, null);
-    return [stage.node.role(view), stage.node.doing(view.doing, now)];
+    return [stageWords.node.role(view), stageWords.node.doing(view.doing, now)];
   };
 
   it('is called by its role, and says what it is about', () => {
@@ -60,14 +60,12 @@ describe('a node', () => {
       const node = { ...(nodes[at] ?? nodeFrame('S1')), ...is };
       return nodeView(frameOf(nodes.with(at, node)), node, null);
     };
-    expect(nodes.map((_, at) => stage.node.role(view(at)))).toEqual(['leader', 'leaving', 'learner', 'joining', 'outside']);
-    expect(stage.node.role(view(1, { role: 'candidate' }))).toBe('candidate, leaving');
-    expect([view(4), view(2, { role: 'learner' }), view(3, { role: 'learner' })].map(({ doing }) => stage.node.doing(doing, 0))).toEqual([
-      'not a member',
-      'listens, has no vote',
-      'a voter, not told yet',
-    ]);
-    expect(stage.node.doing(view(1, { role: 'candidate', votes: { S2: true, S3: true } }).doing, 0)).toBe('still needs 1 old, 2 new');
+    expect(nodes.map((_, at) => stageWords.node.role(view(at)))).toEqual(['leader', 'leaving', 'learner', 'joining', 'outside']);
+    expect(stageWords.node.role(view(1, { role: 'candidate' }))).toBe('candidate, leaving');
+    expect(
+      [view(4), view(2, { role: 'learner' }), view(3, { role: 'learner' })].map(({ doing }) => stageWords.node.doing(doing, 0)),
+    ).toEqual(['not a member', 'listens, has no vote', 'a voter, not told yet']);
+    expect(stageWords.node.doing(view(1, { role: 'candidate', votes: { S2: true, S3: true } }).doing, 0)).toBe('still needs 1 old, 2 new');
   });
 
   it('says what it is busy with', () => {
@@ -79,8 +77,8 @@ describe('a node', () => {
 
   it('is said aloud', () => {
     const node = nodeFrame('S2', { currentTerm: 2, config, entries: entriesOf([1, 1, 2]) });
-    expect(stage.node.spoken(nodeView(frameOf([node]), node, null))).toBe('S2, follower, term 2, log up to 3');
-    expect([true, false, null].map((granted) => stage.node.answer('S3', granted, true))).toEqual([
+    expect(stageWords.node.spoken(nodeView(frameOf([node]), node, null))).toBe('S2, follower, term 2, log up to 3');
+    expect([true, false, null].map((granted) => stageWords.node.answer('S3', granted, true))).toEqual([
       'S3: would vote for it',
       'S3: wouldn’t vote for it',
       'S3: no answer yet',
@@ -109,7 +107,9 @@ describe('a message', () => {
   ];
   const label = (message: Message) => {
     const told = messageLabel(frame, message, true, false);
-    return told === null ? null : [stage.message.name(told.message), told.detail === null ? null : stage.message.detail(told.detail)];
+    return told === null
+      ? null
+      : [stageWords.message.name(told.message), told.detail === null ? null : stageWords.message.detail(told.detail)];
   };
 
   it('has words beside it', () => {
@@ -126,19 +126,19 @@ describe('a message', () => {
 
   it('is said aloud', () => {
     const one = appendEntries({ entries: entries.slice(1), from: 'S5', to: 'S1' });
-    expect(stage.message.spoken(envelopeOf(one, { deliverAt: 24 }), 10)).toBe('AppendEntries S5 to S1, 1 entry, arrives in 14 ms');
-    expect(stage.message.spoken(envelopeOf(refusal, { deliverAt: null }), 10)).toBe(
+    expect(stageWords.message.spoken(envelopeOf(one, { deliverAt: 24 }), 10)).toBe('AppendEntries S5 to S1, 1 entry, arrives in 14 ms');
+    expect(stageWords.message.spoken(envelopeOf(refusal, { deliverAt: null }), 10)).toBe(
       'AppendEntries reply S2 to S3, refused, waits to be delivered',
     );
-    const spoken = (message: Message) => stage.message.spoken(envelopeOf(message), null);
+    const spoken = (message: Message) => stageWords.message.spoken(envelopeOf(message), null);
     expect(spoken(one)).toBe('AppendEntries S5 to S1, 1 entry');
     expect(spoken(preVoteReply({ voteGranted: false }))).toBe('PreVote reply S2 to S5, would not vote');
     expect(spoken(installSnapshot())).toBe('InstallSnapshot S3 to S2, through 12, characters 1–8, the last');
   });
 
   it('in hand says what letting go does', () => {
-    expect(stage.message.drag({ kind: 'delay', byMs: 12 })).toBe('delay by 12 ms');
-    expect(stage.message.drag({ kind: 'none' })).toBe('drag back to delay, or off the link to drop');
+    expect(stageWords.message.drag({ kind: 'delay', byMs: 12 })).toBe('delay by 12 ms');
+    expect(stageWords.message.drag({ kind: 'none' })).toBe('drag back to delay, or off the link to drop');
   });
 });
 
@@ -157,7 +157,7 @@ describe('a request by hand', () => {
     resolvedAt: 2,
     ...is,
   });
-  const outcome = (is: object) => stage.request.outcome(request(is), short);
+  const outcome = (is: object) => stageWords.request.outcome(request(is), short);
 
   it('says what came of it', () => {
     expect(outcome({ status: 'pending' })).toBe('waiting');
@@ -195,7 +195,7 @@ describe('a client that acts by itself', () => {
     journey: null,
     ...is,
   });
-  const told = (doing: ClientView['doing'], is: Partial<ClientView> = {}) => stage.client.doing(view(doing, is));
+  const told = (doing: ClientView['doing'], is: Partial<ClientView> = {}) => stageWords.client.doing(view(doing, is));
 
   it('says what it does', () => {
     expect(told({ kind: 'asks', node: 'S2', attempt: 1, redirected: false })).toBe('asks S2');
@@ -211,16 +211,20 @@ describe('a client that acts by itself', () => {
   });
 
   it('is labelled by what it asks and does', () => {
-    expect(stage.client.label(view({ kind: 'requestLost', attempt: 1 }))).toBe('Client c1: append list←c1.3, request lost');
-    expect(stage.client.label(view({ kind: 'begins' }, { operation: null }))).toBe('Client c1: begins');
+    expect(stageWords.client.label(view({ kind: 'requestLost', attempt: 1 }))).toBe('Client c1: append list←c1.3, request lost');
+    expect(stageWords.client.label(view({ kind: 'begins' }, { operation: null }))).toBe('Client c1: begins');
   });
 });
 
 it('says of a cut when it was made and how many links are cut', () => {
-  expect(stage.cut.since(11_040)).toBe('cut at 11.040');
-  expect([stage.cut.links(1, 1), stage.cut.links(4, 4), stage.cut.links(3, 4)]).toEqual(['1 link', '4 links', '3 of 4 links']);
+  expect(stageWords.cut.since(11_040)).toBe('cut at 11.040');
+  expect([stageWords.cut.links(1, 1), stageWords.cut.links(4, 4), stageWords.cut.links(3, 4)]).toEqual([
+    '1 link',
+    '4 links',
+    '3 of 4 links',
+  ]);
 });
 
 it('names clocks in menus', () => {
-  expect([0.5, 1, 2].map(stage.menu.clock)).toEqual(['Clock at ½×', 'Clock at normal speed', 'Clock at 2×']);
+  expect([0.5, 1, 2].map(stageWords.menu.clock)).toEqual(['Clock at ½×', 'Clock at normal speed', 'Clock at 2×']);
 });

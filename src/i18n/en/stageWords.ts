@@ -9,13 +9,13 @@ import { type LegendMark, messageKind } from '../../session/facts/messageKind.ts
 import type { MessageDetail, NodeDoing, NodeForm, NodeView } from '../../session/facts/stageFacts.ts';
 import type { Envelope, RequestRecord } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import { asked, asks as askedFor, resultMark } from './clientWords.ts';
-import { spanOf } from './messageWords.ts';
-import { agree, characters, counted, indexRange, inTime, timeLeft } from './nouns.ts';
+import { formatRequest, formatRequestShort as askedFor, formatResultShort } from './clientWords.ts';
+import { indexSpanOf } from './messageWords.ts';
+import { pluralize, formatCharRange, countWithNoun, formatIndexRange, formatCountdown, formatTimeLeft } from './nouns.ts';
 
-export const stageNodes = {
+export const stageNodeWords = {
   role,
-  doing,
+  doing: describeActivity,
   /** Describes a node for screen readers. */
   spoken: (view: NodeView) => `${view.id}, ${role(view)}, term ${view.term}, log up to ${view.lastIndex}`,
   /** Returns a node's name and role, for places with room for nothing more. */
@@ -56,7 +56,7 @@ function rateText(rate: number): string {
 }
 
 /** Describes what a node is doing at virtual time `now`, for the line below its name. `plain` selects the wording for beginners. */
-function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
+function describeActivity(what: NodeDoing, now: VirtualMs, plain = false): string {
   switch (what.kind) {
     case 'crashed':
       return 'disk intact';
@@ -92,7 +92,7 @@ function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
     case 'untold':
       return 'not told yet';
     case 'timeout':
-      if (plain && what.at !== null) return `waits ${timeLeft(what.at - now)}`;
+      if (plain && what.at !== null) return `waits ${formatTimeLeft(what.at - now)}`;
       return what.at === null ? 'no timer running' : countdown('timeout', what.at - now);
   }
 }
@@ -100,7 +100,7 @@ function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
 /** Formats a timer's countdown: `timeout in 131 ms`, `timeout now`. */
 function countdown(what: string, left: VirtualMs): string {
   if (left <= 0) return `${what} now`;
-  return `${what} ${inTime(left)}`;
+  return `${what} ${formatCountdown(left)}`;
 }
 
 type VotesDoing = Extract<NodeDoing, { kind: 'votes' | 'preVotes' }>;
@@ -110,31 +110,31 @@ type VotesDoing = Extract<NodeDoing, { kind: 'votes' | 'preVotes' }>;
  * `still needs 1 old, 2 new` (paper §6).
  */
 function votes({ given, tally }: VotesDoing): string {
-  if (tally === null) return `${given} ${agree(given, 'vote', 'votes')}`;
+  if (tally === null) return `${given} ${pluralize(given, 'vote', 'votes')}`;
   const { halves } = tally;
   const [only] = halves;
-  if (only === undefined || halves.length > 1) return shares(halves);
-  return `${only.have} ${agree(only.have, 'vote', 'votes')}, needs ${only.majority}`;
+  if (only === undefined || halves.length > 1) return missingJointVotes(halves);
+  return `${only.have} ${pluralize(only.have, 'vote', 'votes')}, needs ${only.majority}`;
 }
 
 function preVotes({ given, tally }: VotesDoing): string {
   if (tally === null) return `${given} would vote`;
   const { halves } = tally;
   const [only] = halves;
-  if (only === undefined || halves.length > 1) return shares(halves);
+  if (only === undefined || halves.length > 1) return missingJointVotes(halves);
   return `${only.have} would vote, needs ${only.majority}`;
 }
 
-function shares(halves: VoteCount['halves']): string {
+function missingJointVotes(halves: VoteCount['halves']): string {
   const missing = halves.flatMap(({ have, majority }, i) => (have < majority ? [`${majority - have} ${i === 0 ? 'old' : 'new'}`] : []));
   return missing.length === 0 ? 'has both majorities' : `still needs ${missing.join(', ')}`;
 }
 
 /** Describes a voter's reply to a vote request, or to a pre-vote request if `isPreVote`. `granted` is null if there is no reply yet. */
-function answer(voter: NodeId, granted: boolean | null, ahead: boolean): string {
+function answer(voter: NodeId, granted: boolean | null, isPreVote: boolean): string {
   if (granted === null) return `${voter}: no answer yet`;
-  const yes = ahead ? 'would vote for it' : 'granted';
-  const no = ahead ? 'wouldn’t vote for it' : 'refused';
+  const yes = isPreVote ? 'would vote for it' : 'granted';
+  const no = isPreVote ? 'wouldn’t vote for it' : 'refused';
   return `${voter}: ${granted ? yes : no}`;
 }
 
@@ -143,7 +143,7 @@ function answer(voter: NodeId, granted: boolean | null, ahead: boolean): string 
 const stageMessages = {
   name,
   detail,
-  spoken,
+  spoken: announceMessage,
   lost: ({ type, from, to }: Message) => `${type} from ${from} to ${to}: lost`,
   /** The legend's label for each message symbol. */
   legend: {
@@ -205,13 +205,13 @@ function name(message: Message): string {
 function ackName(message: Message): string {
   if (message.type === 'AppendEntriesReply') return `has up to ${message.matchIndex}`;
   if (message.type !== 'InstallSnapshotReply') return 'answer';
-  return message.installed ? `has up to ${message.lastIncludedIndex}` : `has ${counted(message.nextOffset, 'character')}`;
+  return message.installed ? `has up to ${message.lastIncludedIndex}` : `has ${countWithNoun(message.nextOffset, 'character')}`;
 }
 
 function entriesName(message: Message): string {
-  const span = message.type === 'AppendEntries' ? spanOf(message.entries) : null;
+  const span = message.type === 'AppendEntries' ? indexSpanOf(message.entries) : null;
   if (span === null) return 'entries';
-  return span.from === span.to ? `entry ${span.from}` : `entries ${indexRange(span.from, span.to)}`;
+  return span.from === span.to ? `entry ${span.from}` : `entries ${formatIndexRange(span.from, span.to)}`;
 }
 
 /** Returns the second line of a message's label. */
@@ -232,7 +232,7 @@ function detail(fact: MessageDetail): string {
  * Describes a message for screen readers: `AppendEntries S5 to S1, 1 entry, arrives in 14 ms`. The arrival time is omitted if
  * `now` is null.
  */
-function spoken({ message, deliverAt }: Envelope, now: VirtualMs | null): string {
+function announceMessage({ message, deliverAt }: Envelope, now: VirtualMs | null): string {
   const told = `${types[message.type]} ${message.from} to ${message.to}, ${contents(message)}`;
   if (deliverAt === null) return `${told}, waits to be delivered`;
   return now === null ? told : `${told}, arrives in ${Math.max(0, Math.ceil(deliverAt - now))} ms`;
@@ -257,7 +257,7 @@ function contents(message: Message): string {
     case 'RequestVoteReply':
       return message.voteGranted ? 'granted' : 'refused';
     case 'AppendEntries':
-      return message.entries.length === 0 ? 'heartbeat' : counted(message.entries.length, 'entry', 'entries');
+      return message.entries.length === 0 ? 'heartbeat' : countWithNoun(message.entries.length, 'entry', 'entries');
     case 'AppendEntriesReply':
       return message.success ? 'accepted' : 'refused';
     case 'PreVote':
@@ -275,16 +275,16 @@ function contents(message: Message): string {
 
 /** Says which characters of the snapshot a chunk carries. */
 function chunk({ offset, data, done }: InstallSnapshot): string {
-  return `${characters(offset, data.length)}${done ? ', the last' : ''}`;
+  return `${formatCharRange(offset, data.length)}${done ? ', the last' : ''}`;
 }
 
 // All labels of the stage: its nodes, links, messages, clients, tools and context menus.
 
-export const stage = {
-  cluster: (size: number) => `Cluster of ${counted(size, 'node')}`,
+export const stageWords = {
+  cluster: (size: number) => `Cluster of ${countWithNoun(size, 'node')}`,
   nodes: 'Nodes',
   messages: 'Messages',
-  node: stageNodes,
+  node: stageNodeWords,
   message: stageMessages,
   toolbar: 'Stage tools',
   moreTools: 'More tools',
@@ -298,11 +298,11 @@ export const stage = {
     drag: 'Drag to change the cut',
     since: (at: VirtualMs) => `cut at ${formatMsAsSeconds(at)}`,
     /** Says how many of the links that a cut line crosses are cut. */
-    links: (cut: number, crossed: number) => (cut === crossed ? counted(cut, 'link') : `${cut} of ${crossed} links`),
+    links: (cut: number, crossed: number) => (cut === crossed ? countWithNoun(cut, 'link') : `${cut} of ${crossed} links`),
   },
   /** Labels a manually sent request, beside the node that received it. */
-  request: { asked, outcome },
-  client: { label: clientLabel, asks, doing: clientDoing },
+  request: { asked: formatRequest, outcome },
+  client: { label: clientLabel, asks: currentRequestLabel, doing: describeClientActivity },
   menu: {
     ofNode: (id: NodeId) => `Actions on ${id}`,
     ofClient: (id: ClientId) => `Actions on ${id}`,
@@ -381,22 +381,22 @@ function outcome(request: RequestRecord, short: (value: string) => string, plain
 }
 
 function clientLabel(view: ClientView): string {
-  return `Client ${view.id}: ${[asks(view), clientDoing(view)].filter((part) => part !== '').join(', ')}`;
+  return `Client ${view.id}: ${[currentRequestLabel(view), describeClientActivity(view)].filter((part) => part !== '').join(', ')}`;
 }
 
 /** Formats a client's current request: `append list←c1.3`. Empty if it hasn't sent one yet. */
-function asks({ operation }: ClientView): string {
+function currentRequestLabel({ operation }: ClientView): string {
   return operation === null ? '' : askedFor(operation.asks);
 }
 
 /** Describes in a few words what a client is doing: `asks S2, try 3`. */
-function clientDoing({ doing: what, operation }: ClientView): string {
+function describeClientActivity({ doing: what, operation }: ClientView): string {
   switch (what.kind) {
     case 'begins':
       return 'begins';
     case 'done':
       if (operation?.outcome === 'gaveUp') return 'gave up';
-      return ['done', operation === null ? '' : resultMark(operation)].filter((part) => part !== '').join(' ');
+      return ['done', operation === null ? '' : formatResultShort(operation)].filter((part) => part !== '').join(' ');
     case 'stopped':
       return 'stopped';
     case 'sessionExpired':
@@ -404,18 +404,18 @@ function clientDoing({ doing: what, operation }: ClientView): string {
     case 'next':
       return `${what.late ? 'timed out; ' : ''}${what.node} next`;
     case 'asks':
-      return `${what.redirected ? 'redirected to' : 'asks'} ${what.node}${nth(what)}`;
+      return `${what.redirected ? 'redirected to' : 'asks'} ${what.node}${attemptSuffix(what)}`;
     case 'waits':
-      return `waits for ${what.node}${nth(what)}`;
+      return `waits for ${what.node}${attemptSuffix(what)}`;
     case 'requestLost':
-      return `request lost${nth(what)}`;
+      return `request lost${attemptSuffix(what)}`;
     case 'answerLost':
-      return `answer lost${nth(what)}`;
+      return `answer lost${attemptSuffix(what)}`;
     case 'hears':
       return `${what.node} ${what.good ? 'answers' : 'says no'}`;
   }
 }
 
-function nth({ attempt }: Extract<ClientDoing, { attempt: number }>): string {
+function attemptSuffix({ attempt }: Extract<ClientDoing, { attempt: number }>): string {
   return attempt > 1 ? `, try ${attempt}` : '';
 }

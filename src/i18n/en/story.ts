@@ -1,7 +1,7 @@
 /** Defines the labels of the rail that narrates a scenario beside the stage: its chapters, its navigation buttons, and its ending. */
 import type { StoryRow } from '../../session/facts/story/storyFacts.ts';
 
-export const story = {
+export const storyWords = {
   /** The prefix of the story's source line, as in `Story · Figure 8, §5.4.2`. */
   origin: 'Story',
   zoo: (number: number, of: number) => `Bug zoo · ${number} of ${of}`,

@@ -14,38 +14,38 @@ import {
   type MinAdvisedTimeout,
 } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberText.ts';
-import { time } from './dotReasons.ts';
+import { formatMeasuredTime } from './dotReasons.ts';
 
 const ms = (count: number): string => `${formatWithCommas(count)} ms`;
 
 /** Cites the source of the minimum recommended timeout, as a clause: `etcd’s tuning guide asks for at least ten round trips, 1,300 ms`. */
-export function minimumRule(system: ModelledSystem | null, minimum: MinAdvisedTimeout): string {
+export function describeMinTimeout(system: ModelledSystem | null, minimum: MinAdvisedTimeout): string {
   if (minimum.by === 'paper') return `the Raft paper recommends at least ${ms(minimum.ms)}`;
   const who = system === 'etcd' ? 'etcd’s tuning guide asks' : 'the Raft paper and etcd’s tuning guide ask';
   return `${who} for ${system === 'etcd' ? 'at least' : 'a margin of'} ten round trips, ${ms(minimum.ms)}`;
 }
 
 /** States the longest election timeout that a system allows, as a sentence. Empty if `system` is null or has no limit. */
-export function systemLimit(system: ModelledSystem | null): string {
+export function describeMaxTimeout(system: ModelledSystem | null): string {
   if (system === null || systemProfiles[system].maxMs === Infinity) return '';
-  const most = ms(systemProfiles[system].maxMs);
+  const max = ms(systemProfiles[system].maxMs);
   return usesTimeoutMultiplier(system)
-    ? `${system}’s documentation allows a multiplier of at most 10, which gives ${most}.`
-    : `${system} allows at most ${most}.`;
+    ? `${system}’s documentation allows a multiplier of at most 10, which gives ${max}.`
+    : `${system} allows at most ${max}.`;
 }
 
 /** Formats the longest stall that the election timeout tolerates. The value is rounded down, so that it never promises too much. */
-export function stallOutlasted(settings: ExperimentSettings): string {
+export function formatToleratedStall(settings: ExperimentSettings): string {
   const outlastedMs = maxToleratedStallMs(settings);
   const unit = 10 ** Math.floor(Math.log10(Math.max(10, outlastedMs)) - 1);
-  return time(unit * Math.floor(outlastedMs / unit));
+  return formatMeasuredTime(unit * Math.floor(outlastedMs / unit));
 }
 
 /**
  * Lists the model's assumptions about timers, which add to the limitations that the experiment itself declares. Empty unless the
  * experiment advises a timeout.
  */
-export function modelLeavesOut({ system, question, columns }: ExperimentPlan): string[] {
+export function listModelAssumptions({ system, question, columns }: ExperimentPlan): string[] {
   const [first] = columns;
   if (first === undefined || !advisesTimeout(question)) return [];
   const { timers, preVote, heartbeatShare } = first.settings;
@@ -67,21 +67,21 @@ export function modelLeavesOut({ system, question, columns }: ExperimentPlan): s
   ];
 }
 
-function defaultOf(system: ModelledSystem): string {
+function describeDefault(system: ModelledSystem): string {
   const { defaultMs, stepMs } = systemProfiles[system];
   if (usesTimeoutMultiplier(system)) return `a multiplier of ${defaultMs / stepMs}, or ${ms(defaultMs)}`;
   return `${ms(defaultMs)}${system === 'etcd' ? ', with a heartbeat of 100 ms' : system === 'TiKV' ? ', in ticks of 1 s' : ''}`;
 }
 
 /** Lists the risks of an advised configuration that an operator should know before applying it. */
-export function flagWarnings({ system, settings, timeoutMs, isFarBelowDefault, isTooFarApart }: AdvisedSystemConfig): string[] {
+export function systemConfigWarnings({ system, settings, timeoutMs, isFarBelowDefault, isTooFarApart }: AdvisedSystemConfig): string[] {
   const { defaultMs, roundTripBelowMs } = systemProfiles[system];
-  const [own, usual] = [timeoutMs, defaultMs].map((each) => stallOutlasted({ ...settings, timeoutMs: each }));
+  const [own, usual] = [timeoutMs, defaultMs].map((each) => formatToleratedStall({ ...settings, timeoutMs: each }));
   const ticks = system === 'TiKV' ? ' Every region ticks more often too, which costs processor time and messages.' : '';
   return [
     ...(isTooFarApart
       ? [
-          `${system}’s documentation asks for round trips below ${ms(roundTripBelowMs ?? 0)}, and yours is ${time(configuredRoundTripMs(settings))}. No timeout changes that.`,
+          `${system}’s documentation asks for round trips below ${ms(roundTripBelowMs ?? 0)}, and yours is ${formatMeasuredTime(configuredRoundTripMs(settings))}. No timeout changes that.`,
         ]
       : []),
     ...(isFarBelowDefault
@@ -96,12 +96,12 @@ export function flagWarnings({ system, settings, timeoutMs, isFarBelowDefault, i
 }
 
 /** Describes a system's default election timeout and its rules for tuning it. */
-export function systemRules({ system }: AdvisedSystemConfig): string {
+export function describeTuningRules({ system }: AdvisedSystemConfig): string {
   const rule =
     system === 'etcd'
       ? ' Its tuning guide asks for a timeout of at least ten round trips, and a heartbeat of 0.5 to 1.5 round trips. Below a round trip of 10 ms, this heartbeat may be as long as the default.'
       : systemProfiles[system].model.timers === 'hashicorp'
         ? ' Its leader steps down after half the timeout without answers, so a pause has to fit into that.'
         : '';
-  return `${system}’s default is ${defaultOf(system)}.${rule} Give all nodes the same values.`;
+  return `${system}’s default is ${describeDefault(system)}.${rule} Give all nodes the same values.`;
 }

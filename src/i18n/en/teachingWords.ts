@@ -5,12 +5,12 @@
 import { formatMsAsSeconds } from '../../base/numberText.ts';
 import type { LessonStep } from '../../scenarios/lesson/lessonDocument.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import { homework } from './homeworkWords.ts';
-import { capital } from './nouns.ts';
+import { homeworkWords } from './homeworkWords.ts';
+import { capitalize } from './nouns.ts';
 
 const letter = (option: number): string => String.fromCharCode(65 + option);
 
-const lesson = {
+const lessonWords = {
   /** Formats the numbered title of a lesson, a challenge or a bug. */
   number: {
     lesson: (number: number) => `Lesson ${number}`,
@@ -47,7 +47,7 @@ const lesson = {
   pickNode: 'Choose a node here or in the picture.',
   /** Gives the verdict on the user's answer: `B is right.`, or `It’s B. Both hear OK.` */
   verdict: (isRight: boolean, { mark, text }: { readonly mark: string; readonly text: string }) =>
-    isRight ? `${capital(mark)} is right.` : `It’s ${mark}.${text === '' ? '' : ` ${text}`}`,
+    isRight ? `${capitalize(mark)} is right.` : `It’s ${mark}.${text === '' ? '' : ` ${text}`}`,
   numbers: (numbers: readonly number[]) => `${numbers.slice(0, -1).join(', ')}${numbers.length > 1 ? ' and ' : ''}${numbers.at(-1) ?? ''}`,
   log: (terms: readonly number[]) => (terms.length === 0 ? 'an empty log' : terms.join(' ')),
   whatSeen: 'What did you see?',
@@ -107,7 +107,7 @@ const lesson = {
 const hands = (count: number): string => (count === 1 ? '1 hand' : `${count} hands`);
 
 /** Labels of presentation mode and of the teacher's notes window. "Hands" are the raised hands in a class poll. */
-export const presenter = {
+export const presenterWords = {
   label: 'Presentation',
   /** The accessible name of the slide's text: the narration, the question or its result. */
   told: 'What is told',
@@ -184,4 +184,4 @@ export const presenter = {
   },
 };
 
-export const teaching = { lesson, presenter, homework };
+export const teachingWords = { lesson: lessonWords, presenter: presenterWords, homework: homeworkWords };

@@ -9,7 +9,7 @@ import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts
 import { nodeFrame } from '../../session/facts/frame.testkit.ts';
 import type { FlagMark, Timeline } from '../../session/facts/timeline/timelineData.ts';
 import { summaryFacts, tipFacts } from '../../session/facts/timeline/timelineCauses.ts';
-import { timeline as words } from './timelineWords.ts';
+import { timelineWords as words } from './timelineWords.ts';
 
 const cut = envelopeOf(requestVote(), { id: 4, sentAt: 120, deliverAt: 140, lost: 'cut' });
 const late = envelopeOf(requestVote(), { id: 5, sentAt: 120, deliverAt: 140 });

@@ -5,14 +5,14 @@ import type { NodeFrame } from '../../session/contract/frame.ts';
 import type { LaneState, SummaryFacts, TipFacts } from '../../session/facts/timeline/timelineCauses.ts';
 import type { FlagMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { plain } from '../text.ts';
+import { plainText } from '../text.ts';
 import { describeRunCommand, formatCommand } from './commandWords.ts';
-import { briefly, happened, whyLost } from './happened/happened.ts';
-import { messageOnItsWay } from './messageWords.ts';
-import { clip, listed, placeText, roleWord } from './nouns.ts';
-import { breach } from './violations.ts';
+import { describeEventBriefly, describeEvent, messageLossReason } from './happened/happened.ts';
+import { messageWithRoute } from './messageWords.ts';
+import { truncateText, joinWithAnd, formatTimelinePosition, roleWord } from './nouns.ts';
+import { explainViolation } from './violations.ts';
 
-export const timeline = {
+export const timelineWords = {
   label: 'Timeline',
   playhead: 'Playhead',
   zoomOut: 'Zoom out',
@@ -24,12 +24,13 @@ export const timeline = {
   /** Shown to the left of the earliest event that the page has loaded. */
   earlier: 'earlier: click to go there',
   /** Labels the election timer that will fire first. */
-  firstTimer: (node: NodeId, at: number) => `${node}’s timer is first, at ${placeText('time', at)}`,
+  firstTimer: (node: NodeId, at: number) => `${node}’s timer is first, at ${formatTimelinePosition('time', at)}`,
   flag,
   /** Describes what the selected message leads to: the event that handles it, or its arrival if `event` is null. */
-  ahead: (event: TraceEvent | null, receiver: NodeId) => (event === null ? `arrives at ${receiver}` : plain(briefly(event))),
+  ahead: (event: TraceEvent | null, receiver: NodeId) =>
+    event === null ? `arrives at ${receiver}` : plainText(describeEventBriefly(event)),
   lane,
-  tip,
+  tip: tooltip,
   summary,
 };
 
@@ -40,7 +41,7 @@ export const timeline = {
 function flag({ command, toLeader, link, refused }: FlagMark): string {
   const act =
     command.type === 'propose' && toLeader
-      ? clip(formatCommand(command.command))
+      ? truncateText(formatCommand(command.command))
       : link !== null
         ? `${command.type} ${link.from}→${link.to}`
         : describeRunCommand(command);
@@ -54,44 +55,53 @@ function lane({ id, status, role, currentTerm }: NodeFrame, oldLeader: boolean):
 }
 
 /** The two lines of a timeline tooltip: the time or interval, and what happened. */
-export interface Tip {
+export interface TimelineTooltip {
   readonly when: string;
   readonly what: string;
 }
 
-function tip(facts: TipFacts): Tip {
+function tooltip(facts: TipFacts): TimelineTooltip {
   const { axis } = facts;
   switch (facts.kind) {
     case 'event':
-      return { when: placeText(axis, axis === 'time' ? facts.event.time : facts.event.id), what: plain(happened(facts.event)) };
+      return {
+        when: formatTimelinePosition(axis, axis === 'time' ? facts.event.time : facts.event.id),
+        what: plainText(describeEvent(facts.event)),
+      };
     case 'violation': {
       const { time, event, property, detail } = facts.violation;
-      return { when: placeText(axis, axis === 'time' ? time : event), what: `${property} is violated. ${plain(breach(detail))}` };
+      return {
+        when: formatTimelinePosition(axis, axis === 'time' ? time : event),
+        what: `${property} is violated. ${plainText(explainViolation(detail))}`,
+      };
     }
     case 'chapter': {
       const { letter, name, from, to } = facts.chapter;
-      return { when: `${placeText(axis, from)} → ${placeText(axis, to)}`, what: `(${letter}) ${name}` };
+      return { when: `${formatTimelinePosition(axis, from)} → ${formatTimelinePosition(axis, to)}`, what: `(${letter}) ${name}` };
     }
     case 'lane':
-      return { when: placeText(axis, facts.at), what: `${stands(facts.node, facts.state)}${span(axis, facts.state)}.` };
+      return {
+        when: formatTimelinePosition(axis, facts.at),
+        what: `${describeLaneState(facts.node, facts.state)}${span(axis, facts.state)}.`,
+      };
     case 'message':
-      return messageTip(facts);
+      return messageTooltip(facts);
   }
 }
 
-function messageTip({ axis, message, endEvent }: Extract<TipFacts, { kind: 'message' }>): Tip {
+function messageTooltip({ axis, message, endEvent }: Extract<TipFacts, { kind: 'message' }>): TimelineTooltip {
   const { envelope, from, to, end } = message;
-  const what = plain(messageOnItsWay(envelope));
-  const left = placeText(axis, from);
-  const when = to === null || end === 'lost' ? left : `${left} → ${placeText(axis, to)}`;
+  const what = plainText(messageWithRoute(envelope));
+  const left = formatTimelinePosition(axis, from);
+  const when = to === null || end === 'lost' ? left : `${left} → ${formatTimelinePosition(axis, to)}`;
   switch (end) {
     case 'delivered':
-      return { when, what: endEvent === null ? `${what}.` : plain(happened(endEvent)) };
+      return { when, what: endEvent === null ? `${what}.` : plainText(describeEvent(endEvent)) };
     case 'lost':
-      return { when, what: `${what} is lost: ${plain(whyLost(envelope))}.` };
+      return { when, what: `${what} is lost: ${plainText(messageLossReason(envelope))}.` };
     case 'lostOnArrival':
       // The reason for a loss on arrival is recorded in the arrival event.
-      return { when, what: `${what} is lost: ${plain(whyLost(endEvent?.message ?? envelope))}.` };
+      return { when, what: `${what} is lost: ${plainText(messageLossReason(endEvent?.message ?? envelope))}.` };
     case 'dropped':
       return { when, what: `${what} was dropped by hand.` };
     case 'inbox':
@@ -104,7 +114,7 @@ function messageTip({ axis, message, endEvent }: Extract<TipFacts, { kind: 'mess
 }
 
 /** Describes a node's state as a clause without a full stop: `S1 leads term 4`. */
-function stands(id: NodeId, state: LaneState): string {
+function describeLaneState(id: NodeId, state: LaneState): string {
   if (state.kind === 'down') return `${id} is down`;
   if (state.kind === 'notYet') return `${id} isn’t in the cluster yet`;
   const { segment, untouched, replaced } = state;
@@ -124,19 +134,21 @@ function stands(id: NodeId, state: LaneState): string {
 function span(axis: TimelineAxis, state: LaneState): string {
   if (state.kind !== 'up') return '';
   const { from, to } = state.segment;
-  return to === null ? ` (since ${placeText(axis, from)})` : ` (${placeText(axis, from)} – ${placeText(axis, to)})`;
+  return to === null
+    ? ` (since ${formatTimelinePosition(axis, from)})`
+    : ` (${formatTimelinePosition(axis, from)} – ${formatTimelinePosition(axis, to)})`;
 }
 
 function summary({ axis, cursor, nodes, elections, commits, flags }: SummaryFacts): string {
-  const at = (place: number) => `at ${placeText(axis, place)}`;
+  const at = (place: number) => `at ${formatTimelinePosition(axis, place)}`;
   const held = elections.map((each) => `${each.node} for term ${each.term} ${at(each.at)}`);
   const committed = commits.map((each) => `${each.node} up to ${each.to} ${at(each.at)}`);
   const done = flags.map((each) => `${flag(each)} ${at(each.at)}`);
   return [
-    `At ${placeText(axis, cursor)}:`,
-    ...nodes.map(({ node, state }) => `${stands(node, state)}.`),
-    held.length > 0 ? `Last elections: ${plain(listed(held))}.` : 'No election yet.',
-    ...(committed.length > 0 ? [`Last commits: ${plain(listed(committed))}.`] : []),
-    ...(done.length > 0 ? [`Last actions: ${plain(listed(done))}.`] : []),
+    `At ${formatTimelinePosition(axis, cursor)}:`,
+    ...nodes.map(({ node, state }) => `${describeLaneState(node, state)}.`),
+    held.length > 0 ? `Last elections: ${plainText(joinWithAnd(held))}.` : 'No election yet.',
+    ...(committed.length > 0 ? [`Last commits: ${plainText(joinWithAnd(committed))}.`] : []),
+    ...(done.length > 0 ? [`Last actions: ${plainText(joinWithAnd(done))}.`] : []),
   ].join(' ');
 }

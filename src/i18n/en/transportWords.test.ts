@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { duration, transport } from './transportWords.ts';
+import { formatRealDuration, playbackWords } from './transportWords.ts';
 
-const { speedText, speedSentence, branchLine } = transport;
+const { speedText, speedSentence, branchLine } = playbackWords;
 
 test('figures', () => {
   expect([1 / 20, 1 / 1000, 0.5, 1, 2.5, 100, Infinity].map(speedText)).toEqual(['1/20×', '1/1000×', '1/2×', '1×', '2.5×', '100×', 'max']);
@@ -12,7 +12,7 @@ test('words', () => {
   expect(speedSentence(10, 30)).toBe('10×: each second shows 10 virtual seconds; a 30 ms message flies for 3 ms.');
   expect(speedSentence(1, 30)).toBe('1×: virtual time runs like real time; a 30 ms message flies for 30 ms.');
   expect(speedSentence(Infinity, 30)).toBe('As fast as it can: no waiting between events.');
-  expect([3, 600, 20_000, 1_000_000].map(duration)).toEqual(['3 ms', '0.6 s', '20 seconds', '17 minutes']);
+  expect([3, 600, 20_000, 1_000_000].map(formatRealDuration)).toEqual(['3 ms', '0.6 s', '20 seconds', '17 minutes']);
 });
 
 test('branches say what began them, where they parted and how far they go', () => {
@@ -20,5 +20,5 @@ test('branches say what began them, where they parted and how far they go', () =
   const crash = { begunBy: { type: 'crash', node: 'S1' }, id: 1, partedAt: 11_200, endTime: 13_000 } as const;
   expect(branchLine(crash, 1)).toBe('crash S1 at 11.200 s, until 13.000 s');
   expect(branchLine(crash, 2)).toBe('crash S1 at 11.200 s, until 13.000 s (2)');
-  expect(transport.branch({ begunBy: { type: 'crash', node: 'S1', reason: 'gone' }, id: 1 })).toBe('S1 stops');
+  expect(playbackWords.branch({ begunBy: { type: 'crash', node: 'S1', reason: 'gone' }, id: 1 })).toBe('S1 stops');
 });

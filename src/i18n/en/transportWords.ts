@@ -5,9 +5,9 @@ import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { Grain } from '../../trace/grain.ts';
 import { describeRunCommand } from './commandWords.ts';
 
-export const transport = {
-  previous: (grain: Grain) => (grain === 'auto' ? 'Step back' : `Previous ${grain}`),
-  next: (grain: Grain) => (grain === 'auto' ? 'Step forward' : `Next ${grain}`),
+export const playbackWords = {
+  previous: (unit: Grain) => (unit === 'auto' ? 'Step back' : `Previous ${unit}`),
+  next: (unit: Grain) => (unit === 'auto' ? 'Step forward' : `Next ${unit}`),
   atStart: 'This is the beginning of the run',
   play: 'Play',
   pause: 'Pause',
@@ -25,7 +25,7 @@ export const transport = {
   grain: {
     label: 'step by',
     title: 'How far a step goes (, finer . coarser)',
-    by: (grain: Grain) => (grain === 'auto' ? 'auto step' : `by ${grain}`),
+    by: (unit: Grain) => (unit === 'auto' ? 'auto step' : `by ${unit}`),
     names: {
       auto: 'auto',
       event: 'event',
@@ -45,10 +45,10 @@ export const transport = {
       violation: 'A step goes to the next property that breaks',
     } satisfies Record<Grain, string>,
     /** Shown when a step finds no such event ahead, because the cluster is healthy. */
-    noneAhead: (grain: Grain, leader: NodeId) =>
-      grain === 'commit'
+    noneAhead: (unit: Grain, leader: NodeId) =>
+      unit === 'commit'
         ? `No commit ahead: ${leader} is waiting for the next write.`
-        : `No ${grain === 'term' ? 'new term' : grain} ahead: ${leader} leads, and everyone hears it.`,
+        : `No ${unit === 'term' ? 'new term' : unit} ahead: ${leader} leads, and everyone hears it.`,
     noViolation: 'No bug is on, and no property has been broken so far',
   },
   newest: 'Newest',
@@ -108,14 +108,14 @@ function speedSentence(speed: number, latencyMs: number): string {
     speed === 1
       ? 'virtual time runs like real time'
       : speed < 1
-        ? `one virtual second takes ${duration(1000 / speed)}`
+        ? `one virtual second takes ${formatRealDuration(1000 / speed)}`
         : `each second shows ${roundToSignificantDigits(speed)} virtual seconds`;
-  const flight = `a ${roundToSignificantDigits(latencyMs)} ms message flies for ${duration(latencyMs / speed)}`;
+  const flight = `a ${roundToSignificantDigits(latencyMs)} ms message flies for ${formatRealDuration(latencyMs / speed)}`;
   return `${speedText(speed)}: ${clock}; ${flight}.`;
 }
 
 /** Formats a wall-clock duration, roughly: `3 ms`, `0.6 s`, `20 seconds`, `17 minutes`. */
-export function duration(ms: number): string {
+export function formatRealDuration(ms: number): string {
   if (ms < 95) return `${roundToSignificantDigits(ms)} ms`;
   if (ms < 9950) return `${roundToSignificantDigits(ms / 1000)} s`;
   if (ms < 120_000) return `${Math.round(ms / 1000)} seconds`;

@@ -6,8 +6,8 @@ import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Breach } from '../../trace/verdict.ts';
-import { plain } from '../text.ts';
-import { breach } from './violations.ts';
+import { plainText } from '../text.ts';
+import { explainViolation } from './violations.ts';
 
 const set = (index: number, term: number, value: string) => ({ index, term, command: { set: ['x', value] } }) as const;
 
@@ -60,7 +60,7 @@ test.each<[Breach, string]>([
   ],
   [{ kind: 'secondLeader', node: 'S3', term: 2, first: 'S1' }, 'S3 became leader of term 2, which S1 was already elected to lead.'],
 ])('%j', (of, said) => {
-  expect(plain(breach(of))).toBe(said);
+  expect(plainText(explainViolation(of))).toBe(said);
 });
 
 it('tells no bug of the zoo as code', () => {
@@ -68,7 +68,7 @@ it('tells no bug of the zoo as code', () => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
     runToCompletion(scenarioPieces(scenario, world, kindsOnly));
-    return world.violations().map(({ detail }) => plain(breach(detail)));
+    return world.violations().map(({ detail }) => plainText(explainViolation(detail)));
   });
   expect(said.length).toBeGreaterThanOrEqual(zooScenarios.length - 4);
   expect(said.filter((sentence) => /[{}[\]"]/.test(sentence))).toEqual([]);

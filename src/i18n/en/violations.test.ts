@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Breach } from '../../trace/verdict.ts';
-import { plain } from '../text.ts';
-import { violation } from './violations.ts';
+import { plainText } from '../text.ts';
+import { describeViolation } from './violations.ts';
 
 test.each<[Breach, string]>([
   [
@@ -274,5 +274,5 @@ test.each<[Breach, string]>([
     'Command 1 of c was answered 1 first and 2 when it came again: it took effect twice.',
   ],
 ])('%j', (breach, sentence) => {
-  expect(plain(violation(breach))).toBe(sentence);
+  expect(plainText(describeViolation(breach))).toBe(sentence);
 });

@@ -7,18 +7,18 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Command, Configuration, DictCommand, DictValue, Entry, NodeId } from '../../raft/types.ts';
 import type { AskedOperation, Ballot, Breach, DiskLack, KeyState, NoOrder, ValueMark, VoteShown } from '../../trace/verdict.ts';
-import { joined, say, type Sentences, type Text, told } from '../text.ts';
+import { joinTexts, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
-import { entry, node, nodes, row, term } from './nouns.ts';
+import { entry, node, nodes, nodeCommaList, term } from './nouns.ts';
 
-const sentences: Sentences<Breach> = {
+const sentences: SentenceTable<Breach> = {
   leadsWithoutOwnVote: (of) =>
     say`${node(of.node)} leads ${term(of.term)}, but its vote in that term is for ${of.votedFor === null ? 'nobody' : node(of.votedFor)}, not for ${node(of.node)}.`,
   electedWithoutQuorum: (of) =>
     say`${node(of.node)} became leader of ${term(of.term)} with the votes of ${orNobody(of.voters)}, which are no quorum of ${members(of.config)}.`,
   secondLeader: (of) => say`${node(of.node)} became leader of ${term(of.term)}, which ${node(of.first)} was already elected to lead.`,
   wonAndDoesNotLead: (of) =>
-    say`${node(of.node)} was given the votes of ${row(of.voters)} for ${term(of.term)}, a quorum of ${members(of.config)}, and doesn’t lead.`,
+    say`${node(of.node)} was given the votes of ${nodeCommaList(of.voters)} for ${term(of.term)}, a quorum of ${members(of.config)}, and doesn’t lead.`,
   voteTakenBack: (of) => say`${node(of.node)} voted for ${node(of.votedFor)} in ${term(of.term)} and has taken that back in the same term.`,
   secondVote: (of) =>
     say`${node(of.node)} voted for ${node(of.first)} in ${term(of.term)} and now, ${shown[of.shown]}, for ${node(of.second)} in the same term.`,
@@ -28,7 +28,7 @@ const sentences: Sentences<Breach> = {
     say`${node(of.node)} ${of.did === 'answers' ? 'answered a PreVote' : 'heard an answer to its pre-vote'} and went from ${ballot(of.before)} to ${ballot(of.after)}.`,
 
   entriesDiffer: (of) =>
-    say`${node(of.node)} holds ${whole(of.entry)}, but in ${node(of.other)}’s log index ${of.entry.index} of ${term(of.entry.term)} was ${whole(of.otherEntry)}.`,
+    say`${node(of.node)} holds ${formatEntry(of.entry)}, but in ${node(of.other)}’s log index ${of.entry.index} of ${term(of.entry.term)} was ${formatEntry(of.otherEntry)}.`,
   entriesBeforeDiffer: (of) =>
     say`Entry ${of.index} of ${term(of.term)} follows an entry of ${term(of.prevTerm)} in ${node(of.node)}’s log, but followed one of ${term(of.otherPrevTerm)} ${elsewhere(of)}.`,
   entryMisplaced: (of) => say`The entry at place ${of.index} of ${node(of.node)}’s log calls itself entry ${of.itsIndex}.`,
@@ -37,10 +37,10 @@ const sentences: Sentences<Breach> = {
   leaderOverwrites: (of) =>
     say`${node(of.node)} leads ${term(of.term)} and removed or overwrote ${entry(of.index)} of its own log, which reached to ${of.lastIndex}.`,
   cutIntoSnapshot: (of) =>
-    say`${cut(of)}: that reaches into its snapshot, which ends at ${of.snapshotIndex} and holds only committed entries.`,
+    say`${describeTruncation(of)}: that reaches into its snapshot, which ends at ${of.snapshotIndex} and holds only committed entries.`,
   cutCommitted: (of) =>
-    say`${cut(of)}: it held ${entry(of.index)} of ${term(of.term)}, which ${node(of.other)} had committed in ${term(of.commitTerm)}.`,
-  cutBelowCommitIndex: (of) => say`${cut(of)}, although its own commitIndex was ${of.commitIndex}.`,
+    say`${describeTruncation(of)}: it held ${entry(of.index)} of ${term(of.term)}, which ${node(of.other)} had committed in ${term(of.commitTerm)}.`,
+  cutBelowCommitIndex: (of) => say`${describeTruncation(of)}, although its own commitIndex was ${of.commitIndex}.`,
   nextNotAfterMatch: (of) =>
     say`${node(of.node)} would send ${node(of.peer)} ${entry(of.nextIndex)} next, although its matchIndex for it is ${of.matchIndex} already.`,
   matchBeyondDisk: (of) =>
@@ -57,16 +57,17 @@ const sentences: Sentences<Breach> = {
   leaderLacks: (of) =>
     say`${node(of.node)} ${of.past ? 'led' : 'leads'} ${term(of.term)} without ${entry(of.index)} of ${term(of.entryTerm)}, which ${node(of.committedBy)} committed in ${term(of.commitTerm)}; it ${of.past ? 'had' : 'has'} ${of.has === null ? 'nothing' : say`an entry of ${term(of.has)}`} there.`,
   commitsOther: (of) =>
-    say`${node(of.node)} commits ${whole(of.entry)}, but ${node(of.other)} had committed ${whole(of.otherEntry)} in ${term(of.commitTerm)}.`,
-  appliesOther: (of) => say`${node(of.node)} has applied ${whole(of.entry)}, but ${node(of.other)} had committed ${whole(of.otherEntry)}.`,
+    say`${node(of.node)} commits ${formatEntry(of.entry)}, but ${node(of.other)} had committed ${formatEntry(of.otherEntry)} in ${term(of.commitTerm)}.`,
+  appliesOther: (of) =>
+    say`${node(of.node)} has applied ${formatEntry(of.entry)}, but ${node(of.other)} had committed ${formatEntry(of.otherEntry)}.`,
   appliesOutOfOrder: (of) =>
     say`${node(of.node)} applied entries from ${of.from} on, but its lastApplied was ${of.lastApplied}, so ${of.lastApplied + 1} was next.`,
   committedTwoWays: (of) =>
-    say`The run begins with ${whole(of.entry)} committed on ${node(of.node)} and ${whole(of.otherEntry)} on ${node(of.other)}.`,
+    say`The run begins with ${formatEntry(of.entry)} committed on ${node(of.node)} and ${formatEntry(of.otherEntry)} on ${node(of.other)}.`,
   dictsDiffer: (of) =>
     say`With everything up to ${of.lastApplied} applied, ${node(of.node)} has ${of.dict}, but ${node(of.other)} had ${of.otherDict}.`,
   otherEffect: (of) =>
-    say`With everything up to ${of.index} applied, ${of.key} is ${json(of.has)} on ${node(of.node)}, but the committed entries make it ${mark(of.wanted)}.`,
+    say`With everything up to ${of.index} applied, ${of.key} is ${json(of.has)} on ${node(of.node)}, but the committed entries make it ${formatValueMark(of.wanted)}.`,
   effectTwice: (of) =>
     say`${node(of.node)} has applied ${entry(of.index)}, a command that came again, and ${of.key} is ${json(of.has)} now: it took effect twice.`,
 
@@ -82,9 +83,9 @@ const sentences: Sentences<Breach> = {
     return say`${node(of.node)} ${did} in ${term(of.term)}, but its disk holds ${ballot(of.disk)}.`;
   },
   installedNotDurable: (of) =>
-    say`${node(of.node)} said in ${term(of.term)} that it has everything up to ${of.index}, but ${lack(of.disk, 'entries')}.`,
+    say`${node(of.node)} said in ${term(of.term)} that it has everything up to ${of.index}, but ${describeDiskLack(of.disk, 'entries')}.`,
   acknowledgedNotDurable: (of) =>
-    say`${node(of.node)} acknowledged entries up to ${of.index} in ${term(of.term)}, but ${lack(of.disk, 'them')}.`,
+    say`${node(of.node)} acknowledged entries up to ${of.index} in ${term(of.term)}, but ${describeDiskLack(of.disk, 'them')}.`,
   acknowledgedOther: (of) =>
     say`${node(of.node)} acknowledged ${entry(of.index)} of ${termOrNone(of.term)}, but its disk holds one of ${termOrNone(of.diskTerm)} there.`,
   acknowledgedAfterOther: (of) =>
@@ -112,61 +113,66 @@ const sentences: Sentences<Breach> = {
   goesByOther: (of) =>
     say`${node(of.node)} goes by configuration ${members(of.goesBy.config)} of ${entry(of.goesBy.index)}, but the latest in its log up to ${of.lastIndex} is ${members(of.latest.config)} of ${entry(of.latest.index)}.`,
 
-  noOrder,
+  noOrder: describeNonLinearizable,
   answeredTwoWays: (of) =>
     say`Command ${of.seq} of ${of.client} was answered ${String(of.first)} first and ${String(of.then)} when it came again: it took effect twice.`,
 };
 
 /** Describes a violation exactly, with entries and data as JSON. Scenario files can compare this text in `expect`. */
-export function violation(of: Breach): Text {
-  return told(sentences, of);
+export function describeViolation(of: Breach): RichText {
+  return sentenceFor(sentences, of);
 }
 
 const shown: Record<VoteShown, string> = { memory: 'in memory', disk: 'on its disk', reply: 'in its reply', request: 'in its request' };
 
 /** Says where an entry was first seen: `in S2’s` log, or `there before` if it was in the same log. */
-function elsewhere(of: { readonly node: NodeId; readonly other: NodeId }): Text {
+function elsewhere(of: { readonly node: NodeId; readonly other: NodeId }): RichText {
   return of.other === of.node ? ['there before'] : say`in ${node(of.other)}’s`;
 }
 
-function orNobody(ids: readonly NodeId[]): Text {
-  return ids.length === 0 ? ['nobody'] : row(ids);
+function orNobody(ids: readonly NodeId[]): RichText {
+  return ids.length === 0 ? ['nobody'] : nodeCommaList(ids);
 }
 
 /** Lists a configuration's voters: `S1, S2, S3`, or `S1, S2 with S2, S3` if it is joint. */
-function members({ voters, votersOutgoing }: Pick<Configuration, 'voters' | 'votersOutgoing'>): Text {
-  const halves = joined([row(votersOutgoing), row(voters)], ' with ');
+function members({ voters, votersOutgoing }: Pick<Configuration, 'voters' | 'votersOutgoing'>): RichText {
+  const halves = joinTexts([nodeCommaList(votersOutgoing), nodeCommaList(voters)], ' with ');
   return halves.length === 0 ? ['nobody'] : halves;
 }
 
 /** Formats a term and a vote: `term 3 and a vote for S1`. */
-function ballot({ term: its, votedFor }: Ballot): Text {
+function ballot({ term: its, votedFor }: Ballot): RichText {
   return say`${term(its)} and ${votedFor === null ? 'no vote' : say`a vote for ${node(votedFor)}`}`;
 }
 
-function termOrNone(number: number | null): Text {
+function termOrNone(number: number | null): RichText {
   return number === null ? ['no term'] : [term(number)];
 }
 
 /** Formats a whole entry: `3 (term 2, {"set":["x","7"]})`. */
-function whole({ index, term: its, command }: Pick<Entry, 'index' | 'term' | 'command'>): Text {
+function formatEntry({ index, term: its, command }: Pick<Entry, 'index' | 'term' | 'command'>): RichText {
   return say`${index} (${term(its)}, ${command === null ? 'no-op' : JSON.stringify(command)})`;
 }
 
 /** Describes a truncation: `S1’s log was cut at 3, having reached to 5`. */
-function cut(of: { readonly node: NodeId; readonly where: 'log' | 'disk'; readonly index: number; readonly lastIndex: number }): Text {
+function describeTruncation(of: {
+  readonly node: NodeId;
+  readonly where: 'log' | 'disk';
+  readonly index: number;
+  readonly lastIndex: number;
+}): RichText {
   return say`${node(of.node)}’s ${of.where} was cut at ${of.index}, having reached to ${of.lastIndex}`;
 }
 
 /** Compares an entry's copies with a majority: `of 3 voters only 1 (S1) hold it on disk and 2 are needed`. */
-function shortfall(voters: readonly NodeId[], called: string, holders: readonly NodeId[]): Text {
+function shortfall(voters: readonly NodeId[], called: string, holders: readonly NodeId[]): RichText {
   const needed = Math.floor(voters.length / 2) + 1;
   const held = voters.filter((id) => holders.includes(id));
   const only = held.length < needed ? 'only ' : '';
-  return say`of ${voters.length} ${called} ${only}${held.length} (${held.length === 0 ? 'none' : row(held)}) hold it on disk and ${needed} are needed`;
+  return say`of ${voters.length} ${called} ${only}${held.length} (${held.length === 0 ? 'none' : nodeCommaList(held)}) hold it on disk and ${needed} are needed`;
 }
 
-function lack(disk: DiskLack, entries: 'entries' | 'them'): Text {
+function describeDiskLack(disk: DiskLack, entries: 'entries' | 'them'): RichText {
   switch (disk.is) {
     case 'earlier':
       return say`its disk is still in ${term(disk.term)}`;
@@ -183,7 +189,7 @@ function json(value: DictValue | null): string {
   return JSON.stringify(value);
 }
 
-function mark(value: ValueMark | null): string {
+function formatValueMark(value: ValueMark | null): string {
   if (value === null || typeof value === 'string') return json(value);
   return `a list of ${value.length} that ends with ${JSON.stringify(value.last)}`;
 }
@@ -192,24 +198,24 @@ function mark(value: ValueMark | null): string {
  * Describes a linearizability violation: the result that no order explains, the values that the key could have had, and the
  * concurrent operations.
  */
-function noOrder({ key, operation, answer, operations, states, open }: NoOrder): Text {
+function describeNonLinearizable({ key, operation, answer, operations, states, open }: NoOrder): RichText {
   const prefix = operations === 1 ? `the only operation on ${key}` : `the first ${operations} operations on ${key}`;
-  const meanwhile = open.length === 0 ? '' : say`, even with ${few(open.map(asked), 'and')} still open`;
+  const meanwhile = open.length === 0 ? '' : say`, even with ${listFew(open.map(describeOperation), 'and')} still open`;
   if (answer === null) {
-    return say`${asked(operation)} was refused, but without it no order of ${prefix} gives the answers that clients have had${meanwhile}.`;
+    return say`${describeOperation(operation)} was refused, but without it no order of ${prefix} gives the answers that clients have had${meanwhile}.`;
   }
-  const held = [...new Set(states.map(holds))].sort().map((text) => [text]);
-  const gave = 'found' in answer ? holds(answer.found) : returned(operation.call, answer.returned);
-  return say`${asked(operation)} answered ${gave}, but no order of ${prefix} gives that: ${key} could only be ${few(held, 'or')}${meanwhile}.`;
+  const held = [...new Set(states.map(formatKeyState))].sort().map((text) => [text]);
+  const gave = 'found' in answer ? formatKeyState(answer.found) : returned(operation.call, answer.returned);
+  return say`${describeOperation(operation)} answered ${gave}, but no order of ${prefix} gives that: ${key} could only be ${listFew(held, 'or')}${meanwhile}.`;
 }
 
 /** Formats an operation and its origin: `set “7” (request 3 to S1)`. */
-function asked({ call, by }: AskedOperation): Text {
+function describeOperation({ call, by }: AskedOperation): RichText {
   const who = 'request' in by ? say`request ${by.request} to ${node(by.to)}` : say`${entry(by.entry)} of ${term(by.term)}`;
-  return say`${called(call)} (${who})`;
+  return say`${formatCall(call)} (${who})`;
 }
 
-function called(call: AskedOperation['call']): string {
+function formatCall(call: AskedOperation['call']): string {
   if ('read' in call) return 'read';
   if ('set' in call) return `set ${quoted(call.set[1])}`;
   if ('delete' in call) return 'delete';
@@ -222,41 +228,42 @@ function returned(call: DictCommand | { readonly read: string }, answer: string 
   return answer === null && 'set' in call ? 'done' : String(answer);
 }
 
-function holds(state: KeyState): string {
+function formatKeyState(state: KeyState): string {
   if ('absent' in state) return 'absent';
   if ('text' in state) return quoted(state.text);
   return state.items === 1 ? 'a list of 1 item' : `a list of ${state.items} items`;
 }
 
-const NAMED_MAX = 4;
-const QUOTED_MAX = 24;
+const MAX_LISTED_ITEMS = 4;
+const MAX_QUOTED_LENGTH = 24;
 
 /** Lists items with a conjunction, as in `a, b or c`. Of more than four items, three are named and the rest are counted. */
-function few(items: readonly Text[], link: string): Text {
-  const shown = items.length > NAMED_MAX ? [...items.slice(0, NAMED_MAX - 1), [`${items.length - NAMED_MAX + 1} others`]] : items;
+function listFew(items: readonly RichText[], link: string): RichText {
+  const shown =
+    items.length > MAX_LISTED_ITEMS ? [...items.slice(0, MAX_LISTED_ITEMS - 1), [`${items.length - MAX_LISTED_ITEMS + 1} others`]] : items;
   const last = shown.at(-1) ?? ['nothing'];
-  return shown.length < 2 ? last : say`${joined(shown.slice(0, -1), ', ')} ${link} ${last}`;
+  return shown.length < 2 ? last : say`${joinTexts(shown.slice(0, -1), ', ')} ${link} ${last}`;
 }
 
 /** Quotes a text, truncating it so that the sentence stays readable. */
 function quoted(text: string): string {
-  return `“${text.length > QUOTED_MAX ? `${text.slice(0, QUOTED_MAX - 1)}…` : text}”`;
+  return `“${text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH - 1)}…` : text}”`;
 }
 
 // Explains a violation in plain words for the page, showing entries and data as `x=1` instead of JSON. Falls back to
 // `describeViolation` for the kinds that have no plainer wording.
 
-export function breach(of: Breach): Text {
+export function explainViolation(of: Breach): RichText {
   switch (of.kind) {
     case 'commitsOther':
     case 'appliesOther':
-      return say`${capitalEntry(of.entry.index)} is ${does(of.entry.command)} on ${node(of.node)} and ${does(of.otherEntry.command)} on ${node(of.other)}, and both have committed it.`;
+      return say`${capitalEntry(of.entry.index)} is ${plainCommand(of.entry.command)} on ${node(of.node)} and ${plainCommand(of.otherEntry.command)} on ${node(of.other)}, and both have committed it.`;
     case 'committedTwoWays':
-      return say`The run begins with ${entry(of.entry.index)} committed as ${does(of.entry.command)} on ${node(of.node)} and as ${does(of.otherEntry.command)} on ${node(of.other)}.`;
+      return say`The run begins with ${entry(of.entry.index)} committed as ${plainCommand(of.entry.command)} on ${node(of.node)} and as ${plainCommand(of.otherEntry.command)} on ${node(of.other)}.`;
     case 'entriesDiffer':
-      return say`${capitalEntry(of.entry.index)} from ${term(of.entry.term)} is ${does(of.entry.command)} on ${node(of.node)} and ${does(of.otherEntry.command)} on ${node(of.other)}.`;
+      return say`${capitalEntry(of.entry.index)} from ${term(of.entry.term)} is ${plainCommand(of.entry.command)} on ${node(of.node)} and ${plainCommand(of.otherEntry.command)} on ${node(of.other)}.`;
     case 'dictsDiffer':
-      return say`${node(of.node)} and ${node(of.other)} have applied the same entries, up to ${of.lastApplied}. But ${apart(of.dict, of.otherDict, of.node, of.other)}`;
+      return say`${node(of.node)} and ${node(of.other)} have applied the same entries, up to ${of.lastApplied}. But ${describeFirstDifference(of.dict, of.otherDict, of.node, of.other)}`;
     case 'otherEffect':
       return say`After the committed entries up to ${of.index}, ${of.key} should be ${wanted(of.wanted)}. On ${node(of.node)} it is ${held(of.has)}.`;
     case 'effectTwice':
@@ -278,7 +285,7 @@ export function breach(of: Breach): Text {
     case 'changedTooSoon':
       return say`${node(of.node)} changed the members with ${entry(of.index)}, before it had committed an entry from its own ${term(of.term)}.`;
     default:
-      return violation(of);
+      return describeViolation(of);
   }
 }
 
@@ -287,7 +294,7 @@ function capitalEntry(index: number): ReturnType<typeof entry> {
 }
 
 /** Formats a command plainly: `x=1`, `delete x`, `an empty entry`. */
-function does(command: Command): string {
+function plainCommand(command: Command): string {
   if (command === null) return 'an empty entry';
   return 'set' in command ? `${command.set[0]}=${command.set[1]}` : formatCommand(command);
 }
@@ -303,7 +310,7 @@ function wanted(mark: Extract<Breach, { kind: 'otherEffect' }>['wanted']): strin
 }
 
 /** Describes the first key whose value differs between two nodes. Each dictionary is a JSON list of key-value pairs. */
-function apart(dict: string, otherDict: string, id: string, other: string): Text {
+function describeFirstDifference(dict: string, otherDict: string, id: string, other: string): RichText {
   const read = (text: string) => new Map(JSON.parse(text) as [string, DictValue][]);
   const [mine, theirs] = [read(dict), read(otherDict)];
   const key = [...mine.keys(), ...theirs.keys()].find((each) => held(mine.get(each)) !== held(theirs.get(each)));

@@ -14,64 +14,64 @@ import type { RequestOp } from '../../raft/types.ts';
 import type { CodeRow } from '../../session/homework/codeBatch.ts';
 import type { GradingTerms } from '../../session/homework/codeGrade.ts';
 import type { CodeResult } from '../../session/homework/codeHomework.ts';
-import { say, type Sentences, type Text, told } from '../text.ts';
+import { say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { isCounted } from '../../session/homework/duplicates.ts';
-import { stageTasks, stepTasks } from './courseTasks.ts';
-import { harmText } from './huntWords.ts';
-import { linkTrouble } from './shareWords.ts';
-import { duplicateNote, NOT_COUNTED } from './homeworkWords.ts';
-import { agree, capital, clip, counted, inWords, node, requestNouns } from './nouns.ts';
-import { ownTests } from './ownTests.ts';
-import { ruleTasks } from './ruleTasks.ts';
-import { slipSentence } from './slips.ts';
+import { coursePartTasks, stepTasks } from './courseTasks.ts';
+import { describeFailure } from './huntWords.ts';
+import { describeLinkError } from './shareWords.ts';
+import { duplicateNote, NOT_COUNTED_LABEL } from './homeworkWords.ts';
+import { pluralize, capitalize, truncateText, countWithNoun, spellNumber, node, requestNouns } from './nouns.ts';
+import { graderWords } from './ownTests.ts';
+import { ruleExerciseTexts } from './ruleTasks.ts';
+import { formatDiagnostic } from './slips.ts';
 
 const request = (op: RequestOp): string => requestNouns[op];
 
-const harms: Sentences<NonNullable<RuleExampleRun['harm']>> = {
+const ruleFailures: SentenceTable<NonNullable<RuleExampleRun['harm']>> = {
   broken: ({ violation }) => say`In this run that breaks ${violation.property}.`,
   stopped: (harm) => say`In this run ${node(harm.node)} can’t go on with that answer, and stops.`,
   endless: () => say`In this run the nodes answer each other without end.`,
   leaderless: () => say`With the paper’s rule this run gets a leader. With yours it’s left without one.`,
   unanswered: ({ op }) => say`With the paper’s rule a ${request(op)} succeeds in this run. With yours none does.`,
   behind: (harm) => say`With the paper’s rule ${node(harm.node)} commits entries in this run. With yours it commits none.`,
-  hunted: ({ found }) => harmText(found),
+  hunted: ({ found }) => describeFailure(found),
 };
 
-function harmOfRule({ harm }: RuleExampleRun, hunted: RuleFuzzProgress | null): Text {
-  if (harm !== null) return told(harms, harm);
-  if (hunted?.isOver !== true) return say`Looking for a run in which that does harm: ${formatWithCommas(hunted?.runs ?? 0)} tried.`;
-  if (hunted.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the paper’s rule.`;
-  return say`That did no harm in ${formatWithCommas(hunted.runs)} random runs. It still isn’t the paper’s rule.`;
+function describeRuleFailure({ harm }: RuleExampleRun, fuzzing: RuleFuzzProgress | null): RichText {
+  if (harm !== null) return sentenceFor(ruleFailures, harm);
+  if (fuzzing?.isOver !== true) return say`Looking for a run in which that does harm: ${formatWithCommas(fuzzing?.runs ?? 0)} tried.`;
+  if (fuzzing.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the paper’s rule.`;
+  return say`That did no harm in ${formatWithCommas(fuzzing.runs)} random runs. It still isn’t the paper’s rule.`;
 }
 
 const MONTHS = 'January February March April May June July August September October November December'.split(' ');
 
-const evasions = {
+const missingDeclarations = {
   disk: 'Keep the line “export const savesByHand = true”. Without it the page saves for you.',
   snapshots: 'Keep the function onSnapshot. Without it there are no snapshots to test.',
 };
 
 /** Explains why the tests gave no score: the code hung, or a declaration that the tests require was removed. */
-function unjudged(result: Extract<CodeResult, { kind: 'stuck' | 'evades' }>): string {
-  return result.kind === 'stuck' ? 'The code didn’t come back, so the tests were ended.' : evasions[result.stage];
+function explainUngraded(result: Extract<CodeResult, { kind: 'stuck' | 'evades' }>): string {
+  return result.kind === 'stuck' ? 'The code didn’t come back, so the tests were ended.' : missingDeclarations[result.stage];
 }
 
 /** Formats the score of a group of `size` tests: `8 of 8, 1 remark`. A skipped test counts towards the total, but not as passed. */
 function groupTally(tally: TestTally, size: number): string {
   if (tally.leftOut === size) return 'left out';
-  return [`${tally.passed} of ${size - tally.leftOut}`, ...ownTests.caveats(tally)].join(', ');
+  return [`${tally.passed} of ${size - tally.leftOut}`, ...graderWords.caveats(tally)].join(', ');
 }
 
-const NOT_JUDGED = 'not judged';
+const NOT_GRADED_LABEL = 'not judged';
 
 const rowVerdicts: Readonly<Record<CodeRow['verdict']['kind'], string>> = {
   passed: 'passed',
   notYet: 'not yet',
   evades: 'not yet',
   outOfMemory: 'not yet',
-  stuck: NOT_JUDGED,
-  interrupted: NOT_JUDGED,
-  gradingFailed: NOT_JUDGED,
+  stuck: NOT_GRADED_LABEL,
+  interrupted: NOT_GRADED_LABEL,
+  gradingFailed: NOT_GRADED_LABEL,
   notRun: 'not run',
   otherTask: 'other task',
   unreadable: 'unreadable',
@@ -84,7 +84,7 @@ function verdictNote(verdict: CodeRow['verdict']): string | null {
     case 'notRun':
       return null;
     case 'notYet': {
-      const first = verdict.first && `first to fail: ${ownTests.titleOf(verdict.first).replace(/\.$/, '')}`;
+      const first = verdict.first && `first to fail: ${graderWords.titleOf(verdict.first).replace(/\.$/, '')}`;
       return verdict.needsSeed === true ? `${first} (with this seed, not with the editor’s)` : first;
     }
     case 'outOfMemory':
@@ -92,15 +92,15 @@ function verdictNote(verdict: CodeRow['verdict']): string | null {
     case 'interrupted':
       return 'the page crashed while this code ran';
     case 'gradingFailed':
-      return `grading failed twice: ${clip(verdict.error, 120).replace(/\.$/, '')}`;
+      return `grading failed twice: ${truncateText(verdict.error, 120).replace(/\.$/, '')}`;
     case 'evades':
       return verdict.stage === 'disk' ? 'savesByHand is gone' : 'onSnapshot is gone';
     case 'stuck':
       return 'the code didn’t come back in two tries';
     case 'otherTask':
-      return `an answer to another task${verdict.title === null ? '' : `, “${clip(verdict.title, 60)}”`}`;
+      return `an answer to another task${verdict.title === null ? '' : `, “${truncateText(verdict.title, 60)}”`}`;
     case 'unreadable':
-      return verdict.trouble === null ? 'not a link to an answer' : linkTrouble(verdict.trouble).replace(/\.$/, '');
+      return verdict.trouble === null ? 'not a link to an answer' : describeLinkError(verdict.trouble).replace(/\.$/, '');
     case 'missing':
       return 'no link';
   }
@@ -110,41 +110,41 @@ function verdictNote(verdict: CodeRow['verdict']): string | null {
 function untestedNotes(verdict: CodeRow['verdict']): string[] {
   const { skipped = 0, leftOut = 0 } = 'of' in verdict ? verdict : {};
   return [
-    ...(skipped > 0 ? [`${counted(skipped, 'test')} skipped`] : []),
+    ...(skipped > 0 ? [`${countWithNoun(skipped, 'test')} skipped`] : []),
     ...(leftOut > 0 ? [`${leftOut} tests of snapshots left out`] : []),
   ];
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
 function rowNote({ verdict, linkNames, same, duplicateOf }: CodeRow): string {
-  const alike = same && `same code as ${same.as === null ? 'the course’s solution' : clip(same.as, 40)}`;
+  const alike = same && `same code as ${same.as === null ? 'the course’s solution' : truncateText(same.as, 40)}`;
   return [
     duplicateNote(duplicateOf),
     verdictNote(verdict),
     ...untestedNotes(verdict),
-    linkNames && `the link is ${clip(linkNames, 40)}’s`,
+    linkNames && `the link is ${truncateText(linkNames, 40)}’s`,
     alike,
   ]
     .filter(Boolean)
     .join('; ');
 }
 
-const rowVerdict = (row: CodeRow): string => (isCounted(row) ? rowVerdicts[row.verdict.kind] : NOT_COUNTED);
+const rowVerdict = (row: CodeRow): string => (isCounted(row) ? rowVerdicts[row.verdict.kind] : NOT_COUNTED_LABEL);
 const rowName = ({ name, row }: CodeRow): string => name ?? `row ${row}`;
 const rowTests = ({ verdict }: CodeRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
 const columns = { row: 'row', name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };
-const asked = (stage: CoursePart): string =>
-  stage === 'holdOut' ? 'A whole Raft' : `Stage ${courseParts.indexOf(stage) + 1}: ${ownTests.stages[stage]}`;
+const assignmentTitle = (stage: CoursePart): string =>
+  stage === 'holdOut' ? 'A whole Raft' : `Stage ${courseParts.indexOf(stage) + 1}: ${graderWords.stages[stage]}`;
 
-export const write = {
+export const writeRaftWords = {
   title: 'Write Raft',
-  rules: ruleTasks,
+  rules: ruleExerciseTexts,
   steps: stepTasks,
-  stages: stageTasks,
-  tests: ownTests,
-  slip: slipSentence,
-  unjudged,
-  noPlace: (place: string) => `“Write Raft” has no stage or rule called “${clip(place, 40)}”. The course page lists them all.`,
+  stages: coursePartTasks,
+  tests: graderWords,
+  slip: formatDiagnostic,
+  unjudged: explainUngraded,
+  noPlace: (place: string) => `“Write Raft” has no stage or rule called “${truncateText(place, 40)}”. The course page lists them all.`,
 
   /** Labels of this course's section on the course page. */
   list: {
@@ -200,7 +200,7 @@ export const write = {
       running: 'not run yet',
       stale: 'not run since the last change',
     },
-    pass: (count: number) => `${count} ${agree(count, 'passes', 'pass')}`,
+    pass: (count: number) => `${count} ${pluralize(count, 'passes', 'pass')}`,
     tally: groupTally,
     lab: (part: string) => `The MIT lab, ${part}`,
     properties: 'Properties',
@@ -227,20 +227,20 @@ export const write = {
     cases: (right: number, of: number) =>
       right === of ? `right in all ${formatWithCommas(of)} cases` : `right in ${formatWithCommas(right)} of ${formatWithCommas(of)} cases`,
     clean: 'In the run on the stage, every property holds.',
-    harm: harmOfRule,
+    harm: describeRuleFailure,
     seenIn: (count: number) =>
-      `${count === 1 ? 'This very mistake was made before' : `${capital(inWords(count))} real systems had this very mistake`}`,
+      `${count === 1 ? 'This very mistake was made before' : `${capitalize(spellNumber(count))} real systems had this very mistake`}`,
     source: ({ where, when }: RealBugReference) => [when && `${MONTHS[when[1] - 1]} ${when[0]}`, where].filter(Boolean).join(', '),
   },
 
   homework: {
     detail: 'Students write the code in their browser, and send it back in a link. Nothing is uploaded.',
     what: 'what they write',
-    asked,
+    asked: assignmentTitle,
     gets: (stage: CoursePart) =>
       stage === 'holdOut'
         ? 'They get a file with empty functions. It has to pass all tests, the MIT lab’s among them. Snapshots are optional.'
-        : `They get a whole Raft with this stage’s gaps, and no hints. ${stageTasks[stage].about}`,
+        : `They get a whole Raft with this stage’s gaps, and no hints. ${coursePartTasks[stage].about}`,
     toDo: (stage: CoursePart) =>
       stage === 'holdOut'
         ? 'Write the empty functions, from Figure 2 of the paper. Snapshots are optional.'
@@ -248,17 +248,17 @@ export const write = {
             .map(({ id }) => stepTasks[id].text)
             .join('\n'),
     label: 'Homework',
-    answerOf: (name: string) => `${clip(name, 40)}’s answer`,
+    answerOf: (name: string) => `${truncateText(name, 40)}’s answer`,
     changed: 'You’ve changed the code, so this is no longer the verdict on what was handed in.',
     otherName: 'Change the name',
     yourName: 'Your name',
     nameFirst: 'Write your name first.',
     tooLong: 'The code is too long for a link.',
     handIn: 'Hand in',
-    handed: (name: string) => `Send this link to your teacher. It contains your code and the name ${clip(name, 40)}.`,
+    handed: (name: string) => `Send this link to your teacher. It contains your code and the name ${truncateText(name, 40)}.`,
     all: 'All answers',
 
-    batch: (count: number, title: string) => `${counted(count, 'answer')} to “${title}”`,
+    batch: (count: number, title: string) => `${countWithNoun(count, 'answer')} to “${title}”`,
     held: 'The answers are code. It runs only when you say so, in a sandbox without network or storage.',
     run: (count: number) => (count === 1 ? 'Run it' : 'Run them'),
     runAgain: 'Grade all again',
@@ -267,7 +267,7 @@ export const write = {
     seed: 'Seed',
     badSeed: 'A seed is a whole number with at most 15 digits.',
     terms: ({ seed, version }: GradingTerms) => `Graded with seed ${seed} by version ${version}. The same two give the same grades again.`,
-    notJudged: NOT_JUDGED,
+    notJudged: NOT_GRADED_LABEL,
     notSaved: 'This browser can’t save the grades, so a crash would lose them. Use “Save as CSV”.',
     editorTests: 'This is the editor’s verdict. A grade comes from the table of all answers, which also uses your seed.',
     stop: 'Stop',
@@ -279,7 +279,7 @@ export const write = {
     tests: rowTests,
     verdict: rowVerdict,
     /** Every text that `verdict` can return. */
-    verdicts: [...Object.values(rowVerdicts), NOT_COUNTED],
+    verdicts: [...Object.values(rowVerdicts), NOT_COUNTED_LABEL],
     note: rowNote,
     /** Builds the table for export, with a header row first. */
     table: (rows: readonly CodeRow[], terms?: GradingTerms): string[][] => [

@@ -7,10 +7,10 @@ import type { Language } from '../catalogue.ts';
 import { english } from '../en/english.ts';
 
 const catalogues = Object.fromEntries(
-  Object.entries(english).map(([part, load]) => [part, async () => spoken(await load())]),
+  Object.entries(english).map(([part, load]) => [part, async () => pseudoLocalize(await load())]),
 ) as unknown as Language;
 
-export const pseudo: Language = { ...catalogues, documents: () => Promise.resolve(bracketedInPlace) };
+export const pseudoLocale: Language = { ...catalogues, documents: () => Promise.resolve(bracketedInPlace) };
 
 const accents: Readonly<Record<string, string>> = {
   a: 'á',
@@ -30,14 +30,14 @@ const accents: Readonly<Record<string, string>> = {
   C: 'Ç',
   S: 'Š',
 };
-const LONGER_BY = 0.4;
-const SHORT_TEXT = 38;
+const PADDING_RATIO = 0.4;
+const MAX_SHORT_TEXT_LENGTH = 38;
 
 function bracketed(text: string): string {
   if (text.trim() === '') return text;
   // The text contains another message that is already bracketed. Use one pair of brackets for both.
   if (text.includes('⟦')) return `⟦${text.replace(/[⟦⟧]/g, '')}⟧`;
-  return `⟦${accented(text)}${'·'.repeat(Math.ceil(text.length * LONGER_BY))}⟧`;
+  return `⟦${accented(text)}${'·'.repeat(Math.ceil(text.length * PADDING_RATIO))}⟧`;
 }
 
 /**
@@ -45,7 +45,7 @@ function bracketed(text: string): string {
  * last two characters are dropped to make room.
  */
 function bracketedInPlace(text: string): string {
-  return `⟦${accented(text.length > SHORT_TEXT ? text.slice(0, -2) : text)}⟧`;
+  return `⟦${accented(text.length > MAX_SHORT_TEXT_LENGTH ? text.slice(0, -2) : text)}⟧`;
 }
 
 /** Replaces letters with accented ones. Words that end in digits, such as the node name S1, are left alone. */
@@ -56,17 +56,17 @@ function accented(text: string): string {
 }
 
 /** Recursively pseudo-localises every string in a catalogue, including the strings that its functions return. */
-function spoken(value: unknown): unknown {
+function pseudoLocalize(value: unknown): unknown {
   if (typeof value === 'string') return bracketed(value);
-  if (Array.isArray(value)) return value.map(spoken);
-  if (typeof value === 'function') return (...args: unknown[]) => spoken((value as (...all: unknown[]) => unknown)(...args));
+  if (Array.isArray(value)) return value.map(pseudoLocalize);
+  if (typeof value === 'function') return (...args: unknown[]) => pseudoLocalize((value as (...all: unknown[]) => unknown)(...args));
   if (typeof value !== 'object' || value === null) return value;
   // In a `ReferencePart`, only the displayed text is changed. The reference must stay intact.
-  const isPiece = 'names' in value && 'text' in value;
+  const isReference = 'names' in value && 'text' in value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => [
       key,
-      isPiece ? (key === 'text' && /[a-z]{3}/.test(String(inner)) ? bracketed(String(inner)) : inner) : spoken(inner),
+      isReference ? (key === 'text' && /[a-z]{3}/.test(String(inner)) ? bracketed(String(inner)) : inner) : pseudoLocalize(inner),
     ]),
   );
 }

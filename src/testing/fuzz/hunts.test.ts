@@ -20,7 +20,7 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { readLink } from '../../session/links/link.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { wording } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { edited, rightRafts } from '../userRafts/rightRafts.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
@@ -34,7 +34,7 @@ function found(target: FuzzTargetSpec, budget: FuzzBudget = {}, lens = codeLens(
 
 function violatedBy(text: string): string[] {
   const scenario = decodeScenario(text);
-  return runScenario(scenario, createInlineWorld(scenario.setup), wording).state.violations.map(({ property }) => property);
+  return runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter).state.violations.map(({ property }) => property);
 }
 
 const stepsOf = ({ scenario }: FuzzCounterexample): number => scenario.steps?.length ?? Infinity;

@@ -8,20 +8,20 @@ import { coneScheduleOf, type MakeWorld } from '../../scenarios/schedule/schedul
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
-import { wording } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { sampleOf } from '../sweep.ts';
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
 
 function violated(document: ScenarioDocument, bugs: readonly string[]): string[] {
   const scenario = decodeScenario(JSON.stringify({ ...document, cluster: { ...document.cluster, bugs } }));
-  return runScenario(scenario, createInlineWorld(scenario.setup), wording).state.violations.map(({ property }) => property);
+  return runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter).state.violations.map(({ property }) => property);
 }
 
 function played(text: string) {
   const scenario = decodeScenario(text);
   const world = createInlineWorld(scenario.setup);
-  const { run, state } = runScenario(scenario, world, wording);
+  const { run, state } = runScenario(scenario, world, englishReasonFormatter);
   return { run, state, events: world.simulation.eventCount };
 }
 

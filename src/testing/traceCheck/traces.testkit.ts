@@ -14,7 +14,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { PreparedNode } from '../../trace/run.ts';
-import { wording } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 
 /** The trace of a scenario document, by way of a file. */
 export function scenarioTrace(document: string, isFull = true): string {
@@ -25,7 +25,7 @@ export function scenarioTrace(document: string, isFull = true): string {
     const scenario = decodeScenario(document);
     const world = createInlineWorld(scenario.setup, { listener: (event) => out.add(event) });
     out.begin(world.simulation, () => world.violations());
-    runScenario(scenario, world, wording);
+    runScenario(scenario, world, englishReasonFormatter);
     out.close();
     return readFileSync(file, 'utf8');
   } finally {

@@ -14,7 +14,7 @@ import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { codeBatchOf } from '../../session/homework/codeBatch.ts';
 import { gradeAnswer, type GradingOptions, PATIENCE_MS } from '../../session/homework/codeGrading.ts';
 import { resultOf, writeCodeAnswer } from '../../session/homework/codeHomework.ts';
-import { write } from '../../i18n/en/writeWords.ts';
+import { writeRaftWords } from '../../i18n/en/writeWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { laterStyles, rightRafts, styles } from './rightRafts.ts';
 
@@ -155,8 +155,8 @@ fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t
   const { skipped } = tallyVerdicts(direct(request).verdicts);
   expect(skipped).toBeGreaterThan(1);
   const note = `${skipped} tests skipped; 12 tests of snapshots left out`;
-  expect([row.verdict.kind, write.homework.note(row)]).toEqual(['passed', note]);
-  expect(write.homework.table([row])[1]).toContain(note);
+  expect([row.verdict.kind, writeRaftWords.homework.note(row)]).toEqual(['passed', note]);
+  expect(writeRaftWords.homework.table([row])[1]).toContain(note);
   const ran = verdicts.filter(({ status }) => status !== 'skipped');
-  expect(write.homework.note({ ...row, verdict: resultOf('holdOut', code, ran) })).toBe('');
+  expect(writeRaftWords.homework.note({ ...row, verdict: resultOf('holdOut', code, ran) })).toBe('');
 });

@@ -12,9 +12,9 @@ import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../grader/te
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { ownTests } from '../../i18n/en/ownTests.ts';
-import { sentenceWords } from '../../i18n/en/ownTestTitles.ts';
-import { plain } from '../../i18n/text.ts';
+import { graderWords } from '../../i18n/en/ownTests.ts';
+import { specTestWords } from '../../i18n/en/ownTestTitles.ts';
+import { plainText } from '../../i18n/text.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { laterRight, laterWrong } from './laterRafts.ts';
 import { legalVariants } from './legalVariants.ts';
@@ -31,8 +31,8 @@ const notPassed = ({ verdicts }: CodeGradeResult): string[] =>
 const mistake = (does: string): string => commonMistakes.find((each) => each.does === does)?.text ?? '';
 
 function said(verdict: TestVerdict | undefined): string {
-  const told = verdict && ownTests.finding(verdict);
-  return told ? `${plain(told.should)} ${plain(told.did)}`.trim() : '';
+  const told = verdict && graderWords.finding(verdict);
+  return told ? `${plainText(told.should)} ${plainText(told.did)}`.trim() : '';
 }
 
 /** The stages after the one that tells a mistake can't come first, and are left out for speed. */
@@ -191,6 +191,6 @@ test('state outside the node shows from a checkpoint, or in the second run', () 
 
 test('a stage has at most twelve sentences, and no sentence tells of a run that isn’t there', () => {
   for (const stage of courseParts) expect(specTestsByPart[stage].length).toBeLessThanOrEqual(12);
-  for (const [id, words] of Object.entries(sentenceWords))
+  for (const [id, words] of Object.entries(specTestWords))
     expect(words.length - 2, id).toBeLessThanOrEqual(specCasesByTest[id as SpecTestId].length);
 });

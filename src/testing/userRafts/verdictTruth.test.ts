@@ -12,7 +12,7 @@ import { type CodeGradeResult, tallyVerdicts, type TestVerdict } from '../../gra
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { resultOf } from '../../session/homework/codeHomework.ts';
-import { ownTests } from '../../i18n/en/ownTests.ts';
+import { graderWords } from '../../i18n/en/ownTests.ts';
 import { sampleOf, sweep } from '../sweep.ts';
 import { legalVariants } from './legalVariants.ts';
 import { before, edited, laterStyles, styles, type TextEdit } from './rightRafts.ts';
@@ -273,7 +273,7 @@ describe('a failure claims the harm that its run shows', () => {
   test('a remark doesn’t repeat the harm that breaking the whole rule can do', () => {
     const remark = verdictOn(judged(legal('frees the vote for itself when it has lost'), 'forgotten'), 'followingKeepsVote');
     const failure = verdictOn(judged(wrong('frees its vote when it follows'), 'forgotten'), 'followingKeepsVote');
-    expect(ownTests.finding(failure)?.why).toContain('make a second leader');
-    expect(ownTests.finding(remark)?.why).not.toContain('make a second leader');
+    expect(graderWords.finding(failure)?.why).toContain('make a second leader');
+    expect(graderWords.finding(remark)?.why).not.toContain('make a second leader');
   });
 });

@@ -2,7 +2,7 @@
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { ReplayableTrial } from '../../experiments/askDots.ts';
-import { plain } from '../../i18n/text.ts';
+import { plainText } from '../../i18n/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Said, Spoken } from '../components/Said.tsx';
 import { AnswerPanel } from '../features/experiments/AnswerPanel.tsx';
@@ -123,7 +123,7 @@ function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: bool
     <div ref={line} className={styles.reason}>
       {playing || isAtEnd ? (
         <>
-          <p className={styles.sentence} title={plain(reason)}>
+          <p className={styles.sentence} title={plainText(reason)}>
             <Said text={reason} />
           </p>
           <span className={styles.which}>{words.whichDot(plan, played.dot)}</span>
@@ -137,7 +137,7 @@ function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: bool
         </div>
       )}
       <Button onClick={() => void openOnStage(tools.page)}>{words.run.whole}</Button>
-      <Spoken text={isChosen ? plain(reason) : ''} quietMs={0} />
+      <Spoken text={isChosen ? plainText(reason) : ''} quietMs={0} />
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { notices } from '../../i18n/en/noticeWords.ts';
+import { noticeWords } from '../../i18n/en/noticeWords.ts';
 import { noticeText } from './noticeText.ts';
 
 test('a notice spells out what cannot be seen in the names and errors that it quotes, and is short', () => {
@@ -7,7 +7,7 @@ test('a notice spells out what cannot be seen in the names and errors that it qu
     { kind: 'documentRefused', document: '\u202Enosj.json', reason: { kind: 'document', defect: 'x'.repeat(5000) } } as const,
     `\u202Enosj.json: ${'x'.repeat(5000)}`,
   ]) {
-    const text = noticeText({ told }, notices);
+    const text = noticeText({ told }, noticeWords);
     expect(text.startsWith('\\u202enosj.json: x')).toBe(true);
     expect(text.length).toBeLessThan(510);
   }

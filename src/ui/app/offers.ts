@@ -8,7 +8,7 @@ import { memberActionsOf } from '../../session/facts/members/memberFacts.ts';
 import { partitionShapes, shapedCut } from '../../session/facts/partitionShapes.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { AskedWords } from '../../i18n/catalogue.ts';
+import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { bringPart, choosePart } from '../state/calmParts.ts';
 import { commandAndTell } from '../state/clusterActs.ts';
 import { roomStore, setRoom, textSizes } from '../state/roomStore.ts';
@@ -62,7 +62,7 @@ export interface Offer {
 }
 
 export interface FindTools extends PageTools {
-  readonly asked: AskedWords;
+  readonly asked: OnDemandWords;
 }
 
 export interface OfferGroup {
@@ -70,7 +70,7 @@ export interface OfferGroup {
   readonly offers: readonly Offer[];
 }
 
-export type GlossaryWord = keyof AskedWords['glossary']['terms'];
+export type GlossaryWord = keyof OnDemandWords['glossary']['terms'];
 
 /** Numbers need a key, the palette is open already, and parts are offered to be shown, never hidden. */
 const unlisted: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { createSearch } from '../../base/search.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { en } from '../../i18n/en/en.ts';
+import { englishWords } from '../../i18n/en/en.ts';
 import { openables } from './openables.ts';
 
 test('every synonym leads to a run, a lesson or an action that exists', () => {
-  const named = openables({ page: {} as Page, asked: en }, en).map(({ label, also }) => ({ texts: [label, also?.[0] ?? ''] }));
-  const all = [...named, ...Object.values(en.actions.names).map((name) => ({ texts: [name] }))];
+  const named = openables({ page: {} as Page, asked: englishWords }, englishWords).map(({ label, also }) => ({
+    texts: [label, also?.[0] ?? ''],
+  }));
+  const all = [...named, ...Object.values(englishWords.actions.names).map((name) => ({ texts: [name] }))];
   const isLost = (meant: string) => createSearch(all, { fillers: [], synonyms: [{ typed: ['qq'], means: [meant] }] })('qq').guessed;
-  expect(en.find.vocabulary.synonyms.flatMap(({ means }) => means).filter(isLost)).toEqual([]);
+  expect(englishWords.find.vocabulary.synonyms.flatMap(({ means }) => means).filter(isLost)).toEqual([]);
 });

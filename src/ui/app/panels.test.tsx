@@ -4,7 +4,7 @@ import { trio } from '../../session/engine/page.testkit.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench } from '../../session/page/bench.testkit.ts';
-import { en } from '../../i18n/en/en.ts';
+import { englishWords } from '../../i18n/en/en.ts';
 import { PageProvider } from '../state/PageProvider.tsx';
 import { WordsProvider } from '../state/language.tsx';
 import { showTab } from '../state/uiStore.ts';
@@ -79,7 +79,7 @@ const called = (label: string) => () => ({ label, part: 'The planted one' });
 function drawn(layout: 'wide' | 'phone', all: readonly Panel[]): string {
   const drawing = layout === 'wide' ? <WideLayout layout="desktop" panels={all} /> : <MobileLayout panels={all} />;
   const markup = renderToStaticMarkup(
-    <WordsProvider words={en}>
+    <WordsProvider words={englishWords}>
       <PageProvider page={page}>{drawing}</PageProvider>
     </WordsProvider>,
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { en } from '../../i18n/en/en.ts';
+import { englishWords } from '../../i18n/en/en.ts';
 import { actions, printedKeys, type Action } from './actions.ts';
 import { matchAction, mayAct, type KeyPress } from './useKeyboard.ts';
 
@@ -37,7 +37,7 @@ test('no key has two meanings, and no name is left without its action', () => {
   const keys = actions.flatMap((action) => action.keys);
   expect(new Set(keys).size).toBe(keys.length);
   expect(new Set(actions.map((action) => action.id)).size).toBe(actions.length);
-  expect(actions.map((action) => action.id).sort()).toEqual(Object.keys(en.actions.names).sort());
+  expect(actions.map((action) => action.id).sort()).toEqual(Object.keys(englishWords.actions.names).sort());
 });
 
 test('keys are printed as a reader knows them', () => {

@@ -20,8 +20,8 @@ import { Bench, TestLine } from '../../session/page/bench.testkit.ts';
 import * as jobs from '../../session/sandbox/jobs.ts';
 import { jobTable, type SandboxJob } from '../../session/sandbox/jobTable.ts';
 import type { StartThread } from '../../session/sandbox/sandboxThread.ts';
-import { en } from '../../i18n/en/en.ts';
-import { write } from '../../i18n/en/writeWords.ts';
+import { englishWords } from '../../i18n/en/en.ts';
+import { writeRaftWords } from '../../i18n/en/writeWords.ts';
 import * as buttons from '../components/Button.tsx';
 import { CodeAnswers } from '../features/homework/CodeHomework.tsx';
 import { backgroundHunt, backgroundStore } from '../features/fuzzer/backgroundHunt.ts';
@@ -80,7 +80,7 @@ afterEach(() => {
 
 async function html(view: ReactNode): Promise<string> {
   const { prelude } = await prerender(
-    <WordsProvider words={en}>
+    <WordsProvider words={englishWords}>
       <PageProvider page={page}>{view}</PageProvider>
     </WordsProvider>,
   );
@@ -106,13 +106,13 @@ describe('the invariants', () => {
   it('don’t read as holding once the linearizability check has given up', async () => {
     await page.newRun(trio);
     for (const pill of await pills()) expect(pill).toContain(CHECK_MARK);
-    expect(await html(<GrainChoice />)).toContain(en.transport.grain.noViolation);
+    expect(await html(<GrainChoice />)).toContain(englishWords.transport.grain.noViolation);
 
     vi.spyOn(ClientHistory.prototype, 'verdict', 'get').mockReturnValue('unknown');
     await page.newRun(trio);
     for (const pill of await pills())
       expect([pill, textOf(pill)]).toEqual([expect.not.stringMatching(HOLDS), expect.stringMatching(/unknown/)]);
-    expect(await html(<GrainChoice />)).not.toContain(en.transport.grain.noViolation);
+    expect(await html(<GrainChoice />)).not.toContain(englishWords.transport.grain.noViolation);
     const lines = (await html(<InvariantList onGo={() => undefined} />)).match(/<li.*?<\/li>/g) ?? [];
     expect(lines.filter((line) => !line.includes(CHECK_MARK)).map(textOf)).toEqual([expect.stringMatching(/Linearizability.*unknown$/)]);
   });
@@ -223,17 +223,17 @@ describe('Write Raft', () => {
     await openPlace(page, place.id);
     showSolution(place);
     await until(async () =>
-      expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(write.rule.clean), 0]),
+      expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(writeRaftWords.rule.clean), 0]),
     );
     const solved = await doneStages(<RuleRail />);
 
     for (const change of [{ violation }, { violation: null, undecided: true } as const]) {
       setInvariants(({ property }) => (property === 'Linearizability' ? change : {}));
       expect(await ruling()).toContain('data-verdict="right"');
-      expect(await ruling()).not.toContain(write.rule.clean);
+      expect(await ruling()).not.toContain(writeRaftWords.rule.clean);
     }
 
-    const GOOD = new RegExp(`${CHECK_MARK}|${write.rule.headlines.right}|${write.rule.clean}`);
+    const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftWords.rule.headlines.right}|${writeRaftWords.rule.clean}`);
     showAnswer(place, place.exercise.temptingMistake);
     const [presented, stages] = await Promise.all([html(<PresentedCourse />), doneStages(<RuleRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);

@@ -217,10 +217,10 @@ export function OptionField({
 }) {
   const { options: words } = useAskedWords();
   const { key, section } = entry;
-  const { label } = words.book[key];
+  const { label } = words.table[key];
   const sentence = (
     <>
-      {words.book[key].sentence} <SectionTag sections={[section]} />
+      {words.table[key].sentence} <SectionTag sections={[section]} />
     </>
   );
   switch (entry.kind) {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
-import { glossary } from '../../i18n/en/glossary.ts';
+import { glossaryWords } from '../../i18n/en/glossary.ts';
 import { glossedParts } from './Glossed.tsx';
 
-const { terms } = glossary;
+const { terms } = glossaryWords;
 const found = (text: string) => glossedParts(text, terms).flatMap(({ text: word, what }) => (what === null ? [] : [`${word}: ${what}`]));
 
 describe('the glossary’s words in a text', () => {

@@ -1,7 +1,7 @@
 // Words of Raft that explain themselves in a text.
 
 import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
-import type { AskedWords } from '../../i18n/catalogue.ts';
+import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { reachedByKeyboard } from '../state/focus.ts';
 import { useAskedWords } from '../state/language.tsx';
 import { Late, lazyPart } from './lazyPart.tsx';
@@ -16,7 +16,7 @@ const HOVER_MS = 300;
 const LEAVE_MS = 200;
 
 interface ExplainedProps {
-  readonly what: keyof AskedWords['glossary']['terms'];
+  readonly what: keyof OnDemandWords['glossary']['terms'];
   /** Its value at this moment. */
   readonly now?: string | null;
   /** Within a text that is read: fainter, and no stop for the Tab key. */

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Role } from '../../raft/types.ts';
 import { nodesThatAre } from '../../session/facts/bookFacts.ts';
-import type { AskedWords } from '../../i18n/catalogue.ts';
+import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { useAskedWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { diamond } from '../viz/glyphPaths.ts';
@@ -14,7 +14,7 @@ import styles from './Explained.module.css';
 
 // A word of the glossary in small, as the page draws it.
 
-type ExplainedTerm = keyof AskedWords['glossary']['terms'];
+type ExplainedTerm = keyof OnDemandWords['glossary']['terms'];
 
 const roles: Partial<Record<ExplainedTerm, Role>> = {
   follower: 'follower',
@@ -67,7 +67,7 @@ function TermPicture({ what }: { what: ExplainedTerm }) {
 }
 
 /** What a word means, how the page draws it, and where it is on the screen now. */
-export function Meaning({ what, now }: { what: keyof AskedWords['glossary']['terms']; now: string | null }) {
+export function Meaning({ what, now }: { what: keyof OnDemandWords['glossary']['terms']; now: string | null }) {
   const { terms, now: nowIs, nodes: said } = useAskedWords().glossary;
   const { name, sentence, sections, where } = terms[what];
   const nodes = useClusterState(({ frame }) => nodesThatAre(what, frame), 'shallow');

@@ -1,7 +1,7 @@
 // Sentences of the page, to be seen and to be heard.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Named, NamedPart, Text, TextPart } from '../../i18n/text.ts';
+import type { TextReference, ReferencePart, RichText, TextPart } from '../../i18n/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import { placeOf, useGoTo, usePointOut } from '../state/pointing.ts';
 import { termColours } from './termInk.ts';
@@ -11,7 +11,7 @@ import styles from './Said.module.css';
  * A sentence in which every term stands in its ink and what is named can be
  * clicked. `still`: inside something that is itself clicked, so only coloured.
  */
-export function Said({ text, still = false }: { text: Text; still?: boolean }) {
+export function Said({ text, still = false }: { text: RichText; still?: boolean }) {
   return text.map((part, i) => <SaidPart key={i} part={part} still={still} />);
 }
 
@@ -31,7 +31,7 @@ function SaidPart({ part, still }: { part: TextPart; still: boolean }): ReactNod
  * Out of the tab order: sentences change while they are read, and what they name has a place of its own on the page.
  * No button element: a line could break between it and the comma behind it.
  */
-function Link({ part, names }: { part: NamedPart; names: Exclude<Named, { term: number }> }) {
+function Link({ part, names }: { part: ReferencePart; names: Exclude<TextReference, { term: number }> }) {
   const goTo = useGoTo();
   const { store } = useCluster();
   const ringing = usePointOut(() => placeOf(store.getState().frame, names));

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { defaultOptions } from '../../trace/run.ts';
-import { en } from '../../i18n/en/en.ts';
+import { englishWords } from '../../i18n/en/en.ts';
 import { draftOf, FormRemarks, type OptionKey, optionsOfDraft } from './formDrafts.ts';
 
 const read = (is: Partial<Record<OptionKey, boolean | string>>) => {
-  const remarks = new FormRemarks<OptionKey>(en.forms);
-  const options = optionsOfDraft({ ...draftOf(defaultOptions), ...is }, remarks, en.options);
+  const remarks = new FormRemarks<OptionKey>(englishWords.forms);
+  const options = optionsOfDraft({ ...draftOf(defaultOptions), ...is }, remarks, englishWords.options);
   return { options, errors: remarks.errors.map(({ text }) => text) };
 };
 
@@ -22,8 +22,8 @@ describe('options as typed', () => {
       membership: 'single',
       clockDriftBound: 0.125,
     };
-    const remarks = new FormRemarks<OptionKey>(en.forms);
-    expect(optionsOfDraft(draftOf({ ...defaultOptions, ...rest } as typeof defaultOptions), remarks, en.options)).toEqual(rest);
+    const remarks = new FormRemarks<OptionKey>(englishWords.forms);
+    expect(optionsOfDraft(draftOf({ ...defaultOptions, ...rest } as typeof defaultOptions), remarks, englishWords.options)).toEqual(rest);
     expect(remarks.errors).toEqual([]);
   });
 

@@ -3,7 +3,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { optionBook, type OptionEntry } from '../../session/facts/optionBook.ts';
-import type { AskedWords, Words } from '../../i18n/catalogue.ts';
+import type { OnDemandWords, Words } from '../../i18n/catalogue.ts';
 
 // Checks half-typed numbers, and says in a sentence what was expected and what was found.
 
@@ -95,11 +95,11 @@ export function draftOf(options: RaftOptions): OptionDraft {
 export function optionsOfDraft(
   draft: OptionDraft,
   remarks: Pick<FormRemarks<OptionKey>, 'number' | 'limit'>,
-  words: AskedWords['options'],
+  words: OnDemandWords['options'],
 ): Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> {
   const values = optionBook.map((entry) => {
     const { key } = entry;
-    const { label } = words.book[key];
+    const { label } = words.table[key];
     const typed = draft[key];
     const text = String(typed);
     switch (entry.kind) {

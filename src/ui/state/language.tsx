@@ -2,14 +2,14 @@
 
 import { createContext, type ReactNode, use, useContext } from 'react';
 import type { FirstWords, LanguagePart, LibraryWords, Words, WordsOf } from '../../i18n/catalogue.ts';
-import { languageFor } from '../../i18n/languages.ts';
+import { pickLanguage } from '../../i18n/languages.ts';
 
-let found: ReturnType<typeof languageFor> | null = null;
+let found: ReturnType<typeof pickLanguage> | null = null;
 
 /** It doesn't change while the page is open. */
-export function pageLanguage(): ReturnType<typeof languageFor> {
+export function pageLanguage(): ReturnType<typeof pickLanguage> {
   const wished = new URLSearchParams(location.search).get('lang');
-  return (found ??= languageFor(wished === null ? navigator.languages : [wished, ...navigator.languages]));
+  return (found ??= pickLanguage(wished === null ? navigator.languages : [wished, ...navigator.languages]));
 }
 
 const fetched = new Map<LanguagePart, Promise<unknown>>();

@@ -9,7 +9,7 @@ import type { Frame } from '../../session/contract/frame.ts';
 import { entryAt, newestLeader } from '../../session/facts/clusterFacts.ts';
 import type { DecidedRule, RemovedEntry } from '../../session/lessons/lessonAnswers.ts';
 import type { GoalGhost } from '../../session/lessons/practice.ts';
-import type { Named } from '../../i18n/text.ts';
+import type { TextReference } from '../../i18n/text.ts';
 import { useCluster } from './PageProvider.tsx';
 import { roomStore } from './roomStore.ts';
 
@@ -77,7 +77,7 @@ function selectorOf(what: Selection): string | null {
 // Selects what a sentence names.
 
 /** A function that goes to what a part of a sentence names; an event is gone to in time as well. */
-export function useGoTo(): (named: Exclude<Named, { term: number }>) => void {
+export function useGoTo(): (named: Exclude<TextReference, { term: number }>) => void {
   const cluster = useCluster();
   return useCallback(
     (named) => {
@@ -90,7 +90,7 @@ export function useGoTo(): (named: Exclude<Named, { term: number }>) => void {
 }
 
 /** What would be selected; null: an entry that nobody has. */
-export function placeOf(frame: Frame, named: Exclude<Named, { term: number }>): Selection | null {
+export function placeOf(frame: Frame, named: Exclude<TextReference, { term: number }>): Selection | null {
   if ('node' in named) return { kind: 'node', node: named.node };
   if ('message' in named) return { kind: 'message', message: named.message };
   if ('event' in named) return { kind: 'event', event: named.event };
@@ -99,7 +99,7 @@ export function placeOf(frame: Frame, named: Exclude<Named, { term: number }>): 
 }
 
 /** Whose copy of an entry to show: that of the node that is meant, else the newest leader's, else the first there is. */
-function holderOf(frame: Frame, { entry, of }: Extract<Named, { entry: LogIndex }>): NodeId | null {
+function holderOf(frame: Frame, { entry, of }: Extract<TextReference, { entry: LogIndex }>): NodeId | null {
   const meant = frame.nodes.find(({ id }) => id === of) ?? null;
   return [meant, newestLeader(frame), ...frame.nodes].find((node) => node !== null && entryAt(node, entry) !== null)?.id ?? null;
 }

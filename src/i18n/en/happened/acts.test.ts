@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { defaultClient } from '../../../trace/client.ts';
 import type { CommandType, RunCommand } from '../../../trace/command.ts';
 import { describeRunCommand, formatCommand, formatLinks } from '../commandWords.ts';
-import { plain } from '../../text.ts';
-import { act } from './acts.ts';
-import { unnamed } from './notes.testkit.ts';
+import { plainText } from '../../text.ts';
+import { describeCommandEvent } from './acts.ts';
+import { findUnlinkedMentions } from './notes.testkit.ts';
 import { appendEntries, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
 
 describe('an entry’s command', () => {
@@ -150,20 +150,20 @@ describe('a person’s command', () => {
   const message = envelopeOf(appendEntries());
   it.each(Object.values(commands).flat())('%j', (command, flag, sentence) => {
     expect(describeRunCommand(command)).toBe(flag);
-    const { full } = act(traceEvent({ kind: 'command', command, message }));
-    expect(plain(full)).toBe(sentence);
-    expect(unnamed(full)).toEqual([]);
+    const { full } = describeCommandEvent(traceEvent({ kind: 'command', command, message }));
+    expect(plainText(full)).toBe(sentence);
+    expect(findUnlinkedMentions(full)).toEqual([]);
   });
 
   it('shows a long value by its beginning', () => {
     const command: RunCommand = { type: 'propose', to: 'S3', command: { set: ['x', 'v'.repeat(5000)] } };
     expect(describeRunCommand(command)).toMatch(/^set x=v+… at S3$/);
-    expect(plain(act(traceEvent({ kind: 'command', command })).full).length).toBeLessThan(80);
+    expect(plainText(describeCommandEvent(traceEvent({ kind: 'command', command })).full).length).toBeLessThan(80);
   });
 
   it('names a message by its number when the event doesn’t carry it', () => {
     const event = traceEvent({ kind: 'command', command: { type: 'drop', message: 7 } });
-    expect(plain(act(event).full)).toBe('Message 7 is dropped by hand.');
+    expect(plainText(describeCommandEvent(event).full)).toBe('Message 7 is dropped by hand.');
   });
 });
 

@@ -4,32 +4,32 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { RunCommand, Slowness, Stall } from '../../../trace/command.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { type Text, plain, say } from '../../text.ts';
-import { describeRunCommand, formatCommand, formatLinkSettings, formatMsRange, linksNamed } from '../commandWords.ts';
-import { messageOnItsWay } from '../messageWords.ts';
-import { clip, configNodes, entry, grouped, milliseconds, node, nodes, readModeWord } from '../nouns.ts';
-import { refused as refusal } from '../refusals.ts';
-import { because, type EventSentence, tell } from './eventSentences.ts';
+import { type RichText, plainText, say } from '../../text.ts';
+import { describeRunCommand, formatCommand, formatLinkSettings, formatMsRange, describeLinks } from '../commandWords.ts';
+import { messageWithRoute } from '../messageWords.ts';
+import { truncateText, configMembersText, entry, nodeGroups, formatMs, node, nodes, readModeWord } from '../nouns.ts';
+import { describeRefusal as refusal } from '../refusals.ts';
+import { sentenceWithReason, type EventSentence, eventSentence } from './eventSentences.ts';
 
 /** Describes an event of kind `command`. It covers only the command itself, not the node's response to it. */
-export function act(event: TraceEvent): EventSentence {
+export function describeCommandEvent(event: TraceEvent): EventSentence {
   const { command, refused } = event;
-  if (command === null) return tell('A command changes the run');
-  const told =
+  if (command === null) return eventSentence('A command changes the run');
+  const sentence =
     refused === undefined
-      ? done(event, command)
-      : because(`“${describeRunCommand(command)}” does nothing`, clause(plain(refusal(refused))));
-  return { ...told, brief: briefly(command) ?? told.brief };
+      ? describeCommand(event, command)
+      : sentenceWithReason(`“${describeRunCommand(command)}” does nothing`, clause(plainText(refusal(refused))));
+  return { ...sentence, brief: briefRequest(command) ?? sentence.brief };
 }
 
 /**
  * Returns the brief form for a client's request, or null if the sentence's own brief form is enough. It never says "you", because
  * the command may come from a recording.
  */
-function briefly(command: RunCommand): Text | null {
+function briefRequest(command: RunCommand): RichText | null {
   switch (command.type) {
     case 'propose':
-      return say`A client sends ${clip(formatCommand(command.command))} to ${node(command.to)}`;
+      return say`A client sends ${truncateText(formatCommand(command.command))} to ${node(command.to)}`;
     case 'read':
       return say`A client asks: ${describeRunCommand(command)}`;
     default:
@@ -37,77 +37,82 @@ function briefly(command: RunCommand): Text | null {
   }
 }
 
-function done(event: TraceEvent, command: RunCommand): EventSentence {
+function describeCommand(event: TraceEvent, command: RunCommand): EventSentence {
   switch (command.type) {
     case 'campaign':
-      return tell(say`${node(command.node)}’s election timer is made to fire`);
+      return eventSentence(say`${node(command.node)}’s election timer is made to fire`);
     case 'heartbeat':
-      return tell(say`${node(command.node)}’s heartbeat timer is made to fire`);
+      return eventSentence(say`${node(command.node)}’s heartbeat timer is made to fire`);
     case 'timer':
       return timer(command);
     case 'write':
-      return tell(say`${node(command.node)}’s disk finishes its oldest write`);
+      return eventSentence(say`${node(command.node)}’s disk finishes its oldest write`);
     case 'take':
-      return tell(say`${node(command.node)} takes ${command.nth === 1 ? 'the first item' : `item ${command.nth}`} from its inbox`);
+      return eventSentence(say`${node(command.node)} takes ${command.nth === 1 ? 'the first item' : `item ${command.nth}`} from its inbox`);
     case 'crash':
       return command.reason === undefined
-        ? because(say`${node(command.node)} crashes`, 'it keeps what is on its disk and forgets the rest')
-        : because(say`${node(command.node)} stops`, `${clause(command.reason)}. It keeps what is on its disk`);
+        ? sentenceWithReason(say`${node(command.node)} crashes`, 'it keeps what is on its disk and forgets the rest')
+        : sentenceWithReason(say`${node(command.node)} stops`, `${clause(command.reason)}. It keeps what is on its disk`);
     case 'restart':
-      return tell(say`${node(command.node)} starts again from its disk, as a follower`);
+      return eventSentence(say`${node(command.node)} starts again from its disk, as a follower`);
     case 'code':
-      return because(say`${command.nodes ? nodes(command.nodes) : 'The nodes'} will run the new code`, 'memory and disk stay');
+      return sentenceWithReason(say`${command.nodes ? nodes(command.nodes) : 'The nodes'} will run the new code`, 'memory and disk stay');
     case 'slow': {
-      const how = slownessText(command.settings);
+      const how = describeSlowness(command.settings);
       return how === ''
-        ? tell(say`${node(command.node)} runs at normal speed`)
-        : because(say`${node(command.node)} is slow from now on`, how);
+        ? eventSentence(say`${node(command.node)} runs at normal speed`)
+        : sentenceWithReason(say`${node(command.node)} is slow from now on`, how);
     }
     case 'pause':
-      if (event.stall !== undefined) return stalls(command.node, event.stall, event.time);
-      return because(say`${node(command.node)} is paused`, 'it does nothing, but time goes on and messages wait');
+      if (event.stall !== undefined) return describeStall(command.node, event.stall, event.time);
+      return sentenceWithReason(say`${node(command.node)} is paused`, 'it does nothing, but time goes on and messages wait');
     case 'resume':
-      if (event.stall !== undefined) return because(say`${node(command.node)} runs again`, STALL_ENDS[event.stall.by]);
-      return tell(
+      if (event.stall !== undefined) return sentenceWithReason(say`${node(command.node)} runs again`, STALL_ENDS[event.stall.by]);
+      return eventSentence(
         say`${node(command.node)} continues where it was paused`,
         command.keepInbox === true ? '; what came in the meantime keeps waiting' : '',
       );
     case 'propose':
-      return because(say`A client asks ${node(command.to)}`, clip(formatCommand(command.command)));
+      return sentenceWithReason(say`A client asks ${node(command.to)}`, truncateText(formatCommand(command.command)));
     case 'read':
-      return because(say`A client asks ${node(command.to)}`, `read ${clip(command.key)} (${readModeWord(command.mode)})`);
+      return sentenceWithReason(
+        say`A client asks ${node(command.to)}`,
+        `read ${truncateText(command.key)} (${readModeWord(command.mode)})`,
+      );
     case 'change':
-      return tell(say`${node(command.via)} is asked to change the members to ${configNodes({ ...command, votersOutgoing: [] })}`);
+      return eventSentence(
+        say`${node(command.via)} is asked to change the members to ${configMembersText({ ...command, votersOutgoing: [] })}`,
+      );
     case 'transfer':
-      return tell(say`${node(command.from)} is asked to hand over to ${node(command.to)}`);
+      return eventSentence(say`${node(command.from)} is asked to hand over to ${node(command.to)}`);
     case 'compact':
-      return tell(
+      return eventSentence(
         say`${node(command.node)} is asked for a snapshot up to ${command.upTo === null ? 'what it has applied' : entry(command.upTo)}`,
       );
     case 'addNode':
-      return because(say`${node(command.node)} starts with an empty disk`, 'it isn’t a member yet');
+      return sentenceWithReason(say`${node(command.node)} starts with an empty disk`, 'it isn’t a member yet');
     case 'startClient': {
       const { does, key, session } = command.settings;
-      return because(
+      return sentenceWithReason(
         `${command.client} starts sending requests`,
-        `${does} on ${clip(key, 24)}, ${session ? 'in a session' : 'without a session'}`,
+        `${does} on ${truncateText(key, 24)}, ${session ? 'in a session' : 'without a session'}`,
       );
     }
     case 'stopClient':
-      return tell(`${command.client} stops sending requests`);
+      return eventSentence(`${command.client} stops sending requests`);
     case 'deliver':
     case 'drop':
     case 'duplicate':
     case 'delay':
     case 'hold':
-      return tell(say`${messageMeant(event, command.message)} is ${byHand(command)}`);
+      return eventSentence(say`${targetMessage(event, command.message)} is ${manualActionVerb(command)}`);
     default:
-      return aroundNodes(command);
+      return describeEnvironmentCommand(command);
   }
 }
 
 /** Describes how a node is slowed down, as a clause. Empty if the node runs at normal speed. */
-export function slownessText({ fsyncMs, waitsForDisk, pauses, busy = 0 }: Slowness): string {
+export function describeSlowness({ fsyncMs, waitsForDisk, pauses, busy = 0 }: Slowness): string {
   return [
     fsyncMs && `a write takes ${formatMsRange(fsyncMs)}`,
     waitsForDisk && 'it does nothing else while it writes',
@@ -118,13 +123,13 @@ export function slownessText({ fsyncMs, waitsForDisk, pauses, busy = 0 }: Slowne
     .join(', ');
 }
 
-function stalls(id: NodeId, { by, until }: Stall, now: VirtualMs): EventSentence {
+function describeStall(id: NodeId, { by, until }: Stall, now: VirtualMs): EventSentence {
   const waits = 'its timers and messages wait';
-  if (until === null) return because(say`${node(id)} waits for its disk`, `${waits} until the write is done`);
-  const length = milliseconds(until - now);
+  if (until === null) return sentenceWithReason(say`${node(id)} waits for its disk`, `${waits} until the write is done`);
+  const length = formatMs(until - now);
   return by === 'busy'
-    ? because(say`${node(id)} waits ${length} for the processor`, `its machine is busy, so ${waits}`)
-    : because(say`${node(id)}’s process pauses for ${length}`, waits);
+    ? sentenceWithReason(say`${node(id)} waits ${length} for the processor`, `its machine is busy, so ${waits}`)
+    : sentenceWithReason(say`${node(id)}’s process pauses for ${length}`, waits);
 }
 
 const STALL_ENDS: Record<Stall['by'], string> = {
@@ -134,32 +139,34 @@ const STALL_ENDS: Record<Stall['by'], string> = {
 };
 
 /** Describes a command that affects links, disks or clocks. */
-function aroundNodes(
+function describeEnvironmentCommand(
   command: Extract<RunCommand, { type: 'partition' | 'cut' | 'heal' | 'network' | 'disk' | 'clockRate' | 'advance' }>,
 ): EventSentence {
   switch (command.type) {
     case 'partition':
-      return because('The network splits', command.groups.length === 0 ? 'every node is alone' : grouped(command.groups));
+      return sentenceWithReason('The network splits', command.groups.length === 0 ? 'every node is alone' : nodeGroups(command.groups));
     case 'cut':
-      return because('The network is cut', linksNamed(command.links));
+      return sentenceWithReason('The network is cut', describeLinks(command.links));
     case 'heal':
-      return command.links === null ? tell('Every link is healed') : because('The network heals', linksNamed(command.links));
+      return command.links === null
+        ? eventSentence('Every link is healed')
+        : sentenceWithReason('The network heals', describeLinks(command.links));
     case 'network': {
-      const which = command.link === null ? 'Every link' : say`The link ${linksNamed([command.link])}`;
-      return because(say`${which} changes`, formatLinkSettings(command.settings));
+      const which = command.link === null ? 'Every link' : say`The link ${describeLinks([command.link])}`;
+      return sentenceWithReason(say`${which} changes`, formatLinkSettings(command.settings));
     }
     case 'disk':
-      return because(
+      return sentenceWithReason(
         'Disks change',
         command.settings.mode === 'manual'
           ? 'a write waits until it’s completed by hand'
           : `a write takes ${formatMsRange(command.settings.fsyncMs)}`,
       );
     case 'clockRate':
-      return tell(say`${node(command.node)}’s clock runs ${command.rate} times as fast as virtual time`);
+      return eventSentence(say`${node(command.node)}’s clock runs ${command.rate} times as fast as virtual time`);
     case 'advance':
-      return tell(
-        say`${command.node === null ? 'Every clock' : say`${node(command.node)}’s clock`} moves on by ${milliseconds(command.byMs)}`,
+      return eventSentence(
+        say`${command.node === null ? 'Every clock' : say`${node(command.node)}’s clock`} moves on by ${formatMs(command.byMs)}`,
       );
     default:
       return unreachable(command);
@@ -167,22 +174,22 @@ function aroundNodes(
 }
 
 function timer({ node: id, which }: Extract<RunCommand, { type: 'timer' }>): EventSentence {
-  if (which === 'due') return tell(say`${node(id)} looks at its timers`);
+  if (which === 'due') return eventSentence(say`${node(id)} looks at its timers`);
   return which === 'clock'
-    ? because(say`${node(id)} looks at its clock`, 'it checks whether a deadline has passed')
-    : tell(say`${node(id)}’s ${which} timer runs out`);
+    ? sentenceWithReason(say`${node(id)} looks at its clock`, 'it checks whether a deadline has passed')
+    : eventSentence(say`${node(id)}’s ${which} timer runs out`);
 }
 
-function byHand(command: Extract<RunCommand, { type: 'deliver' | 'drop' | 'duplicate' | 'delay' | 'hold' }>): string {
-  if (command.type === 'delay') return `delayed by ${milliseconds(command.byMs)}`;
+function manualActionVerb(command: Extract<RunCommand, { type: 'deliver' | 'drop' | 'duplicate' | 'delay' | 'hold' }>): string {
+  if (command.type === 'delay') return `delayed by ${formatMs(command.byMs)}`;
   if (command.type === 'hold') return 'held back until it’s delivered by hand';
   return `${{ deliver: 'delivered', drop: 'dropped', duplicate: 'duplicated' }[command.type]} by hand`;
 }
 
 /** Names the message that a command acts on, or only its id if the event doesn't include the message. */
-function messageMeant(event: TraceEvent, id: number): Text {
+function targetMessage(event: TraceEvent, id: number): RichText {
   const envelope = event.message ?? event.sent[0];
-  return envelope === undefined ? [{ text: `Message ${id}`, names: { message: id } }] : messageOnItsWay(envelope);
+  return envelope === undefined ? [{ text: `Message ${id}`, names: { message: id } }] : messageWithRoute(envelope);
 }
 
 /** Strips the full stop from a reason, so that the reason can end another sentence. */

@@ -3,71 +3,71 @@ import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleBook.ts';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { say, type Piece, type Text } from '../../text.ts';
+import { say, type TextArgument, type RichText } from '../../text.ts';
 import { entry, node, term } from '../nouns.ts';
 
 /** The description of an event or a note, in a brief form and a full form. */
 export interface EventSentence {
   /** The action without its reason and without a full stop, for a line in a chain of causes. */
-  readonly brief: Text;
+  readonly brief: RichText;
   /** The action with its reason, as a complete sentence. */
-  readonly full: Text;
+  readonly full: RichText;
   /** The comparison that decided the outcome, short enough for a table cell: `2 < 4`. Null if nothing was compared. */
   readonly numbers: string | null;
 }
 
 /** Builds a description whose brief form is `done`, and whose full form is `done`, then `rest`, then a full stop. */
-export function tell(done: Piece, rest: Piece = '', numbers: string | null = null): EventSentence {
+export function eventSentence(done: TextArgument, rest: TextArgument = '', numbers: string | null = null): EventSentence {
   return { brief: say`${done}`, full: say`${done}${rest}.`, numbers };
 }
 
 /** Builds a description whose full form is "`done`: `reason`." */
-export function because(done: Piece, reason: Piece, numbers: string | null = null): EventSentence {
-  return tell(done, say`: ${reason}`, numbers);
+export function sentenceWithReason(done: TextArgument, reason: TextArgument, numbers: string | null = null): EventSentence {
+  return eventSentence(done, say`: ${reason}`, numbers);
 }
 
 /** The context in which a note was recorded: its event, its rule and the acting node. */
-export interface NoteSite {
+export interface NoteContext {
   readonly event: TraceEvent;
   readonly rule: RuleId;
   /** The name of the node that the event is about. */
-  readonly who: Piece;
+  readonly who: TextArgument;
 }
 
 /** A table with a sentence builder for each of the note kinds `K`. */
-export type Tellers<K extends NoteKind> = { readonly [P in K]: (values: NoteValues[P], place: NoteSite) => EventSentence };
+export type NoteSentenceTable<K extends NoteKind> = { readonly [P in K]: (values: NoteValues[P], place: NoteContext) => EventSentence };
 
 /** Returns the name of the event's node, or "The node" if the event has none. */
-export function whoOf({ node: id }: TraceEvent): Piece {
+export function eventSubject({ node: id }: TraceEvent): TextArgument {
   return id === null ? 'The node' : node(id);
 }
 
 /** Says that a node's timer `fires`, or that it `is made to fire` if a command triggered it. */
-export function fires({ event, who }: NoteSite, timer: 'election' | 'heartbeat'): Text {
+export function describeTimerFiring({ event, who }: NoteContext, timer: 'election' | 'heartbeat'): RichText {
   return say`${who}’s ${timer} timer ${event.kind === 'command' ? 'is made to fire' : 'fires'}`;
 }
 
 /** Names a message from `peer`, as in `S3’s AppendEntries`. The noun is clickable if the event has a message. */
-export function sentBy(peer: NodeId, noun: string, { event }: NoteSite): Text {
+export function messageFromPeer(peer: NodeId, noun: string, { event }: NoteContext): RichText {
   return say`${node(peer)}’s ${event.message === null ? noun : { text: noun, names: { message: event.message.id } }}`;
 }
 
-export function has(event: TraceEvent, what: Note['what']): boolean {
+export function hasNote(event: TraceEvent, what: Note['what']): boolean {
   return event.notes.some((note) => note.what === what);
 }
 
 /** Formats two numbers with the relation between them: `2 < 4`. */
-export function compared(a: number, b: number): string {
+export function formatComparison(a: number, b: number): string {
   return `${a} ${a < b ? '<' : a > b ? '>' : '='} ${b}`;
 }
 
 /** Formats a count against the number needed: `3 ≥ 3` or `1 < 3`. */
-export function reached(have: number, needed: number): string {
+export function formatQuorumCheck(have: number, needed: number): string {
   return `${have} ${have >= needed ? '≥' : '<'} ${needed}`;
 }
 
 /** The reason why a candidate hasn't won despite enough votes in total: a joint configuration needs two majorities (paper §6). */
-export const NOT_BOTH = 'not yet a majority of both halves of the joint configuration';
+export const NO_JOINT_MAJORITY_CLAUSE = 'not yet a majority of both halves of the joint configuration';
 
 /** The last entries of the candidate's log and the voter's log, which decide a vote or a pre-vote. */
 interface ComparedLogEnds {
@@ -79,8 +79,14 @@ interface ComparedLogEnds {
 }
 
 /** Describes how the candidate's log and the voter's log end, as the reason for a vote decision (paper §5.4.1). */
-export function logEnds({ candidate, candidateLastTerm, candidateLastIndex, lastLogTerm, lastLogIndex }: ComparedLogEnds): Text {
-  const end = (at: LogIndex, of: Term): Text => (at === 0 ? ['is empty'] : say`ends with ${entry(at)} from ${term(of)}`);
+export function describeLogEnds({
+  candidate,
+  candidateLastTerm,
+  candidateLastIndex,
+  lastLogTerm,
+  lastLogIndex,
+}: ComparedLogEnds): RichText {
+  const end = (at: LogIndex, of: Term): RichText => (at === 0 ? ['is empty'] : say`ends with ${entry(at)} from ${term(of)}`);
   if (candidateLastTerm !== lastLogTerm || candidateLastIndex !== lastLogIndex) {
     return say`${node(candidate)}’s log ${end(candidateLastIndex, candidateLastTerm)}, and its own ${end(lastLogIndex, lastLogTerm)}`;
   }
@@ -88,6 +94,6 @@ export function logEnds({ candidate, candidateLastTerm, candidateLastIndex, last
 }
 
 /** Formats the comparison of two logs' last terms and indexes, the candidate's first: `t3@17 ≥ t3@16`. */
-export function comparedEnds(values: ComparedLogEnds, sign: '≥' | '<'): string {
+export function formatLogEndComparison(values: ComparedLogEnds, sign: '≥' | '<'): string {
   return `t${values.candidateLastTerm}@${values.candidateLastIndex} ${sign} t${values.lastLogTerm}@${values.lastLogIndex}`;
 }

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { note, type Note, type NoteKind, type PreVoteValues } from '../../../raft/notes.ts';
 import type { Configuration } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { plain } from '../../text.ts';
-import { ofNote } from './happened.ts';
+import { plainText } from '../../text.ts';
+import { describeNote } from './happened.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
-import { unnamed, type BasicNoteKind, type NoteCase } from './notes.testkit.ts';
+import { findUnlinkedMentions, type BasicNoteKind, type NoteTestCase } from './notes.testkit.ts';
 
 const asked: PreVoteValues = {
   candidate: 'S5',
@@ -31,7 +31,7 @@ const installed = { lastIncludedIndex: 12, lastIncludedTerm: 3, haveTerm: 3, kep
 const served = { request: 3, key: 'x', lastApplied: 18, confirmed: null, needed: null, sinceMs: null, leaseMs: null } as const;
 
 /** Every kind of note that Figure 2 doesn't have. */
-const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
+const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = {
   requestRefused: [
     [
       note('requestRefused', 'transfersLeadership', {
@@ -473,7 +473,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   ],
 };
 
-const said = (event: TraceEvent, each: Note): string => plain(ofNote(event, each).full);
+const said = (event: TraceEvent, each: Note): string => plainText(describeNote(event, each).full);
 
 describe('a note in words', () => {
   const cases = Object.values(told).flat();
@@ -481,7 +481,7 @@ describe('a note in words', () => {
   it.each(cases.map(([each, text, comparison]) => [text, comparison, each] as const))('%s (%s)', (text, comparison, each) => {
     expect(said(event, each)).toBe(text);
     // A refused client is quoted.
-    if (each.what !== 'requestRefused') expect(unnamed(ofNote(event, each).full)).toEqual([]);
-    expect(ofNote(event, each).numbers).toBe(comparison);
+    if (each.what !== 'requestRefused') expect(findUnlinkedMentions(describeNote(event, each).full)).toEqual([]);
+    expect(describeNote(event, each).numbers).toBe(comparison);
   });
 });

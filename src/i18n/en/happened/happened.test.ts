@@ -14,17 +14,17 @@ import {
   timeoutNow,
   traceEvent,
 } from '../../../trace/event.testkit.ts';
-import { plain } from '../../text.ts';
+import { plainText } from '../../text.ts';
 import { sectionLabel, sectionLabels } from '../nouns.ts';
-import { briefly, followed, happened } from './happened.ts';
+import { describeEventBriefly, listSideEffects, describeEvent } from './happened.ts';
 
-const told = (event: TraceEvent): string => plain(happened(event));
-const inBrief = (event: TraceEvent): string => plain(briefly(event));
+const told = (event: TraceEvent): string => plainText(describeEvent(event));
+const inBrief = (event: TraceEvent): string => plainText(describeEventBriefly(event));
 /** The sentence with what follows it. */
 const all = (event: TraceEvent) => ({
   text: told(event),
   rule: rulingOf(event),
-  more: followed(event).map((each) => ({ ...each, text: plain(each.text) })),
+  more: listSideEffects(event).map((each) => ({ ...each, text: plainText(each.text) })),
 });
 
 describe('the sentence about an event', () => {

@@ -4,26 +4,26 @@
  */
 import { unreachable } from '../../../base/assert.ts';
 import type { NoteValues, PreVoteValues } from '../../../raft/notes.ts';
-import { say, type Text } from '../../text.ts';
+import { say, type RichText } from '../../text.ts';
 import { messageWithSender } from '../messageWords.ts';
-import { counted, milliseconds, node, roleWord, term } from '../nouns.ts';
+import { countWithNoun, formatMs, node, roleWord, term } from '../nouns.ts';
 import {
-  because,
-  compared,
-  comparedEnds,
-  fires,
-  has,
-  logEnds,
-  NOT_BOTH,
-  reached,
-  sentBy,
-  tell,
-  type NoteSite,
-  type Tellers,
+  sentenceWithReason,
+  formatComparison,
+  formatLogEndComparison,
+  describeTimerFiring,
+  hasNote,
+  describeLogEnds,
+  NO_JOINT_MAJORITY_CLAUSE,
+  formatQuorumCheck,
+  messageFromPeer,
+  eventSentence,
+  type NoteContext,
+  type NoteSentenceTable,
   type EventSentence,
 } from './eventSentences.ts';
 
-const unlike = {
+const deviationVerbs = {
   votes: 'gives its vote',
   refusesVote: 'refuses its vote',
   accepts: 'accepts the AppendEntries',
@@ -34,180 +34,200 @@ const unlike = {
   commits: 'commits',
 };
 
-export const elections = {
+export const electionSentences = {
   unlikePaper: ({ did, peer }, { who }) =>
-    tell(say`${who} ${peer === null ? '' : say`hears ${node(peer)} and `}${unlike[did]}`, '. The paper’s rule says otherwise'),
-  electionStarted: ({ term: of }, place) => {
-    const message = place.event.message?.message;
+    eventSentence(
+      say`${who} ${peer === null ? '' : say`hears ${node(peer)} and `}${deviationVerbs[did]}`,
+      '. The paper’s rule says otherwise',
+    ),
+  electionStarted: ({ term: of }, context) => {
+    const message = context.event.message?.message;
     const then = say`it becomes a candidate for ${term(of)} and votes for itself`;
-    if (message?.type === 'PreVoteReply') return because(say`${place.who} has won its pre-vote`, then);
-    if (message?.type === 'TimeoutNow') return because(say`${place.who} starts an election because ${node(message.from)} hands over`, then);
-    return because(fires(place, 'election'), then);
+    if (message?.type === 'PreVoteReply') return sentenceWithReason(say`${context.who} has won its pre-vote`, then);
+    if (message?.type === 'TimeoutNow')
+      return sentenceWithReason(say`${context.who} starts an election because ${node(message.from)} hands over`, then);
+    return sentenceWithReason(describeTimerFiring(context, 'election'), then);
   },
   campaignIgnored: ({ role, voter }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} doesn’t start an election`,
       !voter ? 'it isn’t a voter in its own configuration' : role === 'leader' ? 'it is already the leader' : `it is a ${roleWord(role)}`,
     ),
   becameLeader: ({ term: of, votes, needed }, { who }) => {
     const done = say`${who} becomes leader of ${term(of)}`;
-    const numbers = reached(votes, needed);
+    const numbers = formatQuorumCheck(votes, needed);
     // A single majority is reached by exactly the last vote needed, so surplus votes imply a joint configuration.
-    if (votes > needed) return tell(done, ` with ${votes} votes: a majority of both halves of the joint configuration`, numbers);
+    if (votes > needed) return eventSentence(done, ` with ${votes} votes: a majority of both halves of the joint configuration`, numbers);
     return needed === 1
-      ? because(done, 'its own vote is all it needs', numbers)
-      : tell(done, ` with ${votes} of the ${needed} votes it needs`, numbers);
+      ? sentenceWithReason(done, 'its own vote is all it needs', numbers)
+      : eventSentence(done, ` with ${votes} of the ${needed} votes it needs`, numbers);
   },
   steppedDown,
   voteVoid: ({ votedFor, votedIn, currentTerm }, { event, who }) => {
-    if (currentTerm === votedIn) return tell(say`${who} forgets whom it voted for in ${term(votedIn)}`);
+    if (currentTerm === votedIn) return eventSentence(say`${who} forgets whom it voted for in ${term(votedIn)}`);
     const vote = say`${who}’s vote for ${votedFor === event.node ? 'itself' : node(votedFor)}`;
-    return because(say`${vote} no longer counts`, say`it was for ${term(votedIn)}`, compared(currentTerm, votedIn));
+    return sentenceWithReason(say`${vote} no longer counts`, say`it was for ${term(votedIn)}`, formatComparison(currentTerm, votedIn));
   },
-  leaderKnown: ({ leader, term: of }, { who }) => tell(say`${who} learns that ${node(leader)} leads ${term(of)}`),
+  leaderKnown: ({ leader, term: of }, { who }) => eventSentence(say`${who} learns that ${node(leader)} leads ${term(of)}`),
   voteGranted: (values, { who }) =>
-    because(say`${who} votes for ${node(values.candidate)} in ${term(values.messageTerm)}`, logEnds(values), comparedEnds(values, '≥')),
+    sentenceWithReason(
+      say`${who} votes for ${node(values.candidate)} in ${term(values.messageTerm)}`,
+      describeLogEnds(values),
+      formatLogEndComparison(values, '≥'),
+    ),
   voteRefused,
   voteCounted: ({ voter, granted, votes, needed }, { event, who }) => {
     const own = voter === event.node;
-    const numbers = reached(votes, needed);
-    if (votes >= needed && !has(event, 'becameLeader')) {
-      return because(
+    const numbers = formatQuorumCheck(votes, needed);
+    if (votes >= needed && !hasNote(event, 'becameLeader')) {
+      return sentenceWithReason(
         say`${who} counts ${own ? 'its own vote' : say`${node(voter)}’s answer`}`,
-        `it has ${votes} votes, but ${NOT_BOTH}`,
+        `it has ${votes} votes, but ${NO_JOINT_MAJORITY_CLAUSE}`,
         numbers,
       );
     }
     const so = `${votes} of the ${needed} it needs`;
     if (own) {
       const since = event.kind === 'timer' || event.kind === 'command' ? 'no earlier leader can read by a lease' : 'it is on disk';
-      return because(say`${who} counts its own vote, now that ${since}`, `it has ${so}`, numbers);
+      return sentenceWithReason(say`${who} counts its own vote, now that ${since}`, `it has ${so}`, numbers);
     }
     return granted
-      ? because(say`${who} counts ${node(voter)}’s vote`, `it has ${so}`, numbers)
-      : because(say`${who} gets no vote from ${node(voter)}`, `it still has ${so}`, numbers);
+      ? sentenceWithReason(say`${who} counts ${node(voter)}’s vote`, `it has ${so}`, numbers)
+      : sentenceWithReason(say`${who} gets no vote from ${node(voter)}`, `it still has ${so}`, numbers);
   },
-  replyIgnored: (values, place) =>
-    because(
-      say`${place.who} ignores ${sentBy(values.peer, 'reply', place)}`,
-      whyIgnored(values, place),
+  replyIgnored: (values, context) =>
+    sentenceWithReason(
+      say`${context.who} ignores ${messageFromPeer(values.peer, 'reply', context)}`,
+      whyIgnored(values, context),
       values.askedTerm === values.currentTerm ? null : `${values.askedTerm} ≠ ${values.currentTerm}`,
     ),
-  preVoteStarted: ({ term: of, proposedTerm }, place) =>
-    because(fires(place, 'election'), say`it asks whether it could win ${term(proposedTerm)}, and stays in ${term(of)} meanwhile`),
-  preVoteGranted: (values, { who }) =>
-    because(
-      say`${who} would vote for ${node(values.candidate)} in ${term(values.proposedTerm)}`,
-      logEnds(values),
-      comparedEnds(values, '≥'),
+  preVoteStarted: ({ term: of, proposedTerm }, context) =>
+    sentenceWithReason(
+      describeTimerFiring(context, 'election'),
+      say`it asks whether it could win ${term(proposedTerm)}, and stays in ${term(of)} meanwhile`,
     ),
-  preVoteRefused: (values, place) =>
-    because(say`${place.who} would not vote for ${node(values.candidate)} in ${term(values.proposedTerm)}`, ...whyNoPreVote(values, place)),
-  preVoteDropped: ({ candidate, proposedTerm, currentTerm }, place) =>
-    because(
-      say`${place.who} drops ${sentBy(candidate, 'pre-vote', place)} without an answer`,
+  preVoteGranted: (values, { who }) =>
+    sentenceWithReason(
+      say`${who} would vote for ${node(values.candidate)} in ${term(values.proposedTerm)}`,
+      describeLogEnds(values),
+      formatLogEndComparison(values, '≥'),
+    ),
+  preVoteRefused: (values, context) =>
+    sentenceWithReason(
+      say`${context.who} would not vote for ${node(values.candidate)} in ${term(values.proposedTerm)}`,
+      ...whyNoPreVote(values, context),
+    ),
+  preVoteDropped: ({ candidate, proposedTerm, currentTerm }, context) =>
+    sentenceWithReason(
+      say`${context.who} drops ${messageFromPeer(candidate, 'pre-vote', context)} without an answer`,
       proposedTerm < currentTerm
-        ? say`it is about ${term(proposedTerm)}, and ${place.who} is in ${term(currentTerm)}`
-        : say`${place.who} is asking for votes itself`,
-      proposedTerm < currentTerm ? compared(proposedTerm, currentTerm) : undefined,
+        ? say`it is about ${term(proposedTerm)}, and ${context.who} is in ${term(currentTerm)}`
+        : say`${context.who} is asking for votes itself`,
+      proposedTerm < currentTerm ? formatComparison(proposedTerm, currentTerm) : undefined,
     ),
   preVoteCounted: ({ voter, granted, votes, needed, proposedTerm }, { event, who }) => {
     const own = voter === event.node;
-    const numbers = reached(votes, needed);
-    if (votes >= needed && !has(event, 'electionStarted')) {
-      return because(
+    const numbers = formatQuorumCheck(votes, needed);
+    if (votes >= needed && !hasNote(event, 'electionStarted')) {
+      return sentenceWithReason(
         say`${who} counts ${own ? 'itself' : say`${node(voter)}’s answer`}`,
-        `it has ${votes} pre-votes, but ${NOT_BOTH}`,
+        `it has ${votes} pre-votes, but ${NO_JOINT_MAJORITY_CLAUSE}`,
         numbers,
       );
     }
     const so = say`${votes} of the ${needed} it needs to begin ${term(proposedTerm)}`;
-    if (own) return because(say`${who} would vote for itself`, say`it has ${so}`, numbers);
+    if (own) return sentenceWithReason(say`${who} would vote for itself`, say`it has ${so}`, numbers);
     return granted
-      ? because(say`${who} counts ${node(voter)}’s pre-vote`, say`it has ${so}`, numbers)
-      : because(say`${who} gets no pre-vote from ${node(voter)}`, say`it still has ${so}`, numbers);
+      ? sentenceWithReason(say`${who} counts ${node(voter)}’s pre-vote`, say`it has ${so}`, numbers)
+      : sentenceWithReason(say`${who} gets no pre-vote from ${node(voter)}`, say`it still has ${so}`, numbers);
   },
-  voteIgnored: (values, place) => {
+  voteIgnored: (values, context) => {
     const { candidate, messageTerm, leader } = values;
-    const ignores = say`${place.who} ignores ${sentBy(candidate, 'vote request', place)} for ${term(messageTerm)}`;
-    if (place.rule === 'keepsKnownLeader') return because(ignores, KEEPS_LEADER);
-    const heard = heardOf(values);
+    const ignores = say`${context.who} ignores ${messageFromPeer(candidate, 'vote request', context)} for ${term(messageTerm)}`;
+    if (context.rule === 'keepsKnownLeader') return sentenceWithReason(ignores, KEEPS_LEADER_REASON);
+    const heard = describeLeaderContact(values);
     const why =
-      leader === place.event.node
+      leader === context.event.node
         ? `it leads, and a majority answered it ${heard}`
         : leader === null
           ? `it started or heard a leader ${heard}`
           : say`it heard its leader ${node(leader)} ${heard}`;
-    return because(ignores, why, stickiness(values));
+    return sentenceWithReason(ignores, why, formatLeaderContact(values));
   },
-  contactChecked: (values, place) =>
-    because(say`${fires(place, 'election')}, and only starts again`, `it heard a leader ${heardOf(values)}`, stickiness(values)),
-  answeredAheadOfDisk: ({ leader, acked }, place) =>
-    because(
-      say`${place.who} answers ${sentBy(leader, 'heartbeat', place)} while it’s still writing`,
+  contactChecked: (values, context) =>
+    sentenceWithReason(
+      say`${describeTimerFiring(context, 'election')}, and only starts again`,
+      `it heard a leader ${describeLeaderContact(values)}`,
+      formatLeaderContact(values),
+    ),
+  answeredAheadOfDisk: ({ leader, acked }, context) =>
+    sentenceWithReason(
+      say`${context.who} answers ${messageFromPeer(leader, 'heartbeat', context)} while it’s still writing`,
       `it acknowledges its log only up to index ${acked}, which is on disk`,
     ),
   ownVoteWaits: ({ term: of, forMs }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} doesn’t lead ${term(of)} yet`,
-      `its own vote counts in ${milliseconds(forMs)}, when the last leader that it heard can’t read by a lease any more`,
+      `its own vote counts in ${formatMs(forMs)}, when the last leader that it heard can’t read by a lease any more`,
     ),
   quorumLost: ({ term: of, heard, needed, timeoutMs }, { who }) => {
     const [most, numbers] =
       heard < needed
-        ? [`${counted(heard, 'voter')}, itself included, and needs ${needed}`, compared(heard, needed)]
+        ? [`${countWithNoun(heard, 'voter')}, itself included, and needs ${needed}`, formatComparison(heard, needed)]
         : ['no majority of one half of the joint configuration', null];
-    return because(say`${who} gives up leading ${term(of)}`, `within ${milliseconds(timeoutMs)} it heard ${most}`, numbers);
+    return sentenceWithReason(say`${who} gives up leading ${term(of)}`, `within ${formatMs(timeoutMs)} it heard ${most}`, numbers);
   },
-} satisfies Partial<Tellers<keyof NoteValues>>;
+} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
 
-function steppedDown({ from, currentTerm, messageTerm }: NoteValues['steppedDown'], { event, rule, who }: NoteSite): EventSentence {
-  if (rule === 'removedLeader') return because(say`${who} steps down`, 'it isn’t a voter in the newly committed configuration');
+function steppedDown({ from, currentTerm, messageTerm }: NoteValues['steppedDown'], { event, rule, who }: NoteContext): EventSentence {
+  if (rule === 'removedLeader') return sentenceWithReason(say`${who} steps down`, 'it isn’t a voter in the newly committed configuration');
   const source = event.message === null ? 'a message' : messageWithSender(event.message);
-  const numbers = compared(messageTerm, currentTerm);
+  const numbers = formatComparison(messageTerm, currentTerm);
   const carries = say`${source} carries ${term(messageTerm)}`;
-  if (from === 'leader') return because(say`${who} steps down`, say`${carries}, and ${who} led ${term(currentTerm)}`, numbers);
+  if (from === 'leader') return sentenceWithReason(say`${who} steps down`, say`${carries}, and ${who} led ${term(currentTerm)}`, numbers);
   if (from === 'follower' || from === 'learner') {
-    return because(say`${who} switches to ${term(messageTerm)} after ${source}`, say`it was in ${term(currentTerm)}`, numbers);
+    return sentenceWithReason(say`${who} switches to ${term(messageTerm)} after ${source}`, say`it was in ${term(currentTerm)}`, numbers);
   }
   const attempt = say`${who} gives up its ${from === 'preCandidate' ? 'pre-vote' : 'candidacy'}`;
-  if (messageTerm === currentTerm) return because(attempt, say`${source} shows that ${term(messageTerm)} has a leader`, numbers);
+  if (messageTerm === currentTerm) return sentenceWithReason(attempt, say`${source} shows that ${term(messageTerm)} has a leader`, numbers);
   return from === 'preCandidate'
-    ? because(attempt, say`${carries}, and ${who} was in ${term(currentTerm)}`, numbers)
-    : because(say`${attempt} for ${term(currentTerm)}`, carries, numbers);
+    ? sentenceWithReason(attempt, say`${carries}, and ${who} was in ${term(currentTerm)}`, numbers)
+    : sentenceWithReason(say`${attempt} for ${term(currentTerm)}`, carries, numbers);
 }
 
-function voteRefused(values: NoteValues['voteRefused'], { event, rule, who }: NoteSite): EventSentence {
+function voteRefused(values: NoteValues['voteRefused'], { event, rule, who }: NoteContext): EventSentence {
   const { candidate, messageTerm, currentTerm, votedFor } = values;
   const done = say`${who} refuses to vote for ${node(candidate)}`;
   if (rule === 'isStale' || messageTerm < currentTerm) {
-    return because(
+    return sentenceWithReason(
       done,
       say`the request is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
-      compared(messageTerm, currentTerm),
+      formatComparison(messageTerm, currentTerm),
     );
   }
   if (rule === 'mayVoteFor' && votedFor !== null) {
     const voted = votedFor === event.node ? 'itself' : node(votedFor);
-    return because(done, say`in ${term(currentTerm)} it has already voted for ${voted}`, `${votedFor} ≠ ${candidate}`);
+    return sentenceWithReason(done, say`in ${term(currentTerm)} it has already voted for ${voted}`, `${votedFor} ≠ ${candidate}`);
   }
-  return rule === 'mayGrantVotes' ? because(done, LEARNS) : because(done, logEnds(values), comparedEnds(values, '<'));
+  return rule === 'mayGrantVotes'
+    ? sentenceWithReason(done, LEARNER_REASON)
+    : sentenceWithReason(done, describeLogEnds(values), formatLogEndComparison(values, '<'));
 }
 
-const KEEPS_LEADER = 'its own timer hasn’t given up its leader yet';
-const LEARNS = 'it thinks it’s a learner, and learners have no vote';
+const KEEPS_LEADER_REASON = 'its own timer hasn’t given up its leader yet';
+const LEARNER_REASON = 'it thinks it’s a learner, and learners have no vote';
 
 /** Returns the reason for refusing a pre-vote, and the numbers compared. */
-function whyNoPreVote(values: PreVoteValues, { rule, who }: NoteSite): [Text, string | null] {
+function whyNoPreVote(values: PreVoteValues, { rule, who }: NoteContext): [RichText, string | null] {
   const { proposedTerm, currentTerm } = values;
-  if (rule === 'isStale') return [say`${who} is already in ${term(currentTerm)}`, compared(proposedTerm, currentTerm)];
-  if (rule === 'keepsKnownLeader') return [[KEEPS_LEADER], null];
-  if (rule === 'ignoresVoteRequest') return [[`it heard a leader ${heardOf(values)}`], stickiness(values)];
+  if (rule === 'isStale') return [say`${who} is already in ${term(currentTerm)}`, formatComparison(proposedTerm, currentTerm)];
+  if (rule === 'keepsKnownLeader') return [[KEEPS_LEADER_REASON], null];
+  if (rule === 'ignoresVoteRequest') return [[`it heard a leader ${describeLeaderContact(values)}`], formatLeaderContact(values)];
   if (rule === 'mayVoteFor') return [['in that term it has already voted for another node'], null];
-  return rule === 'mayGrantVotes' ? [[LEARNS], null] : [logEnds(values), comparedEnds(values, '<')];
+  return rule === 'mayGrantVotes' ? [[LEARNER_REASON], null] : [describeLogEnds(values), formatLogEndComparison(values, '<')];
 }
 
-function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValues['replyIgnored'], { who }: NoteSite): Text {
+function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValues['replyIgnored'], { who }: NoteContext): RichText {
   switch (why) {
     case 'earlierTerm':
       return say`it answers what ${who} sent in ${term(askedTerm)}, and ${who} is in ${term(currentTerm)}`;
@@ -226,13 +246,13 @@ function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValues['rep
   }
 }
 
-type Heard = Pick<PreVoteValues, 'heardMsAgo' | 'leastTimeoutMs'>;
+type LeaderContact = Pick<PreVoteValues, 'heardMsAgo' | 'leastTimeoutMs'>;
 
 /** Compares the time since a leader was last heard with the minimum election timeout: `20 ms ago, less than 150 ms`. */
-function heardOf({ heardMsAgo, leastTimeoutMs }: Heard): string {
-  return `${milliseconds(heardMsAgo ?? 0)} ago, less than ${milliseconds(leastTimeoutMs)}`;
+function describeLeaderContact({ heardMsAgo, leastTimeoutMs }: LeaderContact): string {
+  return `${formatMs(heardMsAgo ?? 0)} ago, less than ${formatMs(leastTimeoutMs)}`;
 }
 
-function stickiness({ heardMsAgo, leastTimeoutMs }: Heard): string | null {
-  return heardMsAgo === null ? null : `${milliseconds(heardMsAgo)} < ${milliseconds(leastTimeoutMs)}`;
+function formatLeaderContact({ heardMsAgo, leastTimeoutMs }: LeaderContact): string | null {
+  return heardMsAgo === null ? null : `${formatMs(heardMsAgo)} < ${formatMs(leastTimeoutMs)}`;
 }

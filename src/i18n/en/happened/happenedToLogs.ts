@@ -4,15 +4,15 @@ import type { NoteValues } from '../../../raft/notes.ts';
 import { say } from '../../text.ts';
 import { formatCommand } from '../commandWords.ts';
 import {
-  agree,
-  characters,
-  clip,
-  counted,
+  pluralize,
+  formatCharRange,
+  truncateText,
+  countWithNoun,
   entries,
   entry,
   index,
-  indexRange,
-  milliseconds,
+  formatIndexRange,
+  formatMs,
   node,
   nodes,
   readModeWord,
@@ -20,70 +20,85 @@ import {
   roleWord,
   term,
 } from '../nouns.ts';
-import { replyReason } from '../refusals.ts';
-import { because, compared, type EventSentence, fires, type NoteSite, reached, sentBy, tell, type Tellers } from './eventSentences.ts';
+import { describeRequestFailure } from '../refusals.ts';
+import {
+  sentenceWithReason,
+  formatComparison,
+  type EventSentence,
+  describeTimerFiring,
+  type NoteContext,
+  formatQuorumCheck,
+  messageFromPeer,
+  eventSentence,
+  type NoteSentenceTable,
+} from './eventSentences.ts';
 
 // Sentences for the notes about heartbeats and about appending, committing and applying entries (paper §5.3 and §5.4.2).
 
-export const log = {
-  heartbeatSent: ({ peers }, place) => {
-    const { event, who } = place;
+export const replicationSentences = {
+  heartbeatSent: ({ peers }, context) => {
+    const { event, who } = context;
     const fired = event.kind === 'timer' || event.command?.type === 'heartbeat';
-    if (peers === 0) return because(fires(place, 'heartbeat'), 'there is no other node to send to');
+    if (peers === 0) return sentenceWithReason(describeTimerFiring(context, 'heartbeat'), 'there is no other node to send to');
     // List each receiver once, because the network may duplicate a message as it is sent.
     const to = new Set(event.sent.flatMap(({ message }) => (message.type === 'AppendEntries' ? [message.to] : [])));
-    const sends = say`sends AppendEntries to ${to.size > 0 ? nodes([...to]) : counted(peers, 'other node')}`;
-    return fired ? because(fires(place, 'heartbeat'), say`it ${sends}`) : tell(say`${who} ${sends}`);
+    const sends = say`sends AppendEntries to ${to.size > 0 ? nodes([...to]) : countWithNoun(peers, 'other node')}`;
+    return fired ? sentenceWithReason(describeTimerFiring(context, 'heartbeat'), say`it ${sends}`) : eventSentence(say`${who} ${sends}`);
   },
-  heartbeatAccepted: ({ leader, term: of }, place) =>
-    tell(say`${place.who} accepts ${sentBy(leader, 'heartbeat', place)} from ${term(of)}`),
+  heartbeatAccepted: ({ leader, term: of }, context) =>
+    eventSentence(say`${context.who} accepts ${messageFromPeer(leader, 'heartbeat', context)} from ${term(of)}`),
   appendRefused,
   truncated: ({ from, to, haveTerm, newTerm }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} deletes ${entries(from, to)}`,
       say`its ${entry(from)} is from ${term(haveTerm)}, and the leader’s is from ${term(newTerm)}`,
       `t${haveTerm} ≠ t${newTerm}`,
     ),
   appended: ({ from, to, already }, { who }) => {
-    if (to < from) return because(say`${who} already has ${already === 1 ? 'that entry' : `all ${already} entries`}`, 'nothing to append');
-    return tell(
+    if (to < from)
+      return sentenceWithReason(say`${who} already has ${already === 1 ? 'that entry' : `all ${already} entries`}`, 'nothing to append');
+    return eventSentence(
       say`${who} appends ${entries(from, to)}`,
       already > 0 ? `: it already had the ${already === 1 ? 'one' : already} before` : '',
-      indexRange(from, to),
+      formatIndexRange(from, to),
     );
   },
-  ackedLess: ({ leader, acked, lastLogIndex }, place) =>
-    because(
-      say`${place.who} acknowledges ${acked === 0 ? 'nothing' : say`only up to ${entry(acked)}`}`,
-      say`its log ends at ${entry(lastLogIndex)}, but ${sentBy(leader, 'AppendEntries', place)} doesn’t cover the rest`,
-      compared(acked, lastLogIndex),
+  ackedLess: ({ leader, acked, lastLogIndex }, context) =>
+    sentenceWithReason(
+      say`${context.who} acknowledges ${acked === 0 ? 'nothing' : say`only up to ${entry(acked)}`}`,
+      say`its log ends at ${entry(lastLogIndex)}, but ${messageFromPeer(leader, 'AppendEntries', context)} doesn’t cover the rest`,
+      formatComparison(acked, lastLogIndex),
     ),
   durable: ({ lastIndex }, { who }) =>
-    tell(lastIndex === 0 ? say`${who}’s write is on disk` : say`${who}’s disk has its log up to ${entry(lastIndex)}`),
-  proposed: (values, place) =>
-    tell(say`${place.who} appends ${whatIsAppended(values, place)} at index ${index(values.index)} in ${term(values.term)}`),
+    eventSentence(lastIndex === 0 ? say`${who}’s write is on disk` : say`${who}’s disk has its log up to ${entry(lastIndex)}`),
+  proposed: (values, context) =>
+    eventSentence(say`${context.who} appends ${whatIsAppended(values, context)} at index ${index(values.index)} in ${term(values.term)}`),
   proposalRefused: ({ leader, role }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} refuses the client`,
       say`it is ${role === 'leader' ? 'no longer able to lead' : `a ${roleWord(role)}`} and ${leader === null ? 'knows no leader' : say`names ${node(leader)}`}`,
     ),
   proposalLost: ({ index: at }, { who }) =>
-    because(say`${who} can’t tell its client what will happen to ${entry(at)}`, 'it no longer leads'),
+    sentenceWithReason(say`${who} can’t tell its client what will happen to ${entry(at)}`, 'it no longer leads'),
   matchAdvanced: ({ peer, from, to }, { who }) =>
-    because(say`${who} learns that ${node(peer)} has its log up to ${entry(to)}`, `matchIndex was ${from}`, `${from} → ${to}`),
-  ackStale: ({ peer, acked, matchIndex }, place) => {
+    sentenceWithReason(say`${who} learns that ${node(peer)} has its log up to ${entry(to)}`, `matchIndex was ${from}`, `${from} → ${to}`),
+  ackStale: ({ peer, acked, matchIndex }, context) => {
     const numbers = `${acked} ≤ ${matchIndex}`;
-    if (place.rule !== 'backtrack') {
-      return because(
-        say`${place.who} learns nothing new`,
+    if (context.rule !== 'backtrack') {
+      return sentenceWithReason(
+        say`${context.who} learns nothing new`,
         say`${node(peer)} acknowledges ${entry(acked)}, and matchIndex is already ${matchIndex}`,
         numbers,
       );
     }
-    const done = say`${place.who} ignores ${sentBy(peer, 'refusal', place)}`;
+    const done = say`${context.who} ignores ${messageFromPeer(peer, 'refusal', context)}`;
     return matchIndex === 0 || acked > matchIndex
-      ? because(done, say`it’s no longer waiting for an answer about ${entry(acked)}`)
-      : because(done, say`${node(peer)} has acknowledged its log up to ${index(matchIndex)}, and ${place.who} relies on that`, numbers);
+      ? sentenceWithReason(done, say`it’s no longer waiting for an answer about ${entry(acked)}`)
+      : sentenceWithReason(
+          done,
+          say`${node(peer)} has acknowledged its log up to ${index(matchIndex)}, and ${context.who} relies on that`,
+          numbers,
+        );
   },
   rolledBack: ({ peer, from, to, conflictTerm, conflictIndex }, { who }) => {
     const theirs =
@@ -92,133 +107,142 @@ export const log = {
         : conflictTerm === null
           ? say`${node(peer)} answered that its log ${conflictIndex === 1 ? 'is empty' : say`ends at ${entry(conflictIndex - 1)}`}`
           : say`${node(peer)} answered that it has entries from ${term(conflictTerm)} there, starting at ${index(conflictIndex)}`;
-    return because(say`${who} goes back to ${entry(to)} for ${node(peer)}`, theirs, `${from} → ${to}`);
+    return sentenceWithReason(say`${who} goes back to ${entry(to)} for ${node(peer)}`, theirs, `${from} → ${to}`);
   },
   sentAgain: ({ peer, to, silentMs, timeoutMs }, { who }) => ({
     brief: say`${who} sends ${node(peer)} the unacknowledged entries again`,
-    full: say`${who} hasn’t heard from ${node(peer)} for ${milliseconds(silentMs)}, so it sends its log again, starting with ${entry(to)}.`,
-    numbers: `${milliseconds(silentMs)} ≥ ${milliseconds(timeoutMs)}`,
+    full: say`${who} hasn’t heard from ${node(peer)} for ${formatMs(silentMs)}, so it sends its log again, starting with ${entry(to)}.`,
+    numbers: `${formatMs(silentMs)} ≥ ${formatMs(timeoutMs)}`,
   }),
   commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { who }) => {
     const which = entries(from + 1, to);
     if (copies !== null && needed !== null) {
-      const held = say`${counted(copies, 'node has', 'nodes have')} ${to === from + 1 ? 'it' : 'them'}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
-      return because(say`${who} commits ${which}`, held, `${copies} ≥ ${needed}`);
+      const held = say`${countWithNoun(copies, 'node has', 'nodes have')} ${to === from + 1 ? 'it' : 'them'}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
+      return sentenceWithReason(say`${who} commits ${which}`, held, `${copies} ≥ ${needed}`);
     }
-    const [told, agreed] = [leaderCommit ?? to, proven ?? to];
-    return because(
+    const [leaderIndex, agreed] = [leaderCommit ?? to, proven ?? to];
+    return sentenceWithReason(
       say`${who} learns that ${which} ${to === from + 1 ? 'is' : 'are'} committed`,
-      say`the leader has committed up to ${index(told)}, and the logs agree up to ${index(agreed)}`,
-      `min(${told}, ${agreed}) = ${to}`,
+      say`the leader has committed up to ${index(leaderIndex)}, and the logs agree up to ${index(agreed)}`,
+      `min(${leaderIndex}, ${agreed}) = ${to}`,
     );
   },
   commitHeld: ({ index: at, entryTerm, currentTerm }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} may not commit ${entry(at)} by counting copies`,
       say`the entry is from ${term(entryTerm)}, and ${who} leads ${term(currentTerm)}`,
       `t${entryTerm} ≠ t${currentTerm}`,
     ),
-  applied: ({ from, to }, { who }) => tell(say`${who} applies ${entries(from, to)} to its dictionary`, '', indexRange(from, to)),
-} satisfies Partial<Tellers<keyof NoteValues>>;
+  applied: ({ from, to }, { who }) =>
+    eventSentence(say`${who} applies ${entries(from, to)} to its dictionary`, '', formatIndexRange(from, to)),
+} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
 
-function appendRefused(values: NoteValues['appendRefused'], place: NoteSite): EventSentence {
+function appendRefused(values: NoteValues['appendRefused'], context: NoteContext): EventSentence {
   const { leader, messageTerm, currentTerm, prevLogIndex, prevLogTerm, haveTerm, lastLogIndex } = values;
-  const { rule, who } = place;
-  const done = say`${who} refuses ${sentBy(leader, 'AppendEntries', place)}`;
+  const { rule, who } = context;
+  const done = say`${who} refuses ${messageFromPeer(leader, 'AppendEntries', context)}`;
   if (rule === 'isStale' || messageTerm < currentTerm) {
-    return because(
+    return sentenceWithReason(
       done,
       say`the message is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
-      compared(messageTerm, currentTerm),
+      formatComparison(messageTerm, currentTerm),
     );
   }
   const builds = say`it builds on ${entry(prevLogIndex)}`;
   if (haveTerm !== null) {
-    return because(
+    return sentenceWithReason(
       done,
       say`${builds} from ${term(prevLogTerm)}, and ${who} has ${term(haveTerm)} there`,
       `t${prevLogTerm} ≠ t${haveTerm}`,
     );
   }
   const ends = lastLogIndex === 0 ? 'is empty' : say`ends at ${index(lastLogIndex)}`;
-  return because(done, say`${builds}, and ${who}’s log ${ends}`, compared(prevLogIndex, lastLogIndex));
+  return sentenceWithReason(done, say`${builds}, and ${who}’s log ${ends}`, formatComparison(prevLogIndex, lastLogIndex));
 }
 
 /** Names the appended entry. Its command is taken from the disk write in the same event, if there is one. */
-function whatIsAppended(values: NoteValues['proposed'], { event, rule }: NoteSite): string {
+function whatIsAppended(values: NoteValues['proposed'], { event, rule }: NoteContext): string {
   const written = event.persist.flatMap(({ append }) => append).find((each) => each.index === values.index);
-  if (written !== undefined && written.command !== null) return clip(formatCommand(written.command));
+  if (written !== undefined && written.command !== null) return truncateText(formatCommand(written.command));
   if (rule === 'configTakesEffect') return 'a configuration';
   if (values.request === null) return 'a no-op';
-  if (event.command?.type === 'propose') return clip(formatCommand(event.command.command));
+  if (event.command?.type === 'propose') return truncateText(formatCommand(event.command.command));
   return event.command?.type === 'read' ? 'the read' : 'the client’s command';
 }
 
 // Sentences for the notes about taking, sending and installing snapshots (paper §7, dissertation chapter 5).
 
-export const snapshots = {
+export const snapshotSentences = {
   snapshotTaken: ({ from, to, bytes }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} takes a snapshot up to ${index(to)}`,
-      say`the snapshot has ${counted(bytes, 'character')}, and ${entries(from + 1, to)} ${agree(to - from, 'is', 'are')} discarded`,
+      say`the snapshot has ${countWithNoun(bytes, 'character')}, and ${entries(from + 1, to)} ${pluralize(to - from, 'is', 'are')} discarded`,
       `${from} → ${to}`,
     ),
   compactRefused: ({ upTo, lastApplied, snapshotIndex }, { who }) => {
-    if (upTo === 0) return because(say`${who} takes no snapshot`, 'nothing is applied yet', `${upTo} ≤ ${snapshotIndex}`);
+    if (upTo === 0) return sentenceWithReason(say`${who} takes no snapshot`, 'nothing is applied yet', `${upTo} ≤ ${snapshotIndex}`);
     const done = say`${who} takes no snapshot up to ${index(upTo)}`;
     return upTo > lastApplied
-      ? because(
+      ? sentenceWithReason(
           done,
           say`it has applied ${lastApplied === 0 ? 'nothing yet' : say`entries up to ${index(lastApplied)} only`}`,
-          compared(upTo, lastApplied),
+          formatComparison(upTo, lastApplied),
         )
-      : because(done, say`its last one already goes up to ${index(snapshotIndex)}`, `${upTo} ≤ ${snapshotIndex}`);
+      : sentenceWithReason(done, say`its last one already goes up to ${index(snapshotIndex)}`, `${upTo} ≤ ${snapshotIndex}`);
   },
   logKept: ({ peer, from, lastApplied }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} keeps ${entries(from, lastApplied)} in its log`,
-      say`a snapshot is due, but ${node(peer)} is catching up and needs ${agree(lastApplied - from + 1, 'it', 'them')}`,
+      say`a snapshot is due, but ${node(peer)} is catching up and needs ${pluralize(lastApplied - from + 1, 'it', 'them')}`,
       `${from} ≤ ${lastApplied}`,
     ),
   logReleased: ({ peer, silentMs, timeoutMs, backlog, backlogLimit }, { who }) => {
     const done = say`${who} stops keeping its log for ${node(peer)}`;
     return backlogLimit !== null && backlog > backlogLimit
-      ? because(done, say`${node(peer)} has fallen ${counted(backlog, 'entry', 'entries')} behind`, `${backlog} > ${backlogLimit}`)
-      : because(
+      ? sentenceWithReason(
           done,
-          say`${node(peer)} hasn’t answered for ${milliseconds(silentMs)}`,
-          `${milliseconds(silentMs)} ≥ ${milliseconds(timeoutMs)}`,
+          say`${node(peer)} has fallen ${countWithNoun(backlog, 'entry', 'entries')} behind`,
+          `${backlog} > ${backlogLimit}`,
+        )
+      : sentenceWithReason(
+          done,
+          say`${node(peer)} hasn’t answered for ${formatMs(silentMs)}`,
+          `${formatMs(silentMs)} ≥ ${formatMs(timeoutMs)}`,
         );
   },
   snapshotSent: ({ peer, lastIncludedIndex, nextIndex, offset, bytes, total }, { who }) => {
     const compacted = nextIndex <= lastIncludedIndex;
     const numbers = compacted ? `${nextIndex} ≤ ${lastIncludedIndex}` : null;
-    const chunk = `${characters(offset, bytes)} of ${total}`;
+    const chunk = `${formatCharRange(offset, bytes)} of ${total}`;
     if (offset > 0)
-      return because(say`${who} sends ${node(peer)} the next chunk of its snapshot up to ${index(lastIncludedIndex)}`, chunk, numbers);
+      return sentenceWithReason(
+        say`${who} sends ${node(peer)} the next chunk of its snapshot up to ${index(lastIncludedIndex)}`,
+        chunk,
+        numbers,
+      );
     const why = compacted ? say`needs ${entry(nextIndex)}, which is no longer in the log` : 'hasn’t answered it yet';
-    return because(
+    return sentenceWithReason(
       say`${who} sends ${node(peer)} its snapshot up to ${index(lastIncludedIndex)}`,
       say`${node(peer)} ${why}${bytes < total ? `; this is ${chunk}` : ''}`,
       numbers,
     );
   },
-  chunkTaken: ({ leader, lastIncludedIndex, offset, bytes, done }, place) => {
-    const snapshot = say`${sentBy(leader, 'snapshot', place)} up to ${index(lastIncludedIndex)}`;
+  chunkTaken: ({ leader, lastIncludedIndex, offset, bytes, done }, context) => {
+    const snapshot = say`${messageFromPeer(leader, 'snapshot', context)} up to ${index(lastIncludedIndex)}`;
     return done
-      ? because(say`${place.who} has all of ${snapshot}`, counted(offset + bytes, 'character'))
-      : tell(say`${place.who} keeps ${characters(offset, bytes)} of ${snapshot}`, ', and asks for the next');
+      ? sentenceWithReason(say`${context.who} has all of ${snapshot}`, countWithNoun(offset + bytes, 'character'))
+      : eventSentence(say`${context.who} keeps ${formatCharRange(offset, bytes)} of ${snapshot}`, ', and asks for the next');
   },
-  chunkRefused: ({ leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }, place) => {
-    const { rule, who } = place;
-    const snapshot = sentBy(leader, 'snapshot', place);
+  chunkRefused: ({ leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }, context) => {
+    const { rule, who } = context;
+    const snapshot = messageFromPeer(leader, 'snapshot', context);
     return rule === 'isStale'
-      ? because(
+      ? sentenceWithReason(
           say`${who} refuses ${snapshot}`,
           say`the message is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
-          compared(messageTerm, currentTerm),
+          formatComparison(messageTerm, currentTerm),
         )
-      : because(
+      : sentenceWithReason(
           say`${who} can’t use this chunk of ${snapshot} up to ${index(lastIncludedIndex)}`,
           say`it begins with character ${offset + 1}, and ${who} waits for character ${expected + 1}`,
           `${offset} ≠ ${expected}`,
@@ -226,27 +250,31 @@ export const snapshots = {
   },
   snapshotInstalled,
   snapshotStale: ({ lastIncludedIndex, commitIndex }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} doesn’t need the snapshot up to ${index(lastIncludedIndex)}`,
       say`it has committed up to ${index(commitIndex)} already`,
       `${lastIncludedIndex} ≤ ${commitIndex}`,
     ),
-} satisfies Partial<Tellers<keyof NoteValues>>;
+} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
 
-function snapshotInstalled(values: NoteValues['snapshotInstalled'], { who }: NoteSite): EventSentence {
+function snapshotInstalled(values: NoteValues['snapshotInstalled'], { who }: NoteContext): EventSentence {
   const { lastIncludedIndex, lastIncludedTerm, haveTerm, kept, dropped } = values;
   const done = say`${who} installs the snapshot up to ${index(lastIncludedIndex)}`;
   const after = (count: number, one: string, many: string) =>
-    `the ${count === 1 ? 'entry' : `${count} entries`} after it ${agree(count, one, many)}`;
+    `the ${count === 1 ? 'entry' : `${count} entries`} after it ${pluralize(count, one, many)}`;
   if (haveTerm === null) {
-    if (dropped === 0) return because(done, 'its log ended before that, and its dictionary now comes from the snapshot');
-    return because(done, `its log has nothing there, and ${after(dropped, 'is deleted', 'are deleted')} as well`);
+    if (dropped === 0) return sentenceWithReason(done, 'its log ended before that, and its dictionary now comes from the snapshot');
+    return sentenceWithReason(done, `its log has nothing there, and ${after(dropped, 'is deleted', 'are deleted')} as well`);
   }
   const has = say`its log has ${term(haveTerm)} there`;
   if (haveTerm === lastIncludedTerm) {
     const numbers = `t${haveTerm} = t${lastIncludedTerm}`;
-    if (dropped > 0) return because(done, say`though ${has} as well, ${after(dropped, 'is deleted', 'are deleted')}`, numbers);
-    return because(done, say`${has} as well, and ${kept === 0 ? 'nothing comes after it' : after(kept, 'stays', 'stay')}`, numbers);
+    if (dropped > 0) return sentenceWithReason(done, say`though ${has} as well, ${after(dropped, 'is deleted', 'are deleted')}`, numbers);
+    return sentenceWithReason(
+      done,
+      say`${has} as well, and ${kept === 0 ? 'nothing comes after it' : after(kept, 'stays', 'stay')}`,
+      numbers,
+    );
   }
   const rest =
     kept > 0
@@ -254,29 +282,30 @@ function snapshotInstalled(values: NoteValues['snapshotInstalled'], { who }: Not
       : dropped === 0
         ? 'so the whole log is deleted'
         : `and ${after(dropped, 'is deleted', 'are deleted')} as well`;
-  return because(done, say`${has}, not ${lastIncludedTerm}, ${rest}`, `t${haveTerm} ≠ t${lastIncludedTerm}`);
+  return sentenceWithReason(done, say`${has}, not ${lastIncludedTerm}, ${rest}`, `t${haveTerm} ≠ t${lastIncludedTerm}`);
 }
 
 // Sentences for the notes about reads, sessions, and refused or lost requests (paper §8, dissertation §6.3 and §6.4).
 
 /** Keys and client names are truncated to this many characters inside a sentence. */
-const NAME = 24;
+const MAX_NAME_LENGTH = 24;
 
-export const requests = {
-  requestRefused: ({ op, reason }, { who }) => because(say`${who} refuses the ${requestNouns[op]}`, replyReason(reason)),
+export const requestSentences = {
+  requestRefused: ({ op, reason }, { who }) =>
+    sentenceWithReason(say`${who} refuses the ${requestNouns[op]}`, describeRequestFailure(reason)),
   requestLost: ({ op }, { who }) =>
     op === 'read'
-      ? because(say`${who} drops its client’s read`, 'it no longer leads, so it can’t confirm the value')
-      : because(say`${who} can’t tell what will happen to the ${requestNouns[op]}`, 'it no longer leads'),
+      ? sentenceWithReason(say`${who} drops its client’s read`, 'it no longer leads, so it can’t confirm the value')
+      : sentenceWithReason(say`${who} can’t tell what will happen to the ${requestNouns[op]}`, 'it no longer leads'),
   readStarted: ({ key, mode, readIndex, round }, { who }) => {
-    const done = say`${who} takes a ${readModeWord(mode)} read of ${clip(key, NAME)}`;
-    if (readIndex === null) return because(done, 'it waits until an entry from its own term is committed');
+    const done = say`${who} takes a ${readModeWord(mode)} read of ${truncateText(key, MAX_NAME_LENGTH)}`;
+    if (readIndex === null) return sentenceWithReason(done, 'it waits until an entry from its own term is committed');
     const applied = readIndex === 0 ? '' : say`${entry(readIndex)} is applied and `;
-    return because(done, say`it answers when ${applied}a majority has confirmed in round ${round} that it still leads`);
+    return sentenceWithReason(done, say`it answers when ${applied}a majority has confirmed in round ${round} that it still leads`);
   },
   readWaits: ({ commitTerm, currentTerm }, { who }) => {
     const last = commitTerm === 0 ? 'it has committed nothing yet' : say`its last committed entry is from ${term(commitTerm)}`;
-    return because(
+    return sentenceWithReason(
       say`${who} may not answer reads yet`,
       say`${last}, and it leads ${term(currentTerm)}`,
       `t${commitTerm} ≠ t${currentTerm}`,
@@ -285,9 +314,9 @@ export const requests = {
   leaseMissing: ({ leaseMs, sinceMs }, { who }) => {
     const asks = '. It asks a majority instead';
     const done = say`${who} holds no lease`;
-    if (sinceMs === null) return because(done, `none of its heartbeat rounds gives it one${asks}`);
-    const [since, lasts] = [milliseconds(sinceMs), milliseconds(leaseMs)];
-    return because(
+    if (sinceMs === null) return sentenceWithReason(done, `none of its heartbeat rounds gives it one${asks}`);
+    const [since, lasts] = [formatMs(sinceMs), formatMs(leaseMs)];
+    return sentenceWithReason(
       done,
       `the last round that a majority answered began ${since} ago, and a lease lasts ${lasts}${asks}`,
       `${since} ≥ ${lasts}`,
@@ -295,40 +324,41 @@ export const requests = {
   },
   readServed,
   sessionOpened: ({ client, index: at }, { who }) =>
-    because(say`${who} opens a session for ${clip(client, NAME)}`, say`${entry(at)} is its first command`),
+    sentenceWithReason(say`${who} opens a session for ${truncateText(client, MAX_NAME_LENGTH)}`, say`${entry(at)} is its first command`),
   sessionExpired: ({ client, usedAt }, { who }) =>
-    because(
-      say`${who} lets the session of ${clip(client, NAME)} expire`,
+    sentenceWithReason(
+      say`${who} lets the session of ${truncateText(client, MAX_NAME_LENGTH)} expire`,
       say`it was used last at ${entry(usedAt)}, longer ago than any other`,
     ),
   commandRepeated: ({ client, seq, lastSeq, index: at }, { who }) =>
-    because(
+    sentenceWithReason(
       say`${who} doesn’t apply ${entry(at)} again`,
-      `it is command ${seq} of ${clip(client, NAME)}, whose session has had command ${lastSeq}. The client gets the same answer again`,
+      `it is command ${seq} of ${truncateText(client, MAX_NAME_LENGTH)}, whose session has had command ${lastSeq}. The client gets the same answer again`,
       `${seq} ≤ ${lastSeq}`,
     ),
-  sessionRefused: ({ index: at, reason }, { who }) => because(say`${who} doesn’t apply ${entry(at)}`, replyReason(reason)),
-} satisfies Partial<Tellers<keyof NoteValues>>;
+  sessionRefused: ({ index: at, reason }, { who }) =>
+    sentenceWithReason(say`${who} doesn’t apply ${entry(at)}`, describeRequestFailure(reason)),
+} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
 
 function readServed(
   { key, mode, lastApplied, confirmed, needed, sinceMs, leaseMs }: NoteValues['readServed'],
-  { who }: NoteSite,
+  { who }: NoteContext,
 ): EventSentence {
-  const done = say`${who} reads ${clip(key, NAME)} from its dictionary`;
+  const done = say`${who} reads ${truncateText(key, MAX_NAME_LENGTH)} from its dictionary`;
   const state = lastApplied === 0 ? 'nothing is applied yet' : say`it has applied up to ${index(lastApplied)}`;
   if (confirmed !== null && needed !== null) {
-    const still = `${counted(confirmed, 'voter says', 'voters say')} that it still leads, ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
-    return because(done, say`${still}, and ${state}`, reached(confirmed, needed));
+    const still = `${countWithNoun(confirmed, 'voter says', 'voters say')} that it still leads, ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
+    return sentenceWithReason(done, say`${still}, and ${state}`, formatQuorumCheck(confirmed, needed));
   }
   if (sinceMs !== null && leaseMs !== null) {
-    const [since, lasts] = [milliseconds(sinceMs), milliseconds(leaseMs)];
-    return because(
+    const [since, lasts] = [formatMs(sinceMs), formatMs(leaseMs)];
+    return sentenceWithReason(
       say`${done} by its lease`,
       `the last round that a majority answered began ${since} ago, and the lease lasts ${lasts}`,
       `${since} < ${lasts}`,
     );
   }
   return mode === 'local'
-    ? because(say`${done} without asking another node`, say`${state}, and the value may be stale`)
-    : because(done, state);
+    ? sentenceWithReason(say`${done} without asking another node`, say`${state}, and the value may be stale`)
+    : sentenceWithReason(done, state);
 }

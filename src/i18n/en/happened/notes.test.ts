@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { note, type Note, type VoteValues } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { plain } from '../../text.ts';
-import { ofNote } from './happened.ts';
+import { plainText } from '../../text.ts';
+import { describeNote } from './happened.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -12,7 +12,7 @@ import {
   timeoutNow,
   traceEvent,
 } from '../../../trace/event.testkit.ts';
-import { unnamed, type BasicNoteKind, type NoteCase } from './notes.testkit.ts';
+import { findUnlinkedMentions, type BasicNoteKind, type NoteTestCase } from './notes.testkit.ts';
 
 const vote: VoteValues = {
   candidate: 'S5',
@@ -36,7 +36,7 @@ const refusedAppend = {
 };
 
 /** Every kind of note of elections and replication; the others are in features.test.ts. */
-const told: Record<BasicNoteKind, readonly NoteCase[]> = {
+const told: Record<BasicNoteKind, readonly NoteTestCase[]> = {
   electionStarted: [
     [
       note('electionStarted', 'startElection', { term: 4, timeoutMs: 214 }),
@@ -359,18 +359,18 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
 const byMessage = traceEvent({ message: envelopeOf(appendEntries({ entries: noOps(16, 18, 4) })) });
 const byTimer = traceEvent({ kind: 'timer' });
 
-const said = (event: TraceEvent, each: Note): string => plain(ofNote(event, each).full);
+const said = (event: TraceEvent, each: Note): string => plainText(describeNote(event, each).full);
 
 describe('a note in words', () => {
   const cases = Object.values(told).flat();
   it.each(cases.map(([each, text]) => [text, each] as const))('%s', (text, each) => {
     const event = ['electionStarted', 'heartbeatSent'].includes(each.what) ? byTimer : byMessage;
     expect(said(event, each)).toBe(text);
-    expect(unnamed(ofNote(event, each).full)).toEqual([]);
+    expect(findUnlinkedMentions(describeNote(event, each).full)).toEqual([]);
   });
 
   it.each(cases.map(([each, , comparison]) => [each.what, comparison, each] as const))('%s compares %s', (_what, comparison, each) => {
-    expect(ofNote(byMessage, each).numbers).toBe(comparison);
+    expect(describeNote(byMessage, each).numbers).toBe(comparison);
   });
 
   it('says what else than a timer an election begins with', () => {

@@ -8,19 +8,20 @@ import { entriesOf } from '../../../session/facts/frame.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { envelopeOf, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { said } from './said.testkit.ts';
+import { renderPlainExplanation } from './said.testkit.ts';
 
 const nodeIn = (frame: Frame, id: string): NodeFrame => {
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(id);
   return node;
 };
-const ask = (frame: Frame, id: string, events: readonly TraceEvent[] = []) => said(whysOf(frame, events, nodeIn(frame, id))[0]);
+const ask = (frame: Frame, id: string, events: readonly TraceEvent[] = []) =>
+  renderPlainExplanation(whysOf(frame, events, nodeIn(frame, id))[0]);
 const decided = (why: ReturnType<typeof ask>) =>
   why.checks.filter(({ state }) => state === 'decides').map(({ section, value }) => [section, value]);
 const entry19 = (frame: Frame) => {
   const why = whyEntry(frame, [], nodeIn(frame, 'S5'), 19);
-  return why === null ? null : said(why);
+  return why === null ? null : renderPlainExplanation(why);
 };
 const members = (voters: string[], votersOutgoing: string[] = [], learners: string[] = []): Configuration => ({
   voters,

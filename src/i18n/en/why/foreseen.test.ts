@@ -14,13 +14,13 @@ import {
   timeoutNow,
 } from '../../../trace/event.testkit.ts';
 import { playedPictured, Stage } from '../../../session/facts/why/stage.testkit.ts';
-import { said } from './said.testkit.ts';
+import { renderPlainExplanation } from './said.testkit.ts';
 
 let stage: Stage;
 beforeAll(async () => {
   stage = await playedPictured();
 });
-const heard = (on: Stage, message: Message) => said(on.hears(message));
+const heard = (on: Stage, message: Message) => renderPlainExplanation(on.hears(message));
 const told = (message: Message) => heard(stage, message);
 
 describe('an AppendEntries that arrives now', () => {

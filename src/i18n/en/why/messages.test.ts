@@ -5,7 +5,7 @@ import { toForesee, whyMessage } from '../../../session/facts/why/whyMessage.ts'
 import { pictured, playedPictured, type Stage } from '../../../session/facts/why/stage.testkit.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { appendEntries, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
-import { said } from './said.testkit.ts';
+import { renderPlainExplanation } from './said.testkit.ts';
 
 /** The answer, with what the page's engine foresees. */
 function why({ page }: Stage, envelope: Envelope) {
@@ -13,7 +13,7 @@ function why({ page }: Stage, envelope: Envelope) {
   const fate = fateOf(frame, events, envelope);
   const [arrival = null, again = null] = page.foresee(toForesee(events, envelope, fate), frame.time);
   const found = whyMessage(frame, events, envelope, fate, { arrival, again });
-  return found === null ? null : said(found);
+  return found === null ? null : renderPlainExplanation(found);
 }
 
 const request = envelopeOf(
@@ -50,7 +50,7 @@ const frame = pictured({}, { eventCount: 2 });
 const nothing = { arrival: null, again: null };
 const decided = (events: readonly TraceEvent[], envelope: Envelope, fate: MessageFate) => {
   const found = whyMessage(frame, events, envelope, fate, nothing);
-  return found === null ? null : said(found);
+  return found === null ? null : renderPlainExplanation(found);
 };
 
 /** S4 has refused S5's heartbeat; its answer is on the way. */

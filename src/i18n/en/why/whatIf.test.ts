@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { playedPictured, Stage } from '../../../session/facts/why/stage.testkit.ts';
-import { said } from './said.testkit.ts';
+import { renderPlainExplanation } from './said.testkit.ts';
 
 describe('what if it crashed now', () => {
   let stage: Stage;
@@ -9,7 +9,7 @@ describe('what if it crashed now', () => {
   });
 
   it('the leader: who could win then, by the core’s own elections', () => {
-    const why = said(stage.whatIf('S5', 'crash'));
+    const why = renderPlainExplanation(stage.whatIf('S5', 'crash'));
     expect(why.question).toBe('What if S5 crashed now?');
     expect(why.answer).toBe(
       'S5 loses nothing that counts: its disk has term 4, its vote for S5 and its log up to 19. It can rebuild its dictionary from that.',
@@ -24,11 +24,15 @@ describe('what if it crashed now', () => {
   });
 
   it('a follower: the leader goes on as long as it reaches a majority', async () => {
-    expect(said(stage.whatIf('S3', 'crash')).remark).toBe('S5 still leads and reaches a majority. So the cluster keeps working.');
+    expect(renderPlainExplanation(stage.whatIf('S3', 'crash')).remark).toBe(
+      'S5 still leads and reaches a majority. So the cluster keeps working.',
+    );
     const thin = await playedPictured();
     for (const node of ['S1', 'S4']) await thin.does({ type: 'crash', node });
-    expect(said(thin.whatIf('S3', 'crash')).remark).toBe('S5 still leads, but reaches no majority. So it can’t commit anything new.');
-    expect(said(thin.whatIf('S5', 'crash')).remark).toBe('No node that is left could win an election.');
+    expect(renderPlainExplanation(thin.whatIf('S3', 'crash')).remark).toBe(
+      'S5 still leads, but reaches no majority. So it can’t commit anything new.',
+    );
+    expect(renderPlainExplanation(thin.whatIf('S5', 'crash')).remark).toBe('No node that is left could win an election.');
   });
 
   it('a companion of a leader that is cut off: the others elect one of their own', async () => {
@@ -40,26 +44,28 @@ describe('what if it crashed now', () => {
         ['S1', 'S2', 'S3'],
       ],
     });
-    expect(said(apart.whatIf('S4', 'crash')).remark).toBe('S2 could win the election that follows, S1 and S3 couldn’t.');
+    expect(renderPlainExplanation(apart.whatIf('S4', 'crash')).remark).toBe('S2 could win the election that follows, S1 and S3 couldn’t.');
   });
 
   it('a split vote and a stale term keep nobody from winning the next election', async () => {
     const split = await Stage.of([{}, {}, {}]);
     await split.does({ type: 'campaign', node: 'S2' });
-    expect(said(split.whatIf('S1', 'crash')).remark).toBe('S2 and S3 could win the election that follows.');
+    expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toBe('S2 and S3 could win the election that follows.');
     for (let times = 0; times < 3; times += 1) await split.does({ type: 'campaign', node: 'S3' });
-    expect(said(split.whatIf('S1', 'crash')).remark).toBe('S2 and S3 could win the election that follows.');
+    expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toBe('S2 and S3 could win the election that follows.');
   });
 
   it('a leader that is about to hear of a later term doesn’t stay one', async () => {
     const late = await playedPictured();
     await late.does({ type: 'campaign', node: 'S1' });
-    expect(said(late.whatIf('S4', 'crash')).remark).toBe('S2 and S5 could win the election that follows, S1 and S3 couldn’t.');
+    expect(renderPlainExplanation(late.whatIf('S4', 'crash')).remark).toBe(
+      'S2 and S5 could win the election that follows, S1 and S3 couldn’t.',
+    );
   });
 
   it('under the bug that loses the disk nothing of it comes back', async () => {
     const forgetful = await playedPictured({}, ['returns-with-empty-disk']);
-    expect(said(forgetful.whatIf('S1', 'crash')).answer).toBe(
+    expect(renderPlainExplanation(forgetful.whatIf('S1', 'crash')).answer).toBe(
       'Its disk has term 4, its vote for S5 and its log up to 18. But with this bug it finds nothing there when it restarts.',
     );
   });
@@ -73,7 +79,7 @@ describe('what if it crashed now', () => {
     await stage.delivers('AppendEntriesReply', { from: 'S1' });
     await stage.does({ type: 'disk', settings: { fsyncMs: [0, 0], mode: 'manual' } });
     await stage.delivers('InstallSnapshot');
-    expect(said(stage.whatIf('S1', 'crash')).answer).toBe('S1 loses entries 3–6: they are in memory only.');
+    expect(renderPlainExplanation(stage.whatIf('S1', 'crash')).answer).toBe('S1 loses entries 3–6: they are in memory only.');
   });
 
   it('goes by the bug: with half for a majority two of four could win', async () => {
@@ -82,7 +88,7 @@ describe('what if it crashed now', () => {
       const stage = await Stage.of(four, {}, bugs);
       await stage.does({ type: 'crash', node: 'S4' });
       await stage.does({ type: 'crash', node: 'S3' });
-      return said(stage.whatIf('S2', 'campaign')).remark;
+      return renderPlainExplanation(stage.whatIf('S2', 'campaign')).remark;
     };
     expect(await crashed([])).toBe('S1 would vote for it, S3 and S4 are out of reach: S2 couldn’t win.');
     expect(await crashed(['half-is-enough'])).toBe('S1 would vote for it, S3 and S4 are out of reach: S2 would win.');
@@ -96,12 +102,12 @@ it('what is not on its disk yet is lost: entries, term and vote, and messages th
   await page.play(2000);
   const { id } = page.leader;
   await page.command({ type: 'propose', to: id, command: { set: ['x', '1'] } }, 2000);
-  const leader = said(stage.whatIf(id, 'crash'));
+  const leader = renderPlainExplanation(stage.whatIf(id, 'crash'));
   expect(leader.answer).toBe(`${id} loses entry ${page.node(id).entries.length}: it is in memory only.`);
   expect(leader.checks[0]).toMatchObject({ section: 'P Fig. 2', state: 'decides' });
   const other = page.state.frame.nodes.find((node) => node.id !== id)?.id ?? '';
   await page.command({ type: 'campaign', node: other }, 2000);
-  const candidate = said(stage.whatIf(other, 'crash'));
+  const candidate = renderPlainExplanation(stage.whatIf(other, 'crash'));
   expect(candidate.answer).toMatch(/It forgets term \d+: its disk says term \d+\.$/);
   expect(candidate.facts).toContainEqual(['messages that wait for its disk, never sent', '2']);
 });
@@ -109,7 +115,7 @@ it('what is not on its disk yet is lost: entries, term and vote, and messages th
 describe('what if its timer fired, or it started again', () => {
   it('a follower campaigns: who would vote for it, and whether that is enough', async () => {
     const stage = await playedPictured();
-    const able = said(stage.whatIf('S2', 'campaign'));
+    const able = renderPlainExplanation(stage.whatIf('S2', 'campaign'));
     expect(able.answer).toBe('S2’s election timer fires: it becomes a candidate for term 5 and votes for itself.');
     expect(able.remark).toBe('S1, S3, S4 and S5 would vote for it: S2 would win.');
     expect(able.facts).toEqual([
@@ -117,7 +123,7 @@ describe('what if its timer fired, or it started again', () => {
       ['currentTerm', '4 → 5'],
       ['votedFor', 'S5 → S2'],
     ]);
-    expect(said(stage.whatIf('S3', 'campaign')).remark).toBe(
+    expect(renderPlainExplanation(stage.whatIf('S3', 'campaign')).remark).toBe(
       'S4 would vote for it, S1, S2 and S5 would name a later term: S3 couldn’t win.',
     );
     await stage.does({
@@ -127,19 +133,23 @@ describe('what if its timer fired, or it started again', () => {
         { from: 'S4', to: 'S2' },
       ],
     });
-    expect(said(stage.whatIf('S2', 'campaign')).remark).toBe('S1 and S3 would vote for it, S4 and S5 are out of reach: S2 would win.');
+    expect(renderPlainExplanation(stage.whatIf('S2', 'campaign')).remark).toBe(
+      'S1 and S3 would vote for it, S4 and S5 are out of reach: S2 would win.',
+    );
   });
 
   it('a leader sends heartbeats', async () => {
     const stage = await playedPictured();
-    expect(said(stage.whatIf('S5', 'heartbeat')).answer).toBe('S5’s heartbeat timer fires: it sends AppendEntries to S1, S2, S3 and S4.');
+    expect(renderPlainExplanation(stage.whatIf('S5', 'heartbeat')).answer).toBe(
+      'S5’s heartbeat timer fires: it sends AppendEntries to S1, S2, S3 and S4.',
+    );
   });
 
   it('a node that is down comes back with what is on its disk, or with nothing under the bug', async () => {
     const back = async (bugs: string[]) => {
       const stage = await playedPictured({}, bugs);
       await stage.does({ type: 'crash', node: 'S2' });
-      return said(stage.whatIf('S2', 'restart')).answer;
+      return renderPlainExplanation(stage.whatIf('S2', 'restart')).answer;
     };
     expect(await back([])).toBe(
       'S2 comes back as a follower in term 4 with its log up to 19. Its dictionary is empty until a leader says what is committed. Then the node applies the log again.',

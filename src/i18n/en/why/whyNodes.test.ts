@@ -14,12 +14,12 @@ import {
   traceEvent,
 } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { said } from './said.testkit.ts';
+import { renderPlainExplanation } from './said.testkit.ts';
 
 const ask = (frame: Frame, id: string, events: readonly TraceEvent[] = []) => {
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(id);
-  return said(whysOf(frame, events, node)[0]);
+  return renderPlainExplanation(whysOf(frame, events, node)[0]);
 };
 const apart = cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']);
 const allMatch = { S1: progressOf(20, 19), S2: progressOf(20, 19), S3: progressOf(18, 0), S4: progressOf(18, 0) };
@@ -188,7 +188,7 @@ describe('an event as an answer', () => {
       message: envelopeOf(requestVoteReply(), { sentBy: 3, sentAt: 21 }),
       notes: [note('becameLeader', 'quorumSize', { term: 4, votes: 2, needed: 2 })],
     });
-    const why = said(whyEvent([timer, answer, disk, won], won));
+    const why = renderPlainExplanation(whyEvent([timer, answer, disk, won], won));
     expect(why.chain.map((item) => [item.time, item.text, item.state])).toEqual([
       [10, 'S5’s election timer fires', 'past'],
       [10, 'Vote request, S5 to S2', 'past'],

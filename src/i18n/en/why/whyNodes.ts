@@ -19,25 +19,25 @@ import type {
 } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import { joined, type NamedPart, type Piece, say, type Text } from '../../text.ts';
-import { happened, ofNote, whyLost } from '../happened/happened.ts';
-import { messageNoun, spanOf } from '../messageWords.ts';
+import { joinTexts, type ReferencePart, type TextArgument, say, type RichText } from '../../text.ts';
+import { describeEvent, describeNote, messageLossReason } from '../happened/happened.ts';
+import { messageNoun, indexSpanOf } from '../messageWords.ts';
 import {
-  agree,
+  pluralize,
   configLabel,
-  counted,
+  countWithNoun,
   entries,
   entries as entryRange,
   entry,
   index,
-  indexRange,
-  listed,
-  milliseconds,
+  formatIndexRange,
+  joinWithAnd,
+  formatMs,
   node,
   nodes,
   roleWord,
-  tallyClause,
-  tallyValue,
+  describeTally,
+  formatTally,
   term,
 } from '../nouns.ts';
 
@@ -47,13 +47,13 @@ const OWN_VOTE = {
 };
 
 /** Appended when an enabled bug makes a node lose its disk on restart. */
-const FINDS_NOTHING = 'But with this bug it finds nothing there when it restarts.';
+const DISK_LOST_BY_BUG = 'But with this bug it finds nothing there when it restarts.';
 
 /** The question and answer for each kind of explanation about a node. */
-export const ofNodes: Sayings<NodeQuestions> = {
+export const nodeAnswers: AnswerTable<NodeQuestions> = {
   leads: ({ node: id, term: own, votes, followers, timed, timerRunsFreely, latest, enough, committed }) => ({
     question: say`Why does ${node(id)} lead?`,
-    answer: say`${node(id)} won the election for ${term(own)} with ${votes === null ? 'a majority' : counted(votes, 'vote')}${latest ? ', and no node has won a later one' : ''}.${hears(followers, timed && !timerRunsFreely)}${
+    answer: say`${node(id)} won the election for ${term(own)} with ${votes === null ? 'a majority' : countWithNoun(votes, 'vote')}${latest ? ', and no node has won a later one' : ''}.${describeFollowers(followers, timed && !timerRunsFreely)}${
       enough ? '' : ' But no majority can answer it now, so it can’t commit anything new.'
     }`,
     ...(committed === null ? {} : { remark: say`All of its log is committed, up to ${entry(committed)}.` }),
@@ -66,7 +66,7 @@ export const ofNodes: Sayings<NodeQuestions> = {
             successor !== null
               ? say`${node(successor.node)} leads ${term(successor.term)} now`
               : later.up.length > 0
-                ? say`${nodes(later.up)} ${agree(later.up.length, 'has', 'have')} gone on to a later term`
+                ? say`${nodes(later.up)} ${pluralize(later.up.length, 'has', 'have')} gone on to a later term`
                 : 'A later term has begun'
           }, but ${node(id)} hasn’t heard of that yet.`
         : say`${node(id)} has heard of a later term, but only from ${node(passedOver)}’s vote request. It ignored that, because a majority had just answered it as the leader of ${term(own)}.`,
@@ -77,13 +77,13 @@ export const ofNodes: Sayings<NodeQuestions> = {
   }),
   notElected: ({ node: id, term: own, tally, missing, ownVote }) => ({
     question: say`Why isn’t ${node(id)} leader yet?`,
-    answer: say`It has ${tallyClause(tally, 'votes')} in ${term(own)}. ${without(missing)}`,
+    answer: say`It has ${describeTally(tally, 'votes')} in ${term(own)}. ${describeMissingVotes(missing)}`,
     ...(ownVote === 'counts' ? {} : { remark: [OWN_VOTE[ownVote]] }),
     promise: [],
   }),
   asks: ({ node: id, term: next, tally, missing }) => ({
     question: say`Why isn’t ${node(id)} a candidate yet?`,
-    answer: say`It first asks whether it could win ${term(next)}. So far it’s promised ${tallyClause(tally, 'votes')}. ${without(missing)}`,
+    answer: say`It first asks whether it could win ${term(next)}. So far it’s promised ${describeTally(tally, 'votes')}. ${describeMissingVotes(missing)}`,
     remark: say`It stays in ${term(next - 1)} meanwhile, so it disturbs no leader. When its election timer fires, it asks again.`,
     promise: [],
   }),
@@ -112,14 +112,14 @@ export const ofNodes: Sayings<NodeQuestions> = {
   }),
   notFollowing: ({ node: id, term: own, leader, leaderTerm, because, next, short }) => ({
     question: say`Why doesn’t ${node(id)} follow ${node(leader)}?`,
-    answer: say`${deaf[because](node(id), node(leader), term(own), term(leaderTerm))}${
+    answer: say`${notFollowingReasons[because](node(id), node(leader), term(own), term(leaderTerm))}${
       next === null ? '' : say` Unless ${node(id)} hears from a leader, its election timer fires at ${instant(next)}.`
     }`,
     ...(short === null ? {} : { promise: cannotWin(id, short) }),
   }),
   behind: ({ node: id, leader, applied, committed, lack, rollbacks }) => ({
     question: say`Why hasn’t ${node(id)} applied ${entries(applied + 1, committed)} yet?`,
-    answer: lacking(node(id), node(leader), lack, committed === applied + 1),
+    answer: describeLag(node(id), node(leader), lack, committed === applied + 1),
     ...(rollbacks === 0
       ? {}
       : {
@@ -137,7 +137,7 @@ export const ofNodes: Sayings<NodeQuestions> = {
     question: say`Why is there no leader?`,
     answer: say`${
       asks.length > 0
-        ? say`An election is under way: ${nodes(asks)} ${agree(asks.length, 'asks', 'ask')} for votes.`
+        ? say`An election is under way: ${nodes(asks)} ${pluralize(asks.length, 'asks', 'ask')} for votes.`
         : last === null
           ? 'A node has to win an election first.'
           : say`${node(last.node)} led ${term(last.term)}${last.down ? ' and has crashed' : ', but no longer leads'}.`
@@ -152,9 +152,9 @@ export const ofNodes: Sayings<NodeQuestions> = {
     question: error === null ? say`What is left of ${node(id)}?` : say`Why did ${node(id)} stop?`,
     answer:
       error === null
-        ? say`It has crashed. Its disk keeps ${onDisk(disk)}. Everything else is gone. ${recovers ? 'After a restart it rebuilds its data from that.' : FINDS_NOTHING}`
+        ? say`It has crashed. Its disk keeps ${onDisk(disk)}. Everything else is gone. ${recovers ? 'After a restart it rebuilds its data from that.' : DISK_LOST_BY_BUG}`
         : say`It stopped because of an error of its own: ${error.replace(/\.$/, '')}.`,
-    promise: say`${majority || up > voters / 2 ? '' : 'Only '}${up} of ${voters} voters ${agree(up, 'is', 'are')} up${
+    promise: say`${majority || up > voters / 2 ? '' : 'Only '}${up} of ${voters} voters ${pluralize(up, 'is', 'are')} up${
       majority
         ? '. That’s enough to go on'
         : up > voters / 2
@@ -165,28 +165,29 @@ export const ofNodes: Sayings<NodeQuestions> = {
 };
 
 /** Names a leader's followers and, if `timed`, says that its heartbeats restart their election timers. */
-function hears(followers: readonly string[], timed: boolean): Text {
+function describeFollowers(followers: readonly string[], timed: boolean): RichText {
   const [only] = followers;
   if (only === undefined) return [];
   const one = followers.length === 1;
-  return say` ${nodes(followers)} ${agree(followers.length, 'follows', 'follow')} it${timed ? say`: each heartbeat restarts ${one ? say`${node(only)}’s election timer` : 'their election timers'}` : ''}.`;
+  return say` ${nodes(followers)} ${pluralize(followers.length, 'follows', 'follow')} it${timed ? say`: each heartbeat restarts ${one ? say`${node(only)}’s election timer` : 'their election timers'}` : ''}.`;
 }
 
-const deaf: Record<Deaf, (id: Piece, leader: Piece, own: Piece, leaderTerm: Piece) => Text> = {
-  cut: (id, leader) => say`The link from ${leader} to ${id} is cut, so ${id} hears nothing from it.`,
-  paused: (id, leader) => say`${leader} is paused, so ${id} hears nothing from it.`,
-  beyond: (id, leader, own, leaderTerm) =>
-    say`${id} is in ${own} and ${leader} leads ${leaderTerm}, so ${id} refuses its messages. When ${leader} hears of the later term, it steps down.`,
-  another: (id, _, own) => say`${id} follows another leader of ${own}. That must never happen.`,
-  untold: (id, leader, _, leaderTerm) => say`${leader} leads ${leaderTerm}, but ${id} hasn’t heard that yet.`,
-};
+const notFollowingReasons: Record<Deaf, (id: TextArgument, leader: TextArgument, own: TextArgument, leaderTerm: TextArgument) => RichText> =
+  {
+    cut: (id, leader) => say`The link from ${leader} to ${id} is cut, so ${id} hears nothing from it.`,
+    paused: (id, leader) => say`${leader} is paused, so ${id} hears nothing from it.`,
+    beyond: (id, leader, own, leaderTerm) =>
+      say`${id} is in ${own} and ${leader} leads ${leaderTerm}, so ${id} refuses its messages. When ${leader} hears of the later term, it steps down.`,
+    another: (id, _, own) => say`${id} follows another leader of ${own}. That must never happen.`,
+    untold: (id, leader, _, leaderTerm) => say`${leader} leads ${leaderTerm}, but ${id} hasn’t heard that yet.`,
+  };
 
-function cannotWin(id: string, short: Short): Text {
+function cannotWin(id: string, short: Short): RichText {
   return say`${node(id)} can’t win an election now: ${short === 'reach' ? 'it can’t reach a majority' : 'too many voters have a newer log'}.`;
 }
 
 /** Explains why a follower hasn't applied committed entries yet. `one` selects the singular. */
-function lacking(id: Piece, leader: Piece, lack: Lack, one: boolean): Text {
+function describeLag(id: TextArgument, leader: TextArgument, lack: Lack, one: boolean): RichText {
   switch (lack.of) {
     case 'word':
       return say`${id} has ${one ? 'it' : 'them'}, but doesn’t know yet that ${one ? 'it’s' : 'they’re'} committed. ${
@@ -203,7 +204,7 @@ function lacking(id: Piece, leader: Piece, lack: Lack, one: boolean): Text {
   }
 }
 
-const sending: Record<Extract<Lack, { of: 'entries' }>['state'], (leader: Piece) => Text> = {
+const sending: Record<Extract<Lack, { of: 'entries' }>['state'], (leader: TextArgument) => RichText> = {
   coming: () => say`, which is on its way`,
   searched: (leader) => say`. ${leader} is still looking for the point up to which both logs agree`,
   next: (leader) => say`, which ${leader} sends next`,
@@ -212,9 +213,9 @@ const sending: Record<Extract<Lack, { of: 'entries' }>['state'], (leader: Piece)
   believed: (leader) => say`, and ${leader} doesn’t know that yet`,
 };
 
-function onDisk({ term: own, votedFor, last }: DiskContents): Text {
+function onDisk({ term: own, votedFor, last }: DiskContents): RichText {
   const log = last === 0 ? 'an empty log' : say`its log up to ${entry(last)}`;
-  return listed([[term(own)], ...(votedFor === null ? [] : [say`its vote for ${node(votedFor)}`]), log]);
+  return joinWithAnd([[term(own)], ...(votedFor === null ? [] : [say`its vote for ${node(votedFor)}`]), log]);
 }
 
 const reasons: Record<Missing['because'], readonly [one: string, many: string]> = {
@@ -230,9 +231,9 @@ const reasons: Record<Missing['because'], readonly [one: string, many: string]> 
 };
 
 /** Says which nodes' votes are missing, and why. */
-function without(missing: readonly Missing[]): Text {
+function describeMissingVotes(missing: readonly Missing[]): RichText {
   if (missing.length === 0) return [];
-  return say`${listed(missing.map((each) => say`${nodes(each.nodes)} ${agree(each.nodes.length, ...reasons[each.because])}`))}.`;
+  return say`${joinWithAnd(missing.map((each) => say`${nodes(each.nodes)} ${pluralize(each.nodes.length, ...reasons[each.because])}`))}.`;
 }
 
 // Compact formatting of the values shown beside a checked rule.
@@ -241,32 +242,32 @@ function without(missing: readonly Missing[]): Text {
  * Formats the value or comparison shown beside a checked rule. `moot` words it as hypothetical, for a rule that wasn't reached
  * because an earlier rule decided.
  */
-export function valueText(value: Value, moot = false): Text {
+export function formatCheckValue(value: Value, moot = false): RichText {
   if (value === null || typeof value !== 'object') return quantity(value);
-  if ('told' in value) return [words[value.told]];
-  if ('halves' in value) return [tallyValue(value)];
-  if ('note' in value) return [ofNote(value.event, value.note).numbers ?? ''].filter((text) => text !== '');
+  if ('told' in value) return [checkPhrases[value.told]];
+  if ('halves' in value) return [formatTally(value)];
+  if ('note' in value) return [describeNote(value.event, value.note).numbers ?? ''].filter((text) => text !== '');
   if ('deletes' in value) {
     const { deletes } = value;
-    return [`${moot ? 'would delete' : 'deletes'} ${deletes === null ? 'nothing' : indexRange(deletes.from, deletes.to)}`];
+    return [`${moot ? 'would delete' : 'deletes'} ${deletes === null ? 'nothing' : formatIndexRange(deletes.from, deletes.to)}`];
   }
   return 'left' in value ? comparison(value, moot) : quantity(value);
 }
 
-function comparison({ left, is, right, at }: Compared, moot: boolean): Text {
+function comparison({ left, is, right, at }: Compared, moot: boolean): RichText {
   return say`${at === undefined ? '' : `${at}: `}${moot && is === '→' ? 'would be ' : ''}${quantity(left)} ${is} ${quantity(right)}`;
 }
 
-function quantity(of: Quantity): Text {
+function quantity(of: Quantity): RichText {
   if (of === null) return ['none'];
   if (typeof of === 'number') return [String(of)];
   if ('term' in of) return [of.at === undefined ? `t${of.term}` : `t${of.term}@${of.at}`];
-  if ('ms' in of) return [milliseconds(of.ms)];
+  if ('ms' in of) return [formatMs(of.ms)];
   if ('time' in of) return [instant(of.time)];
   if ('nodes' in of)
     return of.nodes.length === 0
       ? ['none']
-      : joined(
+      : joinTexts(
           of.nodes.map((id) => [node(id)]),
           ', ',
         );
@@ -281,7 +282,7 @@ function instant(at: VirtualMs): string {
   return `${(at / 1000).toFixed(3)} s`;
 }
 
-const words: Record<StatedFact, string> = {
+const checkPhrases: Record<StatedFact, string> = {
   restarts: 'it restarts',
   runsOn: 'it keeps running',
   askedAgain: 'has asked again since',
@@ -298,42 +299,42 @@ const words: Record<StatedFact, string> = {
 // The wording of one explanation: the question, its answer, and optional further remarks.
 
 export interface AnswerSentences {
-  readonly question: Text;
-  readonly answer: Text;
-  readonly remark?: Text;
+  readonly question: RichText;
+  readonly answer: RichText;
+  readonly remark?: RichText;
   /**
    * A conclusion that is valid only if the run follows the paper's rules. If the run may not (a bug, user code or a violation), a
    * warning is shown instead. Set it to an empty text to get that warning when the answer itself depends on the rules.
    */
-  readonly promise?: Text;
+  readonly promise?: RichText;
 }
 
 /** A table with a sentence builder for each kind of question in `M`. A missing kind is a compile error. */
-export type Sayings<M extends Partial<WhyQuestions>> = {
+export type AnswerTable<M extends Partial<WhyQuestions>> = {
   readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => AnswerSentences;
 };
 
 // The question and answer for each kind of explanation about an event, a lost message or a dry run.
 
-export const ofEvents: Sayings<EventQuestions> = {
+export const eventAnswers: AnswerTable<EventQuestions> = {
   event: ({ asks, event, only }) => ({
-    question: asked(asks, event),
-    answer: happened(only === undefined ? event : { ...event, notes: [only] }),
+    question: eventQuestion(asks, event),
+    answer: describeEvent(only === undefined ? event : { ...event, notes: [only] }),
   }),
   lost: ({ envelope, event, lacks }) => {
     const { from, to } = envelope.message;
-    const span = spanOf(lacks);
+    const span = indexSpanOf(lacks);
     return {
       question: say`Why didn’t it arrive?`,
-      answer: say`It was lost: ${whyLost(event?.message ?? envelope, 'was')}. ${node(from)} isn’t told.${span === null ? '' : say` ${node(to)} lacks ${entryRange(span.from, span.to)}.`}`,
+      answer: say`It was lost: ${messageLossReason(event?.message ?? envelope, 'was')}. ${node(from)} isn’t told.${span === null ? '' : say` ${node(to)} lacks ${entryRange(span.from, span.to)}.`}`,
       remark: say`A leader keeps sending entries until they’re acknowledged.`,
     };
   },
-  arrives: ({ foresight }) => ({ question: say`What if it arrived now?`, answer: happened(foresight.event) }),
+  arrives: ({ foresight }) => ({ question: say`What if it arrived now?`, answer: describeEvent(foresight.event) }),
   whatIf: ({ step, foresight }) => whatIfs[step](foresight),
 };
 
-function asked(asks: EventQuestions['event']['asks'], event: TraceEvent): Text {
+function eventQuestion(asks: EventQuestions['event']['asks'], event: TraceEvent): RichText {
   const who = event.node === null ? 'it' : node(event.node);
   const from = event.message === null ? 'it' : node(event.message.message.from);
   switch (asks) {
@@ -354,62 +355,65 @@ function asked(asks: EventQuestions['event']['asks'], event: TraceEvent): Text {
 }
 
 /** Names a message and its sender as clickable text: `S5’s heartbeat`. */
-export function sendersMessage({ id, message }: Envelope): Text {
-  const noun: NamedPart = { text: messageNoun(message), names: { message: id } };
+export function messageWithSenderName({ id, message }: Envelope): RichText {
+  const noun: ReferencePart = { text: messageNoun(message), names: { message: id } };
   return say`${node(message.from)}’s ${noun}`;
 }
 
-const whatIfs: { readonly [D in SupposedStep]: (foresight: Foresight) => ReturnType<Sayings<EventQuestions>['whatIf']> } = {
+const whatIfs: { readonly [D in SupposedStep]: (foresight: Foresight) => ReturnType<AnswerTable<EventQuestions>['whatIf']> } = {
   crash: ({ before, loss, polls }) => ({
     question: say`What if ${node(before.node)} crashed now?`,
-    answer: loss === null ? [] : losses(before, loss),
-    ...(loss === null ? {} : whatThen(loss, polls)),
+    answer: loss === null ? [] : describeCrashLosses(before, loss),
+    ...(loss === null ? {} : describeCrashAftermath(loss, polls)),
   }),
   restart: ({ event, after }) => ({
     question: say`What if ${node(after.node)} restarted now?`,
-    answer: event.error === null ? returned(after) : [event.error],
+    answer: event.error === null ? describeRestart(after) : [event.error],
   }),
   campaign: ({ event, after, polls }) => ({
     question: say`What if ${node(after.node)}’s election timer fired now?`,
-    answer: happened(event),
-    remark: joined(polls.map(pollSentence)),
+    answer: describeEvent(event),
+    remark: joinTexts(polls.map(describePredictedElection)),
   }),
-  heartbeat: ({ event, after }) => ({ question: say`What if ${node(after.node)}’s heartbeat timer fired now?`, answer: happened(event) }),
+  heartbeat: ({ event, after }) => ({
+    question: say`What if ${node(after.node)}’s heartbeat timer fired now?`,
+    answer: describeEvent(event),
+  }),
   hear: ({ event, after }) => ({
-    question: say`What if ${node(after.node)} heard ${event.message === null ? 'it' : sendersMessage(event.message)} now?`,
-    answer: happened(event),
+    question: say`What if ${node(after.node)} heard ${event.message === null ? 'it' : messageWithSenderName(event.message)} now?`,
+    answer: describeEvent(event),
   }),
 };
 
 /** Describes what a node would lose in a crash, and what its disk would keep (Figure 2 of the paper). */
-function losses(
+function describeCrashLosses(
   { node: id, term: own, votedFor }: Foresight['before'],
   { entries, returns, diskTerm, diskVotedFor, diskLastIndex, recovers }: Loss,
-): Text {
+): RichText {
   const vote = diskVotedFor === null ? 'no vote' : say`its vote for ${node(diskVotedFor)}`;
   const kept = say`${term(diskTerm)}, ${vote} and ${logUpTo(diskLastIndex)}`;
-  if (!recovers) return say`Its disk has ${kept}. ${FINDS_NOTHING}`;
-  const said: Text[] = [];
+  if (!recovers) return say`Its disk has ${kept}. ${DISK_LOST_BY_BUG}`;
+  const sentences: RichText[] = [];
   const one = (range: NonNullable<Loss['entries']>) => range.from === range.to;
   if (entries !== null)
-    said.push(say`${node(id)} loses ${entryRange(entries.from, entries.to)}: ${one(entries) ? 'it is' : 'they are'} in memory only.`);
+    sentences.push(say`${node(id)} loses ${entryRange(entries.from, entries.to)}: ${one(entries) ? 'it is' : 'they are'} in memory only.`);
   if (returns !== null) {
-    said.push(say`Its disk still has ${entryRange(returns.from, returns.to)} as ${one(returns) ? 'it was' : 'they were'} before.`);
+    sentences.push(say`Its disk still has ${entryRange(returns.from, returns.to)} as ${one(returns) ? 'it was' : 'they were'} before.`);
   }
-  if (diskTerm !== own) said.push(say`It forgets ${term(own)}: its disk says ${term(diskTerm)}.`);
+  if (diskTerm !== own) sentences.push(say`It forgets ${term(own)}: its disk says ${term(diskTerm)}.`);
   else if (diskVotedFor !== votedFor)
-    said.push(
+    sentences.push(
       say`It forgets ${votedFor === null ? 'that it cleared its vote' : say`its vote for ${node(votedFor)}`}: its disk says ${diskVotedFor === null ? 'none' : node(diskVotedFor)}.`,
     );
-  if (said.length > 0) return joined(said);
+  if (sentences.length > 0) return joinTexts(sentences);
   return say`${node(id)} loses nothing that counts: its disk has ${kept}. It can rebuild its dictionary from that.`;
 }
 
-function logUpTo(last: number): Text {
+function logUpTo(last: number): RichText {
   return last === 0 ? ['an empty log'] : say`its log up to ${index(last)}`;
 }
 
-function whatThen({ leader, goesOn }: Loss, polls: readonly Poll[]): Pick<AnswerSentences, 'remark' | 'promise'> {
+function describeCrashAftermath({ leader, goesOn }: Loss, polls: readonly Poll[]): Pick<AnswerSentences, 'remark' | 'promise'> {
   if (leader !== null) {
     return goesOn
       ? { remark: say`${node(leader)} still leads and reaches a majority.`, promise: ['So the cluster keeps working.'] }
@@ -423,7 +427,7 @@ function whatThen({ leader, goesOn }: Loss, polls: readonly Poll[]): Pick<Answer
   };
 }
 
-function returned({ node: id, term: own, lastIndex, commitIndex, role }: Foresight['after']): Text {
+function describeRestart({ node: id, term: own, lastIndex, commitIndex, role }: Foresight['after']): RichText {
   const dict =
     commitIndex > 0
       ? `Its dictionary comes from its snapshot up to entry ${commitIndex}. It applies later entries once a leader says that they’re committed.`
@@ -432,14 +436,14 @@ function returned({ node: id, term: own, lastIndex, commitIndex, role }: Foresig
 }
 
 /** Predicts how each node would vote for a candidate, and whether the candidate would win (paper §5.2). */
-function pollSentence({ candidate, wins, yes, no, ahead, silent, unreached }: Poll): Text {
-  const clause = (ids: readonly NodeId[], rest: string): Text[] => (ids.length === 0 ? [] : [say`${nodes(ids)} ${rest}`]);
+function describePredictedElection({ candidate, wins, yes, no, ahead, silent, unreached }: Poll): RichText {
+  const clause = (ids: readonly NodeId[], rest: string): RichText[] => (ids.length === 0 ? [] : [say`${nodes(ids)} ${rest}`]);
   const clauses = [
     ...clause(yes, 'would vote for it'),
     ...clause(no, 'would not'),
     ...clause(ahead, 'would name a later term'),
     ...clause(silent, 'wouldn’t answer'),
-    ...clause(unreached, `${agree(unreached.length, 'is', 'are')} out of reach`),
+    ...clause(unreached, `${pluralize(unreached.length, 'is', 'are')} out of reach`),
   ];
-  return say`${joined(clauses, ', ')}${clauses.length === 0 ? '' : ': '}${node(candidate)} ${wins ? 'would win' : 'couldn’t win'}.`;
+  return say`${joinTexts(clauses, ', ')}${clauses.length === 0 ? '' : ': '}${node(candidate)} ${wins ? 'would win' : 'couldn’t win'}.`;
 }

@@ -6,7 +6,7 @@ import { entryAt } from '../../../session/facts/clusterFacts.ts';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { appendEntries, appendEntriesReply, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { said } from './said.testkit.ts';
+import { renderPlainExplanation } from './said.testkit.ts';
 
 const at = (frame: Frame, id: string) => {
   const node = frame.nodes.find((each) => each.id === id);
@@ -16,7 +16,7 @@ const at = (frame: Frame, id: string) => {
 const why = (frame: Frame, id: string, index: number, events = [] as Parameters<typeof whyEntry>[1]) => {
   const answer = whyEntry(frame, events, at(frame, id), index);
   if (answer === null) throw new Error(`no entry ${index}`);
-  return said(answer);
+  return renderPlainExplanation(answer);
 };
 
 const x7 = entryAt(at(pictured(), 'S5'), 19);

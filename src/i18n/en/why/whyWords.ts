@@ -20,33 +20,33 @@ import type {
   WhyQuestion,
   WhyQuestions,
 } from '../../../session/facts/why/whyQuestions.ts';
-import { joined, say, type Text } from '../../text.ts';
-import { briefly, decided, followed, happened, type SideEffect } from '../happened/happened.ts';
+import { joinTexts, say, type RichText } from '../../text.ts';
+import { describeEventBriefly, mainDecisionOf, listSideEffects, describeEvent, type EventSideEffect } from '../happened/happened.ts';
 import { messageNoun } from '../messageWords.ts';
 import {
-  agree,
-  capital,
-  clip,
+  pluralize,
+  capitalize,
+  truncateText,
   configClause,
   configLabel,
-  counted,
+  countWithNoun,
   entries,
   entry,
   index,
-  listed,
+  joinWithAnd,
   node,
   nodes,
-  tallyClause,
+  describeTally,
   term,
 } from '../nouns.ts';
-import { type AnswerSentences, ofEvents, ofNodes, type Sayings, sendersMessage, valueText } from './whyNodes.ts';
+import { type AnswerSentences, eventAnswers, nodeAnswers, type AnswerTable, messageWithSenderName, formatCheckValue } from './whyNodes.ts';
 
 // Answers about why an entry is committed, isn't committed yet, or never will be.
 
 /** Names a command for use inside a sentence: `x←7`, `the no-op`. */
 function commandLabel(command: Command): string {
   if (command === null) return 'the no-op';
-  const short = (text: string): string => clip(text, 16);
+  const short = (text: string): string => truncateText(text, 16);
   if ('config' in command) return `the configuration ${configLabel(command.config)}`;
   if ('read' in command) return `the read of ${short(command.read)}`;
   if ('set' in command) return `${short(command.set[0])}←${short(command.set[1])}`;
@@ -54,19 +54,19 @@ function commandLabel(command: Command): string {
   return 'cas' in command ? `cas ${short(command.cas[0])}` : `append to ${short(command.append[0])}`;
 }
 
-const named = ({ command, index: at }: OfEntry): Text => say`${commandLabel(command)} (${entry(at)})`;
+const named = ({ command, index: at }: OfEntry): RichText => say`${commandLabel(command)} (${entry(at)})`;
 
-const ofEntries: Sayings<EntryQuestions> = {
+const entryAnswers: AnswerTable<EntryQuestions> = {
   compacted: ({ node: id, index: at, through }) => ({
     question: say`Where is ${entry(at)}?`,
-    answer: say`${node(id)} has compacted its log up to ${entry(through)}. ${capital(entry(at).text)} was committed, and its effect is in the snapshot.`,
+    answer: say`${node(id)} has compacted its log up to ${entry(through)}. ${capitalize(entry(at).text)} was committed, and its effect is in the snapshot.`,
   }),
   waits: ({ command, leader, copies, older, paused, stuck }) => ({
     question: say`Why isn’t ${commandLabel(command)} committed yet?`,
     answer:
       older !== null && copies.tally.reached
-        ? say`${counts(leader, copies)} But it is from ${term(older.term)}, and ${node(leader)} leads ${term(older.leaderTerm)}: it can only be committed together with ${older.later ? 'a later entry' : 'an entry'} from ${term(older.leaderTerm)}.`
-        : joined([counts(leader, copies), missing(copies)]),
+        ? say`${describeKnownCopies(leader, copies)} But it is from ${term(older.term)}, and ${node(leader)} leads ${term(older.leaderTerm)}: it can only be committed together with ${older.later ? 'a later entry' : 'an entry'} from ${term(older.leaderTerm)}.`
+        : joinTexts([describeKnownCopies(leader, copies), describeMissingCopies(copies)]),
     promise: paused
       ? say`${node(leader)} is paused, so nothing is committed until it resumes.`
       : stuck === null
@@ -78,7 +78,7 @@ const ofEntries: Sayings<EntryQuestions> = {
     answer: say`${
       majority === null
         ? say`A majority had it on disk when it was committed.`
-        : say`${nodes(holders)} ${agree(holders.length, 'has', 'have')} it on disk, and ${majority} ${agree(majority, 'is', 'are')} enough for a majority. So no node can be elected leader without it.`
+        : say`${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it on disk, and ${majority} ${pluralize(majority, 'is', 'are')} enough for a majority. So no node can be elected leader without it.`
     }${commitIndex === null ? '' : say` ${node(id)} itself doesn’t know yet: its commitIndex is ${commitIndex}.`}`,
     ...(together === null
       ? {}
@@ -93,7 +93,7 @@ const ofEntries: Sayings<EntryQuestions> = {
   }),
   undecided: ({ holders, leader, majority, everyone, ...of }) => ({
     question: say`What happens to ${named(of)}?`,
-    answer: say`${holders.length === 1 ? 'Only ' : ''}${nodes(holders)} ${agree(holders.length, 'has', 'have')} it. ${
+    answer: say`${holders.length === 1 ? 'Only ' : ''}${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it. ${
       leader === null
         ? everyone
           ? 'So the next leader has it too, and commits it with its own first entry.'
@@ -111,9 +111,9 @@ const ofEntries: Sayings<EntryQuestions> = {
     answer: say`The log is committed up to ${entry(committed)}, and the nodes that know it have compacted this part. So a leader will send its snapshot, which replaces this entry.`,
   }),
   unsure: ({ same, other, ...of }) => {
-    const treat = (ids: readonly string[], what: string): Text =>
-      ids.length === 0 ? [] : say`${nodes(ids)} ${agree(ids.length, 'treats', 'treat')} ${what} as committed.`;
-    const beliefs = joined([treat(same, 'it'), treat(other, `another entry at ${of.index}`)]);
+    const treat = (ids: readonly string[], what: string): RichText =>
+      ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, 'treats', 'treat')} ${what} as committed.`;
+    const beliefs = joinTexts([treat(same, 'it'), treat(other, `another entry at ${of.index}`)]);
     return {
       question: say`What happens to ${named(of)}?`,
       answer: say`${beliefs.length === 0 ? `No node treats any entry at ${of.index} as committed yet.` : beliefs}`,
@@ -126,10 +126,10 @@ const ofEntries: Sayings<EntryQuestions> = {
  * Describes the copies that the leader knows of, which may be fewer than exist:
  * `S5 knows of its own copy only: 1 of the 3 copies it needs.`
  */
-function counts(leader: string, copies: Copies): Text {
-  const have = among(copies, 'counted');
+function describeKnownCopies(leader: string, copies: Copies): RichText {
+  const have = nodesInState(copies, 'counted');
   if (copies.tally.reached) return say`${node(leader)} knows of copies on ${nodes(have)}, a majority.`;
-  const of = tallyClause(copies.tally, 'copies');
+  const of = describeTally(copies.tally, 'copies');
   if (have.length === 0) return say`${node(leader)} knows of no copy on a disk yet: ${of}.`;
   if (have.length === 1 && have[0] === leader) return say`${node(leader)} knows of its own copy only: ${of}.`;
   return say`${node(leader)} knows of copies on ${nodes(have)}: ${of}.`;
@@ -149,28 +149,28 @@ const waiting: Record<Exclude<CopyState, 'counted'>, readonly [one: string, many
 };
 
 /** Describes the copies that don't count yet, with one short sentence for each reason. */
-function missing(copies: Copies): Text {
-  return joined(
+function describeMissingCopies(copies: Copies): RichText {
+  return joinTexts(
     Object.entries(waiting).map(([state, [one, many]]) => {
-      const ids = among(copies, state as CopyState);
-      return ids.length === 0 ? [] : say`${nodes(ids)} ${agree(ids.length, one, many)}.`;
+      const ids = nodesInState(copies, state as CopyState);
+      return ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, one, many)}.`;
     }),
   );
 }
 
-function among({ states }: Copies, wanted: CopyState): string[] {
+function nodesInState({ states }: Copies, wanted: CopyState): string[] {
   return [...states].filter(([, state]) => state === wanted).map(([id]) => id);
 }
 
 // Answers about why a node has no vote, and why a joint configuration needs two majorities (paper §6, dissertation chapter 4).
 
-const ofMembers: Sayings<MemberQuestions> = {
+const memberAnswers: AnswerTable<MemberQuestions> = {
   joint: ({ node: id, index, config, tally }) => ({
     question: say`Why does ${node(id)} need two majorities?`,
     answer: say`The members are changing. Since ${entry(index)} is in the log, ${configClause(config)}. ${
       tally === null
         ? say`That entry is committed, so ${node(id)} moves on to the new members alone.`
-        : say`That entry has ${tallyClause(tally, 'copies')}.`
+        : say`That entry has ${describeTally(tally, 'copies')}.`
     }`,
     promise: say`Neither half decides without the other, so the old and the new members can’t elect a leader each.`,
   }),
@@ -178,8 +178,8 @@ const ofMembers: Sayings<MemberQuestions> = {
     const behind = joining.filter(({ match }) => match < target);
     const matches = (behind.length > 0 ? behind : joining).map((each) => say`${node(each.node)} has ${each.match}`);
     return {
-      question: say`Why ${agree(joining.length, 'doesn’t', 'don’t')} ${nodes(joining.map((each) => each.node))} vote yet?`,
-      answer: say`${agree(joining.length, 'It has', 'They have')} to catch up first. Round ${round} goes up to ${entry(target)}, and as far as the leader knows, ${listed(matches)}.`,
+      question: say`Why ${pluralize(joining.length, 'doesn’t', 'don’t')} ${nodes(joining.map((each) => each.node))} vote yet?`,
+      answer: say`${pluralize(joining.length, 'It has', 'They have')} to catch up first. Round ${round} goes up to ${entry(target)}, and as far as the leader knows, ${joinWithAnd(matches)}.`,
       remark: say`A voter with an empty log would hold up every commit that needs it.`,
     };
   },
@@ -210,49 +210,49 @@ const ofMembers: Sayings<MemberQuestions> = {
   }),
 };
 
-function removed(id: string, index: number | null): Text {
+function removed(id: string, index: number | null): RichText {
   return say`${node(id)} was removed${index === null ? '' : say` with ${entry(index)}`}`;
 }
 
 // One row of an explanation's checklist, ready for display: either a rule that was checked or a supporting fact.
 
-interface CheckSaid {
-  readonly text: Text;
+interface CheckText {
+  readonly text: RichText;
   /** The rule's citation code, such as `P5.3`. Null for a fact. */
   readonly section: string | null;
   /** The numbers compared, or the fact's value. Empty if there is none. */
-  readonly value: Text;
+  readonly value: RichText;
   readonly state: RuleCheck['state'] | 'fact';
   /** The result of the paper's rule, if it differs from what the node did. Empty otherwise. */
-  readonly paper: Text;
+  readonly paper: RichText;
 }
 
-function checkSaid(check: Check): CheckSaid {
-  if ('fact' in check) return { text: nameOf(check), section: null, value: valueText(check.value), state: 'fact', paper: [] };
+function formatCheck(check: Check): CheckText {
+  if ('fact' in check) return { text: factLabel(check), section: null, value: formatCheckValue(check.value), state: 'fact', paper: [] };
   const { state, value, paper } = check;
-  const { sentence, section } = check.rule === 'commits' ? commits : ruleBook[check.rule];
+  const { sentence, section } = check.rule === 'commits' ? commitRule : ruleBook[check.rule];
   return {
     text: [sentence],
     section,
-    value: value === null ? [] : valueText(value, state === 'moot'),
+    value: value === null ? [] : formatCheckValue(value, state === 'moot'),
     state,
     paper: paper === undefined ? [] : paperSays(paper.says),
   };
 }
 
 /** The last rule for leaders in Figure 2, as one sentence. `ruleBook` lists its two conditions separately. */
-const commits: RuleEntry = {
+const commitRule: RuleEntry = {
   section: 'P5.3, P5.4.2',
   sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
 };
 
-function paperSays(says: boolean | Value | null): Text {
+function paperSays(says: boolean | Value | null): RichText {
   if (typeof says === 'boolean') return [`The paper says ${says ? 'yes' : 'no'}.`];
-  return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${valueText(says)}.`;
+  return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${formatCheckValue(says)}.`;
 }
 
-function nameOf({ fact, of }: FactCheck): Text {
-  const name = names[fact];
+function factLabel({ fact, of }: FactCheck): RichText {
+  const name = factLabels[fact];
   return [typeof name === 'string' ? name : name(of ?? '')];
 }
 
@@ -260,7 +260,7 @@ function nameOf({ fact, of }: FactCheck): Text {
  * The label of each fact. The paper's variable names shouldn't be translated. For a count, the value beside the label compares it
  * with the number needed.
  */
-const names: Record<FactName, string | ((of: number | string) => string)> = {
+const factLabels: Record<FactName, string | ((of: number | string) => string)> = {
   role: 'role',
   currentTerm: 'currentTerm',
   votedFor: 'votedFor',
@@ -285,74 +285,74 @@ const names: Record<FactName, string | ((of: number | string) => string)> = {
 };
 
 /** An explanation in words, in the parts that the inspector displays. */
-export interface WhySaid {
-  readonly question: Text;
-  readonly answer: Text;
-  readonly checks: readonly CheckSaid[];
+export interface ExplanationText {
+  readonly question: RichText;
+  readonly answer: RichText;
+  readonly checks: readonly CheckText[];
   /** The distinct citations for the heading: those of the deciding rules, or of all checked rules if none was decisive. */
   readonly sections: readonly string[];
-  readonly remark: Text;
+  readonly remark: RichText;
   /** The other effects of the same event. */
-  readonly also: readonly SideEffect[];
+  readonly also: readonly EventSideEffect[];
 }
 
 /** The Why panel's formatters. `format` words a whole explanation, and `link` words one step in its chain of causes. */
-export const why = { told: whySaid, question, link, command: commandLabel, others: 'Other questions' };
+export const whyWords = { format: formatExplanation, question, link: describeCauseLink, command: commandLabel, others: 'Other questions' };
 
-const sayings: Sayings<WhyQuestions> = { ...ofNodes, ...ofMembers, ...ofEntries, ...ofEvents };
+const answers: AnswerTable<WhyQuestions> = { ...nodeAnswers, ...memberAnswers, ...entryAnswers, ...eventAnswers };
 
 function sentencesOf(question: WhyQuestion): AnswerSentences {
-  return (sayings[question.kind] as (question: WhyQuestion) => AnswerSentences)(question);
+  return (answers[question.kind] as (question: WhyQuestion) => AnswerSentences)(question);
 }
 
-function question({ about }: Why): Text {
+function question({ about }: Why): RichText {
   return sentencesOf(about).question;
 }
 
-function whySaid(answer: Why): WhySaid {
+function formatExplanation(answer: Why): ExplanationText {
   const { about, unsure } = answer;
   const { question, answer: text, remark = [], promise } = sentencesOf(about);
-  const checks = answer.checks.length === 0 ? ownRule(about) : answer.checks.map(checkSaid);
-  const expected = promise === undefined ? [] : unsure === null ? promise : [unsureOf[unsure]];
+  const checks = answer.checks.length === 0 ? decidingRuleCheck(about) : answer.checks.map(formatCheck);
+  const expected = promise === undefined ? [] : unsure === null ? promise : [uncertaintyWarnings[unsure]];
   return {
     question,
     answer: text,
     checks,
     sections: sectionsOf(checks),
-    remark: joined([...answer.remarks.map(remarkText), remark, expected]),
-    also: alsoOf(about),
+    remark: joinTexts([...answer.remarks.map(remarkText), remark, expected]),
+    also: sideEffectsOf(about),
   };
 }
 
-const unsureOf: Record<Unsure, string> = {
+const uncertaintyWarnings: Record<Unsure, string> = {
   bug: 'A bug is on, so Raft’s promises may not hold.',
   code: 'This run has code of its own, so Raft’s promises hold only if that code is right.',
   broken: 'A property is broken, so Raft’s promises no longer hold.',
 };
 
 /** Returns the deciding rule of an event as a single check, for explanations that bring no checks of their own. */
-function ownRule(about: WhyQuestion): readonly CheckSaid[] {
+function decidingRuleCheck(about: WhyQuestion): readonly CheckText[] {
   if (about.kind !== 'event') return [];
-  const { rule, numbers } = decided(about.only === undefined ? about.event : { ...about.event, notes: [about.only] });
+  const { rule, numbers } = mainDecisionOf(about.only === undefined ? about.event : { ...about.event, notes: [about.only] });
   if (rule === null) return [];
   const { sentence, section } = ruleBook[rule];
   return [{ text: [sentence], section, value: numbers === null ? [] : [numbers], state: 'decides', paper: [] }];
 }
 
-function sectionsOf(checks: readonly CheckSaid[]): string[] {
+function sectionsOf(checks: readonly CheckText[]): string[] {
   const decided = checks.filter(({ state }) => state === 'decides');
   return [...new Set((decided.length > 0 ? decided : checks).flatMap(({ section }) => section ?? []))];
 }
 
-function alsoOf(about: WhyQuestion): readonly SideEffect[] {
-  if (about.kind === 'event') return about.only === undefined ? followed(about.event) : [];
-  return about.kind === 'arrives' || about.kind === 'whatIf' ? followed(about.foresight.event) : [];
+function sideEffectsOf(about: WhyQuestion): readonly EventSideEffect[] {
+  if (about.kind === 'event') return about.only === undefined ? listSideEffects(about.event) : [];
+  return about.kind === 'arrives' || about.kind === 'whatIf' ? listSideEffects(about.foresight.event) : [];
 }
 
-function remarkText(remark: Remark): Text {
+function remarkText(remark: Remark): RichText {
   switch (remark.kind) {
     case 'inForce':
-      return say`${nodes(remark.nodes)} ${agree(remark.nodes.length, 'uses', 'use')} this list of members: it counts as soon as it’s in the log, even before it’s committed.`;
+      return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'uses', 'use')} this list of members: it counts as soon as it’s in the log, even before it’s committed.`;
     case 'read':
       return say`A read changes nothing. Its place in the log says which writes it has to see.`;
     case 'repeats':
@@ -362,22 +362,22 @@ function remarkText(remark: Remark): Text {
         ? say`It repeats ${entry(remark.index)}, so nothing is applied twice: the client gets the same answer again.`
         : say`Command ${remark.later} of ${remark.client} came before it, in ${entry(remark.index)}, so it is refused.`;
     case 'foreseen':
-      return besides(remark);
+      return dryRunRemarks(remark);
   }
 }
 
 /** Describes one step in the chain of causes. */
-function link(of: CauseLink): Text {
+function describeCauseLink(of: CauseLink): RichText {
   switch (of.kind) {
     case 'event':
     case 'foreseen':
-      return briefly(of.event);
+      return describeEventBriefly(of.event);
     case 'sent': {
       const { message } = of.envelope;
-      return say`${capital(messageNoun(message))}, ${node(message.from)} to ${node(message.to)}`;
+      return say`${capitalize(messageNoun(message))}, ${node(message.from)} to ${node(message.to)}`;
     }
     case 'arrives':
-      return say`${sendersMessage(of.envelope)}${of.brings === undefined ? '' : say` from ${term(of.brings)}`} reaches ${node(of.envelope.message.to)}`;
+      return say`${messageWithSenderName(of.envelope)}${of.brings === undefined ? '' : say` from ${term(of.brings)}`} reaches ${node(of.envelope.message.to)}`;
     case 'lostOnItsWay':
       return say`It is lost on its way`;
     case 'campaigns':
@@ -389,20 +389,20 @@ function link(of: CauseLink): Text {
 
 // Returns the remarks that follow the main sentence about a dry run.
 
-function besides({ foresight, spared }: Extract<Remark, { kind: 'foreseen' }>): Text {
+function dryRunRemarks({ foresight, spared }: Extract<Remark, { kind: 'foreseen' }>): RichText {
   const { event, paper, waits, before } = foresight;
   const byTerm = event.notes.some(({ what, rule }) => what === 'appendRefused' && rule === 'isStale');
-  return joined([
+  return joinTexts([
     waits ? say`${node(before.node)} is paused: the message waits in its inbox until it resumes.` : [],
     spared === 0
-      ? ofMessage(foresight)
-      : say`${byTerm ? 'The term alone' : 'This check'} keeps ${counted(spared, 'committed entry', 'committed entries')} safe here.`,
-    paper === null ? [] : say`By the paper’s rules: ${happened(paper)}`,
+      ? messageTypeRemark(foresight)
+      : say`${byTerm ? 'The term alone' : 'This check'} keeps ${countWithNoun(spared, 'committed entry', 'committed entries')} safe here.`,
+    paper === null ? [] : say`By the paper’s rules: ${describeEvent(paper)}`,
   ]);
 }
 
 /** Returns a general remark on the type of the message that a dry run delivers. Empty for most types. */
-function ofMessage({ event, after }: Foresight): Text {
+function messageTypeRemark({ event, after }: Foresight): RichText {
   const message = event.kind === 'deliver' ? event.message?.message : undefined;
   const has = (what: NoteKind): boolean => event.notes.some((note) => note.what === what);
   switch (message?.type) {

@@ -16,8 +16,8 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
 import { reigns } from '../../../ui/features/compare/paintCompare.ts';
-import { headline } from '../../../i18n/en/headline.ts';
-import { plain } from '../../../i18n/text.ts';
+import { buildHeadline } from '../../../i18n/en/headline.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { eventsOf, momentsOf } from '../why/moments.ts';
 import { fuzzedRun, libraryRuns, type MadeRun, offeredRuns } from '../why/runs.ts';
 import { sweep } from '../../sweep.ts';
@@ -144,8 +144,8 @@ it('a leader with three of five leads for as long as you like while the other tw
   let commit = 0;
   for (const { frame } of momentsOf({ setup, commands: simulation.run().commands, events: simulation.eventCount }, () => true)) {
     if (frame.time <= 300) continue;
-    const { title } = headline(headlineFacts(frame, setup.cluster.options));
-    said.add(plain(title[0]?.text ?? []));
+    const { title } = buildHeadline(headlineFacts(frame, setup.cluster.options));
+    said.add(plainText(title[0]?.text ?? []));
     for (const { currentTerm } of frame.nodes) terms.add(currentTerm);
     commit = committedIndex(frame);
   }

@@ -8,14 +8,14 @@ import { nodesThatAre } from '../../../session/facts/bookFacts.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { seenOf } from '../../../session/links/linkContents.ts';
 import { membershipIn } from '../../../session/facts/members/memberFacts.ts';
-import { app } from '../../../i18n/en/appWords.ts';
-import { compare } from '../../../i18n/en/compareWords.ts';
-import { headline } from '../../../i18n/en/headline.ts';
+import { appWords } from '../../../i18n/en/appWords.ts';
+import { compareWords } from '../../../i18n/en/compareWords.ts';
+import { buildHeadline } from '../../../i18n/en/headline.ts';
 import { nodeTitle } from '../../../i18n/en/inspectorWords.ts';
-import { logs } from '../../../i18n/en/logWords.ts';
-import { stage } from '../../../i18n/en/stageWords.ts';
-import { timeline } from '../../../i18n/en/timelineWords.ts';
-import { plain } from '../../../i18n/text.ts';
+import { logMatrixWords } from '../../../i18n/en/logWords.ts';
+import { stageWords } from '../../../i18n/en/stageWords.ts';
+import { timelineWords } from '../../../i18n/en/timelineWords.ts';
+import { plainText } from '../../../i18n/text.ts';
 
 /** `S4`, `S4, can’t commit`, `S1, S3`, `none`. */
 export type LeaderText = string;
@@ -23,17 +23,17 @@ export type LeaderText = string;
 /** Who leads, as each view tells it. One that says nothing of it now is left out. */
 export function whoLeads(frame: Frame, options: RaftOptions): Readonly<Record<string, LeaderText>> {
   const leaders = leadersOf(frame).map(({ id }) => id);
-  const title = headline(headlineFacts(frame, options))
-    .title.map(({ text }) => plain(text))
+  const title = buildHeadline(headlineFacts(frame, options))
+    .title.map(({ text }) => plainText(text))
     .join(' ');
-  const tab = app.documentTitle(documentTitle({ phase: 'ready', trouble: null, frame: { ...frame, invariants: [] } }));
+  const tab = appWords.documentTitle(documentTitle({ phase: 'ready', trouble: null, frame: { ...frame, invariants: [] } }));
   const row = comparedFigures(frame, frame).find(({ id }) => id === 'leader')?.a;
   const { leader, term } = seenOf(frame, []);
   const views = {
-    'the top bar': leaders.length === 0 ? 'none' : `${leaders.join(', ')}${isHindered(frame) ? `, ${app.facts.hindered}` : ''}`,
+    'the top bar': leaders.length === 0 ? 'none' : `${leaders.join(', ')}${isHindered(frame) ? `, ${appWords.facts.hindered}` : ''}`,
     'the headline': inSentence(title),
     'the browser’s tab': inSentence(tab),
-    'the table of the comparison': row === undefined ? '' : compare.figures.value(row),
+    'the table of the comparison': row === undefined ? '' : compareWords.figures.value(row),
   };
   const [first = 'none'] = leaders;
   if ((leader ?? 'none') !== first || term !== termOnShow(frame)) throw new Error(`a link says ${leader} of term ${term}`);
@@ -64,12 +64,12 @@ export function formsOf(frame: Frame, id: NodeId): Readonly<Record<string, strin
   const calm =
     node.status === 'up'
       ? {
-          'its row of the logs': called(logs.role(node, old, membershipIn(node.config, id))),
-          'its lane': called(timeline.lane(node, old)),
+          'its row of the logs': called(logMatrixWords.role(node, old, membershipIn(node.config, id))),
+          'its lane': called(timelineWords.lane(node, old)),
           glossary,
         }
       : {};
   const inspector = called(nodeTitle(node, frame).replace('paused ', ''));
-  const onStage = called(stage.node.role(view).replace('paused ', ''));
+  const onStage = called(stageWords.node.role(view).replace('paused ', ''));
   return { 'the stage': onStage, 'the inspector': inspector, ...calm };
 }

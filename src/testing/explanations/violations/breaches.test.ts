@@ -9,8 +9,8 @@ import { startInlineRun, runToEventCount } from '../../../hosts/inline/inlineHos
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import type { Breach } from '../../../trace/verdict.ts';
-import { violation } from '../../../i18n/en/violations.ts';
-import { plain } from '../../../i18n/text.ts';
+import { describeViolation } from '../../../i18n/en/violations.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { fuzzedRun, type MadeRun, runOf } from '../why/runs.ts';
 import { sweep } from '../../sweep.ts';
 import { isTrue } from './claims.ts';
@@ -30,7 +30,7 @@ function untrueIn(
   simulation.onEvent((event, observed) => {
     history.add(event, observed);
     for (const { detail } of checker.afterEvent(event, observed, simulation.requests)) {
-      if (!isTrue(heard(detail), history)) untrue.push(`event ${event.id}: ${detail.kind}: ${plain(violation(detail))}`);
+      if (!isTrue(heard(detail), history)) untrue.push(`event ${event.id}: ${detail.kind}: ${plainText(describeViolation(detail))}`);
     }
   });
   runToEventCount(simulation, host, events);

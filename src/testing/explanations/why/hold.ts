@@ -2,8 +2,8 @@
 import type { Why } from '../../../session/facts/why/whyQuestions.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import { plain } from '../../../i18n/text.ts';
-import { why as words } from '../../../i18n/en/why/whyWords.ts';
+import { plainText } from '../../../i18n/text.ts';
+import { whyWords as words } from '../../../i18n/en/why/whyWords.ts';
 import { askedOfMessages, askedOfNodes, askedOfWhatMayCome } from './ask.ts';
 import { untrue } from './held.ts';
 import { momentsOf } from './moments.ts';
@@ -53,6 +53,6 @@ function* answersAt(frame: Frame, simulation: Simulation, { events }: RunRecord,
 }
 
 function asText(why: Why): string {
-  const { question, answer, remark } = words.told(why);
-  return [question, answer, remark].map(plain).join(' ').trim();
+  const { question, answer, remark } = words.format(why);
+  return [question, answer, remark].map(plainText).join(' ').trim();
 }

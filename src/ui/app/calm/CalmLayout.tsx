@@ -1,6 +1,6 @@
 import { PanelRight, Pause, Play, RotateCcw, Search } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { Glossed } from '../../components/Glossed.tsx';
 import { Late, lazyPart, WhenIdle } from '../../components/lazyPart.tsx';
@@ -138,8 +138,8 @@ function NowColumn({ first, answer }: { first: boolean; answer: Panel | null }) 
   const { title, detail } = useHeadline();
   const { now, first: words } = useWords().calm;
   const computers = useClusterState((state) => state.frame.nodes.length);
-  const sentences = title.map(({ text }) => plain(text));
-  const spoken = first ? `${words.sentence(computers)} ${words.then}` : [...sentences, plain(detail)].join(' ');
+  const sentences = title.map(({ text }) => plainText(text));
+  const spoken = first ? `${words.sentence(computers)} ${words.then}` : [...sentences, plainText(detail)].join(' ');
   return (
     <section className={nowColumnStyles.column} aria-label={now} data-region="now">
       {answer !== null ? (

@@ -7,7 +7,7 @@ import { newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { whyEvent } from '../../../session/facts/why/chain.ts';
 import { offeredQuestion, type TurnOffer, turnOffers } from '../../../session/facts/yourTurn.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
@@ -84,7 +84,7 @@ function JustNow() {
   const { why, yourTurn: words } = useAllWords();
   const event = useClusterState(({ events, frame }) => eventAt(events, frame.eventCount));
   if (event === null) return null;
-  const { answer } = why.told(whyEvent([], event));
+  const { answer } = why.format(whyEvent([], event));
   return (
     <div className={styles.justNow} role="group" aria-label={words.justNow}>
       <h3>{words.justNow}</h3>
@@ -94,7 +94,7 @@ function JustNow() {
       <button type="button" className={styles.ask} onClick={() => cluster.select({ kind: 'event', event: event.id })}>
         {words.whyEvent}
       </button>
-      <Spoken text={plain(answer)} quietMs={QUIET_MS} />
+      <Spoken text={plainText(answer)} quietMs={QUIET_MS} />
     </div>
   );
 }

@@ -4,7 +4,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DrivenNode } from '../../../session/driving/drivingContract.ts';
 import { leadership, termOnShow } from '../../../session/facts/clusterFacts.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { wording } from '../../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
 
 export function frameOf(page: Page): Frame {
   return page.first.store.getState().frame;
@@ -17,7 +17,7 @@ export function workingLeader(frame: Frame): NodeFrame | null {
 }
 
 export function answerOf({ op, to, status, result, reason }: RequestRecord): Answer {
-  return { op, to, status, result, reason: reason === null ? null : wording.reply(reason) };
+  return { op, to, status, result, reason: reason === null ? null : englishReasonFormatter.reply(reason) };
 }
 
 export function nowOf(frame: Frame): ClusterNow {
@@ -34,7 +34,14 @@ export function nowOf(frame: Frame): ClusterNow {
     violations: (frame.judged ?? frame.invariants).flatMap(({ violation }) =>
       violation === null
         ? []
-        : [{ property: violation.property, time: violation.time, event: violation.event, detail: wording.breach(violation.detail) }],
+        : [
+            {
+              property: violation.property,
+              time: violation.time,
+              event: violation.event,
+              detail: englishReasonFormatter.breach(violation.detail),
+            },
+          ],
     ),
   };
 }

@@ -6,8 +6,8 @@ import type { Page } from '../../../session/contract/page.ts';
 import type { ClusterNow, NewCluster, PlaygroundDriver, RunSource } from '../../../session/driving/drivingContract.ts';
 import { RefusedError } from '../../../session/page/channel/engineClient.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario.ts';
-import { refused } from '../../../i18n/en/refusals.ts';
-import { plain } from '../../../i18n/text.ts';
+import { describeRefusal } from '../../../i18n/en/refusals.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { openAddress } from '../../state/address/openAddress.ts';
 import { addressOfRun } from '../../state/address/shareable.ts';
 import { frameOf, nowOf } from './clusterNow.ts';
@@ -24,7 +24,7 @@ export function driverOf(page: Page): PlaygroundDriver {
     try {
       return await work();
     } catch (error) {
-      throw error instanceof RefusedError ? new Error(plain(refused(error.reason))) : error;
+      throw error instanceof RefusedError ? new Error(plainText(describeRefusal(error.reason))) : error;
     }
   };
   const act = (work: () => unknown): Promise<ClusterNow> =>

@@ -7,7 +7,7 @@ import { isCut, leadership, nodeOf, termOnShow } from '../../../session/facts/cl
 import { canReach, type Hindrance } from '../../../session/facts/whoLeads.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
-import { stopLine } from '../../../i18n/en/scenarioReport.ts';
+import { formatNodeError } from '../../../i18n/en/scenarioReport.ts';
 
 const REQUESTS_SHOWN = 5;
 const COMMAND_MAX = 80;
@@ -61,7 +61,7 @@ export function faultLines(frame: Frame, { cluster }: RunSetup, { stops, isDiskM
   const [shortestTimeout] = cluster.options.electionTimeoutMs;
   const isManual = network.mode === 'manual';
   const lines = [
-    ...stops.map(stopLine),
+    ...stops.map(formatNodeError),
     are(
       'down',
       idsOf(({ id, status }) => status === 'down' && !stops.some(({ node }) => node === id)),

@@ -15,9 +15,9 @@ import { inspect, leaveFuture } from '../../../session/driving/engineAccess.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
-import { stepFault } from '../../../i18n/en/refusals.ts';
-import { wording } from '../../../i18n/en/steps.ts';
-import { plain } from '../../../i18n/text.ts';
+import { describeStepFailure } from '../../../i18n/en/refusals.ts';
+import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { frameOf } from './clusterNow.ts';
 import { answering, said, unseen } from './pageCalls.ts';
 
@@ -106,15 +106,15 @@ export class StepPlayer {
     await this.#playToEvent(from + count);
     const done = frameOf(page).eventCount - from;
     if (done + from - (this.#commandEvent ?? from) < count)
-      throw new Error(`The step ${plain(stepFault({ kind: 'fewerEvents', done, count }))}`);
+      throw new Error(`The step ${plainText(describeStepFailure({ kind: 'fewerEvents', done, count }))}`);
     if (until !== null) await said(page, () => page.playTo(until));
   }
 
   async #planAndPlay(step: Inspections['plan']['given']): Promise<void> {
     const page = this.#page;
     const { commands, endEvent, report } = await inspect(page, 'plan', step);
-    if (report?.kind === 'idle') this.#refuse(wording.idle(report.reason));
-    if (report?.kind === 'failed') throw new Error(`The step ${plain(stepFault(report.reason))}`);
+    if (report?.kind === 'idle') this.#refuse(englishReasonFormatter.idle(report.reason));
+    if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeStepFailure(report.reason))}`);
     const { eventCount, endEvents } = frameOf(page);
     // Where the step begins with events and not with a command, these must not be the recorded ones.
     if (eventCount < Math.min(endEvents, commands[0]?.afterEvents ?? endEvent)) await leaveFuture(page);

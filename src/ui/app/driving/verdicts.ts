@@ -6,8 +6,15 @@ import type { RunAudit } from '../../../session/contract/inspection.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { PropertyCheck } from '../../../session/driving/drivingContract.ts';
 import { inspect } from '../../../session/driving/engineAccess.ts';
-import { REPORT_LINE_MAX, stepLines, stepPlace, stopLine, UNDECIDED, violationLine } from '../../../i18n/en/scenarioReport.ts';
-import { wording } from '../../../i18n/en/steps.ts';
+import {
+  MAX_REPORT_LINE_LENGTH,
+  formatStepReport,
+  formatStepPosition,
+  formatNodeError,
+  LINEARIZABILITY_UNDECIDED,
+  formatViolationLine,
+} from '../../../i18n/en/scenarioReport.ts';
+import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
 import { frameOf } from './clusterNow.ts';
 import { answering, said, settled } from './pageCalls.ts';
 import type { PlayedSteps } from './stepPlayer.ts';
@@ -33,7 +40,7 @@ export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
   const failures = failureLines(scenario);
   if (failures.length > 0) throw new Error(failures.join('\n'));
   const refusals = scenario.reports.flatMap((report) =>
-    report.kind === 'idle' ? [{ step: report.step, reason: wording.idle(report.reason) }] : [],
+    report.kind === 'idle' ? [{ step: report.step, reason: englishReasonFormatter.idle(report.reason) }] : [],
   );
   return { count: scenario.steps, refusals };
 }
@@ -43,21 +50,22 @@ export async function checkProperties(page: Page): Promise<PropertyCheck> {
   const { violations, linearizable, stops, scenario } = audit;
   if (violations.length > 0) {
     const firstOfEach = violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);
-    return { verdict: 'violated', reasons: firstOfEach.map(violationLine) };
+    return { verdict: 'violated', reasons: firstOfEach.map(formatViolationLine) };
   }
   const unplayed = whatIsUnplayed(audit);
   if (unplayed !== null) {
     const reason = `The run stands at event ${frameOf(page).eventCount}, and ${unplayed}. Play the rest with: await cluster.playToEnd()`;
     return { verdict: 'unknown', reasons: [reason] };
   }
-  const failures = [...(scenario === null ? [] : failureLines(scenario)), ...stops.map(stopLine)];
-  const reasons = [...new Set(failures), ...(linearizable === null ? [UNDECIDED] : [])];
+  const failures = [...(scenario === null ? [] : failureLines(scenario)), ...stops.map(formatNodeError)];
+  const reasons = [...new Set(failures), ...(linearizable === null ? [LINEARIZABILITY_UNDECIDED] : [])];
   return { verdict: reasons.length === 0 ? 'holds' : 'unknown', reasons };
 }
 
 /** Null: nothing that matters. Recorded events without commands may lie ahead, if they were checked and found clean. */
 function whatIsUnplayed({ scenario, commandsAhead, failsAt }: RunAudit): string | null {
-  if (scenario !== null && scenario.nextStep !== null) return `${stepPlace(scenario.nextStep, scenario.steps)} of its scenario is unplayed`;
+  if (scenario !== null && scenario.nextStep !== null)
+    return `${formatStepPosition(scenario.nextStep, scenario.steps)} of its scenario is unplayed`;
   if (commandsAhead > 0) return `${commandsAhead} of its recorded commands ${commandsAhead === 1 ? 'is' : 'are'} unplayed`;
   return failsAt === null ? null : `it goes wrong later, in event ${failsAt}`;
 }
@@ -67,9 +75,9 @@ function failureLines({ steps, reports }: NonNullable<RunAudit['scenario']>): st
   return reports
     .filter(({ kind }) => kind !== 'idle')
     .flatMap((report) =>
-      stepLines(report, steps).map((line) => (report.kind === 'mismatch' ? `${line} (after event ${report.event})` : line)),
+      formatStepReport(report, steps).map((line) => (report.kind === 'mismatch' ? `${line} (after event ${report.event})` : line)),
     )
-    .map((line) => escapeAndTruncate(line, REPORT_LINE_MAX));
+    .map((line) => escapeAndTruncate(line, MAX_REPORT_LINE_LENGTH));
 }
 
 /** Lessons and homework have a story too, but no document. */

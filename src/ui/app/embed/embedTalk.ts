@@ -23,7 +23,7 @@ import { EVENTS_MAX } from '../../../trace/inputLimits.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { goToMoment, toggleOrAgain } from '../../state/storyWalk.ts';
 
 /** Real ms between two moments that are told. */
@@ -114,7 +114,7 @@ function momentOf({ first, store, clock }: Page, words: FirstWords): Extract<Emb
     ms: clock.now(),
     event: frame.eventCount,
     chapter: place?.is === 'in' && place.row.kind === 'chapter' ? place.row.letter : null,
-    headline: title.map(({ text }) => plain(text)).join(' '),
+    headline: title.map(({ text }) => plainText(text)).join(' '),
     playing,
   };
 }

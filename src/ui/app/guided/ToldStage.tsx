@@ -10,7 +10,7 @@ import { tellsStory } from '../../../session/facts/story/storyMoments.ts';
 import { cursorOf, knownEndOf, positionOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button, type ButtonProps } from '../../components/Button.tsx';
 import { IconMenu } from '../../components/Controls.tsx';
 import { ForbiddenCommands } from '../../components/forbidden.ts';
@@ -108,7 +108,7 @@ function Line() {
   const words = useAllWords();
   const { title } = useHeadline();
   const alarm = useClusterState((state) => alarmOf(state, words));
-  const text = alarm ?? title.map((sentence) => plain(sentence.text)).join(' ');
+  const text = alarm ?? title.map((sentence) => plainText(sentence.text)).join(' ');
   return (
     <>
       <h2 className={frameStyles.line} title={text} data-alarm={alarm !== null || undefined}>
@@ -125,7 +125,7 @@ function alarmOf(state: ClusterState, { told, breach }: Words): string | null {
   if (violation === null) return null;
   const { conflicts, columns } = dictTable(state.frame.nodes);
   const [key] = conflicts;
-  if (key === undefined) return plain(breach(violation.detail));
+  if (key === undefined) return plainText(breach(violation.detail));
   const sides = columns.filter(({ wrong }) => wrong).map(({ node, dict }) => ({ node, value: dict.get(key) }));
   return told.differs(key, sides);
 }

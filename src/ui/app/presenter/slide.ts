@@ -5,7 +5,7 @@ import type { DoStep, PredictStep, RevealStep } from '../../../scenarios/lesson/
 import { answerOf, heardBy, rightOf } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
 import type { LessonWords, PresenterWords, Words } from '../../../i18n/catalogue.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import type { LessonView } from '../../features/lesson/useLesson.ts';
 import type { StoryView } from '../../features/story/StoryText.tsx';
 import type { Phase } from '../../state/lessons/walk.ts';
@@ -101,7 +101,7 @@ export function storySlide({ story, place, open, ended }: StoryView, { story: wo
   if (place.is === 'off' || place.is === 'changed') return slide(words[place.is].title, words[place.is].text);
   if (ended && story.ending !== null) return slide(words.saw, story.ending.saw ?? '');
   if (open?.kind === 'chapter') return slide(open.chapter.name, ...open.chapter.text);
-  if (open !== null) return slide(open.violation.property, plain(breach(open.violation.detail)));
+  if (open !== null) return slide(open.violation.property, plainText(breach(open.violation.detail)));
   return slide(story.name ?? words.untitled, story.description ?? '');
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { client } from '../../../i18n/en/clientWords.ts';
+import { clientWords } from '../../../i18n/en/clientWords.ts';
 import { checkDraft, draftCommand, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq } from './useClient.ts';
 
 const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reason: null, leader: null, resolvedAt: 0 } as const;
@@ -47,15 +47,15 @@ describe('the client bar', () => {
   });
 
   it('sends to whoever leads now, or to the node that was chosen', () => {
-    expect(checkDraft(draft, 'S2', nodes, client)).toMatchObject({ to: 'S2', problem: null });
-    expect(checkDraft({ ...draft, target: { node: 'S1' } }, 'S2', nodes, client)).toMatchObject({ to: 'S1' });
-    expect(checkDraft({ ...draft, target: { node: 'S1' } }, null, nodes, client)).toMatchObject({ to: 'S1' });
+    expect(checkDraft(draft, 'S2', nodes, clientWords)).toMatchObject({ to: 'S2', problem: null });
+    expect(checkDraft({ ...draft, target: { node: 'S1' } }, 'S2', nodes, clientWords)).toMatchObject({ to: 'S1' });
+    expect(checkDraft({ ...draft, target: { node: 'S1' } }, null, nodes, clientWords)).toMatchObject({ to: 'S1' });
   });
 
   it('reads by the chosen way, and checks the key as well', () => {
     const read = { ...draft, operation: 'read', mode: 'lease' } as const;
-    expect(checkDraft(read, 'S2', nodes, client)).toEqual({ to: 'S2', asked: { op: 'read', key: 'x', mode: 'lease' }, problem: null });
-    expect(checkDraft({ ...read, key: '' }, 'S2', nodes, client)).toMatchObject({ about: 'fields' });
+    expect(checkDraft(read, 'S2', nodes, clientWords)).toEqual({ to: 'S2', asked: { op: 'read', key: 'x', mode: 'lease' }, problem: null });
+    expect(checkDraft({ ...read, key: '' }, 'S2', nodes, clientWords)).toMatchObject({ about: 'fields' });
   });
 
   it('takes the key of whatever an entry does', () => {
@@ -69,12 +69,12 @@ describe('the client bar', () => {
   });
 
   it('says why it can’t send', () => {
-    expect(checkDraft({ ...draft, key: '' }, 'S1', nodes, client)).toEqual({
+    expect(checkDraft({ ...draft, key: '' }, 'S1', nodes, clientWords)).toEqual({
       problem: 'The key is empty; give it a name, such as x.',
       about: 'fields',
     });
-    expect(checkDraft(draft, null, nodes, client).problem).toContain('no leader right now');
-    expect(checkDraft(draft, null, nodes, client)).toMatchObject({ about: 'target' });
-    expect(checkDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, client).problem).toContain('no node S9');
+    expect(checkDraft(draft, null, nodes, clientWords).problem).toContain('no leader right now');
+    expect(checkDraft(draft, null, nodes, clientWords)).toMatchObject({ about: 'target' });
+    expect(checkDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, clientWords).problem).toContain('no node S9');
   });
 });

@@ -8,7 +8,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { timePasses } from '../../../simulation/clients.ts';
 import { type ClientSettings, defaultClient } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
-import type { AskedWords, Words } from '../../../i18n/catalogue.ts';
+import type { OnDemandWords, Words } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -268,7 +268,7 @@ export function nextClientName({ clients }: Pick<Frame, 'clients'>): string {
 export function checkClientForm(
   form: ClientForm,
   { clients }: Pick<Frame, 'clients'>,
-  { forms, clients: { form: words } }: Pick<Words, 'forms'> & Pick<AskedWords, 'clients'>,
+  { forms, clients: { form: words } }: Pick<Words, 'forms'> & Pick<OnDemandWords, 'clients'>,
 ): CheckedClientForm {
   const remarks = new FormRemarks<ClientField>(forms);
   const name = form.name.trim();

@@ -67,7 +67,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
       width={560}
       footer={
         <>
-          <p className={styles.told}>{words.differs([...differing.map(({ key }) => optionWords.book[key].label), ...fixed])}</p>
+          <p className={styles.told}>{words.differs([...differing.map(({ key }) => optionWords.table[key].label), ...fixed])}</p>
           <Button onClick={onClose}>{words.cancel}</Button>
           <Button look="strong" disabledReason={why} onClick={start}>
             {words.start}

@@ -93,7 +93,7 @@ export function ComparePanel({ second, onChange, exports }: { second: Cluster; o
       </header>
       {differingOptions(a, b).map(({ key, section }) => (
         <p key={key} className={styles.sentence}>
-          {options.book[key].sentence} <SectionTag sections={[section]} />
+          {options.table[key].sentence} <SectionTag sections={[section]} />
         </p>
       ))}
       <FigureTable second={second} />

@@ -8,7 +8,7 @@ import { useStore } from 'zustand';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { EventId } from '../../../trace/names.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Said } from '../../components/Said.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
@@ -78,7 +78,7 @@ export function StepStrip({
       const sentence = all.breach(breach.detail);
       return (
         <>
-          <p className={styles.breach} title={plain(sentence)}>
+          <p className={styles.breach} title={plainText(sentence)}>
             <strong className={styles.bad}>{breach.property}</strong> <Said text={sentence} still />
           </p>
           {!isThere && !short && <Button onClick={() => goToStep(page, cluster, breach.event)}>{words.goThere}</Button>}

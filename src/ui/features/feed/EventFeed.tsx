@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { type Interest, interestOf } from '../../../trace/grain.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import { rulingOf } from '../../../trace/reasonRanks.ts';
-import type { Text } from '../../../i18n/text.ts';
+import type { RichText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';
@@ -171,7 +171,7 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
 });
 
 /** The node that acted stands out, so that one can run down the column for it. */
-function Sentence({ text, node }: { text: Text; node: NodeId | null }) {
+function Sentence({ text, node }: { text: RichText; node: NodeId | null }) {
   const [first, ...rest] = text;
   const leads = typeof first === 'object' && 'node' in first.names && first.names.node === node;
   return (

@@ -88,7 +88,7 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Fir
         </IconButton>
       </p>
       {told === null ? (
-        <p>{words.notAtHand}</p>
+        <p>{words.notLoaded}</p>
       ) : (
         <p>
           {told.numbers !== null && <strong className={styles.numbers}>{told.numbers}</strong>}

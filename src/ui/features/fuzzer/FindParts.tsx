@@ -9,7 +9,7 @@ import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/huntFind.ts'
 import { printScenario } from '../../../scenarios/export/export.ts';
 import { playwrightTestOfFind } from '../../../session/driving/testText.ts';
 import { linkOfFind } from '../../../session/links/findExports.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
@@ -163,7 +163,7 @@ export function KeepMenu({ find, label }: { find: FuzzCounterexample; label: str
       () => page.notify('good', words.find.copied),
       () => page.notify('bad', words.find.notCopied),
     );
-  const scenario = (): string => printScenario({ ...find.scenario, name, description: plain(words.harm(find)) });
+  const scenario = (): string => printScenario({ ...find.scenario, name, description: plainText(words.harm(find)) });
   const entries: MenuAction[] = [
     { label: words.find.copyLink, run: () => copy(new URL(linkOfFind(find, name), location.href).href) },
     { label: words.find.download, run: () => saveScenario(scenario(), scenarioFileName(name, find.run.seed)) },

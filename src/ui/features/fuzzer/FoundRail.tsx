@@ -7,7 +7,7 @@ import { Fragment, useEffect } from 'react';
 import type { FuzzCounterexample } from '../../../fuzzer/huntFind.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
@@ -117,7 +117,7 @@ export function FoundRail() {
           {find === null && !isMended && <p>{isStale ? said.waits : said.nothing}</p>}
           {find !== null && (
             <>
-              <h2>{plain(words.title(find))}</h2>
+              <h2>{plainText(words.title(find))}</h2>
               <p>{words.blame(find) ?? <Said text={words.harm(find)} still />}</p>
               {find.blame !== null && find.moments.every(({ event, divergence }) => event.id !== find.event || divergence !== null) && (
                 <p className={styles.harm}>
@@ -151,7 +151,7 @@ function Mended({ find, isStale }: { find: FuzzCounterexample; isStale: boolean 
         {!isStale && <Check size={18} aria-hidden />} {isStale ? words.background.changed : words.background.mended}
       </h2>
       <p>{isStale ? words.background.checking : words.background.isMended(find)}</p>
-      <p className={styles.harm}>{words.background.was(plain(words.title(find)))}</p>
+      <p className={styles.harm}>{words.background.was(plainText(words.title(find)))}</p>
       <div className={styles.after}>
         <KeepTest find={find} />
       </div>

@@ -14,7 +14,7 @@ import {
   isConclusive,
   ZERO_RUN_COUNTS,
 } from '../../../fuzzer/huntFind.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
@@ -120,7 +120,7 @@ function Hunting({ hunt }: { hunt: PanelHunt }) {
   };
   const share = Math.min(99, Math.floor((100 * (progress?.events ?? 0)) / DEFAULT_FUZZ_EVENT_BUDGET));
   const going = progress?.phase === 'shrinking' ? words.phases.shrinking : words.share(share);
-  const sentence = find === null ? (ended?.[end?.is ?? 'done'] ?? going) : plain(all.title(find));
+  const sentence = find === null ? (ended?.[end?.is ?? 'done'] ?? going) : plainText(all.title(find));
   const isStale = useIsStale(hunt);
   const isClean = find === null && end?.is === 'done' && isConclusive(evidence) && !isStale;
   const again = (): void => {

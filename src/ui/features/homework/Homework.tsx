@@ -8,7 +8,7 @@ import { BEGINNING_EVENTS_MAX } from '../../../session/homework/beginning.ts';
 import { actionKinds, GOALS_MAX, isMet, offeredGoals, type TaskGoal, TEXT_MAX, TITLE_MAX } from '../../../session/homework/task.ts';
 import { writeTask } from '../../../session/homework/taskLinks.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
@@ -145,7 +145,7 @@ function Goals({ goals }: { goals: readonly TaskGoal[] }) {
   const options = (some: readonly TaskGoal[]) =>
     some.filter(isNew).map((goal) => (
       <option key={all.indexOf(goal)} value={all.indexOf(goal)}>
-        {plain(textOf(goal))}
+        {plainText(textOf(goal))}
       </option>
     ));
   return (
@@ -164,7 +164,7 @@ function Goals({ goals }: { goals: readonly TaskGoal[] }) {
               </span>
             )}
             <IconButton
-              label={words.remove(plain(textOf(goal)))}
+              label={words.remove(plainText(textOf(goal)))}
               onClick={() => changeDraft({ goals: goals.filter((each) => each !== goal) })}
             >
               <X size={14} />

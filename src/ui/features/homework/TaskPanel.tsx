@@ -17,7 +17,7 @@ import { readAnswer, readTask, writeAnswer } from '../../../session/homework/tas
 import type { GoalNow } from '../../../session/lessons/practice.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';
@@ -110,7 +110,7 @@ function Begin({ view: { mark } }: { view: TaskView }) {
 /** Grades an answer again locally, and shows the verdict and when each goal first held. A click seeks to that moment. */
 function AnswerView({ answer }: { answer: HomeworkAnswer }) {
   const page = usePage();
-  const { task: words, said, goal } = useHomeworkWords();
+  const { task: words, summary, goal } = useHomeworkWords();
   const { batch } = useAnswers();
   const verdict = useMemo(() => judge(answer), [answer]);
   return (
@@ -120,7 +120,7 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
         data-is={verdict.kind === 'passed' ? 'passed' : verdict.kind === 'notYet' ? 'notYet' : 'other'}
         role="status"
       >
-        {said(verdict)}
+        {summary(verdict)}
       </p>
       {'goals' in verdict && (
         <ul className={styles.goals} aria-label={words.goals}>
@@ -131,7 +131,7 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
                 <Said still text={goal(asked)} />
               </span>
               {first !== null && (
-                <button type="button" aria-label={words.goTo(plain(goal(asked)))} onClick={() => page.first.seekEvent(first.event)}>
+                <button type="button" aria-label={words.goTo(plainText(goal(asked)))} onClick={() => page.first.seekEvent(first.event)}>
                   {words.firstAt(first.ms)}
                 </button>
               )}
@@ -198,11 +198,11 @@ function useAnswerSoFar(task: Task, name: string, ticks: string, handed: unknown
 function Doing({ view, name }: { view: TaskView; name: string }) {
   const { task } = view;
   const page = usePage();
-  const { task: words, goal, said } = useHomeworkWords();
+  const { task: words, goal, summary } = useHomeworkWords();
   const [last, setLast] = useState<HandedIn | 'outdated' | null>(null);
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
-    useClusterState((state) => JSON.stringify(task.goals.map((each) => taskGoalNow(each, plain(goal(each)), seenOn(state))))),
+    useClusterState((state) => JSON.stringify(task.goals.map((each) => taskGoalNow(each, plainText(goal(each)), seenOn(state))))),
   ) as GoalNow[];
   const isDone = goals.every(({ reached }) => reached);
   useGhosts(
@@ -213,11 +213,11 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
   const verdict = now?.verdict ?? null;
   const handed = last === 'outdated' ? null : last;
   // Withdraw the link once it no longer matches the run's actions and verdict.
-  if (handed !== null && (now?.work !== handed.work || said(now.verdict) !== said(handed.verdict))) setLast('outdated');
+  if (handed !== null && (now?.work !== handed.work || summary(now.verdict) !== summary(handed.verdict))) setLast('outdated');
   const result = useRef<HTMLDivElement>(null);
   // Newer browsers return a promise here, which React would call as the effect's cleanup.
   useEffect(() => void result.current?.scrollIntoView({ block: 'nearest' }), [handed]);
-  const rejection = verdict === null || verdict.kind === 'passed' || verdict.kind === 'notYet' ? null : said(verdict);
+  const rejection = verdict === null || verdict.kind === 'passed' || verdict.kind === 'notYet' ? null : summary(verdict);
   const isPassed = verdict?.kind === 'passed';
   const isBefore = useClusterState(({ frame }) => frame.eventCount < view.mark.begins.event);
   return (
@@ -244,7 +244,7 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
       {handed !== null && (
         <div ref={result} className={styles.handed} role="status">
           <p>
-            <strong>{said(handed.verdict)}</strong>
+            <strong>{summary(handed.verdict)}</strong>
           </p>
           <LinkField link={withHash(handed.link)} />
           <p className={styles.small}>{words.handed}</p>

@@ -5,7 +5,7 @@ import { scaleUtc, ticks } from 'd3';
 import type { ImportedMessage, ProcessLifetime } from '../../../importers/foreignTrace.ts';
 import { clockKindOf } from '../../../importers/stamps.ts';
 import type { ForeignLogs } from '../../../session/importedLogs/logs.ts';
-import type { ForeignWords } from '../../../i18n/catalogue.ts';
+import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 import { type LeaderChoice, numberedOf } from '../../state/importedLogs/foreignStore.ts';
 import { paintOf } from '../../viz/canvasPalette.ts';
 import {
@@ -28,7 +28,7 @@ import {
 } from '../../viz/lanePicture.ts';
 
 interface LogBrush extends LaneBrush {
-  readonly words: ForeignWords;
+  readonly words: ImportedLogWords;
 }
 
 const TICK_ROOM = 90;

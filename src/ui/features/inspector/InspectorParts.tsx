@@ -6,8 +6,8 @@ import type { Term } from '../../../raft/types.ts';
 import type { CauseLink, Why } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../../trace/names.ts';
-import type { SideEffect } from '../../../i18n/en/happened/happened.ts';
-import { plain } from '../../../i18n/text.ts';
+import type { EventSideEffect } from '../../../i18n/en/happened/happened.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';
@@ -212,7 +212,7 @@ function targetOf(link: CauseLink): { readonly event: EventId } | { readonly mes
 }
 
 /** What else followed from one event, with the numbers compared. */
-function MoreClauses({ clauses }: { clauses: readonly SideEffect[] }) {
+function MoreClauses({ clauses }: { clauses: readonly EventSideEffect[] }) {
   const words = useAllWords().inspector;
   return (
     <section aria-label={words.followed}>
@@ -235,9 +235,9 @@ function MoreClauses({ clauses }: { clauses: readonly SideEffect[] }) {
 export function WhyBlock({ why, answered = false }: { why: Why; answered?: boolean }) {
   const { inspector, yourTurn, why: words } = useAllWords();
   const calm = useCalm();
-  const { question, answer, sections, checks, remark, also } = words.told(why);
+  const { question, answer, sections, checks, remark, also } = words.format(why);
   return (
-    <section aria-label={plain(question)} data-testid="why">
+    <section aria-label={plainText(question)} data-testid="why">
       <div className={styles.top}>
         <h3 className={styles.question}>
           <Said text={question} still />

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createSearch } from '../../../base/search.ts';
-import { en } from '../../../i18n/en/en.ts';
+import { englishWords } from '../../../i18n/en/en.ts';
 import { stepsOf } from './librarySteps.ts';
 
-const items = stepsOf(en).flatMap((step) => step.items);
-const search = createSearch(items, en.find.vocabulary);
+const items = stepsOf(englishWords).flatMap((step) => step.items);
+const search = createSearch(items, englishWords.find.vocabulary);
 const keys = (query: string) => search(query).items.map(({ key }) => key);
 
 describe('searching the library', () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
-import { logs } from '../../../i18n/en/logWords.ts';
+import { logMatrixWords } from '../../../i18n/en/logWords.ts';
 import * as geometry from './geometry.ts';
 import { matrixModel } from './matrixModel.ts';
 import { picturedLogs } from './LogsPicture.tsx';
@@ -9,7 +9,7 @@ const WIDTH = 760;
 const log = (length: number): number[] => Array.from({ length }, () => 1);
 const pictured = (length: number, commitIndex: number) => {
   const nodes = ['S1', 'S2', 'S3'].map((id) => nodeFrame(id, { entries: entriesOf(log(length)), commitIndex, durableIndex: length }));
-  return picturedLogs(frameOf(nodes), WIDTH, logs.need, { ...geometry, matrixModel });
+  return picturedLogs(frameOf(nodes), WIDTH, logMatrixWords.need, { ...geometry, matrixModel });
 };
 
 it('logs that have room are there whole', () => {

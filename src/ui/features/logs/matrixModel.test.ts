@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { logs } from '../../../i18n/en/logWords.ts';
+import { logMatrixWords } from '../../../i18n/en/logWords.ts';
 import { columnX, sizesFor } from './geometry.ts';
 import { brokenIndexes, copyLetters, matrixModel, selectedColumns } from './matrixModel.ts';
 
@@ -12,14 +12,14 @@ const frame = frameOf([leader, other, nodeFrame('S3')]);
 
 describe('the matrix', () => {
   it('has its line after the committed index and says what the next one needs', () => {
-    const model = matrixModel(frame, sizes, logs.need, 'leader');
+    const model = matrixModel(frame, sizes, logMatrixWords.need, 'leader');
     expect(model.commit).toBe(1);
     expect(model.need).toBe('needs 1 more');
     expect(model.leader?.id).toBe('S1');
   });
 
   it('is wide enough for every column and for the notes beside the last ones', () => {
-    const model = matrixModel(frame, sizes, logs.need, 'leader');
+    const model = matrixModel(frame, sizes, logMatrixWords.need, 'leader');
     expect(model.axis.last).toBe(4);
     expect(model.width).toBeGreaterThanOrEqual(columnX(model.axis, sizes, 5));
     expect(model.width).toBeGreaterThan(columnX(model.axis, sizes, 4) + 90);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstRun } from '../../../session/page/opening.ts';
 import { defaultOptions } from '../../../trace/run.ts';
-import { en } from '../../../i18n/en/en.ts';
+import { englishWords } from '../../../i18n/en/en.ts';
 import { draftOf } from '../../state/formDrafts.ts';
 import { formFrom, formOfSetup, presetOf, presets, type RunForm, validateRunForm } from './runForm.ts';
 
@@ -19,24 +19,27 @@ const good: RunForm = {
   options: draftOf({ ...defaultOptions, fastBacktracking: false, maxInflightAppends: 4 }),
   bugs: [],
 };
-const errors = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, en).errors.map(({ text }) => text);
-const warnings = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, en).warnings.map(({ text }) => text);
+const errors = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, englishWords).errors.map(({ text }) => text);
+const warnings = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, englishWords).warnings.map(({ text }) => text);
 
 test('bugs of the zoo are of the setup, and stay in the form', () => {
-  const { setup } = validateRunForm({ ...good, bugs: ['half-is-enough'] }, en);
+  const { setup } = validateRunForm({ ...good, bugs: ['half-is-enough'] }, englishWords);
   expect(setup?.cluster.bugs).toEqual(['half-is-enough']);
   expect(setup === null ? null : formOfSetup(setup).bugs).toEqual(['half-is-enough']);
 });
 
 test('a new run begins from the defaults whatever run is at hand, or like that one, and never with its bugs', () => {
-  const { setup } = validateRunForm({ ...good, size: '3', bugs: ['half-is-enough'], options: { ...good.options, preVote: true } }, en);
+  const { setup } = validateRunForm(
+    { ...good, size: '3', bugs: ['half-is-enough'], options: { ...good.options, preVote: true } },
+    englishWords,
+  );
   if (setup === null) throw new Error('the form is good');
   expect(formFrom('defaults', setup)).toEqual(formOfSetup(firstRun));
   expect(formFrom('present', setup)).toEqual({ ...formOfSetup(setup), bugs: [] });
 });
 
 test('a good form becomes a setup, and the setup the same form again', () => {
-  const { setup, errors: none, warnings: silent } = validateRunForm(good, en);
+  const { setup, errors: none, warnings: silent } = validateRunForm(good, englishWords);
   expect(none).toEqual([]);
   expect(silent).toEqual([]);
   expect(setup).toMatchObject({
@@ -68,7 +71,7 @@ test('a range whose lowest is above its highest is refused in words', () => {
   expect(errors({ latency: { low: '50', high: '20' } })).toEqual([
     'Latency: the lowest (50 ms) is above the highest (20 ms). Swap them, or raise the highest.',
   ]);
-  expect(validateRunForm({ ...good, latency: { low: '50', high: '20' } }, en).setup).toBeNull();
+  expect(validateRunForm({ ...good, latency: { low: '50', high: '20' } }, englishWords).setup).toBeNull();
 });
 
 test('all errors are told at once', () => {
@@ -76,7 +79,7 @@ test('all errors are told at once', () => {
 });
 
 test('what is allowed and likely not meant is warned about, and still gives a setup', () => {
-  const late = validateRunForm({ ...good, heartbeat: '150' }, en);
+  const late = validateRunForm({ ...good, heartbeat: '150' }, englishWords);
   expect(late.setup).not.toBeNull();
   expect(late.warnings.map(({ text }) => text)).toEqual([
     'Followers will time out between heartbeats: 150 ms is at least as long as the shortest election timeout, 150 ms.',
@@ -88,7 +91,7 @@ test('what is allowed and likely not meant is warned about, and still gives a se
 });
 
 test('each number of nodes says what it gives you', () => {
-  expect([3, 4, 5, 8].map(en.run.gives)).toEqual([
+  expect([3, 4, 5, 8].map(englishWords.run.gives)).toEqual([
     'Three nodes keep working while one is down.',
     'Four nodes keep working while one is down, just like three.',
     'Five nodes keep working while two are down.',
@@ -99,7 +102,7 @@ test('each number of nodes says what it gives you', () => {
 test('every preset is valid without a warning, and is recognised again', () => {
   for (const preset of presets) {
     const form = { ...good, ...preset.timing };
-    expect(validateRunForm(form, en)).toMatchObject({ errors: [], warnings: [] });
+    expect(validateRunForm(form, englishWords)).toMatchObject({ errors: [], warnings: [] });
     expect(presetOf(form)).toBe(preset);
   }
   expect(presetOf(formOfSetup(firstRun))?.name).toBe('playground');

@@ -3,7 +3,7 @@
 
 import { firstRun } from '../../../session/page/opening.ts';
 import { freshCluster, type RunSetup } from '../../../trace/run.ts';
-import type { AskedWords, FirstWords } from '../../../i18n/catalogue.ts';
+import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import {
   draftOf,
   type FormRemark as Remark,
@@ -82,7 +82,7 @@ export function changedSettings(form: RunForm): number {
 // A named set of timings that suit each other.
 
 export interface Preset {
-  readonly name: Exclude<keyof AskedWords['run']['presets'], 'custom'>;
+  readonly name: Exclude<keyof OnDemandWords['run']['presets'], 'custom'>;
   readonly timing: Timing;
 }
 
@@ -135,7 +135,7 @@ const msFrom = (low: number): NumberBounds => ({ low, high: MS_MAX, whole: false
 const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %' };
 
 /** Validates every field and, if there are no errors, returns the new run's setup. */
-export function validateRunForm(form: RunForm, words: FirstWords & AskedWords): CheckedRunForm {
+export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords): CheckedRunForm {
   const remarks = new FormRemarks<RunField>(words.forms);
   const { fields } = words.run;
   const size = remarks.number('size', fields.size.label, form.size, count(SIZE_MAX));
@@ -174,7 +174,7 @@ interface FormNumbers {
  */
 function warningsOf(
   { size, election, heartbeat, latency, fsync, loss }: FormNumbers,
-  words: AskedWords['run']['warnings'],
+  words: OnDemandWords['run']['warnings'],
 ): RunFormRemark[] {
   const warnings: RunFormRemark[] = [];
   const warn = (field: RunField, text: string) => warnings.push({ field, text });

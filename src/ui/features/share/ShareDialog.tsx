@@ -7,7 +7,7 @@ import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isLink } from '../../../session/links/link.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import type { AskedWords, FirstWords } from '../../../i18n/catalogue.ts';
+import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog, type DialogRoom } from '../../components/Dialog.tsx';
 import { Late } from '../../components/lazyPart.tsx';
@@ -184,7 +184,7 @@ function Row({ name, content, cost, checked, why, onChange }: HeldPartProps) {
 
 // Describes each part of the link in a few words.
 
-function contentsOf(page: Page, { app }: FirstWords, words: AskedWords['share']): Readonly<Record<keyof LinkParts | 'run', string>> {
+function contentsOf(page: Page, { app }: FirstWords, words: OnDemandWords['share']): Readonly<Record<keyof LinkParts | 'run', string>> {
   const { setup, title, selection, frame } = page.first.store.getState();
   const { speed, second } = page.store.getState();
   const acts = page.kept()?.branches.find(({ id }) => id === frame.branch)?.commands.length ?? 0;
@@ -197,7 +197,7 @@ function contentsOf(page: Page, { app }: FirstWords, words: AskedWords['share'])
   };
 }
 
-function selectedText(selection: Selection, words: AskedWords['share']['selected']): string {
+function selectedText(selection: Selection, words: OnDemandWords['share']['selected']): string {
   switch (selection.kind) {
     case 'node':
       return words.node(selection.node);

@@ -6,7 +6,7 @@ import { headlineFacts, type HeadlineFacts } from '../../../session/facts/headli
 import { type PlainLog, plainLog } from '../../../session/facts/headline/leaderFacts.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Explained } from '../../components/Glossed.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
 import { termColours } from '../../components/termInk.ts';
@@ -82,8 +82,8 @@ const LINE_PX = 36;
 /** The algorithm in one sentence, and why. */
 export function Caption() {
   const { title, detail } = useHeadline();
-  const titleText = title.map(({ text }) => plain(text)).join(' ');
-  const whole = `${titleText} ${plain(detail)}`;
+  const titleText = title.map(({ text }) => plainText(text)).join(' ');
+  const whole = `${titleText} ${plainText(detail)}`;
   const heading = useRef<HTMLHeadingElement>(null);
   const long = (useAreaSize(heading)?.height ?? 0) > LINE_PX;
   return (
@@ -91,7 +91,7 @@ export function Caption() {
       <h2 ref={heading} data-long={long || undefined} className={styles.title} title={titleText}>
         <HeadlineTitle title={title} />
       </h2>
-      <p className={styles.detail} title={plain(detail)}>
+      <p className={styles.detail} title={plainText(detail)}>
         <Said text={detail} />
       </p>
       <Spoken text={whole} quietMs={QUIET_MS} first={whole} />

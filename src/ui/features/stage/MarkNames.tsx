@@ -2,7 +2,7 @@
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { afterFrame } from '../../../session/page/frameLoop.ts';
-import type { AskedWords } from '../../../i18n/catalogue.ts';
+import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { leaveFocus } from '../../state/focus.ts';
 import { useAskedWords } from '../../state/language.tsx';
@@ -13,7 +13,7 @@ import type { Box } from '../../viz/plane.ts';
 import { type MarkNote, markNotes, NOTE } from '../../viz/labels/markNotes.ts';
 import styles from './MarkNames.module.css';
 
-type NamedMark = keyof AskedWords['help']['marks'];
+type NamedMark = keyof OnDemandWords['help']['marks'];
 
 /** How each is found, and where across it the line ends, from 0 to 1. The first of them matter most. */
 const marks: readonly (readonly [NamedMark, selector: string, across: number])[] = [

@@ -5,7 +5,7 @@ import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.test
 import type { RunCommand } from '../../../trace/command.ts';
 import { freshCluster } from '../../../trace/run.ts';
 import { appendEntries, envelopeOf } from '../../../trace/event.testkit.ts';
-import { en } from '../../../i18n/en/en.ts';
+import { englishWords } from '../../../i18n/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import type { NodePair } from '../../viz/cutLines.ts';
 import { linkMenu, messageMenu, nodeMenu, offeredIn } from './menus.ts';
@@ -26,10 +26,10 @@ function clickAll(entries: readonly MenuEntry[]): void {
 const menus = {
   nodeMenu: (cluster: Cluster) =>
     nodes.flatMap((node) =>
-      nodeMenu({} as Page, cluster, node, { words: en, sendTo: () => undefined, openNext: (_, entries) => clickAll(entries) }),
+      nodeMenu({} as Page, cluster, node, { words: englishWords, sendTo: () => undefined, openNext: (_, entries) => clickAll(entries) }),
     ),
-  linkMenu: (cluster: Cluster) => linkMenu(cluster, en.stage, { a: 'S1', b: 'S2' } as NodePair, 'ab'),
-  messageMenu: (cluster: Cluster) => messageMenu(cluster, en.stage, envelopeOf(appendEntries())),
+  linkMenu: (cluster: Cluster) => linkMenu(cluster, englishWords.stage, { a: 'S1', b: 'S2' } as NodePair, 'ab'),
+  messageMenu: (cluster: Cluster) => messageMenu(cluster, englishWords.stage, envelopeOf(appendEntries())),
 };
 
 describe('the menus of the stage', () => {

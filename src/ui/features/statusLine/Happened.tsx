@@ -11,7 +11,7 @@ import { isAsked } from '../../../session/facts/story/storyMoments.ts';
 import { whyEvent } from '../../../session/facts/why/chain.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { RoleMark, SectionTag } from '../../components/NodeMarks.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
@@ -81,9 +81,9 @@ export function Happened({ touch }: { touch: boolean }) {
     answer,
     checks: [rule],
     sections,
-  } = words.why.told(whyEvent([], event));
+  } = words.why.format(whyEvent([], event));
   // While time runs the headline is what is read out.
-  const spoken = playing ? null : <Spoken text={plain(answer)} quietMs={QUIET_MS} />;
+  const spoken = playing ? null : <Spoken text={plainText(answer)} quietMs={QUIET_MS} />;
   if (touch) {
     return (
       <div className={styles.strip}>
@@ -111,7 +111,7 @@ export function Happened({ touch }: { touch: boolean }) {
     <div className={styles.line} role="group" aria-label={words.statusLine.label}>
       <Actor event={event} />
       <FoldedViolation />
-      <span className={`${styles.sentence} clip`} title={plain(answer)}>
+      <span className={`${styles.sentence} clip`} title={plainText(answer)}>
         <Said text={answer} />
       </span>
       <SectionTag sections={sections} />
@@ -146,7 +146,7 @@ function Cause({ event }: { event: TraceEvent }) {
   const { briefly, statusLine } = useAllWords();
   const cause = useClusterState(({ events }) => eventAt(events, event.cause));
   if (cause === null) return null;
-  const text = plain(briefly(cause));
+  const text = plainText(briefly(cause));
   return (
     <span className={`${styles.cause} clip`} title={text}>
       {statusLine.causedBy} <Said text={[{ text, names: { event: cause.id } }]} />
@@ -176,10 +176,10 @@ export function ViolationBar() {
     <div className={styles.violation} role="group" aria-label={words.label}>
       <CircleAlert size={16} color="var(--bad)" aria-hidden />
       <span className={styles.broken}>{property}</span>
-      <span className={`${styles.sentence} clip`} title={plain(sentence)}>
+      <span className={`${styles.sentence} clip`} title={plainText(sentence)}>
         <Said text={sentence} />
       </span>
-      <Spoken text={`${property}: ${plain(sentence)}`} quietMs={0} />
+      <Spoken text={`${property}: ${plainText(sentence)}`} quietMs={0} />
       <span className={styles.buttons}>
         <Button onClick={why}>{words.why}</Button>
         <Button look="strong" disabledReason={more || playing ? null : transport.atEnd} onClick={() => page.toggle()}>

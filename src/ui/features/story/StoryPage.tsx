@@ -4,7 +4,7 @@
 import { ChevronUp } from 'lucide-react';
 import { type PointerEvent, useRef, useState } from 'react';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { plain } from '../../../i18n/text.ts';
+import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { OnButton, Reading } from '../../components/Reading.tsx';
@@ -162,6 +162,10 @@ function briefly(
   if (ended && (story.ending?.saw ?? null) !== null) return { letter: null, name: words.saw, line: story.ending?.saw ?? '' };
   if (open?.kind === 'chapter') return { letter: open.letter, name: open.chapter.name, line: open.chapter.text.join(' ') };
   if (open !== null)
-    return { letter: null, name: `${open.violation.property}, ${words.event(open.at.event)}`, line: plain(breach(open.violation.detail)) };
+    return {
+      letter: null,
+      name: `${open.violation.property}, ${words.event(open.at.event)}`,
+      line: plainText(breach(open.violation.detail)),
+    };
   return { letter: null, name: story.name ?? words.untitled, line: story.description ?? '' };
 }

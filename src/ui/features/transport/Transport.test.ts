@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { transport } from '../../../i18n/en/transportWords.ts';
+import { playbackWords } from '../../../i18n/en/transportWords.ts';
 import { branchEntries, presets, SLIDER_MAX, SLIDER_MIN, sliderOf, speedAt } from './Transport.tsx';
 
 const branch = (id: number, begunBy: BranchInfo['begunBy'], partedAt: number, endTime: number): BranchInfo => ({
@@ -16,7 +16,7 @@ const crash = { type: 'crash', node: 'S1' } as const;
 const branches = [branch(0, null, 0, 12_480), branch(1, crash, 11_200, 13_000), branch(2, crash, 11_200, 13_000)];
 
 test('the branch that is shown is ticked, and equal ones are told apart', () => {
-  const entries = branchEntries({} as Page, transport, branches, 1);
+  const entries = branchEntries({} as Page, playbackWords, branches, 1);
   expect(entries.map(({ label, checked }) => [label, checked])).toEqual([
     ['main, until 12.480 s', false],
     ['crash S1 at 11.200 s, until 13.000 s', true],
@@ -37,7 +37,7 @@ test('going to a branch can be undone, back to where the cursor stood', () => {
       undo = action.run;
     },
   } as unknown as Page;
-  const entries = branchEntries(page, transport, branches, 1);
+  const entries = branchEntries(page, playbackWords, branches, 1);
   entries[1]?.run();
   expect(calls).toEqual([]);
   entries[0]?.run();

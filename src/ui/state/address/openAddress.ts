@@ -7,7 +7,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { showView } from '../../../session/page/opening.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import type { AskedWords } from '../../../i18n/catalogue.ts';
+import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { loadWords } from '../language.tsx';
 import { keyOf, offeredBy, type OfferedName, openOffered } from '../offered.ts';
 import { showTab } from '../uiStore.ts';
@@ -89,7 +89,7 @@ async function storyOf(page: Page, { told }: LinkContents): Promise<RunStory | n
 }
 
 /** Another core may play the same run differently. */
-function tellWhetherSame(page: Page, { made: { core, seen } }: LinkContents, words: AskedWords['share']): void {
+function tellWhetherSame(page: Page, { made: { core, seen } }: LinkContents, words: OnDemandWords['share']): void {
   const { frame, events } = page.first.store.getState();
   if (seen !== null && seenOf(frame, events).mark !== seen.mark) page.notify('info', words.playsDifferently(core, RUN_VERSION, seen));
 }

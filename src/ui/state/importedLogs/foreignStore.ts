@@ -14,7 +14,7 @@ import { ForeignLogs } from '../../../session/importedLogs/logs.ts';
 import { type ToldStory, toldStory } from '../../../session/importedLogs/played/electionsFromLogs.ts';
 import type { Followed } from '../../../session/importedLogs/played/follow.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import type { ForeignWords } from '../../../i18n/catalogue.ts';
+import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 
 /** Files on their way into the page, or, once they are open, how they were read. */
 export interface Intake extends ReadingRequest {
@@ -217,7 +217,7 @@ function lineOfChoice(choice: LeaderChoice): LineRef | undefined {
 /** Virtual seconds a second: votes can be seen on their way. */
 const SPEED = 0.05;
 
-export async function playHere(page: Page, words: ForeignWords): Promise<void> {
+export async function playHere(page: Page, words: ImportedLogWords): Promise<void> {
   const { logs, place } = foreignStore.getState();
   if (logs === null) return;
   const moment = logs.momentAt(place);
@@ -241,7 +241,7 @@ export async function playHere(page: Page, words: ForeignWords): Promise<void> {
 }
 
 /** From which line on the run isn't that of the logs, and why; null: it is to their end. */
-export function whyStopped({ logs, story, followed }: Omit<FollowedLogs, 'document'>, words: ForeignWords): string | null {
+export function whyStopped({ logs, story, followed }: Omit<FollowedLogs, 'document'>, words: ImportedLogWords): string | null {
   const where = (event: number): string => {
     const at = logs.event(event);
     return at === null ? '' : words.place(logs.read.trace, at);
@@ -256,7 +256,7 @@ function told(
   followed: Followed,
   name: string,
   stopped: string | null,
-  { played: words }: ForeignWords,
+  { played: words }: ImportedLogWords,
 ): ScenarioDocument {
   return {
     ...followed.document,
