@@ -3,11 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../testing/sweep.ts';
 import { ClusterSpace } from './clusterSpace.ts';
-import { coreMachine } from './coreMachine.ts';
+import { createCoreMachine } from './coreMachine.ts';
 import { testedBounds } from './exploration.ts';
 import type { NodeMachine } from './machine.ts';
-import { modelMachine } from './modelMachine.ts';
-import { search, type SearchResult } from './stateSearch.ts';
+import { createModelMachine } from './modelMachine.ts';
+import { searchStateSpace, type SearchResult } from './stateSearch.ts';
 
 interface Explored {
   readonly result: SearchResult;
@@ -24,7 +24,7 @@ function explored<Node, Message>(machine: NodeMachine<Node, Message>, symmetry: 
   const space = new ClusterSpace(machine, { symmetry, reduced });
   const nodes = new Set<string>();
   const { canonical } = space;
-  const result = search({
+  const result = searchStateSpace({
     width: space.width,
     initial: () => space.initial(),
     next: (state, visit) => space.next(state, visit),
@@ -32,7 +32,7 @@ function explored<Node, Message>(machine: NodeMachine<Node, Message>, symmetry: 
       // A candidate that notes who refused it is as one that never heard: a later vote is lost to it, as any message may be.
       nodes.add(
         space
-          .nodesOf(state)
+          .nodeKeysOf(state)
           .join('\n')
           .replaceAll(/S\dfalse,?/g, '')
           .replaceAll(/,$/gm, ''),
@@ -51,9 +51,9 @@ describe('states that differ only in names', () => {
   it.each(
     sampleOf(
       [
-        ['the model', of(modelMachine(small))],
-        ['the core', of(coreMachine(small))],
-        ['the core with slow disks', of(coreMachine({ ...small, slowDisks: true, entries: 0 }))],
+        ['the model', of(createModelMachine(small))],
+        ['the core', of(createCoreMachine(small))],
+        ['the core with slow disks', of(createCoreMachine({ ...small, slowDisks: true, entries: 0 }))],
       ],
       1,
     ),
@@ -69,9 +69,9 @@ describe('answering at once and forgetting what is spent', () => {
   it.each(
     sampleOf(
       [
-        ['the model, one entry and a crash', of(modelMachine(small))],
-        ['the core, one entry', of(coreMachine({ ...small, crashes: 0, anyAppends: false }))],
-        ['the core, a crash', of(coreMachine({ ...small, entries: 0 }))],
+        ['the model, one entry and a crash', of(createModelMachine(small))],
+        ['the core, one entry', of(createCoreMachine({ ...small, crashes: 0, anyAppends: false }))],
+        ['the core, a crash', of(createCoreMachine({ ...small, entries: 0 }))],
       ],
       ([what]) => what === 'the core, a crash',
     ),

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import { fullOnly, sampleOf } from '../testing/sweep.ts';
-import { exploreCore, testedBounds, unmatchedStep } from './exploration.ts';
-import { coreMachine } from './coreMachine.ts';
+import { exploreCore, testedBounds, checkRefinement } from './exploration.ts';
+import { createCoreMachine } from './coreMachine.ts';
 
 // The counts are exact: a search is deterministic. They change when the core does something else than before in some
 // state, or when the bounds or the reductions change; then look at why before writing the new ones.
@@ -76,19 +76,19 @@ describe('a broken rule is found, with a shortest schedule', () => {
 });
 
 describe('the model as a measure', () => {
-  const machine = coreMachine(testedBounds);
+  const machine = createCoreMachine(testedBounds);
 
   it('has a step for what the core does, and none for what it must not do', () => {
     const before = machine.initial(0);
-    const campaign = machine.acts(before, { entries: 0, crashes: 1 })[0];
+    const campaign = machine.spontaneousActions(before, { entries: 0, crashes: 1 })[0];
     expect(campaign?.label).toBe('S1 campaigns');
     if (campaign === undefined) return;
-    expect(unmatchedStep(testedBounds, before, null, campaign)).toBeNull();
+    expect(checkRefinement(testedBounds, before, null, campaign)).toBeNull();
     const twice = { ...campaign, sent: [...campaign.sent, ...campaign.sent.map((sent) => ({ ...sent, term: 2 }))] };
-    expect(unmatchedStep(testedBounds, before, null, twice)).toContain('Refinement');
+    expect(checkRefinement(testedBounds, before, null, twice)).toContain('Refinement');
     const { memory } = campaign.node;
     const leads = { ...campaign, node: { ...campaign.node, memory: { ...memory, role: 'leader' as const } } };
-    expect(unmatchedStep(testedBounds, before, null, leads)).toContain('Refinement');
+    expect(checkRefinement(testedBounds, before, null, leads)).toContain('Refinement');
   });
 
   it('finds a rule that is broken without any invariant noticing', () => {

@@ -4,17 +4,17 @@ import { step } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { Message } from '../raft/messages.ts';
 import { cloneNode } from '../raft/clone.ts';
-import { coreMessageKey, coreNodeKey, decisive, ignored, messageFields } from './coreKeys.ts';
-import { coreMachine } from './coreMachine.ts';
+import { coreMessageKey, coreNodeKey, keyedNodeFields, ignoredNodeFields, keyedMessageFields } from './coreKeys.ts';
+import { createCoreMachine } from './coreMachine.ts';
 import { testedBounds } from './exploration.ts';
 
-const machine = coreMachine(testedBounds);
+const machine = createCoreMachine(testedBounds);
 const fresh = machine.initial(0);
 
 it('knows of every field of a node whether it decides what the node does', () => {
   const fields = Object.keys(fresh.memory).sort();
   // A new field of RaftNode goes into coreNodeKey and `decisive`, or with its reason into `ignored`.
-  expect([...decisive, ...Object.keys(ignored)].sort()).toEqual(fields);
+  expect([...keyedNodeFields, ...Object.keys(ignoredNodeFields)].sort()).toEqual(fields);
 });
 
 it('knows the same of every field of a message', () => {
@@ -36,9 +36,9 @@ it('knows the same of every field of a message', () => {
     seen.push(...step(cloneNode(fresh.memory), { kind: 'message', now: 0, message }, paperRules).sendAfterPersist);
   }
   seen.push(leads);
-  expect(new Set(seen.map(({ type }) => type))).toEqual(new Set(Object.keys(messageFields)));
+  expect(new Set(seen.map(({ type }) => type))).toEqual(new Set(Object.keys(keyedMessageFields)));
   for (const message of seen) {
-    const known = messageFields[message.type];
+    const known = keyedMessageFields[message.type];
     expect(['type', 'from', 'to', 'term', ...(known?.read ?? []), ...(known?.ignored ?? [])].sort()).toEqual(Object.keys(message).sort());
     for (const field of known?.read ?? []) {
       expect(

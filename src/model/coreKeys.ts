@@ -12,7 +12,7 @@ import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { Entry, Log } from '../raft/types.ts';
 
 /** The fields of `RaftNode` that affect a node's behaviour and are therefore part of its key. */
-export const decisive: readonly (keyof RaftNode)[] = [
+export const keyedNodeFields: readonly (keyof RaftNode)[] = [
   'id',
   'currentTerm',
   'votedFor',
@@ -30,7 +30,7 @@ export const decisive: readonly (keyof RaftNode)[] = [
  * The fields of `RaftNode` that are left out of a node's key, each with the reason why it can't matter under the search's bounds
  * and options.
  */
-export const ignored: Readonly<Partial<Record<keyof RaftNode, string>>> = {
+export const ignoredNodeFields: Readonly<Partial<Record<keyof RaftNode, string>>> = {
   options: 'the same everywhere',
   config: 'membership does not change within the bounds',
   configIndex: 'membership does not change within the bounds',
@@ -63,7 +63,7 @@ export const ignored: Readonly<Partial<Record<keyof RaftNode, string>>> = {
 /** Returns a key that is equal for nodes that will behave identically. */
 export function coreNodeKey({ memory, disk, writes }: CoreNode): string {
   const { id, role, commitIndex, lastApplied, durableIndex } = memory;
-  const parts = [id, role, commitIndex, lastApplied, durableIndex, stableKey(memory), stableKey(disk)];
+  const parts = [id, role, commitIndex, lastApplied, durableIndex, persistentStateKey(memory), persistentStateKey(disk)];
   if (role === 'candidate') parts.push(votesKey(memory));
   if (role === 'leader') parts.push(progressKey(memory));
   for (const { write, gated } of writes) {
@@ -95,14 +95,14 @@ export function coreMessageKey(message: Message): string {
 }
 
 /** For each message type, the fields that `coreMessageKey` reads and those that it deliberately ignores. */
-export const messageFields: Readonly<Partial<Record<MessageType, { read: readonly string[]; ignored: readonly string[] }>>> = {
+export const keyedMessageFields: Readonly<Partial<Record<MessageType, { read: readonly string[]; ignored: readonly string[] }>>> = {
   RequestVote: { read: ['lastLogIndex', 'lastLogTerm'], ignored: ['transfer'] },
   RequestVoteReply: { read: ['forTerm', 'voteGranted'], ignored: [] },
   AppendEntries: { read: ['prevLogIndex', 'prevLogTerm', 'leaderCommit', 'entries'], ignored: ['round'] },
   AppendEntriesReply: { read: ['forTerm', 'success', 'matchIndex', 'prevLogIndex', 'conflictTerm', 'conflictIndex'], ignored: ['round'] },
 };
 
-function stableKey({ currentTerm, votedFor, log }: Pick<DurableState, 'currentTerm' | 'votedFor' | 'log'>): string {
+function persistentStateKey({ currentTerm, votedFor, log }: Pick<DurableState, 'currentTerm' | 'votedFor' | 'log'>): string {
   return `${currentTerm} ${votedFor} ${logKey(log)}`;
 }
 
@@ -133,7 +133,7 @@ function entriesKey(entries: readonly Entry[]): string {
 }
 
 /** A disk write that isn't durable yet, with the messages (`gated`) that may be sent only once it is. */
-export interface WaitingWrite {
+export interface GatedWrite {
   readonly write: DiskWrite;
   readonly gated: readonly Message[];
 }
@@ -142,5 +142,5 @@ export interface WaitingWrite {
 export interface CoreNode {
   readonly memory: Readonly<RaftNode>;
   readonly disk: DurableState;
-  readonly writes: readonly WaitingWrite[];
+  readonly writes: readonly GatedWrite[];
 }

@@ -12,17 +12,17 @@ import { createNode, step } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { Log, NodeId, RaftOptions } from '../raft/types.ts';
-import { coreMessageKey, type CoreNode, coreNodeKey, type WaitingWrite } from './coreKeys.ts';
+import { coreMessageKey, type CoreNode, coreNodeKey, type GatedWrite } from './coreKeys.ts';
 import {
   type ModelEntry,
   type ModelMessageView,
   type ModelNodeView,
-  nameOf,
+  nodeNameAt,
   type NodeAction,
   type NodeIndex,
   type NodeMachine,
-  type Renaming,
-  type Spent,
+  type NodePermutation,
+  type UsedBudget,
 } from './machine.ts';
 import type { ModelBounds } from './modelMachine.ts';
 
@@ -40,28 +40,28 @@ export interface CoreBounds extends ModelBounds {
   readonly anyAppends: boolean;
 }
 
-type CoreAct = NodeAction<CoreNode, Message>;
+type CoreAction = NodeAction<CoreNode, Message>;
 
 /** Returns a `NodeMachine` that runs the real Raft implementation with `rules`, limited by `bounds`. */
-export function coreMachine(bounds: CoreBounds, rules: Rules = paperRules): NodeMachine<CoreNode, Message> {
+export function createCoreMachine(bounds: CoreBounds, rules: Rules = paperRules): NodeMachine<CoreNode, Message> {
   const core = new Core(bounds, rules);
   return {
     nodes: bounds.nodes,
     maxTerm: bounds.terms,
     maxCrashes: bounds.crashes,
-    initial: (place) => core.boot(place, { currentTerm: 0, votedFor: null, log: emptyLog(), snapshot: null }, false),
-    acts: (node, spent) => core.acts(node, spent),
-    receive: (node, message) => core.give(node, saysOf(message), { kind: 'message', now: 0, message }),
-    news: (to, term) => ({
+    initial: (position) => core.boot(position, { currentTerm: 0, votedFor: null, log: emptyLog(), snapshot: null }, false),
+    spontaneousActions: (node, used) => core.spontaneousActions(node, used),
+    receive: (node, message) => core.handleInput(node, describeDelivery(message), { kind: 'message', now: 0, message }),
+    termNotice: (to, term) => ({
       type: 'RequestVoteReply',
-      from: nameOf((to + 1) % bounds.nodes),
-      to: nameOf(to),
+      from: nodeNameAt((to + 1) % bounds.nodes),
+      to: nodeNameAt(to),
       term,
       forTerm: 0,
       voteGranted: false,
     }),
-    isSpent: (node, message, mayCrash) => core.isSpent(node, message, mayCrash),
-    offers: (node) => core.offers(node),
+    isObsolete: (node, message, mayCrash) => core.isObsolete(node, message, mayCrash),
+    sendableMessages: (node) => core.sendableMessages(node),
     nodeKey: coreNodeKey,
     messageKey: coreMessageKey,
     renameNode: renameIds,
@@ -79,19 +79,19 @@ class Core {
   constructor(bounds: CoreBounds, rules: Rules) {
     this.#bounds = bounds;
     this.#rules = rules;
-    this.#options = { ...plainOptions, noOpOnElection: bounds.noOp };
+    this.#options = { ...baseOptions, noOpOnElection: bounds.noOp };
   }
 
   /** Starts a node from the contents of its disk. */
-  boot(place: NodeIndex, disk: DurableState, restarted: boolean): CoreNode {
-    const voters = Array.from({ length: this.#bounds.nodes }, (_, at) => nameOf(at));
+  boot(position: NodeIndex, disk: DurableState, restarted: boolean): CoreNode {
+    const voters = Array.from({ length: this.#bounds.nodes }, (_, at) => nodeNameAt(at));
     const start = {
-      id: nameOf(place),
+      id: nodeNameAt(position),
       options: this.#options,
       config: { voters, votersOutgoing: [], learners: [] },
       disk: this.#rules.recover(disk),
       commitIndex: 0,
-      prng: createPrng(1, place),
+      prng: createPrng(1, position),
       now: 0,
       restarted,
     };
@@ -99,43 +99,44 @@ class Core {
   }
 
   /** Returns the actions that need no message: campaign, send heartbeats, accept a command, complete a write, or crash and restart. */
-  acts(node: CoreNode, spent: Spent): CoreAct[] {
+  spontaneousActions(node: CoreNode, used: UsedBudget): CoreAction[] {
     const { memory, writes } = node;
     const { terms, entries, crashes } = this.#bounds;
-    const acts: CoreAct[] = [];
-    if (memory.role !== 'leader' && memory.currentTerm < terms) acts.push(this.give(node, 'campaigns', { kind: 'campaign', now: 0 }));
+    const actions: CoreAction[] = [];
+    if (memory.role !== 'leader' && memory.currentTerm < terms)
+      actions.push(this.handleInput(node, 'campaigns', { kind: 'campaign', now: 0 }));
     if (memory.role === 'leader') {
-      acts.push(this.#heartbeat(node));
-      if (spent.entries < entries) {
-        const value = `command ${spent.entries + 1}`;
-        const input = { kind: 'propose', now: 0, request: spent.entries + 1, command: { set: ['key', value] } } as const;
-        acts.push({ ...this.give(node, `is given ${value}`, input), spends: 'entries' });
+      actions.push(this.#heartbeat(node));
+      if (used.entries < entries) {
+        const value = `command ${used.entries + 1}`;
+        const input = { kind: 'propose', now: 0, request: used.entries + 1, command: { set: ['key', value] } } as const;
+        actions.push({ ...this.handleInput(node, `is given ${value}`, input), consumes: 'entries' });
       }
     }
-    if (writes.length > 0) acts.push(this.#labelled(node, 'has a write on disk', (work) => this.#persistFirst(work)));
-    if (spent.crashes < crashes) {
-      const up = this.boot(placeOf(node), node.disk, true);
+    if (writes.length > 0) actions.push(this.#runAction(node, 'has a write on disk', (work) => this.#persistFirst(work)));
+    if (used.crashes < crashes) {
+      const up = this.boot(positionOf(node), node.disk, true);
       const lost = writes.length === 0 ? '' : ` (${writes.length} ${writes.length === 1 ? 'write' : 'writes'} lost)`;
-      acts.push({ label: `${memory.id} crashes and restarts${lost}`, node: up, sent: [], spends: 'crashes' });
+      actions.push({ label: `${memory.id} crashes and restarts${lost}`, node: up, sent: [], consumes: 'crashes' });
     }
-    return acts;
+    return actions;
   }
 
   /** Returns the action in which `node` handles `input`. */
-  give(node: CoreNode, does: string, input: NodeInput): CoreAct {
-    return this.#labelled(node, does, (work) => this.#take(work, input));
+  handleInput(node: CoreNode, description: string, input: NodeInput): CoreAction {
+    return this.#runAction(node, description, (work) => this.#step(work, input));
   }
 
   /** Returns the messages that a leader may send at any time without changing its state. */
-  offers(node: CoreNode): readonly Message[] {
+  sendableMessages(node: CoreNode): readonly Message[] {
     if (node.memory.role !== 'leader') return [];
     const beat = this.#heartbeat(node);
-    const own = coreNodeKey(beat.node) === coreNodeKey(node) ? beat.sent : [];
-    return this.#bounds.anyAppends ? [...own, ...everyAppend(node.memory)] : own;
+    const heartbeats = coreNodeKey(beat.node) === coreNodeKey(node) ? beat.sent : [];
+    return this.#bounds.anyAppends ? [...heartbeats, ...allAppendEntries(node.memory)] : heartbeats;
   }
 
-  #heartbeat(node: CoreNode): CoreAct {
-    return this.give(node, 'sends heartbeats', { kind: 'heartbeat', now: 0 });
+  #heartbeat(node: CoreNode): CoreAction {
+    return this.handleInput(node, 'sends heartbeats', { kind: 'heartbeat', now: 0 });
   }
 
   /**
@@ -149,9 +150,9 @@ class Core {
    *   same term.
    * - A follower keeps the entries that it has from its leader for the rest of the term.
    */
-  isSpent(node: CoreNode, message: Message, mayCrash: boolean): boolean {
+  isObsolete(node: CoreNode, message: Message, mayCrash: boolean): boolean {
     const { memory, disk, writes } = node;
-    if (!isMoreThanNews(message)) return true;
+    if (!carriesMoreThanTerm(message)) return true;
     if (message.term !== disk.currentTerm) return message.term < disk.currentTerm;
     const current = memory.currentTerm === message.term;
     switch (message.type) {
@@ -160,11 +161,11 @@ class Core {
       case 'RequestVoteReply':
         return !current || memory.role !== 'candidate' || memory.votes[message.from] !== undefined;
       case 'AppendEntriesReply':
-        if (memory.role === 'leader' && current) return isOldNews(memory, message);
+        if (memory.role === 'leader' && current) return isRedundantReply(memory, message);
         return !current || memory.role !== 'candidate';
       case 'AppendEntries': {
         if (!current || memory.role !== 'follower' || writes.length > 0) return false;
-        return this.#holds(node, message) && (!mayCrash || this.#holds(this.boot(placeOf(node), disk, true), message));
+        return this.#acksUnchanged(node, message) && (!mayCrash || this.#acksUnchanged(this.boot(positionOf(node), disk, true), message));
       }
       default:
         return false;
@@ -172,13 +173,13 @@ class Core {
   }
 
   /** Returns true if `node` would acknowledge `message` without changing its state. */
-  #holds(node: CoreNode, message: Message): boolean {
-    const answer = this.give(node, '', { kind: 'message', now: 0, message });
+  #acksUnchanged(node: CoreNode, message: Message): boolean {
+    const answer = this.handleInput(node, '', { kind: 'message', now: 0, message });
     return coreNodeKey(answer.node) === coreNodeKey(node) && answer.sent.some((sent) => 'success' in sent && sent.success);
   }
 
-  #labelled(node: CoreNode, does: string, carryOut: (work: SteppingNode) => void): CoreAct {
-    const label = `${node.memory.id} ${does}`;
+  #runAction(node: CoreNode, description: string, perform: (work: SteppingNode) => void): CoreAction {
+    const label = `${node.memory.id} ${description}`;
     const { currentTerm, votedFor, log, snapshot } = node.disk;
     const work: SteppingNode = {
       memory: cloneNode(node.memory),
@@ -187,23 +188,23 @@ class Core {
       sent: [],
     };
     try {
-      carryOut(work);
+      perform(work);
       if (!this.#bounds.slowDisks) while (work.writes.length > 0) this.#persistFirst(work);
     } catch (error) {
       if (!(error instanceof AssertionError)) throw error;
-      return { label, node, sent: [], spends: null, broken: `Assertion: ${error.message}` };
+      return { label, node, sent: [], consumes: null, violation: `Assertion: ${error.message}` };
     }
     const { memory, disk, writes, sent } = work;
-    return { label, node: { memory, disk, writes }, sent, spends: null };
+    return { label, node: { memory, disk, writes }, sent, consumes: null };
   }
 
-  #take(work: SteppingNode, input: NodeInput): void {
+  #step(work: SteppingNode, input: NodeInput): void {
     const { sendNow, persist, sendAfterPersist } = step(work.memory, input, this.#rules);
     work.sent.push(...sendNow);
     for (const write of persist) work.writes.push({ write, gated: [] });
     const last = work.writes.pop();
     if (last === undefined) work.sent.push(...sendAfterPersist);
-    else work.writes.push({ write: last.write, gated: [...last.gated, ...sendAfterPersist.filter(isMoreThanNews)] });
+    else work.writes.push({ write: last.write, gated: [...last.gated, ...sendAfterPersist.filter(carriesMoreThanTerm)] });
   }
 
   #persistFirst(work: SteppingNode): void {
@@ -215,7 +216,7 @@ class Core {
     if (write.truncateFrom !== null) truncateFrom(work.disk.log, write.truncateFrom);
     for (const entry of write.append) putEntry(work.disk.log, entry);
     work.sent.push(...gated);
-    this.#take(work, { kind: 'persisted', now: 0, write: write.id });
+    this.#step(work, { kind: 'persisted', now: 0, write: write.id });
   }
 }
 
@@ -223,11 +224,11 @@ class Core {
 interface SteppingNode {
   readonly memory: RaftNode;
   readonly disk: DurableState;
-  readonly writes: WaitingWrite[];
+  readonly writes: GatedWrite[];
   readonly sent: Message[];
 }
 
-const plainOptions: RaftOptions = {
+const baseOptions: RaftOptions = {
   electionTimeoutMs: [150, 300],
   heartbeatMs: 50,
   noOpOnElection: false,
@@ -246,7 +247,7 @@ const plainOptions: RaftOptions = {
 };
 
 /** Returns every AppendEntries that the paper allows a leader with this log and commit index to send (paper §5.3). */
-function everyAppend({ id, currentTerm: term, log, commitIndex: leaderCommit, config }: Readonly<RaftNode>): Message[] {
+function allAppendEntries({ id, currentTerm: term, log, commitIndex: leaderCommit, config }: Readonly<RaftNode>): Message[] {
   const messages: Message[] = [];
   for (const to of config.voters.filter((voter) => voter !== id)) {
     for (let prevLogIndex = 0; prevLogIndex <= lastIndex(log); prevLogIndex += 1) {
@@ -263,7 +264,7 @@ function everyAppend({ id, currentTerm: term, log, commitIndex: leaderCommit, co
  * Returns true if `message` carries more than a term. The search spreads terms separately, so other messages needn't be held for
  * the disk.
  */
-function isMoreThanNews(message: Message): boolean {
+function carriesMoreThanTerm(message: Message): boolean {
   if (message.type === 'RequestVoteReply') return message.voteGranted;
   return message.type !== 'AppendEntriesReply' || message.forTerm === message.term;
 }
@@ -272,16 +273,16 @@ function isMoreThanNews(message: Message): boolean {
  * Returns true if the reply tells the leader nothing new. While it leads, matchIndex never decreases and nextIndex stays above
  * it, so a reply about lower indexes moves neither and doesn't end probing.
  */
-function isOldNews({ progress }: Readonly<RaftNode>, { from, success, matchIndex, prevLogIndex }: AppendEntriesReply): boolean {
+function isRedundantReply({ progress }: Readonly<RaftNode>, { from, success, matchIndex, prevLogIndex }: AppendEntriesReply): boolean {
   const known = progress[from]?.matchIndex ?? Infinity;
   return success ? matchIndex <= known && prevLogIndex < known : prevLogIndex <= known;
 }
 
-function placeOf({ memory }: CoreNode): NodeIndex {
-  return coreNodeView({ memory, disk: memory, writes: [] }).place;
+function positionOf({ memory }: CoreNode): NodeIndex {
+  return coreNodeView({ memory, disk: memory, writes: [] }).position;
 }
 
-function saysOf(message: Message): string {
+function describeDelivery(message: Message): string {
   const { type, from, term } = message;
   switch (type) {
     case 'AppendEntries': {
@@ -301,7 +302,7 @@ function saysOf(message: Message): string {
 // Views of real nodes and messages for the invariants, and renaming for the symmetry reduction.
 
 /** Returns the position of a node from its name: S1 is 0. */
-function indexOfId(id: NodeId): NodeIndex {
+function positionOfId(id: NodeId): NodeIndex {
   return Number(id.slice(1)) - 1;
 }
 
@@ -309,46 +310,46 @@ function indexOfId(id: NodeId): NodeIndex {
 export function coreNodeView({ memory, disk }: CoreNode): ModelNodeView {
   const { id, role, currentTerm, votedFor, log, commitIndex, progress, durableIndex, config } = memory;
   return {
-    place: indexOfId(id),
+    position: positionOfId(id),
     role: role === 'leader' || role === 'candidate' ? role : 'follower',
     term: currentTerm,
-    votedFor: votedFor === null ? null : indexOfId(votedFor),
-    log: seenLog(log),
+    votedFor: votedFor === null ? null : positionOfId(votedFor),
+    log: toModelLog(log),
     commitIndex,
-    match: role === 'leader' ? config.voters.map((_, place) => progress[nameOf(place)]?.matchIndex ?? durableIndex) : null,
+    match: role === 'leader' ? config.voters.map((_, position) => progress[nodeNameAt(position)]?.matchIndex ?? durableIndex) : null,
     disk: {
       term: disk.currentTerm,
-      votedFor: disk.votedFor === null ? null : indexOfId(disk.votedFor),
-      log: seenLog(disk.log),
+      votedFor: disk.votedFor === null ? null : positionOfId(disk.votedFor),
+      log: toModelLog(disk.log),
     },
   };
 }
 
 /** Converts a real message to the view that the invariants check. */
 export function coreMessageView(message: Message): ModelMessageView {
-  const view = { from: indexOfId(message.from), to: indexOfId(message.to), term: message.term, match: 0 };
+  const view = { from: positionOfId(message.from), to: positionOfId(message.to), term: message.term, match: 0 };
   switch (message.type) {
     case 'RequestVote':
-      return { ...view, says: 'asks' };
+      return { ...view, claim: 'asks' };
     case 'RequestVoteReply':
-      return { ...view, says: message.voteGranted ? 'grants' : 'nothing' };
+      return { ...view, claim: message.voteGranted ? 'grants' : 'nothing' };
     case 'AppendEntries':
-      return { ...view, says: 'leads' };
+      return { ...view, claim: 'leads' };
     case 'AppendEntriesReply':
-      return { ...view, says: message.success ? 'holds' : 'nothing', match: message.matchIndex };
+      return { ...view, claim: message.success ? 'holds' : 'nothing', match: message.matchIndex };
     default:
-      return { ...view, says: 'nothing' };
+      return { ...view, claim: 'nothing' };
   }
 }
 
 /** Converts a log to model entries, with each command as a JSON string. Ignores snapshots, since the search never compacts. */
-export function seenLog({ entries }: Log): ModelEntry[] {
+export function toModelLog({ entries }: Log): ModelEntry[] {
   return entries.map(({ term, command }) => ({ term, command: JSON.stringify(command) }));
 }
 
 /** Returns a deep copy of `value` in which every node name, in keys as well as values, is permuted by `permutation`. */
-function renameIds<T>(value: T, renaming: Renaming): T {
-  const name = (text: string): string => (/^S[1-9]$/.test(text) ? nameOf(renaming[indexOfId(text)] ?? indexOfId(text)) : text);
+function renameIds<T>(value: T, permutation: NodePermutation): T {
+  const name = (text: string): string => (/^S[1-9]$/.test(text) ? nodeNameAt(permutation[positionOfId(text)] ?? positionOfId(text)) : text);
   const walk = (part: unknown): unknown => {
     if (typeof part === 'string') return name(part);
     if (typeof part !== 'object' || part === null) return part;

@@ -5,23 +5,23 @@ import type { Message } from '../raft/messages.ts';
 import type { Rules } from '../raft/rules.ts';
 import { ClusterSpace } from './clusterSpace.ts';
 import type { CoreNode } from './coreKeys.ts';
-import { type CoreBounds, coreMachine, coreMessageView, coreNodeView, seenLog } from './coreMachine.ts';
-import { nameOf, type NodeAction } from './machine.ts';
+import { type CoreBounds, createCoreMachine, coreMessageView, coreNodeView, toModelLog } from './coreMachine.ts';
+import { nodeNameAt, type NodeAction } from './machine.ts';
 import {
-  appendEntries,
-  clientRequest,
+  possibleAppendEntries,
+  clientCommandActions,
   type ModelBounds,
-  modelMachine,
+  createModelMachine,
   type ModelMessage,
   modelMessageKey,
   type ModelNode,
   modelNodeKey,
   type ModelRules,
   modelRules,
-  ownActs,
-  receive,
+  spontaneousModelActions,
+  receiveModelMessage,
 } from './modelMachine.ts';
-import { search, type SearchLimits, type SearchResult } from './stateSearch.ts';
+import { searchStateSpace, type SearchLimits, type SearchResult } from './stateSearch.ts';
 
 /** The bounds that the test suite explores exhaustively: three nodes, two terms, two entries, one crash, and instant disks. */
 export const testedBounds: CoreBounds = {
@@ -43,7 +43,7 @@ export interface ExploreOptions extends SearchLimits {
   readonly refine?: boolean;
 }
 
-export interface Explored extends SearchResult {
+export interface ExplorationResult extends SearchResult {
   /** The number of distinct single-node states. */
   readonly nodeStates: number;
   /** The number of distinct single-node steps. Each was executed once. */
@@ -51,21 +51,21 @@ export interface Explored extends SearchResult {
 }
 
 /** Explores every reachable state of the real Raft implementation within `bounds`, stopping at the first violation. */
-export function exploreCore(bounds: CoreBounds, rules?: Rules, options: ExploreOptions = {}): Explored {
+export function exploreCore(bounds: CoreBounds, rules?: Rules, options: ExploreOptions = {}): ExplorationResult {
   const { symmetry = true, reduced = true, refine = true } = options;
-  const space = new ClusterSpace(coreMachine(bounds, rules), {
+  const space = new ClusterSpace(createCoreMachine(bounds, rules), {
     symmetry,
     reduced,
-    ...(refine && !bounds.slowDisks ? { onStep: (before, message, act) => unmatchedStep(bounds, before, message, act) } : {}),
+    ...(refine && !bounds.slowDisks ? { onStep: (before, message, action) => checkRefinement(bounds, before, message, action) } : {}),
   });
-  return { ...search(space, options), nodeStates: space.nodeStates, steps: space.steps };
+  return { ...searchStateSpace(space, options), nodeStates: space.nodeStates, steps: space.steps };
 }
 
 /** Explores every reachable state of the abstract model within `bounds`, stopping at the first violation. */
-export function exploreModel(bounds: ModelBounds, rules?: ModelRules, options: ExploreOptions = {}): Explored {
+export function exploreModel(bounds: ModelBounds, rules?: ModelRules, options: ExploreOptions = {}): ExplorationResult {
   const { symmetry = true, reduced = true } = options;
-  const space = new ClusterSpace(modelMachine(bounds, rules), { symmetry, reduced });
-  return { ...search(space, options), nodeStates: space.nodeStates, steps: space.steps };
+  const space = new ClusterSpace(createModelMachine(bounds, rules), { symmetry, reduced });
+  return { ...searchStateSpace(space, options), nodeStates: space.nodeStates, steps: space.steps };
 }
 
 // Refinement: every step of the real implementation must correspond to zero or more steps of the abstract model.
@@ -78,45 +78,49 @@ export function exploreModel(bounds: ModelBounds, rules?: ModelRules, options: E
 // The check needs instant disks. The model's steps are durable, whereas a crash that loses a pending write undoes a step.
 
 /** The maximum number of model steps for one real step: count the last vote, become leader, append a no-op, commit. */
-const MOST_STEPS = 4;
+const MAX_MODEL_STEPS = 4;
 
 /**
  * Checks that a step of the real implementation corresponds to zero or more steps of the model. Returns the violation, or null if
  * it does.
  */
-export function unmatchedStep(
+export function checkRefinement(
   bounds: CoreBounds,
   before: CoreNode,
   message: Message | null,
-  act: NodeAction<CoreNode, Message>,
+  action: NodeAction<CoreNode, Message>,
 ): string | null {
-  const goal = toModel(act.node);
-  const sent = act.sent.map((each) => modelMessageKey(messageToModel(each)));
+  const goal = toModel(action.node);
+  const sent = action.sent.map((each) => modelMessageKey(messageToModel(each)));
   const walk = (node: ModelNode, allowed: ReadonlySet<string>, left: number): boolean => {
-    const may = new Set([...allowed, ...appendEntries(node, bounds).map(modelMessageKey)]);
-    if (modelNodeKey(node) === modelNodeKey(goal) && sent.every((key) => may.has(key))) return true;
+    const sendable = new Set([...allowed, ...possibleAppendEntries(node, bounds).map(modelMessageKey)]);
+    if (modelNodeKey(node) === modelNodeKey(goal) && sent.every((key) => sendable.has(key))) return true;
     if (left === 0) return false;
-    return stepsOf(node, goal, bounds).some((next) => walk(next.node, new Set([...may, ...next.sent.map(modelMessageKey)]), left - 1));
+    return modelActionsTowards(node, goal, bounds).some((next) =>
+      walk(next.node, new Set([...sendable, ...next.sent.map(modelMessageKey)]), left - 1),
+    );
   };
   const start = toModel(before);
-  const first = message === null ? { node: start, sent: [] } : receive(start, messageToModel(message), modelRules);
-  if (walk(first.node, new Set(first.sent.map(modelMessageKey)), MOST_STEPS)) return null;
-  return `Refinement: no steps of the model do what "${act.label}" does: ${modelNodeKey(start)} → ${modelNodeKey(goal)}, sent ${sent.join('; ')}`;
+  const first = message === null ? { node: start, sent: [] } : receiveModelMessage(start, messageToModel(message), modelRules);
+  if (walk(first.node, new Set(first.sent.map(modelMessageKey)), MAX_MODEL_STEPS)) return null;
+  return `Refinement: no steps of the model do what "${action.label}" does: ${modelNodeKey(start)} → ${modelNodeKey(goal)}, sent ${sent.join('; ')}`;
 }
 
 /** Returns the model's spontaneous actions. The only client command considered is the one that the real node appended. */
-function stepsOf(node: ModelNode, goal: ModelNode, bounds: CoreBounds): readonly NodeAction<ModelNode, ModelMessage>[] {
+function modelActionsTowards(node: ModelNode, goal: ModelNode, bounds: CoreBounds): readonly NodeAction<ModelNode, ModelMessage>[] {
   const given = goal.log[node.log.length];
-  const acts = ownActs(node, { entries: Infinity, crashes: 0 }, bounds, modelRules);
-  return given === undefined ? acts : [...acts, ...clientRequest(node, given.command)];
+  const actions = spontaneousModelActions(node, { entries: Infinity, crashes: 0 }, bounds, modelRules);
+  return given === undefined ? actions : [...actions, ...clientCommandActions(node, given.command)];
 }
 
 /** Converts a real node to a node of the model. */
 function toModel(node: CoreNode): ModelNode {
-  const { place, role, term, votedFor, log, commitIndex, match } = coreNodeView(node);
+  const { position, role, term, votedFor, log, commitIndex, match } = coreNodeView(node);
   // Renaming permutes `voters`, so iterate over positions instead of names.
-  const votes = node.memory.config.voters.map((_, at) => at).filter((at) => role === 'candidate' && node.memory.votes[nameOf(at)] === true);
-  return { place, term, votedFor, log, role, commitIndex, votes, match: match ?? [] };
+  const votes = node.memory.config.voters
+    .map((_, at) => at)
+    .filter((at) => role === 'candidate' && node.memory.votes[nodeNameAt(at)] === true);
+  return { position, term, votedFor, log, role, commitIndex, votes, match: match ?? [] };
 }
 
 /** Converts a real message to a message of the model, in which a refusal carries only its term. */
@@ -130,12 +134,12 @@ function messageToModel(message: Message): ModelMessage {
       return { ...envelope, type: 'Vote', granted: message.voteGranted };
     case 'AppendEntries': {
       const { prevLogIndex: prevIndex, prevLogTerm: prevTerm, leaderCommit: commit } = message;
-      const entries = seenLog({ entries: [...message.entries], snapshotIndex: 0, snapshotTerm: 0 });
+      const entries = toModelLog({ entries: [...message.entries], snapshotIndex: 0, snapshotTerm: 0 });
       return { ...envelope, type: 'AppendEntries', prevIndex, prevTerm, entries, commit };
     }
     case 'AppendEntriesReply':
       return { ...envelope, type: 'Ack', success: message.success, match };
     default:
-      throw new Error(`the model has no ${message.type} of ${nameOf(from)}`);
+      throw new Error(`the model has no ${message.type} of ${nodeNameAt(from)}`);
   }
 }

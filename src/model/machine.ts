@@ -9,10 +9,10 @@ import type { LogIndex, Term } from '../raft/types.ts';
 export type NodeIndex = number;
 
 /** A renaming of the nodes: node `i` becomes node `permutation[i]`. */
-export type Renaming = readonly NodeIndex[];
+export type NodePermutation = readonly NodeIndex[];
 
 /** The number of client entries and crashes that have occurred in the whole cluster. The search's bounds limit both. */
-export interface Spent {
+export interface UsedBudget {
   readonly entries: number;
   readonly crashes: number;
 }
@@ -23,9 +23,9 @@ export interface NodeAction<Node, Message> {
   readonly label: string;
   readonly node: Node;
   readonly sent: readonly Message[];
-  readonly spends: keyof Spent | null;
+  readonly consumes: keyof UsedBudget | null;
   /** A violation that the node detected itself, such as a failed assertion. */
-  readonly broken?: string;
+  readonly violation?: string;
 }
 
 /** A log entry in the model. The command is a string, so that entries are easy to compare. */
@@ -36,7 +36,7 @@ export interface ModelEntry {
 
 /** The state of a node, abstract or real, reduced to the fields that the invariants check. */
 export interface ModelNodeView {
-  readonly place: NodeIndex;
+  readonly position: NodeIndex;
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly term: Term;
   readonly votedFor: NodeIndex | null;
@@ -57,7 +57,7 @@ export interface ModelMessageView {
    * `asks`: the sender voted for itself. `grants`: it voted for the receiver. `leads`: it was elected. `holds`: it has the first
    * `match` entries of the leader's log.
    */
-  readonly says: 'asks' | 'grants' | 'leads' | 'holds' | 'nothing';
+  readonly claim: 'asks' | 'grants' | 'leads' | 'holds' | 'nothing';
   readonly match: LogIndex;
 }
 
@@ -66,30 +66,30 @@ export interface NodeMachine<Node, Message> {
   readonly nodes: number;
   readonly maxTerm: Term;
   readonly maxCrashes: number;
-  initial(place: NodeIndex): Node;
+  initial(position: NodeIndex): Node;
   /** Returns the actions that `node` can take without receiving a message, within the remaining budget. */
-  acts(node: Node, spent: Spent): readonly NodeAction<Node, Message>[];
+  spontaneousActions(node: Node, used: UsedBudget): readonly NodeAction<Node, Message>[];
   receive(node: Node, message: Message): NodeAction<Node, Message>;
   /** Returns a message whose only effect is to tell node `to` that `term` exists. */
-  news(to: NodeIndex, term: Term): Message;
+  termNotice(to: NodeIndex, term: Term): Message;
   /**
    * Returns true if delivering `message` to `node`, now or at any later time, could only tell the sender of a later term.
    * `mayCrash` is true while the budget still allows a crash.
    */
-  isSpent(node: Node, message: Message, mayCrash: boolean): boolean;
+  isObsolete(node: Node, message: Message, mayCrash: boolean): boolean;
   /** Returns the messages that `node` may send at any time without changing its state. */
-  offers(node: Node): readonly Message[];
+  sendableMessages(node: Node): readonly Message[];
   nodeKey(node: Node): string;
   messageKey(message: Message): string;
-  renameNode(node: Node, renaming: Renaming): Node;
-  renameMessage(message: Message, renaming: Renaming): Message;
+  renameNode(node: Node, permutation: NodePermutation): Node;
+  renameMessage(message: Message, permutation: NodePermutation): Message;
   nodeView(node: Node): ModelNodeView;
   messageView(message: Message): ModelMessageView;
 }
 
 /** Returns the display name of the node at `position`: 0 gives S1. */
-export function nameOf(place: NodeIndex): string {
-  return `S${place + 1}`;
+export function nodeNameAt(position: NodeIndex): string {
+  return `S${position + 1}`;
 }
 
 // The invariants of docs/raft.md that concern elections and replication. They work on views, so the same code checks the model
@@ -104,18 +104,18 @@ export interface CommittedModelEntry extends ModelEntry {
   readonly commitTerm: Term;
 }
 
-type Complaint = string | null;
+type CheckResult = string | null;
 
 /** Checks the invariants of a single node: State Order and Votes For Oneself. Returns the violation, or null. */
-export function checkNode(node: ModelNodeView): Complaint {
-  const name = nameOf(node.place);
+export function checkNodeInvariants(node: ModelNodeView): CheckResult {
+  const name = nodeNameAt(node.position);
   if (node.commitIndex > node.log.length) return `State Order: ${name} has committed beyond its log`;
   let before = 0;
   for (const { term } of node.log) {
     if (term < before || term > node.term) return `State Order: terms fall along ${name}'s log or exceed its own`;
     before = term;
   }
-  if (node.role === 'leader' && node.votedFor !== node.place) return `Votes For Oneself: ${name} leads and voted for another`;
+  if (node.role === 'leader' && node.votedFor !== node.position) return `Votes For Oneself: ${name} leads and voted for another`;
   return null;
 }
 
@@ -123,16 +123,16 @@ export function checkNode(node: ModelNodeView): Complaint {
  * Checks one step of a node from state `a` to `b` for Leader Append-Only, Monotone State and Commit Rule. Returns the violation,
  * or null.
  */
-export function checkStep(a: ModelNodeView, b: ModelNodeView, crash: boolean): Complaint {
-  const name = nameOf(b.place);
+export function checkStepInvariants(a: ModelNodeView, b: ModelNodeView, crash: boolean): CheckResult {
+  const name = nodeNameAt(b.position);
   if (b.disk.term < a.disk.term) return `Monotone State: the term on ${name}'s disk fell`;
   if (crash) return null;
   if (b.term < a.term) return `Monotone State: ${name}'s term fell`;
   if (b.commitIndex < a.commitIndex) return `Monotone State: ${name}'s commitIndex fell`;
   const led = a.role === 'leader' && b.term === a.term;
   if (!led) return null;
-  if (!startsWith(b.log, a.log, a.log.length)) return `Leader Append-Only: ${name} changed its log while leading`;
-  if (b.role === 'leader' && b.match?.some((match, place) => match < (a.match?.[place] ?? 0)) === true) {
+  if (!sharePrefix(b.log, a.log, a.log.length)) return `Leader Append-Only: ${name} changed its log while leading`;
+  if (b.role === 'leader' && b.match?.some((match, position) => match < (a.match?.[position] ?? 0)) === true) {
     return `Monotone State: a matchIndex of ${name} fell`;
   }
   if (b.commitIndex > a.commitIndex && b.log[b.commitIndex - 1]?.term !== b.term) {
@@ -142,75 +142,75 @@ export function checkStep(a: ModelNodeView, b: ModelNodeView, crash: boolean): C
 }
 
 /** Checks that a vote or acknowledgement is on the sender's disk when the message is sent. Returns the violation, or null. */
-export function checkSent(node: ModelNodeView, message: ModelMessageView): Complaint {
+export function checkPersistBeforeSend(node: ModelNodeView, message: ModelMessageView): CheckResult {
   const { disk } = node;
-  const name = nameOf(node.place);
-  const vote = message.says === 'grants' ? message.to : message.says === 'asks' ? message.from : null;
+  const name = nodeNameAt(node.position);
+  const vote = message.claim === 'grants' ? message.to : message.claim === 'asks' ? message.from : null;
   if (vote !== null && (disk.term < message.term || (disk.term === message.term && disk.votedFor !== vote))) {
-    return `Persist Before Send: ${name} gave its vote of term ${message.term} to ${nameOf(vote)} before it was on disk`;
+    return `Persist Before Send: ${name} gave its vote of term ${message.term} to ${nodeNameAt(vote)} before it was on disk`;
   }
-  if (message.says === 'holds' && (disk.term < message.term || (disk.term === message.term && disk.log.length < message.match))) {
+  if (message.claim === 'holds' && (disk.term < message.term || (disk.term === message.term && disk.log.length < message.match))) {
     return `Persist Before Send: ${name} acknowledged ${message.match} entries before they were on disk`;
   }
   return null;
 }
 
 /** Checks the invariants that relate two nodes: Log Matching and Match Index. Returns the violation, or null. */
-export function checkPair(a: ModelNodeView, b: ModelNodeView): Complaint {
-  const names = `${nameOf(a.place)} and ${nameOf(b.place)}`;
-  if (!matching(a.log, b.log) || !matching(a.disk.log, b.disk.log))
+export function checkPairInvariants(a: ModelNodeView, b: ModelNodeView): CheckResult {
+  const names = `${nodeNameAt(a.position)} and ${nodeNameAt(b.position)}`;
+  if (!logsMatch(a.log, b.log) || !logsMatch(a.disk.log, b.disk.log))
     return `Log Matching: the logs of ${names} differ before an entry they share`;
   return checkMatchIndex(a, b) ?? checkMatchIndex(b, a);
 }
 
 /** Checks that the leader's matchIndex for `other` doesn't exceed what `other` has on disk. */
-function checkMatchIndex(leader: ModelNodeView, other: ModelNodeView): Complaint {
-  const match = leader.match?.[other.place] ?? 0;
-  if (leader.role !== 'leader' || other.disk.term > leader.term || startsWith(other.disk.log, leader.log, match)) return null;
-  return `Match Index: ${nameOf(leader.place)} believes that ${nameOf(other.place)} holds ${match} of its entries`;
+function checkMatchIndex(leader: ModelNodeView, other: ModelNodeView): CheckResult {
+  const match = leader.match?.[other.position] ?? 0;
+  if (leader.role !== 'leader' || other.disk.term > leader.term || sharePrefix(other.disk.log, leader.log, match)) return null;
+  return `Match Index: ${nodeNameAt(leader.position)} believes that ${nodeNameAt(other.position)} holds ${match} of its entries`;
 }
 
 /** Checks that a leader holds every entry committed in an earlier term. Returns the violation, or null. */
-export function checkCompleteness(node: ModelNodeView, committed: readonly CommittedModelEntry[]): Complaint {
+export function checkLeaderCompleteness(node: ModelNodeView, committed: readonly CommittedModelEntry[]): CheckResult {
   if (node.role !== 'leader') return null;
   const missing = committed.findIndex((entry, i) => entry.commitTerm < node.term && !sameEntry(node.log[i], entry));
   if (missing < 0) return null;
-  return `Leader Completeness: ${nameOf(node.place)} leads term ${node.term} without entry ${missing + 1}, committed in term ${committed[missing]?.commitTerm ?? 0}`;
+  return `Leader Completeness: ${nodeNameAt(node.position)} leads term ${node.term} without entry ${missing + 1}, committed in term ${committed[missing]?.commitTerm ?? 0}`;
 }
 
 /**
  * Returns `committed` extended by the entries that `node` has committed. If one of them conflicts with an entry committed
  * earlier, returns the State Machine Safety violation as a string instead.
  */
-export function commit(node: ModelNodeView, committed: readonly CommittedModelEntry[]): readonly CommittedModelEntry[] | string {
+export function recordCommitted(node: ModelNodeView, committed: readonly CommittedModelEntry[]): readonly CommittedModelEntry[] | string {
   const more: CommittedModelEntry[] = [];
   for (let index = 1; index <= node.commitIndex; index += 1) {
     const [entry, before] = [node.log[index - 1], committed[index - 1]];
     if (entry === undefined) continue;
     if (before === undefined) more.push({ ...entry, commitTerm: node.term });
     else if (!sameEntry(entry, before)) {
-      return `State Machine Safety: ${nameOf(node.place)} applies ${entry.command} of term ${entry.term} at ${index}, where ${before.command} of term ${before.term} was committed`;
+      return `State Machine Safety: ${nodeNameAt(node.position)} applies ${entry.command} of term ${entry.term} at ${index}, where ${before.command} of term ${before.term} was committed`;
     }
   }
   return more.length === 0 ? committed : [...committed, ...more];
 }
 
 /** Returns the length of the prefix of `committed` that is on the disk of `node`. A majority must hold each committed entry for ever. */
-export function heldOf(node: ModelNodeView, committed: readonly CommittedModelEntry[]): LogIndex {
+export function countCommittedOnDisk(node: ModelNodeView, committed: readonly CommittedModelEntry[]): LogIndex {
   const missing = committed.findIndex((entry, i) => !sameEntry(node.disk.log[i], entry));
   return missing < 0 ? committed.length : missing;
 }
 
 /** Returns true if the logs are identical up to the last index at which their terms agree. */
-function matching(a: readonly ModelEntry[], b: readonly ModelEntry[]): boolean {
+function logsMatch(a: readonly ModelEntry[], b: readonly ModelEntry[]): boolean {
   for (let i = Math.min(a.length, b.length) - 1; i >= 0; i -= 1) {
-    if (a[i]?.term === b[i]?.term) return startsWith(a, b, i + 1);
+    if (a[i]?.term === b[i]?.term) return sharePrefix(a, b, i + 1);
   }
   return true;
 }
 
 /** Returns true if the first `length` entries of both logs are equal. */
-function startsWith(a: readonly ModelEntry[], b: readonly ModelEntry[], length: LogIndex): boolean {
+function sharePrefix(a: readonly ModelEntry[], b: readonly ModelEntry[], length: LogIndex): boolean {
   for (let i = 0; i < length; i += 1) if (!sameEntry(a[i], b[i])) return false;
   return true;
 }

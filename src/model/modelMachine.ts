@@ -4,32 +4,36 @@ import type { LogIndex, Term } from '../raft/types.ts';
 import {
   type ModelEntry,
   type ModelMessageView,
-  nameOf,
+  nodeNameAt,
   type NodeAction,
   type NodeIndex,
   type NodeMachine,
-  type Renaming,
-  type Spent,
+  type NodePermutation,
+  type UsedBudget,
 } from './machine.ts';
 
 // The adapter comes first: keys, renaming and views. The protocol itself follows further down.
 
 /** Returns a `NodeMachine` that runs the abstract model with `rules`, limited by `bounds`. */
-export function modelMachine(bounds: ModelBounds, rules: ModelRules = modelRules): NodeMachine<ModelNode, ModelMessage> {
+export function createModelMachine(bounds: ModelBounds, rules: ModelRules = modelRules): NodeMachine<ModelNode, ModelMessage> {
   return {
     nodes: bounds.nodes,
     maxTerm: bounds.terms,
     maxCrashes: bounds.crashes,
     initial: newNode,
-    acts: (node, spent) => ownActs(node, spent, bounds, rules),
-    receive: (node, message) => receive(node, message, rules),
-    news: (place, term) => ({ type: 'Vote', from: (place + 1) % bounds.nodes, to: place, term, granted: false }),
-    isSpent: (node, message, mayCrash) => isSpent(node, message, rules, mayCrash),
-    offers: (node) => appendEntries(node, bounds),
+    spontaneousActions: (node, used) => spontaneousModelActions(node, used, bounds, rules),
+    receive: (node, message) => receiveModelMessage(node, message, rules),
+    termNotice: (position, term) => ({ type: 'Vote', from: (position + 1) % bounds.nodes, to: position, term, granted: false }),
+    isObsolete: (node, message, mayCrash) => isObsolete(node, message, rules, mayCrash),
+    sendableMessages: (node) => possibleAppendEntries(node, bounds),
     nodeKey: modelNodeKey,
     messageKey: modelMessageKey,
     renameNode,
-    renameMessage: (message, renaming) => ({ ...message, from: to(renaming, message.from), to: to(renaming, message.to) }),
+    renameMessage: (message, permutation) => ({
+      ...message,
+      from: renamed(permutation, message.from),
+      to: renamed(permutation, message.to),
+    }),
     nodeView: (node) => ({
       ...node,
       match: node.role === 'leader' ? node.match : null,
@@ -41,8 +45,8 @@ export function modelMachine(bounds: ModelBounds, rules: ModelRules = modelRules
 
 /** Returns a key that is equal exactly for equal model nodes. */
 export function modelNodeKey(node: ModelNode): string {
-  const { place, term, votedFor, role, commitIndex, votes, match, log } = node;
-  return `${place}|${term}|${votedFor}|${role}|${commitIndex}|${votes.join()}|${match.join()}|${logKey(log)}`;
+  const { position, term, votedFor, role, commitIndex, votes, match, log } = node;
+  return `${position}|${term}|${votedFor}|${role}|${commitIndex}|${votes.join()}|${match.join()}|${logKey(log)}`;
 }
 
 /** Returns a key that is equal exactly for equal model messages. */
@@ -68,7 +72,7 @@ export function modelMessageKey(message: ModelMessage): string {
  * - A vote that was given isn't given again.
  * - A follower keeps the entries that it has from its leader for the rest of the term.
  */
-function isSpent(node: ModelNode, message: ModelMessage, rules: ModelRules, mayCrash: boolean): boolean {
+function isObsolete(node: ModelNode, message: ModelMessage, rules: ModelRules, mayCrash: boolean): boolean {
   if (message.term !== node.term) return message.term < node.term || (message.type === 'Vote' && !message.granted);
   switch (message.type) {
     case 'RequestVote':
@@ -78,7 +82,7 @@ function isSpent(node: ModelNode, message: ModelMessage, rules: ModelRules, mayC
     case 'Ack':
       return !message.success || (node.match[message.from] ?? Infinity) >= message.match;
     case 'AppendEntries':
-      return node.role === 'follower' && holds(node, message) && (!mayCrash || holds({ ...node, commitIndex: 0 }, message));
+      return node.role === 'follower' && acksUnchanged(node, message) && (!mayCrash || acksUnchanged({ ...node, commitIndex: 0 }, message));
   }
 }
 
@@ -86,25 +90,25 @@ function logKey(log: readonly ModelEntry[]): string {
   return log.map(({ term, command }) => `${term}:${command}`).join();
 }
 
-function to(renaming: Renaming, place: NodeIndex): NodeIndex {
-  return renaming[place] ?? place;
+function renamed(permutation: NodePermutation, position: NodeIndex): NodeIndex {
+  return permutation[position] ?? position;
 }
 
-function renameNode(node: ModelNode, renaming: Renaming): ModelNode {
+function renameNode(node: ModelNode, permutation: NodePermutation): ModelNode {
   const match = node.match.slice();
-  node.match.forEach((known, place) => (match[to(renaming, place)] = known));
+  node.match.forEach((known, position) => (match[renamed(permutation, position)] = known));
   return {
     ...node,
-    place: to(renaming, node.place),
-    votedFor: node.votedFor === null ? null : to(renaming, node.votedFor),
-    votes: node.votes.map((place) => to(renaming, place)).sort((a, b) => a - b),
+    position: renamed(permutation, node.position),
+    votedFor: node.votedFor === null ? null : renamed(permutation, node.votedFor),
+    votes: node.votes.map((position) => renamed(permutation, position)).sort((a, b) => a - b),
     match,
   };
 }
 
 /** Returns true if `node` would acknowledge `message` without changing its state. */
-function holds(node: ModelNode, message: ModelMessage): boolean {
-  const answer = receive(node, message, modelRules);
+function acksUnchanged(node: ModelNode, message: ModelMessage): boolean {
+  const answer = receiveModelMessage(node, message, modelRules);
   return modelNodeKey(answer.node) === modelNodeKey(node) && answer.sent.some((sent) => sent.type === 'Ack' && sent.success);
 }
 
@@ -113,13 +117,13 @@ function messageView(message: ModelMessage): ModelMessageView {
   const view = { from, to: receiver, term, match: 0 };
   switch (message.type) {
     case 'RequestVote':
-      return { ...view, says: 'asks' };
+      return { ...view, claim: 'asks' };
     case 'Vote':
-      return { ...view, says: message.granted ? 'grants' : 'nothing' };
+      return { ...view, claim: message.granted ? 'grants' : 'nothing' };
     case 'AppendEntries':
-      return { ...view, says: 'leads' };
+      return { ...view, claim: 'leads' };
     case 'Ack':
-      return { ...view, says: message.success ? 'holds' : 'nothing', match: message.match };
+      return { ...view, claim: message.success ? 'holds' : 'nothing', match: message.match };
   }
 }
 
@@ -134,7 +138,7 @@ function messageView(message: ModelMessage): ModelMessageView {
 
 /** The state of a node in the abstract model, as in the paper's Figure 2. `votes` and `match` are empty in roles that don't use them. */
 export interface ModelNode {
-  readonly place: NodeIndex;
+  readonly position: NodeIndex;
   readonly term: Term;
   readonly votedFor: NodeIndex | null;
   readonly log: readonly ModelEntry[];
@@ -197,78 +201,78 @@ export const modelRules: ModelRules = {
   voteAfterCrash: (votedFor) => votedFor,
 };
 
-type ModelAct = NodeAction<ModelNode, ModelMessage>;
+type ModelAction = NodeAction<ModelNode, ModelMessage>;
 
 /** Returns a node in its initial state. */
-function newNode(place: NodeIndex): ModelNode {
-  return { place, term: 0, votedFor: null, log: [], role: 'follower', commitIndex: 0, votes: [], match: [] };
+function newNode(position: NodeIndex): ModelNode {
+  return { position, term: 0, votedFor: null, log: [], role: 'follower', commitIndex: 0, votes: [], match: [] };
 }
 
 /** Returns every action that a model node can take without receiving a message, within the remaining budget. */
-export function ownActs(node: ModelNode, spent: Spent, bounds: ModelBounds, rules: ModelRules): ModelAct[] {
-  const acts = [...campaign(node, bounds), ...becomeLeader(node, bounds, rules), ...advanceCommit(node, bounds, rules)];
-  if (spent.entries < bounds.entries) acts.push(...clientRequest(node, `command ${spent.entries + 1}`));
-  if (spent.crashes < bounds.crashes) acts.push(crashAndRestart(node, rules));
-  return acts;
+export function spontaneousModelActions(node: ModelNode, used: UsedBudget, bounds: ModelBounds, rules: ModelRules): ModelAction[] {
+  const actions = [...campaign(node, bounds), ...becomeLeader(node, bounds, rules), ...advanceCommit(node, bounds, rules)];
+  if (used.entries < bounds.entries) actions.push(...clientCommandActions(node, `command ${used.entries + 1}`));
+  if (used.crashes < bounds.crashes) actions.push(crashAndRestart(node, rules));
+  return actions;
 }
 
 /** The election timer fires: the node starts the next term and votes for itself (paper §5.2). */
-function campaign(node: ModelNode, { nodes, terms }: ModelBounds): ModelAct[] {
+function campaign(node: ModelNode, { nodes, terms }: ModelBounds): ModelAction[] {
   if (node.role === 'leader' || node.term >= terms) return [];
   const term = node.term + 1;
-  const candidate: ModelNode = { ...node, term, votedFor: node.place, role: 'candidate', votes: [node.place] };
-  const ask = { type: 'RequestVote', from: node.place, term, lastIndex: node.log.length, lastTerm: lastTerm(node.log) } as const;
+  const candidate: ModelNode = { ...node, term, votedFor: node.position, role: 'candidate', votes: [node.position] };
+  const request = { type: 'RequestVote', from: node.position, term, lastIndex: node.log.length, lastTerm: lastTerm(node.log) } as const;
   return [
-    act(
+    createAction(
       node,
       'campaigns',
       candidate,
-      others(node, nodes).map((to) => ({ ...ask, to })),
+      others(node, nodes).map((to) => ({ ...request, to })),
     ),
   ];
 }
 
 /** A candidate with a majority of votes becomes leader (paper §5.2). */
-function becomeLeader(node: ModelNode, { nodes }: ModelBounds, rules: ModelRules): ModelAct[] {
+function becomeLeader(node: ModelNode, { nodes }: ModelBounds, rules: ModelRules): ModelAction[] {
   if (node.role !== 'candidate' || node.votes.length < rules.quorum(nodes)) return [];
-  const match = Array.from({ length: nodes }, (_, place) => (place === node.place ? node.log.length : 0));
-  return [act(node, 'becomes leader', { ...node, role: 'leader', votes: [], match })];
+  const match = Array.from({ length: nodes }, (_, position) => (position === node.position ? node.log.length : 0));
+  return [createAction(node, 'becomes leader', { ...node, role: 'leader', votes: [], match })];
 }
 
 /** Returns the action in which a leader appends a client's command to its log, or no action on other nodes (paper §5.3). */
-export function clientRequest(node: ModelNode, command: string): ModelAct[] {
+export function clientCommandActions(node: ModelNode, command: string): ModelAction[] {
   if (node.role !== 'leader') return [];
   const log = [...node.log, { term: node.term, command }];
-  const match = node.match.map((known, place) => (place === node.place ? log.length : known));
-  return [{ ...act(node, `is given ${command}`, { ...node, log, match }), spends: 'entries' }];
+  const match = node.match.map((known, position) => (position === node.position ? log.length : known));
+  return [{ ...createAction(node, `is given ${command}`, { ...node, log, match }), consumes: 'entries' }];
 }
 
 /** A leader commits an entry of its own term that a majority holds (paper §5.3, §5.4.2). */
-function advanceCommit(node: ModelNode, { nodes }: ModelBounds, rules: ModelRules): ModelAct[] {
+function advanceCommit(node: ModelNode, { nodes }: ModelBounds, rules: ModelRules): ModelAction[] {
   if (node.role !== 'leader') return [];
-  const acts: ModelAct[] = [];
+  const actions: ModelAction[] = [];
   for (let index = node.commitIndex + 1; index <= node.log.length; index += 1) {
     const copies = node.match.filter((match) => match >= index).length;
     if (copies < rules.quorum(nodes) || !rules.mayCommit(termAt(node.log, index), node.term)) continue;
-    acts.push(act(node, `commits up to ${index}`, { ...node, commitIndex: index }));
+    actions.push(createAction(node, `commits up to ${index}`, { ...node, commitIndex: index }));
   }
-  return acts;
+  return actions;
 }
 
 /** Only term, vote and log survive a crash (Figure 2). The restart is immediate, since a node that is down looks like a slow one. */
-function crashAndRestart(node: ModelNode, rules: ModelRules): ModelAct {
-  const { place, term, log } = node;
-  const restarted: ModelNode = { ...newNode(place), term, votedFor: rules.voteAfterCrash(node.votedFor), log };
-  return { ...act(node, 'crashes and restarts', restarted), spends: 'crashes' };
+function crashAndRestart(node: ModelNode, rules: ModelRules): ModelAction {
+  const { position, term, log } = node;
+  const restarted: ModelNode = { ...newNode(position), term, votedFor: rules.voteAfterCrash(node.votedFor), log };
+  return { ...createAction(node, 'crashes and restarts', restarted), consumes: 'crashes' };
 }
 
 /**
  * Returns every AppendEntries that a leader may send: any slice of its log, with its commit index. Empty slices are heartbeats
  * (paper §5.3).
  */
-export function appendEntries(node: ModelNode, { nodes }: ModelBounds): ModelMessage[] {
+export function possibleAppendEntries(node: ModelNode, { nodes }: ModelBounds): ModelMessage[] {
   if (node.role !== 'leader') return [];
-  const { place: from, term, log, commitIndex: commit } = node;
+  const { position: from, term, log, commitIndex: commit } = node;
   const messages: ModelMessage[] = [];
   for (const to of others(node, nodes)) {
     for (let prevIndex = 0; prevIndex <= log.length; prevIndex += 1) {
@@ -282,8 +286,8 @@ export function appendEntries(node: ModelNode, { nodes }: ModelBounds): ModelMes
 }
 
 /** Returns the action in which a model node handles `message`. A higher term first turns the node into a follower (paper §5.1). */
-export function receive(before: ModelNode, message: ModelMessage, rules: ModelRules): ModelAct {
-  const node = message.term > before.term ? follow({ ...before, term: message.term, votedFor: null }) : before;
+export function receiveModelMessage(before: ModelNode, message: ModelMessage, rules: ModelRules): ModelAction {
+  const node = message.term > before.term ? asFollower({ ...before, term: message.term, votedFor: null }) : before;
   switch (message.type) {
     case 'RequestVote':
       return onRequestVote(node, message, rules);
@@ -299,60 +303,60 @@ export function receive(before: ModelNode, message: ModelMessage, rules: ModelRu
 type MessageOf<Type extends ModelMessage['type']> = Extract<ModelMessage, { type: Type }>;
 
 /** Grants at most one vote per term, and only to a candidate whose log is at least as up to date (paper §5.2, §5.4.1). */
-function onRequestVote(node: ModelNode, ask: MessageOf<'RequestVote'>, rules: ModelRules): ModelAct {
+function onRequestVote(node: ModelNode, request: MessageOf<'RequestVote'>, rules: ModelRules): ModelAction {
   const granted =
-    ask.term === node.term &&
-    (node.votedFor === null || node.votedFor === ask.from) &&
-    rules.upToDate(ask.lastTerm, ask.lastIndex, lastTerm(node.log), node.log.length);
-  const reply: ModelMessage = { type: 'Vote', from: node.place, to: ask.from, term: node.term, granted };
-  return act(node, `answers ${nameOf(ask.from)}'s request`, granted ? { ...node, votedFor: ask.from } : node, [reply]);
+    request.term === node.term &&
+    (node.votedFor === null || node.votedFor === request.from) &&
+    rules.upToDate(request.lastTerm, request.lastIndex, lastTerm(node.log), node.log.length);
+  const reply: ModelMessage = { type: 'Vote', from: node.position, to: request.from, term: node.term, granted };
+  return createAction(node, `answers ${nodeNameAt(request.from)}'s request`, granted ? { ...node, votedFor: request.from } : node, [reply]);
 }
 
 /** Counts a vote, if the node is a candidate in that term (paper §5.2). */
-function onVote(node: ModelNode, { term, from, granted }: MessageOf<'Vote'>): ModelAct {
+function onVote(node: ModelNode, { term, from, granted }: MessageOf<'Vote'>): ModelAction {
   const counts = node.role === 'candidate' && term === node.term && granted && !node.votes.includes(from);
   const votes = counts ? [...node.votes, from].sort((a, b) => a - b) : node.votes;
-  return act(node, `hears ${nameOf(from)}'s vote`, { ...node, votes });
+  return createAction(node, `hears ${nodeNameAt(from)}'s vote`, { ...node, votes });
 }
 
 /**
  * Checks the previous entry, removes conflicting entries, appends the new ones, and commits as far as the logs are known to match
  * (paper §5.3).
  */
-function onAppendEntries(node: ModelNode, message: MessageOf<'AppendEntries'>): ModelAct {
+function onAppendEntries(node: ModelNode, message: MessageOf<'AppendEntries'>): ModelAction {
   const { from, prevIndex, entries } = message;
-  const reply = { type: 'Ack', from: node.place, to: from, term: node.term } as const;
-  const label = `hears leader ${nameOf(from)}`;
-  if (message.term < node.term) return act(node, label, node, [{ ...reply, success: false, match: 0 }]);
-  const follower = node.role === 'candidate' ? follow(node) : node;
+  const reply = { type: 'Ack', from: node.position, to: from, term: node.term } as const;
+  const label = `hears leader ${nodeNameAt(from)}`;
+  if (message.term < node.term) return createAction(node, label, node, [{ ...reply, success: false, match: 0 }]);
+  const follower = node.role === 'candidate' ? asFollower(node) : node;
   if (prevIndex > node.log.length || termAt(node.log, prevIndex) !== message.prevTerm) {
-    return act(node, label, follower, [{ ...reply, success: false, match: 0 }]);
+    return createAction(node, label, follower, [{ ...reply, success: false, match: 0 }]);
   }
   const conflict = entries.some(({ term }, i) => prevIndex + i < node.log.length && termAt(node.log, prevIndex + i + 1) !== term);
   const proven = prevIndex + entries.length;
   const tail = conflict ? [] : node.log.slice(proven);
   const log = [...node.log.slice(0, prevIndex), ...entries, ...tail];
   const commitIndex = Math.max(node.commitIndex, Math.min(message.commit, proven));
-  return act(node, label, { ...follower, log, commitIndex }, [{ ...reply, success: true, match: proven }]);
+  return createAction(node, label, { ...follower, log, commitIndex }, [{ ...reply, success: true, match: proven }]);
 }
 
 /** Advances matchIndex on a successful reply from the current term (paper §5.3). */
-function onAck(node: ModelNode, { term, from, success, match: acked }: MessageOf<'Ack'>): ModelAct {
+function onAck(node: ModelNode, { term, from, success, match: acked }: MessageOf<'Ack'>): ModelAction {
   const counts = node.role === 'leader' && term === node.term && success;
-  const match = node.match.map((known, place) => (counts && place === from ? Math.max(known, acked) : known));
-  return act(node, `hears ${nameOf(from)}'s answer`, { ...node, match });
+  const match = node.match.map((known, position) => (counts && position === from ? Math.max(known, acked) : known));
+  return createAction(node, `hears ${nodeNameAt(from)}'s answer`, { ...node, match });
 }
 
-function follow(node: ModelNode): ModelNode {
+function asFollower(node: ModelNode): ModelNode {
   return { ...node, role: 'follower', votes: [], match: [] };
 }
 
-function act(before: ModelNode, does: string, node: ModelNode, sent: readonly ModelMessage[] = []): ModelAct {
-  return { label: `${nameOf(before.place)} ${does}`, node, sent, spends: null };
+function createAction(before: ModelNode, description: string, node: ModelNode, sent: readonly ModelMessage[] = []): ModelAction {
+  return { label: `${nodeNameAt(before.position)} ${description}`, node, sent, consumes: null };
 }
 
 function others(node: ModelNode, nodes: number): NodeIndex[] {
-  return Array.from({ length: nodes }, (_, place) => place).filter((place) => place !== node.place);
+  return Array.from({ length: nodes }, (_, position) => position).filter((position) => position !== node.position);
 }
 
 function termAt(log: readonly ModelEntry[], index: LogIndex): Term {

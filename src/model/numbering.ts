@@ -11,7 +11,7 @@ export class Interner<T> {
   }
 
   /** Returns the id of `value`, assigning a new one if its key is new. The first value seen for a key is the one stored. */
-  numberOf(value: T): number {
+  intern(value: T): number {
     const key = this.#keyOf(value);
     const known = this.#byKey.get(key);
     if (known !== undefined) return known;
@@ -20,8 +20,8 @@ export class Interner<T> {
     return this.values.length - 1;
   }
 
-  get(number: number): T {
-    return this.values[number] as T;
+  get(id: number): T {
+    return this.values[id] as T;
   }
 }
 
@@ -70,16 +70,16 @@ export class PairMap {
 /** Memoises a function of two non-negative integers. */
 export class PairMemo<Answer> {
   readonly #map = new PairMap();
-  readonly #answers: Answer[] = [];
+  readonly #results: Answer[] = [];
 
   /** Returns the cached result for the pair, calling `compute` the first time. */
-  of(first: number, second: number, make: (first: number, second: number) => Answer): Answer {
+  getOrCompute(first: number, second: number, compute: (first: number, second: number) => Answer): Answer {
     const known = this.#map.get(first, second);
-    if (known >= 0) return this.#answers[known] as Answer;
-    const answer = make(first, second);
-    this.#answers.push(answer);
-    this.#map.add(first, second, this.#answers.length - 1);
-    return answer;
+    if (known >= 0) return this.#results[known] as Answer;
+    const result = compute(first, second);
+    this.#results.push(result);
+    this.#map.add(first, second, this.#results.length - 1);
+    return result;
   }
 }
 

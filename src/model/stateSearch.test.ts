@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RowTable, search, type StateSpace } from './stateSearch.ts';
+import { VisitedStateTable, searchStateSpace, type StateSpace } from './stateSearch.ts';
 
 /** Two jugs of 5 and 3 litres; `wrong` is said of the state that a puzzle asks for. */
 function jugs(wrong: (big: number, small: number) => boolean): StateSpace {
@@ -23,11 +23,17 @@ function jugs(wrong: (big: number, small: number) => boolean): StateSpace {
 
 describe('breadth-first search', () => {
   it('finds every state once', () => {
-    expect(search(jugs(() => false))).toMatchObject({ states: 16, represented: 16, transitions: 96, complete: true, counterexample: null });
+    expect(searchStateSpace(jugs(() => false))).toMatchObject({
+      states: 16,
+      represented: 16,
+      transitions: 96,
+      complete: true,
+      counterexample: null,
+    });
   });
 
   it('finds a shortest schedule', () => {
-    const { counterexample } = search(jugs((big) => big === 4));
+    const { counterexample } = searchStateSpace(jugs((big) => big === 4));
     expect(counterexample).toEqual({
       violation: '4 litres',
       schedule: ['fill big', 'big to small', 'empty small', 'big to small', 'fill big', 'big to small'],
@@ -36,7 +42,7 @@ describe('breadth-first search', () => {
 
   it('says when it stopped before the end', () => {
     expect(
-      search(
+      searchStateSpace(
         jugs(() => false),
         { maxStates: 5 },
       ).complete,
@@ -48,7 +54,7 @@ describe('breadth-first search', () => {
     const next: StateSpace['next'] = (state, visit) => {
       space.next(state, (to, label) => visit(to, label, to[0] === 2 && to[1] === 0 ? 'spilt' : null));
     };
-    expect(search({ ...space, next }).counterexample).toEqual({
+    expect(searchStateSpace({ ...space, next }).counterexample).toEqual({
       violation: 'spilt',
       schedule: ['fill big', 'big to small', 'empty small'],
     });
@@ -57,7 +63,7 @@ describe('breadth-first search', () => {
 
 describe('a table of rows', () => {
   it('keeps 200,000 rows apart, numbered as they came, with where they came from', () => {
-    const table = new RowTable(3);
+    const table = new VisitedStateTable(3);
     const row = (i: number): Int32Array => Int32Array.of(i % 7, i % 1000, Math.floor(i / 7));
     expect(Array.from({ length: 200_000 }, (_, i) => table.add(row(i), i - 1)).indexOf(false)).toBe(-1);
     const read = new Int32Array(3);

@@ -10,7 +10,7 @@ import { assertDefined } from '../base/assert.ts';
  * Receives one successor state. `next` is a reused buffer, so read or copy it at once. `violation` is set if the transition
  * itself violates an invariant.
  */
-export type Visit = (next: Int32Array, label: string, broken: string | null) => void;
+export type SuccessorVisitor = (next: Int32Array, label: string, violation: string | null) => void;
 
 /** A transition system with invariants, whose states are rows of `width` integers. */
 export interface StateSpace {
@@ -18,7 +18,7 @@ export interface StateSpace {
   readonly width: number;
   initial(): Int32Array;
   /** Calls `visit` for each successor of `state`, with the label of the action. The order must be deterministic. */
-  next(state: Int32Array, visit: Visit): void;
+  next(state: Int32Array, visit: SuccessorVisitor): void;
   /** Returns the invariant violation in `state`, or null if there is none. */
   check(state: Int32Array): string | null;
   /**
@@ -56,9 +56,9 @@ export interface SearchLimits {
 }
 
 /** Explores `space` breadth first until every state is visited, a violation is found, or `maxStates` is reached. */
-export function search(space: StateSpace, limits: SearchLimits = {}): SearchResult {
+export function searchStateSpace(space: StateSpace, limits: SearchLimits = {}): SearchResult {
   const { maxStates = Infinity } = limits;
-  const table = new RowTable(space.width);
+  const table = new VisitedStateTable(space.width);
   const canonical = (state: Int32Array): number => space.canonical?.(state) ?? 1;
   const current = space.initial();
   const found = { represented: canonical(current), transitions: 0, broken: null as string | null, last: 0 };
@@ -66,17 +66,17 @@ export function search(space: StateSpace, limits: SearchLimits = {}): SearchResu
   found.broken = space.check(current);
 
   let from = 0;
-  const visit: Visit = (next, _label, broken) => {
+  const visit: SuccessorVisitor = (next, _label, violation) => {
     if (found.broken !== null) return;
     found.transitions += 1;
-    if (broken !== null) {
-      found.broken = broken;
+    if (violation !== null) {
+      found.broken = violation;
       found.last = -1;
       return;
     }
-    const alike = canonical(next);
+    const classSize = canonical(next);
     if (!table.add(next, from)) return;
-    found.represented += alike;
+    found.represented += classSize;
     found.broken = space.check(next);
     found.last = table.size - 1;
   };
@@ -102,7 +102,7 @@ export function search(space: StateSpace, limits: SearchLimits = {}): SearchResu
 }
 
 /** Returns the ids of the states on the path from the initial state to `state`. */
-function pathTo(table: RowTable, state: number): number[] {
+function pathTo(table: VisitedStateTable, state: number): number[] {
   const path: number[] = [];
   for (let at = state; at >= 0; at = table.parentOf(at)) path.push(at);
   return path.reverse();
@@ -113,7 +113,7 @@ function pathTo(table: RowTable, state: number): number[] {
  * get consistent names, this walks from the initial state again and picks at each step the successor whose canonical form is the
  * next state on the path. The violation is in the last state, or in an action that leaves it.
  */
-function replay(space: StateSpace, table: RowTable, path: readonly number[]): Counterexample {
+function replay(space: StateSpace, table: VisitedStateTable, path: readonly number[]): Counterexample {
   const schedule: string[] = [];
   const wanted = new Int32Array(space.width);
   const renamed = new Int32Array(space.width);
@@ -121,8 +121,8 @@ function replay(space: StateSpace, table: RowTable, path: readonly number[]): Co
   for (const at of path.slice(1)) {
     table.read(at, wanted);
     const found: { label: string; next: Int32Array }[] = [];
-    space.next(state, (next, label, broken) => {
-      if (found.length > 0 || broken !== null) return;
+    space.next(state, (next, label, violation) => {
+      if (found.length > 0 || violation !== null) return;
       renamed.set(next);
       space.canonical?.(renamed);
       if (renamed.every((value, i) => value === wanted[i])) found.push({ label, next: next.slice() });
@@ -134,8 +134,8 @@ function replay(space: StateSpace, table: RowTable, path: readonly number[]): Co
   const violation = space.check(state);
   if (violation !== null) return { violation, schedule };
   const steps: Counterexample[] = [];
-  space.next(state, (_next, label, broken) => {
-    if (broken !== null) steps.push({ violation: broken, schedule: [...schedule, label] });
+  space.next(state, (_next, label, violation) => {
+    if (violation !== null) steps.push({ violation, schedule: [...schedule, label] });
   });
   return assertDefined(steps[0], 'an action that violates something');
 }
@@ -146,7 +146,7 @@ const ROWS_PER_CHUNK = 1 << 16;
  * The set of visited states, numbered in insertion order, each with the id of its parent. Uses open addressing over typed arrays:
  * a state of seven integers costs about 40 bytes, where a Map of strings would need hundreds.
  */
-export class RowTable {
+export class VisitedStateTable {
   readonly #width: number;
   #chunks: Int32Array[] = [];
   #parents: Int32Array[] = [];
@@ -163,17 +163,17 @@ export class RowTable {
     if (this.size * 3 > this.#slots.length * 2) this.#grow();
     const mask = this.#slots.length - 1;
     let at = hashOf(row) & mask;
-    for (let held = this.#slots[at] as number; held !== 0; held = this.#slots[at] as number) {
-      if (this.#equals(held - 1, row)) return false;
+    for (let stored = this.#slots[at] as number; stored !== 0; stored = this.#slots[at] as number) {
+      if (this.#equals(stored - 1, row)) return false;
       at = (at + 1) & mask;
     }
-    const within = this.size % ROWS_PER_CHUNK;
-    if (within === 0) {
+    const offset = this.size % ROWS_PER_CHUNK;
+    if (offset === 0) {
       this.#chunks.push(new Int32Array(ROWS_PER_CHUNK * this.#width));
       this.#parents.push(new Int32Array(ROWS_PER_CHUNK));
     }
-    (this.#chunks.at(-1) as Int32Array).set(row, within * this.#width);
-    (this.#parents.at(-1) as Int32Array)[within] = parent;
+    (this.#chunks.at(-1) as Int32Array).set(row, offset * this.#width);
+    (this.#parents.at(-1) as Int32Array)[offset] = parent;
     this.size += 1;
     this.#slots[at] = this.size;
     return true;

@@ -1,6 +1,13 @@
 // Symmetry reduction for the model checker, and the two parts of a state that it renames along with the nodes: tracked votes and inboxes.
 
-import { type ModelMessageView, type ModelNodeView, nameOf, type NodeIndex, type NodeMachine, type Renaming } from './machine.ts';
+import {
+  type ModelMessageView,
+  type ModelNodeView,
+  nodeNameAt,
+  type NodeIndex,
+  type NodeMachine,
+  type NodePermutation,
+} from './machine.ts';
 import { Interner } from './numbering.ts';
 
 // Nodes differ only in their names, so states that are permutations of each other behave alike. "S1 leads and S2 is behind"
@@ -10,23 +17,23 @@ import { Interner } from './numbering.ts';
 
 /** One permutation, with caches of the ids to which it maps each node state, message and inbox. The caches fill on demand. */
 interface Renamer {
-  readonly renaming: Renaming;
-  readonly inverse: Renaming;
+  readonly renaming: NodePermutation;
+  readonly inverse: NodePermutation;
   readonly nodes: number[];
   readonly messages: number[];
   readonly inboxes: number[];
 }
 
 /** Maps each cluster state to a canonical representative among the states that differ from it only in node names. */
-export class Symmetry<Node, Message> {
+export class SymmetryReducer<Node, Message> {
   readonly #machine: NodeMachine<Node, Message>;
-  readonly #nodes: Interner<Voter<Node>>;
+  readonly #nodes: Interner<NodeWithVote<Node>>;
   readonly #messages: Interner<Message>;
-  readonly #inboxes: Inboxes;
+  readonly #inboxes: InboxTable;
   readonly #renamers: Renamer[];
   readonly #best: Int32Array;
 
-  constructor(machine: NodeMachine<Node, Message>, nodes: Interner<Voter<Node>>, messages: Interner<Message>, inboxes: Inboxes) {
+  constructor(machine: NodeMachine<Node, Message>, nodes: Interner<NodeWithVote<Node>>, messages: Interner<Message>, inboxes: InboxTable) {
     this.#machine = machine;
     this.#nodes = nodes;
     this.#messages = messages;
@@ -34,7 +41,7 @@ export class Symmetry<Node, Message> {
     this.#best = new Int32Array(2 * machine.nodes + 1);
     this.#renamers = permutations(machine.nodes).map((renaming) => ({
       renaming,
-      inverse: renaming.map((_, place) => renaming.indexOf(place)),
+      inverse: renaming.map((_, position) => renaming.indexOf(position)),
       nodes: [],
       messages: [],
       inboxes: [],
@@ -46,16 +53,16 @@ export class Symmetry<Node, Message> {
     const size = this.#machine.nodes;
     const best = this.#best;
     best.set(state);
-    let alike = 0;
+    let matches = 0;
     for (const renamer of this.#renamers) {
       const order = this.#compare(renamer, state, best);
-      if (order === 0) alike += 1;
+      if (order === 0) matches += 1;
       if (order >= 0) continue;
-      alike = 1;
+      matches = 1;
       for (let at = 0; at < 2 * size; at += 1) best[at] = this.#renamedAt(renamer, state, at);
     }
     state.set(best);
-    return this.#renamers.length / alike;
+    return this.#renamers.length / matches;
   }
 
   #compare(renamer: Renamer, state: Int32Array, best: Int32Array): number {
@@ -79,10 +86,10 @@ export class Symmetry<Node, Message> {
   }
 
   #renameNode({ renaming, nodes }: Renamer, node: number): number {
-    const { value, bound } = this.#nodes.get(node);
-    const renamed = this.#nodes.numberOf({
+    const { value, promisedTo } = this.#nodes.get(node);
+    const renamed = this.#nodes.intern({
       value: this.#machine.renameNode(value, renaming),
-      bound: bound === null ? null : (renaming[bound] ?? bound),
+      promisedTo: promisedTo === null ? null : (renaming[promisedTo] ?? promisedTo),
     });
     nodes[node] = renamed;
     return renamed;
@@ -90,13 +97,13 @@ export class Symmetry<Node, Message> {
 
   #renameInbox(renamer: Renamer, inbox: number): number {
     const messages = this.#inboxes.messagesOf(inbox).map((message) => renamer.messages[message] ?? this.#renameMessage(renamer, message));
-    const renamed = this.#inboxes.of(messages);
+    const renamed = this.#inboxes.intern(messages);
     renamer.inboxes[inbox] = renamed;
     return renamed;
   }
 
   #renameMessage({ renaming, messages }: Renamer, message: number): number {
-    const renamed = this.#messages.numberOf(this.#machine.renameMessage(this.#messages.get(message), renaming));
+    const renamed = this.#messages.intern(this.#machine.renameMessage(this.#messages.get(message), renaming));
     messages[message] = renamed;
     return renamed;
   }
@@ -117,39 +124,39 @@ function permutations(count: number): number[][] {
  * A node's state, with the candidate (`promisedTo`) that it has voted for in the term on its disk, even if the node has forgotten
  * that vote.
  */
-export interface Voter<Node> {
+export interface NodeWithVote<Node> {
   readonly value: Node;
-  readonly bound: NodeIndex | null;
+  readonly promisedTo: NodeIndex | null;
 }
 
 /**
  * Returns the candidate that a node has voted for after a step from view `a` to `b`, given its vote `before` the step. Returns a
  * One Vote violation as a string if it has voted for two candidates in one term.
  */
-export function bindVote(
+export function trackVote(
   a: ModelNodeView,
   before: NodeIndex | null,
   b: ModelNodeView,
   sent: readonly ModelMessageView[],
 ): NodeIndex | null | string {
-  let bound = a.disk.term === b.disk.term ? before : null;
-  const given = sent.filter(({ term, says }) => term === b.disk.term && (says === 'grants' || says === 'asks'));
-  const votes = given.map(({ says, from, to }) => (says === 'grants' ? to : from));
+  let promisedTo = a.disk.term === b.disk.term ? before : null;
+  const given = sent.filter(({ term, claim }) => term === b.disk.term && (claim === 'grants' || claim === 'asks'));
+  const votes = given.map(({ claim, from, to }) => (claim === 'grants' ? to : from));
   if (b.disk.votedFor !== null) votes.push(b.disk.votedFor);
   for (const vote of votes) {
-    if (bound !== null && bound !== vote) {
-      return `One Vote: ${nameOf(b.place)} voted for ${nameOf(bound)} and for ${nameOf(vote)} in term ${b.disk.term}`;
+    if (promisedTo !== null && promisedTo !== vote) {
+      return `One Vote: ${nodeNameAt(b.position)} voted for ${nodeNameAt(promisedTo)} and for ${nodeNameAt(vote)} in term ${b.disk.term}`;
     }
-    bound = vote;
+    promisedTo = vote;
   }
-  return bound;
+  return promisedTo;
 }
 
 // Interns inboxes, each of which is the set of messages sent to one node. Delivery never removes a message, so it may arrive at
 // any later time, repeatedly or never. One set therefore models unbounded delay, reordering, loss and duplication, and resending
 // a message changes nothing.
 
-export class Inboxes {
+export class InboxTable {
   readonly #all = new Interner<Inbox>(({ messages }) => messages.join());
   readonly #bundles = new Interner<readonly number[]>((messages) => messages.join());
 
@@ -159,13 +166,13 @@ export class Inboxes {
   }
 
   /** Returns the id of the inbox that holds exactly `messages`. */
-  of(messages: readonly number[]): number {
-    return this.#all.numberOf({ messages: inOrder(messages), withBundle: new Map() });
+  intern(messages: readonly number[]): number {
+    return this.#all.intern({ messages: sortedUnique(messages), withBundle: new Map() });
   }
 
   /** Returns the id of a bundle: a set of messages that one step sends to one node. */
-  bundle(messages: readonly number[]): number {
-    return this.#bundles.numberOf(inOrder(messages));
+  internBundle(messages: readonly number[]): number {
+    return this.#bundles.intern(sortedUnique(messages));
   }
 
   /** Returns the id of the inbox that results from adding `bundle` to `inbox`. */
@@ -173,7 +180,7 @@ export class Inboxes {
     const { withBundle, messages } = this.#all.get(inbox);
     const known = withBundle.get(bundle);
     if (known !== undefined) return known;
-    const added = this.of([...messages, ...this.#bundles.get(bundle)]);
+    const added = this.intern([...messages, ...this.#bundles.get(bundle)]);
     withBundle.set(bundle, added);
     return added;
   }
@@ -185,6 +192,6 @@ interface Inbox {
   readonly withBundle: Map<number, number>;
 }
 
-function inOrder(messages: readonly number[]): number[] {
+function sortedUnique(messages: readonly number[]): number[] {
   return [...new Set(messages)].sort((a, b) => a - b);
 }
