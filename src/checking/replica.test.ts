@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { applyEntry } from '../raft/replicatedState.ts';
 import { paperRules } from '../raft/rules.ts';
-import { encodeState } from '../raft/snapshotState.ts';
-import { nodeOf } from '../raft/node.testkit.ts';
+import { encodeSnapshotState } from '../raft/snapshotState.ts';
+import { createTestNode } from '../raft/node.testkit.ts';
 import type { Command } from '../raft/types.ts';
 import { ReferenceState } from './replica.ts';
 
@@ -32,7 +32,7 @@ const commands: Command[] = [
 describe('Replica', () => {
   it('comes to the state that nodes come to, entry by entry', () => {
     const replica = new ReferenceState(config, 2);
-    const node = nodeOf({ options: { maxSessions: 2 } });
+    const node = createTestNode({ options: { maxSessions: 2 } });
     let inForce = { config, configIndex: 0 };
     commands.forEach((command, i) => {
       const entry = { index: i + 1, term: 1, command };
@@ -40,7 +40,7 @@ describe('Replica', () => {
       replica.apply(entry);
       if (command !== null && 'config' in command) inForce = { config: command.config as typeof config, configIndex: i + 1 };
       const { dict, sessions } = node;
-      expect(replica.toSnapshotData(), `after ${JSON.stringify(command)}`).toBe(encodeState({ dict, sessions, ...inForce }));
+      expect(replica.toSnapshotData(), `after ${JSON.stringify(command)}`).toBe(encodeSnapshotState({ dict, sessions, ...inForce }));
     });
   });
 

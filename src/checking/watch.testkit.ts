@@ -7,7 +7,7 @@ import { applyEntry } from '../raft/replicatedState.ts';
 import { configAt } from '../raft/configAt.ts';
 import { createNode } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
-import { encodeState } from '../raft/snapshotState.ts';
+import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Progress, RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry, Log, NodeId, RaftOptions, Snapshot, Term } from '../raft/types.ts';
@@ -242,7 +242,7 @@ export function commitUpTo(node: RaftNode, index: number): void {
 export function compactUpTo(node: RaftNode, index: number, term: Term): void {
   const { config, index: configIndex } = configAt(node.log, node.snapshot, node.bootConfig, Math.min(index, node.lastApplied));
   const { dict, sessions } = node;
-  const data = encodeState({ dict, sessions, config, configIndex });
+  const data = encodeSnapshotState({ dict, sessions, config, configIndex });
   replaceLogWithSnapshot(
     node,
     { lastIncludedIndex: index, lastIncludedTerm: term, data },

@@ -2,7 +2,7 @@
  * Defines `NodeHost`, the interface for running the nodes of a simulation on this thread or in workers, and the errors that a
  * host throws. src/testing/hostContract.ts tests implementations against it.
  */
-import type { NodeStart } from '../raft/node.ts';
+import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -45,7 +45,7 @@ export class ProcessLost extends NodeFailure {
  */
 export interface NodeHost {
   /** Starts a process from its disk, and returns its memory. */
-  start(start: NodeStart): RaftNode | Promise<RaftNode>;
+  start(start: NodeStartParams): RaftNode | Promise<RaftNode>;
   /** Starts a process from saved memory, such as that in a checkpoint. */
   adopt(memory: RaftNode): RaftNode | Promise<RaftNode>;
   step(id: NodeId, input: NodeInput): Outcome | Promise<Outcome>;

@@ -4,7 +4,7 @@
  */
 import { rulesWithBugs } from '../bugs/registry.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
-import { createNode, step, type NodeStart } from '../raft/node.ts';
+import { createNode, step, type NodeStartParams } from '../raft/node.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { ClusterCode, ClusterSetup } from '../trace/run.ts';
@@ -12,7 +12,7 @@ import type { ClusterCode, ClusterSetup } from '../trace/run.ts';
 /** The Raft implementation that a node runs. It must be deterministic and keep all its state in the node's memory. */
 export interface NodeProgram {
   /** Returns the initial memory of a process that starts from its disk. */
-  create(start: NodeStart): RaftNode;
+  create(start: NodeStartParams): RaftNode;
   /** Handles one input, changing `node` in place, and returns the messages, disk writes and other effects. */
   step(node: RaftNode, input: NodeInput): Outcome;
 }
@@ -25,7 +25,7 @@ export class BuiltInRaftProgram implements NodeProgram {
     this.#rules = rules;
   }
 
-  create(start: NodeStart): RaftNode {
+  create(start: NodeStartParams): RaftNode {
     return createNode(start, this.#rules);
   }
 

@@ -2,13 +2,13 @@
  * The follower's side of log replication: checks an AppendEntries against the log, removes conflicting entries, appends new ones
  * and replies (paper §5.3).
  */
-import { commitAsTold } from './commit.ts';
-import { adoptAppended, revertConfig } from './config.ts';
-import { answerAheadOfDisk } from './hashicorpTimers.ts';
+import { advanceFollowerCommit } from './commit.ts';
+import { adoptAppendedConfig, revertConfig } from './config.ts';
+import { replyBeforePersist } from './hashicorpTimers.ts';
 import { followLeader } from './roles.ts';
 import { firstIndexOfTerm, lastIndex, putEntry, termAt } from './log.ts';
 import { note, type Note, type NoteOf } from './notes.ts';
-import { addNote, cutLog, sendAfterPersist, type Step } from './step.ts';
+import { addNote, truncateLog, sendAfterPersist, type StepState } from './step.ts';
 import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { LogIndex, NodeId, Term } from './types.ts';
@@ -17,10 +17,10 @@ import type { LogIndex, NodeId, Term } from './types.ts';
  * Handles an AppendEntries by receiver rules 1–5 of the paper's Figure 2. The caller has already adopted the message's term if it
  * was higher.
  */
-export function onAppendEntries(step: Step, message: AppendEntries): void {
+export function onAppendEntries(step: StepState, message: AppendEntries): void {
   const { node, rules } = step;
   if (rules.isStale(message.term, node.currentTerm)) {
-    refuse(step, message, 'isStale', null);
+    refuseAppend(step, message, 'isStale', null);
     return;
   }
   const { prevLogIndex } = message;
@@ -29,16 +29,16 @@ export function onAppendEntries(step: Step, message: AppendEntries): void {
   const haveTerm = termAt(node.log, prevLogIndex);
   followLeader(step, message.from, message.term, !compacted && haveTerm !== message.prevLogTerm);
   if (!compacted && !rules.matchesPrevious(haveTerm, message.prevLogTerm)) {
-    refuse(step, message, 'matchesPrevious', haveTerm);
+    refuseAppend(step, message, 'matchesPrevious', haveTerm);
     return;
   }
-  if (message.entries.length > 0) takeEntries(step, message);
+  if (message.entries.length > 0) appendMissingEntries(step, message);
   else if (node.options.hashicorpTimers)
     addNote(step, note('heartbeatAccepted', 'checksLastContact', { leader: message.from, term: message.term }));
   else addNote(step, heartbeatNote(message.from, message.term));
   const proven = prevLogIndex + message.entries.length;
   const last = lastIndex(node.log);
-  if (message.leaderCommit > node.commitIndex) commitAsTold(step, message.leaderCommit, proven, last);
+  if (message.leaderCommit > node.commitIndex) advanceFollowerCommit(step, message.leaderCommit, proven, last);
   const acked = rules.ackedIndex(proven, last);
   if (acked < last) addNote(step, note('ackedLess', 'ackedIndex', { leader: message.from, acked, lastLogIndex: last }));
   const reply: AppendEntriesReply = {
@@ -54,31 +54,31 @@ export function onAppendEntries(step: Step, message: AppendEntries): void {
     conflictIndex: 0,
     round: message.round,
   };
-  if (!answerAheadOfDisk(step, message, reply)) sendAfterPersist(step, reply);
+  if (!replyBeforePersist(step, message, reply)) sendAfterPersist(step, reply);
 }
 
-let heartbeat: NoteOf<'heartbeatAccepted'> | null = null;
+let lastHeartbeatNote: NoteOf<'heartbeatAccepted'> | null = null;
 
 /**
  * Returns the note for an accepted heartbeat, reusing the previous object if it is equal. These are the most common notes, and
  * without sharing a stored trace needs about 10 % more memory. Notes are immutable, so the cache doesn't affect determinism.
  */
 function heartbeatNote(leader: NodeId, term: Term): Note {
-  if (heartbeat?.values.leader !== leader || heartbeat.values.term !== term) {
-    heartbeat = {
+  if (lastHeartbeatNote?.values.leader !== leader || lastHeartbeatNote.values.term !== term) {
+    lastHeartbeatNote = {
       what: 'heartbeatAccepted',
       rule: 'resetsElectionTimer',
       values: { leader, term },
     };
   }
-  return heartbeat;
+  return lastHeartbeatNote;
 }
 
 /**
  * Removes conflicting entries and appends the missing ones. Without a conflict nothing is removed, even if the log is longer than
  * the message (paper §5.3).
  */
-function takeEntries(step: Step, message: AppendEntries): void {
+function appendMissingEntries(step: StepState, message: AppendEntries): void {
   const { node, rules } = step;
   const { entries, prevLogIndex } = message;
   const conflict = firstConflict(node, message);
@@ -88,7 +88,7 @@ function takeEntries(step: Step, message: AppendEntries): void {
     lastLogIndex: lastIndex(node.log),
     snapshotIndex: node.log.snapshotIndex,
   });
-  if (cut !== null && cut <= lastIndex(node.log)) cutFrom(step, cut, message);
+  if (cut !== null && cut <= lastIndex(node.log)) removeConflictingEntries(step, cut, message);
   let already = 0;
   let from: LogIndex | null = null;
   for (const entry of entries) {
@@ -102,8 +102,8 @@ function takeEntries(step: Step, message: AppendEntries): void {
   const to = prevLogIndex + entries.length;
   addNote(step, note('appended', 'matchesPrevious', { from: from ?? to + 1, to, already }));
   if (from === null) return;
-  step.putFrom = from;
-  adoptAppended(step, from);
+  step.appendedFrom = from;
+  adoptAppendedConfig(step, from);
 }
 
 /** Returns the first index at which the log and the message have different terms, or null if there is no conflict. */
@@ -117,18 +117,18 @@ function firstConflict(node: RaftNode, message: AppendEntries): LogIndex | null 
   return null;
 }
 
-function cutFrom(step: Step, cut: LogIndex, message: AppendEntries): void {
+function removeConflictingEntries(step: StepState, cut: LogIndex, message: AppendEntries): void {
   const { node } = step;
   const to = lastIndex(node.log);
   const haveTerm = termAt(node.log, cut) ?? 0;
   const newTerm = message.entries.find((entry) => entry.index === cut)?.term ?? message.term;
-  cutLog(step, cut);
+  truncateLog(step, cut);
   addNote(step, note('truncated', 'truncationPoint', { from: cut, to, haveTerm, newTerm }));
   revertConfig(step);
 }
 
 /** Refuses an AppendEntries, with the conflict hint that lets the leader skip back a whole term (paper §5.3). */
-function refuse(step: Step, message: AppendEntries, rule: 'isStale' | 'matchesPrevious', haveTerm: Term | null): void {
+function refuseAppend(step: StepState, message: AppendEntries, rule: 'isStale' | 'matchesPrevious', haveTerm: Term | null): void {
   const { node } = step;
   const { prevLogIndex } = message;
   addNote(

@@ -3,36 +3,37 @@ import {
   appendEntries,
   appendReply,
   deliver,
-  elect,
-  feed,
-  nodeOf,
-  noteOf,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
   persistAll,
   preVote,
   requestVote,
   requestVoteReply,
-  type TestNode,
+  type TestNodeSpec,
   timeoutNow,
-  whats,
+  noteKindsOf,
 } from './node.testkit.ts';
 import { paperRules, type Rules } from './rules.ts';
 import type { RaftNode } from './state.ts';
 
-const watching = (is: TestNode = {}): RaftNode => nodeOf({ ...is, options: { checkQuorum: true, noOpOnElection: false, ...is.options } });
+const watching = (is: TestNodeSpec = {}): RaftNode =>
+  createTestNode({ ...is, options: { checkQuorum: true, noOpOnElection: false, ...is.options } });
 
-function leading(is: TestNode = {}, now = 1000): RaftNode {
+function leading(is: TestNodeSpec = {}, now = 1000): RaftNode {
   const node = watching(is);
-  elect(node, now);
+  electLeader(node, now);
   return node;
 }
 
 describe('a leader that hears no majority', () => {
   it('T6.2: steps down in the same term after the least election timeout', () => {
     const node = leading();
-    expect(feed(node, { kind: 'heartbeat' }, 1100).deadline).toBe(1150);
-    expect(whats(feed(node, { kind: 'timer' }, 1149))).toEqual([]);
-    const outcome = feed(node, { kind: 'timer' }, 1150);
-    expect(noteOf(outcome, 'quorumLost')).toEqual({ term: 1, heard: 1, needed: 2, timeoutMs: 150 });
+    expect(feedInput(node, { kind: 'heartbeat' }, 1100).deadline).toBe(1150);
+    expect(noteKindsOf(feedInput(node, { kind: 'timer' }, 1149))).toEqual([]);
+    const outcome = feedInput(node, { kind: 'timer' }, 1150);
+    expect(noteValuesOf(outcome, 'quorumLost')).toEqual({ term: 1, heard: 1, needed: 2, timeoutMs: 150 });
     expect(node).toMatchObject({ role: 'follower', currentTerm: 1, votedFor: 'S1', leaderId: null, quorumDeadline: null });
     expect(node.electionDeadline).toBe(1150 + node.electionTimeoutMs);
   });
@@ -42,47 +43,47 @@ describe('a leader that hears no majority', () => {
     deliver(node, appendReply({ from: 'S2', matchIndex: 0 }), 1040);
     deliver(node, appendReply({ from: 'S3', matchIndex: 0 }), 1090);
     expect(node.quorumDeadline).toBe(1150);
-    feed(node, { kind: 'timer' }, 1150);
+    feedInput(node, { kind: 'timer' }, 1150);
     expect([node.role, node.quorumDeadline]).toEqual(['leader', 1190]);
     // S4 makes a majority with S3; S2 alone would not.
     deliver(node, appendReply({ from: 'S4', matchIndex: 0 }), 1180);
-    feed(node, { kind: 'timer' }, 1190);
+    feedInput(node, { kind: 'timer' }, 1190);
     expect([node.role, node.quorumDeadline]).toEqual(['leader', 1240]);
-    const outcome = feed(node, { kind: 'timer' }, 1240);
-    expect(noteOf(outcome, 'quorumLost')).toEqual({ term: 1, heard: 2, needed: 3, timeoutMs: 150 });
+    const outcome = feedInput(node, { kind: 'timer' }, 1240);
+    expect(noteValuesOf(outcome, 'quorumLost')).toEqual({ term: 1, heard: 2, needed: 3, timeoutMs: 150 });
   });
 
   it('T6.2: a refusal is an answer, too', () => {
     const node = leading();
     deliver(node, appendReply({ success: false, matchIndex: 0 }), 1100);
-    feed(node, { kind: 'timer' }, 1150);
+    feedInput(node, { kind: 'timer' }, 1150);
     expect([node.role, node.quorumDeadline]).toEqual(['leader', 1250]);
   });
 
   it('T6.2: learners don’t make it a majority', () => {
     const node = leading({ voters: ['S1', 'S2'], learners: ['S3'] });
     deliver(node, appendReply({ from: 'S3', matchIndex: 0 }), 1140);
-    feed(node, { kind: 'timer' }, 1150);
+    feedInput(node, { kind: 'timer' }, 1150);
     expect(node.role).toBe('follower');
   });
 
   it('T6.2: a single voter always hears itself', () => {
     const node = leading({ voters: ['S1'] });
-    feed(node, { kind: 'timer' }, 1150);
+    feedInput(node, { kind: 'timer' }, 1150);
     expect([node.role, node.quorumDeadline]).toEqual(['leader', 1300]);
   });
 
   it('T6.2: is looked for when the clock is moved, while heartbeats wait for their timer', () => {
     const node = leading();
-    expect(whats(feed(node, { kind: 'clock' }, 5000))).toEqual(['quorumLost']);
+    expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 5000))).toEqual(['quorumLost']);
     expect(node.role).toBe('follower');
   });
 
   it('T6.2: with the option off it leads for ever', () => {
-    const node = nodeOf();
-    elect(node, 1000);
+    const node = createTestNode();
+    electLeader(node, 1000);
     expect(node.quorumDeadline).toBeNull();
-    expect(whats(feed(node, { kind: 'clock' }, 9999))).toEqual([]);
+    expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 9999))).toEqual([]);
     expect(node.role).toBe('leader');
   });
 });
@@ -94,7 +95,7 @@ describe('a node that hears a leader', () => {
     const node = watching();
     deliver(node, appendEntries(), 1000);
     const outcome = deliver(node, message, 1149);
-    expect(noteOf(outcome, 'voteIgnored')).toEqual({
+    expect(noteValuesOf(outcome, 'voteIgnored')).toEqual({
       candidate: 'S3',
       messageTerm: 7,
       currentTerm: 1,
@@ -124,11 +125,11 @@ describe('a node that hears a leader', () => {
   it('P6: passes over a request of its own term, too', () => {
     const node = watching({ term: 7 });
     deliver(node, appendEntries({ term: 7 }), 1000);
-    expect(whats(deliver(node, message, 1010))).toEqual(['voteIgnored']);
+    expect(noteKindsOf(deliver(node, message, 1010))).toEqual(['voteIgnored']);
   });
 
   it('P6: with the option off it takes part in every election', () => {
-    const node = nodeOf();
+    const node = createTestNode();
     deliver(node, appendEntries(), 1000);
     deliver(node, message, 1001);
     expect(node.votedFor).toBe('S3');
@@ -144,7 +145,7 @@ describe('a node that hears a leader', () => {
     for (const preVote of [false, true]) {
       const node = watching({ options: { preVote } });
       deliver(node, appendEntries(), 1000);
-      feed(node, { kind: 'campaign' }, 1150);
+      feedInput(node, { kind: 'campaign' }, 1150);
       deliver(node, message, 1160);
       expect([node.currentTerm, node.votedFor]).toEqual([7, 'S3']);
     }
@@ -153,10 +154,10 @@ describe('a node that hears a leader', () => {
   it.each([false, true])('T6.4.1: keeps what it promised that leader, though it is told to campaign (asking first: %s)', (asksFirst) => {
     const node = watching({ options: { preVote: asksFirst } });
     deliver(node, appendEntries(), 1000);
-    feed(node, { kind: 'campaign' }, 1010);
+    feedInput(node, { kind: 'campaign' }, 1010);
     const term = node.currentTerm;
-    expect(whats(deliver(node, message, 1149))).toEqual(['voteIgnored']);
-    expect(noteOf(deliver(node, preVote({ from: 'S3', term: 8 }), 1149), 'preVoteRefused')).toMatchObject({ heardMsAgo: 149 });
+    expect(noteKindsOf(deliver(node, message, 1149))).toEqual(['voteIgnored']);
+    expect(noteValuesOf(deliver(node, preVote({ from: 'S3', term: 8 }), 1149), 'preVoteRefused')).toMatchObject({ heardMsAgo: 149 });
     expect(node.currentTerm).toBe(term);
     deliver(node, message, 1150);
     expect([node.currentTerm, node.votedFor]).toEqual([7, 'S3']);
@@ -175,7 +176,7 @@ describe('a node that hears a leader', () => {
     const node = leading();
     deliver(node, appendReply({ matchIndex: 0 }), 1100);
     const outcome = deliver(node, message, 1249);
-    expect(noteOf(outcome, 'voteIgnored')).toMatchObject({ leader: 'S1', heardMsAgo: 149 });
+    expect(noteValuesOf(outcome, 'voteIgnored')).toMatchObject({ leader: 'S1', heardMsAgo: 149 });
     deliver(node, message, 1250);
     expect([node.role, node.currentTerm]).toEqual(['follower', 7]);
   });
@@ -183,10 +184,10 @@ describe('a node that hears a leader', () => {
 
 describe('a node that is told to campaign before its promise to a leader is over', () => {
   /** S1 heard S2 at 1000, and its own vote for term 2 is on its disk. */
-  function campaigning(is: TestNode = {}): RaftNode {
+  function campaigning(is: TestNodeSpec = {}): RaftNode {
     const node = watching(is);
     deliver(node, appendEntries(), 1000);
-    feed(node, { kind: 'campaign' }, 1010);
+    feedInput(node, { kind: 'campaign' }, 1010);
     persistAll(node, 1010);
     return node;
   }
@@ -196,12 +197,12 @@ describe('a node that is told to campaign before its promise to a leader is over
     const node = campaigning();
     expect(node.votes).toEqual({ S1: true });
     const held = deliver(node, vote('S3'), 1020);
-    expect(whats(held)).toEqual(['ownVoteWaits', 'voteCounted']);
-    expect(noteOf(held, 'ownVoteWaits')).toEqual({ term: 2, forMs: 130 });
-    expect(noteOf(held, 'voteCounted')).toMatchObject({ votes: 1, needed: 2 });
+    expect(noteKindsOf(held)).toEqual(['ownVoteWaits', 'voteCounted']);
+    expect(noteValuesOf(held, 'ownVoteWaits')).toEqual({ term: 2, forMs: 130 });
+    expect(noteValuesOf(held, 'voteCounted')).toMatchObject({ votes: 1, needed: 2 });
     expect([node.role, held.deadline]).toEqual(['candidate', 1150]);
-    expect(whats(feed(node, { kind: 'clock' }, 1149))).toEqual([]);
-    expect(whats(feed(node, { kind: 'timer' }, 1150))).toContain('becameLeader');
+    expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 1149))).toEqual([]);
+    expect(noteKindsOf(feedInput(node, { kind: 'timer' }, 1150))).toContain('becameLeader');
     expect([node.role, node.currentTerm, node.ownVoteAt]).toEqual(['leader', 2, null]);
   });
 
@@ -215,13 +216,13 @@ describe('a node that is told to campaign before its promise to a leader is over
   it('T6.4.1: waits no longer when it hears of a later term, or campaigns anew', () => {
     for (const leave of [
       (node: RaftNode) => deliver(node, requestVoteReply({ from: 'S2', term: 9, forTerm: 2, voteGranted: false }), 1030),
-      (node: RaftNode) => feed(node, { kind: 'campaign' }, 1030),
+      (node: RaftNode) => feedInput(node, { kind: 'campaign' }, 1030),
     ]) {
       const node = campaigning();
       deliver(node, vote('S3'), 1020);
       leave(node);
       expect(node.ownVoteAt).toBeNull();
-      expect(whats(feed(node, { kind: 'clock' }, 1150))).toEqual([]);
+      expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 1150))).toEqual([]);
     }
   });
 

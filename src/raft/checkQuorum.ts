@@ -8,7 +8,7 @@ import { note } from './notes.ts';
 import { allVoters } from './quorum.ts';
 import { becomeFollower, quorumTimeoutMs } from './roles.ts';
 import type { StickinessFacts } from './rules.ts';
-import { addNote, type Step } from './step.ts';
+import { addNote, type StepState } from './step.ts';
 import type { RequestVote } from './messages.ts';
 import type { LocalMs } from './types.ts';
 
@@ -17,25 +17,25 @@ import type { LocalMs } from './types.ts';
  * candidate reports no leader, unless CheckQuorum is on and it heard one within the minimum timeout: that leader may still be
  * serving lease reads (thesis §6.4.1).
  */
-export function stickiness(step: Step): StickinessFacts {
+export function leaderStickinessFacts(step: StepState): StickinessFacts {
   const { node, now } = step;
   const { role, leaderHeardAt, options, released } = node;
   const [leastTimeoutMs] = options.electionTimeoutMs;
   if (role === 'leader') return { heardMsAgo: now - majorityHeardAt(step), leastTimeoutMs };
   const heardMsAgo = leaderHeardAt === null ? null : now - leaderHeardAt;
   const promised = options.checkQuorum && !released && (heardMsAgo ?? Infinity) < leastTimeoutMs;
-  const believes = role === 'follower' || role === 'learner' || promised;
-  return { heardMsAgo: believes ? heardMsAgo : null, leastTimeoutMs };
+  const hasLeader = role === 'follower' || role === 'learner' || promised;
+  return { heardMsAgo: hasLeader ? heardMsAgo : null, leastTimeoutMs };
 }
 
 /**
  * Returns the local time until which this candidate must not help elect a new leader, because its last leader may still hold a
  * read lease (thesis §6.4.1). Null if there is no such promise or it has expired.
  */
-export function promisedUntil(step: Step): LocalMs | null {
+export function leasePromiseEndsAt(step: StepState): LocalMs | null {
   const { node, rules, now } = step;
   if (!node.options.checkQuorum || node.released || node.leaderHeardAt === null) return null;
-  const facts = stickiness(step);
+  const facts = leaderStickinessFacts(step);
   const until = node.leaderHeardAt + facts.leastTimeoutMs;
   return until > now && rules.ignoresVoteRequest(facts) ? until : null;
 }
@@ -44,13 +44,13 @@ export function promisedUntil(step: Step): LocalMs | null {
  * Returns true, and records a note, if a RequestVote must be dropped without a reply or a term change because a leader was heard
  * recently. Requests caused by a leadership transfer are never dropped (thesis §3.10).
  */
-export function ignoresVoteRequest(step: Step, message: RequestVote): boolean {
+export function ignoresVoteRequest(step: StepState, message: RequestVote): boolean {
   const { node, rules } = step;
   const keepsLeader = keepsKnownLeader(node, message.from);
   if (!(node.options.checkQuorum || keepsLeader) || message.transfer || message.term < node.currentTerm) return false;
   // A candidate has voted for itself in this term, so it replies with an ordinary refusal.
   if (node.role === 'candidate' && message.term === node.currentTerm) return false;
-  const facts = stickiness(step);
+  const facts = leaderStickinessFacts(step);
   if (facts.heardMsAgo === null || !(keepsLeader || rules.ignoresVoteRequest(facts))) return false;
   addNote(
     step,
@@ -70,7 +70,7 @@ export function ignoresVoteRequest(step: Step, message: RequestVote): boolean {
  * Makes a leader step down if its quorum deadline has passed and no majority has replied within `quorumTimeoutMs`. If one has,
  * moves the deadline forward (thesis §6.2).
  */
-export function lookForQuorum(step: Step): void {
+export function checkLeaderQuorum(step: StepState): void {
   const { node, rules, now } = step;
   if (node.quorumDeadline === null || node.quorumDeadline > now) return;
   const timeoutMs = quorumTimeoutMs(node.options);

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { cloneNode } from './clone.ts';
-import { appendReply, deliver, elect, feed, nodeOf, persistAll, requestVote, setX } from './node.testkit.ts';
+import { appendReply, deliver, electLeader, feedInput, createTestNode, persistAll, requestVote, setXCommand } from './node.testkit.ts';
 import type { RaftNode } from './state.ts';
 import type { DictCommand } from './types.ts';
 
 function busyLeader(): RaftNode {
-  const node = nodeOf({ options: { maxInflightAppends: 3, checkQuorum: true } });
-  elect(node);
+  const node = createTestNode({ options: { maxInflightAppends: 3, checkQuorum: true } });
+  electLeader(node);
   deliver(node, appendReply());
   const retried: DictCommand = { append: ['l', 'a'], client: 'A', seq: 1 };
-  for (const command of [setX, retried]) feed(node, { kind: 'propose', request: 1, command });
-  feed(node, { kind: 'read', request: 5, key: 'x', mode: 'readIndex' });
+  for (const command of [setXCommand, retried]) feedInput(node, { kind: 'propose', request: 1, command });
+  feedInput(node, { kind: 'read', request: 5, key: 'x', mode: 'readIndex' });
   return node;
 }
 
@@ -23,13 +23,13 @@ it('goes on by itself, whichever side moves', () => {
     (node) => persistAll(node),
     (node) => deliver(node, appendReply({ matchIndex: 2 })),
     (node) => [...persistAll(node), deliver(node, appendReply({ matchIndex: 3 }))],
-    (node) => feed(node, { kind: 'heartbeat' }, 10),
-    (node) => feed(node, { kind: 'read', request: 9, key: 'x', mode: 'readIndex' }),
-    (node) => feed(node, { kind: 'compact', upTo: null }),
+    (node) => feedInput(node, { kind: 'heartbeat' }, 10),
+    (node) => feedInput(node, { kind: 'read', request: 9, key: 'x', mode: 'readIndex' }),
+    (node) => feedInput(node, { kind: 'compact', upTo: null }),
     (node) => deliver(node, appendReply({ success: false, prevLogIndex: 2, conflictIndex: 1, matchIndex: 0 })),
-    (node) => feed(node, { kind: 'propose', request: 9, command: setX }),
+    (node) => feedInput(node, { kind: 'propose', request: 9, command: setXCommand }),
     (node) => deliver(node, requestVote({ term: 9 }), 10),
-    (node) => feed(node, { kind: 'campaign' }),
+    (node) => feedInput(node, { kind: 'campaign' }),
   ];
   for (const move of moves) {
     const [original, copy] = [busyLeader(), cloneNode(busyLeader())];

@@ -8,7 +8,7 @@ import type { NodeId } from './types.ts';
  * The fields whose values are never mutated in place, and can therefore be shared. A new field of `RaftNode` fails to compile
  * until it is listed here or copied in `cloneNode`.
  */
-type Replaced =
+type SharedField =
   | 'id'
   | 'options'
   | 'currentTerm'
@@ -42,13 +42,13 @@ type Replaced =
 
 /** Returns a copy of `node` that can be stepped without affecting the original. */
 export function cloneNode(node: Readonly<RaftNode>): RaftNode {
-  const replaced: Pick<RaftNode, Replaced> = node;
+  const shared: Pick<RaftNode, SharedField> = node;
   const progress: Record<NodeId, Progress> = {};
   for (const [peer, known] of Object.entries(node.progress)) {
     progress[peer] = { ...known, inflight: known.inflight.slice() };
   }
   return {
-    ...replaced,
+    ...shared,
     log: cloneLog(node.log),
     dict: new Map(node.dict),
     sessions: new Map(node.sessions),

@@ -3,14 +3,14 @@
 import { throwMissing } from '../base/assert.ts';
 import { entryAt, termAt } from './log.ts';
 import { note } from './notes.ts';
-import { reachedBy } from './quorum.ts';
+import { highestReachedBy } from './quorum.ts';
 import { applyEntry } from './replicatedState.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, answer, type Step } from './step.ts';
+import { addNote, replyToClient, type StepState } from './step.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
 /** Applies all committed entries that aren't applied yet, in log order, and replies to the clients that are waiting for them. */
-export function applyCommitted(step: Step): void {
+export function applyCommitted(step: StepState): void {
   const { node } = step;
   const from = node.lastApplied + 1;
   while (node.lastApplied < node.commitIndex) {
@@ -23,7 +23,7 @@ export function applyCommitted(step: Step): void {
     node.proposals.shift();
     const { request } = waiting;
     const leader = node.leaderId;
-    answer(step, { request, status: refused === null ? 'ok' : 'refused', result, reason: refused, leader });
+    replyToClient(step, { request, status: refused === null ? 'ok' : 'refused', result, reason: refused, leader });
   }
   addNote(step, note('applied', 'appliesInOrder', { from, to: node.lastApplied }));
 }
@@ -32,13 +32,13 @@ export function applyCommitted(step: Step): void {
  * Advances the leader's commit index to the highest entry stored on a majority, provided that it is from the current term.
  * Earlier entries are committed along with it (paper §5.4.2).
  */
-export function commitByCounting(step: Step): void {
+export function advanceLeaderCommit(step: StepState): void {
   const { node, rules } = step;
   const { voters, votersOutgoing } = node.config;
   const index =
     votersOutgoing.length === 0
-      ? heldByMajority(step, voters)
-      : Math.min(heldByMajority(step, voters), heldByMajority(step, votersOutgoing));
+      ? majorityMatchIndex(step, voters)
+      : Math.min(majorityMatchIndex(step, voters), majorityMatchIndex(step, votersOutgoing));
   if (index <= node.commitIndex) return;
   const entryTerm = termAt(node.log, index) ?? throwMissing(`term of entry ${index}`);
   if (!rules.mayCommit(entryTerm, node.currentTerm)) {
@@ -46,7 +46,7 @@ export function commitByCounting(step: Step): void {
     return;
   }
   let copies = 0;
-  for (const id of rules.copiesThatCount(voters, node.id)) if (copiedTo(id, node) >= index) copies += 1;
+  for (const id of rules.copiesThatCount(voters, node.id)) if (durableIndexOf(id, node) >= index) copies += 1;
   const needed = rules.quorumSize(voters.length);
   const from = node.commitIndex;
   node.commitIndex = index;
@@ -64,12 +64,12 @@ export function commitByCounting(step: Step): void {
   applyCommitted(step);
 }
 
-function heldByMajority({ node, rules }: Step, voters: readonly NodeId[]): LogIndex {
-  return reachedBy(rules.quorumSize(voters.length), rules.copiesThatCount(voters, node.id), copiedTo, node);
+function majorityMatchIndex({ node, rules }: StepState, voters: readonly NodeId[]): LogIndex {
+  return highestReachedBy(rules.quorumSize(voters.length), rules.copiesThatCount(voters, node.id), durableIndexOf, node);
 }
 
 /** Returns the highest index known to be on the disk of node `id`. */
-function copiedTo(id: NodeId, node: RaftNode): LogIndex {
+function durableIndexOf(id: NodeId, node: RaftNode): LogIndex {
   return id === node.id ? node.durableIndex : (node.progress[id]?.matchIndex ?? 0);
 }
 
@@ -77,7 +77,7 @@ function copiedTo(id: NodeId, node: RaftNode): LogIndex {
  * Advances a follower's commit index to `leaderCommit`, but not beyond `proven`, the last index at which the message shows that
  * both logs match (Figure 2).
  */
-export function commitAsTold(step: Step, leaderCommit: LogIndex, proven: LogIndex, last: LogIndex): void {
+export function advanceFollowerCommit(step: StepState, leaderCommit: LogIndex, proven: LogIndex, last: LogIndex): void {
   const { node, rules } = step;
   const index = rules.followerCommit(leaderCommit, proven, last);
   if (index <= node.commitIndex) return;

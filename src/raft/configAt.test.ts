@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { audienceOf, watchesElections } from './configAt.ts';
+import { replicationTargets, needsElectionTimer } from './configAt.ts';
 import { paperRules } from './rules.ts';
-import { appendEntries, deliver, elect, feed, nodeOf, persistAll } from './node.testkit.ts';
+import { appendEntries, deliver, electLeader, feedInput, createTestNode, persistAll } from './node.testkit.ts';
 import type { RaftNode } from './state.ts';
 import type { Configuration } from './types.ts';
 
@@ -13,7 +13,7 @@ const without = (id: string): Configuration => ({
 
 /** S1 of three, which S2 has told of a configuration that leaves `id` out. */
 function told(id: string, leaderCommit = 0): RaftNode {
-  const node = nodeOf();
+  const node = createTestNode();
   const entries = [{ index: 1, term: 1, command: { config: without(id) } }];
   deliver(node, appendEntries({ entries, leaderCommit }));
   return node;
@@ -22,25 +22,25 @@ function told(id: string, leaderCommit = 0): RaftNode {
 describe('a node that leaves', () => {
   it('T4.2.2: watches elections until it knows that the change is committed, and campaigns by its timer', () => {
     const node = told('S1');
-    expect([node.role, watchesElections(node, paperRules)]).toEqual(['follower', true]);
-    expect(feed(node, { kind: 'timer' }, 1000).notes.map(({ what }) => what)).toContain('electionStarted');
+    expect([node.role, needsElectionTimer(node, paperRules)]).toEqual(['follower', true]);
+    expect(feedInput(node, { kind: 'timer' }, 1000).notes.map(({ what }) => what)).toContain('electionStarted');
     expect(node.votes).toEqual({});
   });
 
   it('does nothing when it is told to campaign, as it is no voter of its configuration', () => {
     const node = told('S1');
-    expect(feed(node, { kind: 'campaign' }).notes).toMatchObject([{ what: 'campaignIgnored' }]);
+    expect(feedInput(node, { kind: 'campaign' }).notes).toMatchObject([{ what: 'campaignIgnored' }]);
     expect(node.role).toBe('follower');
   });
 
   it('falls silent when the commit reaches it', () => {
     const node = told('S1', 1);
-    expect([node.commitIndex, node.electionDeadline, watchesElections(node, paperRules)]).toEqual([1, null, false]);
+    expect([node.commitIndex, node.electionDeadline, needsElectionTimer(node, paperRules)]).toEqual([1, null, false]);
   });
 
   it('needs no vote of its own: a majority of the others makes it leader', () => {
     const node = told('S1');
-    feed(node, { kind: 'timer' }, 1000);
+    feedInput(node, { kind: 'timer' }, 1000);
     persistAll(node, 1000);
     for (const from of ['S2', 'S3']) {
       expect(node.role).toBe('candidate');
@@ -53,15 +53,15 @@ describe('a node that leaves', () => {
 describe('whom a leader sends to', () => {
   it('fuzz seed 11328: a new leader sends to who leaves, too, so that it hears a leader and doesn’t campaign', () => {
     const node = told('S3');
-    elect(node, 1000);
+    electLeader(node, 1000);
     expect(node.role).toBe('leader');
     expect(Object.keys(node.progress).sort()).toEqual(['S2', 'S3']);
   });
 
   it('is its configuration alone once that is committed', () => {
     const node = told('S3', 1);
-    expect(audienceOf(node)).toEqual(['S2']);
-    elect(node, 1000);
+    expect(replicationTargets(node)).toEqual(['S2']);
+    electLeader(node, 1000);
     expect(Object.keys(node.progress)).toEqual(['S2']);
   });
 });

@@ -5,21 +5,21 @@
 import { entryAt } from './log.ts';
 import { otherMembers } from './quorum.ts';
 import type { Rules } from './rules.ts';
-import { decodeState } from './snapshotState.ts';
+import { decodeSnapshotState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
-import type { ConfigInForce, Configuration, LogIndex, LogView, NodeId, Snapshot } from './types.ts';
+import type { ActiveConfig, Configuration, LogIndex, LogView, NodeId, Snapshot } from './types.ts';
 
 /**
  * Returns the configuration in force at index `upTo`: the latest in the log up to there, otherwise the snapshot's, otherwise
  * `boot`. O(entries).
  */
-export function configAt(log: LogView, snapshot: Snapshot | null, boot: Configuration, upTo: LogIndex): ConfigInForce {
+export function configAt(log: LogView, snapshot: Snapshot | null, boot: Configuration, upTo: LogIndex): ActiveConfig {
   for (let index = upTo; index > log.snapshotIndex; index -= 1) {
     const command = entryAt(log, index)?.command ?? null;
     if (command !== null && 'config' in command) return { config: command.config, index };
   }
   if (snapshot === null) return { config: boot, index: 0 };
-  const { config, configIndex } = decodeState(snapshot);
+  const { config, configIndex } = decodeSnapshotState(snapshot);
   return { config, index: configIndex };
 }
 
@@ -27,7 +27,7 @@ export function configAt(log: LogView, snapshot: Snapshot | null, boot: Configur
  * Returns true if `node` should run an election timer. Voters do. So does a voter that is being removed, until it knows that its
  * removal is committed: it may hold the only copy of entries that the others need to make progress (thesis §4.2.2).
  */
-export function watchesElections(node: RaftNode, rules: Rules): boolean {
+export function needsElectionTimer(node: RaftNode, rules: Rules): boolean {
   if (rules.mayCampaign(node.config, node.id)) return true;
   if (node.configIndex <= node.commitIndex) return false;
   const { config } = configAt(node.log, node.snapshot, node.bootConfig, node.configIndex - 1);
@@ -38,7 +38,7 @@ export function watchesElections(node: RaftNode, rules: Rules): boolean {
  * Returns the nodes that a leader replicates to: the other members, plus the removed ones until their removal is committed.
  * Removed nodes thereby learn of their removal, and get heartbeats for as long as they could still campaign (thesis §4.2.2).
  */
-export function audienceOf(node: RaftNode): NodeId[] {
+export function replicationTargets(node: RaftNode): NodeId[] {
   const members = otherMembers(node.config, node.id);
   if (node.configIndex <= node.commitIndex) return members;
   const before = configAt(node.log, node.snapshot, node.bootConfig, node.configIndex - 1);

@@ -3,7 +3,7 @@
  * that it returns.
  */
 import type { Message } from './messages.ts';
-import type { Note, ReplyReason } from './notes.ts';
+import type { Note, RequestFailureReason } from './notes.ts';
 import type { NodeCode, PackedValue } from './state.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, ReadMode, RequestId, RequestResult, Snapshot, Term } from './types.ts';
 
@@ -28,9 +28,9 @@ export interface DiskWrite {
  * An event for a node to handle. `now` is the time on the node's own clock. If `code` is set, the node runs that user code from
  * this step on.
  */
-export type NodeInput = NodeOccasion & { readonly code?: NodeCode };
+export type NodeInput = NodeEvent & { readonly code?: NodeCode };
 
-type NodeOccasion =
+type NodeEvent =
   | { readonly kind: 'message'; readonly now: LocalMs; readonly message: Message }
   /** A deadline has passed. The node works out which one. */
   | { readonly kind: 'timer'; readonly now: LocalMs }
@@ -79,7 +79,7 @@ export interface ClientReply {
   /** The result of the request. Null unless `status` is `ok`. */
   readonly result: RequestResult;
   /** The reason for the failure. Null if `status` is `ok`. */
-  readonly reason: ReplyReason | null;
+  readonly reason: RequestFailureReason | null;
   /** The leader as far as this node knows, so that the client can retry there. */
   readonly leader: NodeId | null;
 }

@@ -1,16 +1,16 @@
 /** Leader election: starting an election, granting or refusing votes, and counting them (paper §5.2, §5.4.1). */
-import { promisedUntil } from './checkQuorum.ts';
-import { watchesElections } from './configAt.ts';
+import { leasePromiseEndsAt } from './checkQuorum.ts';
+import { needsElectionTimer } from './configAt.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import { note, type VoteValues } from './notes.ts';
-import { isUpToDate, onPreVoteReply, saysNothingNew, startPreVote } from './preVote.ts';
+import { isCandidateLogUpToDate, tallyPreVoteReply, isRedundantVote, startPreVote } from './preVote.ts';
 import { allVoters, hasQuorum } from './quorum.ts';
-import { broadcastHeartbeat, beginLeading } from './replication.ts';
-import { ignoreVote } from './turnDown.ts';
-import { becomeCandidate, becomeLeader, startElectionTimer, touchElectionTimer } from './roles.ts';
+import { broadcastHeartbeat, appendLeaderNoOp } from './replication.ts';
+import { noteIgnoredVote } from './turnDown.ts';
+import { becomeCandidate, becomeLeader, startElectionTimer, maybeResetElectionTimer } from './roles.ts';
 import type { RuleId } from './ruleBook.ts';
 import type { VoteReplyFacts } from './rules.ts';
-import { addNote, sendAfterPersist, type Step } from './step.ts';
+import { addNote, sendAfterPersist, type StepState } from './step.ts';
 import { concludeTransfer } from './transfer.ts';
 import type { PreVoteReply, RequestVote, RequestVoteReply, TimeoutNow } from './messages.ts';
 
@@ -18,7 +18,7 @@ import type { PreVoteReply, RequestVote, RequestVoteReply, TimeoutNow } from './
  * Handles an explicit request to start an election. Ignored unless the node is a voter in its own configuration and not the
  * leader (paper §5.2).
  */
-export function onCampaign(step: Step): void {
+export function onCampaign(step: StepState): void {
   const { node, rules } = step;
   const voter = rules.mayCampaign(node.config, node.id);
   if (node.role === 'leader' || node.role === 'learner' || !voter) {
@@ -30,16 +30,16 @@ export function onCampaign(step: Step): void {
  * Starts an election, or a pre-vote, when the election timer fires. Does nothing if the node has become ineligible since the
  * timer started (paper §5.2).
  */
-export function onElectionTimeout(step: Step): void {
+export function onElectionTimeout(step: StepState): void {
   const { node, rules } = step;
   const { role } = node;
-  if (role === 'leader' || !watchesElections(node, rules)) {
+  if (role === 'leader' || !needsElectionTimer(node, rules)) {
     addNote(step, note('campaignIgnored', 'mayCampaign', { role, voter: false }));
   } else campaign(step);
 }
 
 /** Starts a pre-vote if that option is on, and otherwise the election itself (thesis §9.6). */
-function campaign(step: Step): void {
+function campaign(step: StepState): void {
   if (!step.node.options.preVote || startPreVote(step)) startElection(step, false);
 }
 
@@ -47,7 +47,7 @@ function campaign(step: Step): void {
  * Handles TimeoutNow from a leader that is transferring leadership: starts an election at once, skipping pre-vote and leader
  * stickiness (thesis §3.10).
  */
-export function onTimeoutNow(step: Step, message: TimeoutNow): void {
+export function onTimeoutNow(step: StepState, message: TimeoutNow): void {
   const { node, rules } = step;
   const { from: leader, term } = message;
   const follows = node.role !== 'leader' && node.role !== 'learner';
@@ -61,15 +61,15 @@ export function onTimeoutNow(step: Step, message: TimeoutNow): void {
 }
 
 /** Counts a pre-vote reply, and starts the real election once a majority has granted the pre-vote (thesis §9.6). */
-export function onPreVoteAnswer(step: Step, message: PreVoteReply): void {
-  if (onPreVoteReply(step, message)) startElection(step, false);
+export function onPreVoteReply(step: StepState, message: PreVoteReply): void {
+  if (tallyPreVoteReply(step, message)) startElection(step, false);
 }
 
 /**
  * Becomes a candidate in the next term and requests votes. The requests wait for the disk, because the node's own vote must be
  * durable before others learn of the candidacy. That vote is counted once it is durable.
  */
-export function startElection(step: Step, transfer: boolean): void {
+export function startElection(step: StepState, transfer: boolean): void {
   const { node } = step;
   becomeCandidate(step);
   node.released = transfer;
@@ -97,7 +97,7 @@ export function startElection(step: Step, transfer: boolean): void {
 }
 
 /** Grants or refuses a RequestVote (paper §5.2, §5.4.1). The caller has already adopted the message's term if it was higher. */
-export function onRequestVote(step: Step, message: RequestVote): void {
+export function onRequestVote(step: StepState, message: RequestVote): void {
   const { node, rules } = step;
   const values: VoteValues = {
     candidate: message.from,
@@ -115,10 +115,10 @@ export function onRequestVote(step: Step, message: RequestVote): void {
       node.votedFor = message.from;
       step.hardStateChanged = true;
     }
-    touchElectionTimer(step, 'voteGranted');
+    maybeResetElectionTimer(step, 'voteGranted');
     addNote(step, note('voteGranted', 'logIsUpToDate', values));
   } else {
-    if (!rules.isStale(message.term, node.currentTerm)) touchElectionTimer(step, 'voteRefused');
+    if (!rules.isStale(message.term, node.currentTerm)) maybeResetElectionTimer(step, 'voteRefused');
     addNote(step, note('voteRefused', refusedBy, values));
   }
   sendAfterPersist(step, {
@@ -132,41 +132,41 @@ export function onRequestVote(step: Step, message: RequestVote): void {
 }
 
 /** Returns the first rule that forbids the vote, or null if the vote may be granted. */
-function refusingRule(step: Step, values: VoteValues): RuleId | null {
+function refusingRule(step: StepState, values: VoteValues): RuleId | null {
   const { node, rules } = step;
   if (rules.isStale(values.messageTerm, node.currentTerm)) return 'isStale';
   // Leaders and candidates have voted for themselves, so this rule also makes them refuse others.
   if (!rules.mayVoteFor(node.votedFor, values.candidate)) return 'mayVoteFor';
   if (!rules.mayGrantVotes(node.role === 'learner')) return 'mayGrantVotes';
-  return isUpToDate(rules, values) ? null : 'logIsUpToDate';
+  return isCandidateLogUpToDate(rules, values) ? null : 'logIsUpToDate';
 }
 
 /** Counts a granted or refused vote, unless it is stale or a duplicate (paper §5.2). */
-export function onRequestVoteReply(step: Step, message: RequestVoteReply): void {
+export function onRequestVoteReply(step: StepState, message: RequestVoteReply): void {
   const { node, rules } = step;
   const facts: VoteReplyFacts = {
     askedTerm: message.forTerm,
     currentTerm: node.currentTerm,
     isLatestRound: true,
     isCandidate: node.role === 'candidate',
-    saysNothingNew: saysNothingNew(node, message),
+    saysNothingNew: isRedundantVote(node, message),
   };
   if (rules.countsVote(facts) && node.role === 'candidate') countVote(step, message.from, message.voteGranted);
-  else ignoreVote(step, message.from, facts);
+  else noteIgnoredVote(step, message.from, facts);
 }
 
 /** Records one voter's reply, and makes the node leader if that completes a majority. */
-export function countVote(step: Step, voter: string, granted: boolean): void {
+export function countVote(step: StepState, voter: string, granted: boolean): void {
   const { node, rules } = step;
   node.votes[voter] = granted;
-  keepOwnPromise(step);
+  deferOwnVoteIfPromised(step);
   const votes = allVoters(node.config).filter((id) => node.votes[id] === true).length;
   const needed = rules.quorumSize(node.config.voters.length);
   addNote(step, note('voteCounted', 'countsVote', { voter, granted, votes, needed }));
   if (!hasQuorum(rules, node.config, node.votes)) return;
   becomeLeader(step);
   if (node.transfer !== null) concludeTransfer(step, node.transfer, node.id);
-  beginLeading(step);
+  appendLeaderNoOp(step);
   broadcastHeartbeat(step);
 }
 
@@ -178,11 +178,11 @@ export function countVote(step: Step, voter: string, granted: boolean): void {
  * ms, is told to campaign at 20 ms, and gets one other vote in a cluster of three. Its own vote would complete the majority, so
  * it is set aside until 150 ms. If the other votes form a majority by themselves, it wins at once.
  */
-function keepOwnPromise(step: Step): void {
+function deferOwnVoteIfPromised(step: StepState): void {
   const { node, rules, now } = step;
   const { [node.id]: own, ...others } = node.votes;
   if (own !== true || !hasQuorum(rules, node.config, node.votes)) return;
-  const until = promisedUntil(step);
+  const until = leasePromiseEndsAt(step);
   if (until === null || hasQuorum(rules, node.config, others)) return;
   node.votes = others;
   node.ownVoteAt = until;
@@ -190,7 +190,7 @@ function keepOwnPromise(step: Step): void {
 }
 
 /** Counts a candidate's own vote if it was withheld to protect the previous leader's read lease, and that period has ended. */
-export function expireOwnPromise(step: Step): void {
+export function countDeferredOwnVote(step: StepState): void {
   const { node, now } = step;
   if (node.ownVoteAt === null || node.ownVoteAt > now) return;
   node.ownVoteAt = null;

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { cloneNode } from './clone.ts';
-import { foresee } from './foresee.ts';
+import { dryRunStep } from './foresee.ts';
 import { step } from './node.ts';
 import { paperRules } from './rules.ts';
-import { appendEntries, nodeOf, requestVote } from './node.testkit.ts';
+import { appendEntries, createTestNode, requestVote } from './node.testkit.ts';
 
 const old = appendEntries({ term: 1, prevLogIndex: 2, prevLogTerm: 1 });
 const hear = (message: typeof old) => ({ kind: 'message', now: 10, message }) as const;
 
 describe('foresee', () => {
   it('gives what the step gives, and leaves the node as it is', () => {
-    const node = nodeOf({ log: [1, 1, 2], term: 2 });
+    const node = createTestNode({ log: [1, 1, 2], term: 2 });
     const before = cloneNode(node);
     const input = { kind: 'message', now: 10, message: requestVote({ term: 3, lastLogIndex: 3, lastLogTerm: 2 }) } as const;
-    const { outcome, after, error } = foresee(node, input, paperRules);
+    const { outcome, after, error } = dryRunStep(node, input, paperRules);
     expect(node).toEqual(before);
     expect(error).toBeNull();
     expect(outcome).toEqual(step(node, input, paperRules));
@@ -21,27 +21,27 @@ describe('foresee', () => {
   });
 
   it('writes down every rule that is asked, in order, with what it said', () => {
-    const node = nodeOf({ log: [1, 1, 2], term: 2 });
-    expect(foresee(node, hear(old), paperRules).asked).toEqual([
+    const node = createTestNode({ log: [1, 1, 2], term: 2 });
+    expect(dryRunStep(node, hear(old), paperRules).ruleCalls).toEqual([
       { rule: 'stepsDown', args: [1, 2], says: false },
       { rule: 'isStale', args: [1, 2], says: true },
     ]);
   });
 
   it('goes by the rules it is given: what would be asked if one said otherwise', () => {
-    const node = nodeOf({ log: [1, 1, 2], term: 2 });
-    const { asked, outcome } = foresee(node, hear({ ...old, entries: [] }), { ...paperRules, isStale: () => false });
-    expect(asked.map(({ rule, says }) => [rule, says])).toContainEqual(['matchesPrevious', true]);
+    const node = createTestNode({ log: [1, 1, 2], term: 2 });
+    const { ruleCalls, outcome } = dryRunStep(node, hear({ ...old, entries: [] }), { ...paperRules, isStale: () => false });
+    expect(ruleCalls.map(({ rule, says }) => [rule, says])).toContainEqual(['matchesPrevious', true]);
     expect(outcome?.notes.map(({ what }) => what)).toContain('heartbeatAccepted');
   });
 
   it('says why the step would throw, and what it had asked until then', () => {
-    const leader = nodeOf({ voters: ['S1'], term: 1 });
+    const leader = createTestNode({ voters: ['S1'], term: 1 });
     step(leader, { kind: 'campaign', now: 0 }, paperRules);
     step(leader, { kind: 'persisted', now: 1, write: 1 }, paperRules);
-    const { outcome, error, asked } = foresee(leader, hear(appendEntries({ term: 2 })), { ...paperRules, stepsDown: () => false });
+    const { outcome, error, ruleCalls } = dryRunStep(leader, hear(appendEntries({ term: 2 })), { ...paperRules, stepsDown: () => false });
     expect(outcome).toBeNull();
     expect(error).toBe('S1 leads term 2 and hears S2 lead it too');
-    expect(asked.map(({ rule }) => rule)).toEqual(['stepsDown', 'isStale']);
+    expect(ruleCalls.map(({ rule }) => rule)).toEqual(['stepsDown', 'isStale']);
   });
 });

@@ -14,36 +14,36 @@ export type RuleCall = {
 }[keyof Rules];
 
 /** The result of running one step on a copy of a node. */
-export interface Foreseen {
+export interface StepDryRun {
   /** Null if the step throws, which would crash the node. */
   readonly outcome: Outcome | null;
   /** The error message if the step throws, otherwise null. */
   readonly error: string | null;
   /** The rules that the step called, in order. */
-  readonly asked: readonly RuleCall[];
+  readonly ruleCalls: readonly RuleCall[];
   /** The copy of the node after the step. Its state is undefined if the step throws. */
   readonly after: RaftNode;
 }
 
 /** Runs one step on a copy of `node` and returns what happened. `node` is not modified. */
-export function foresee(node: Readonly<RaftNode>, input: NodeInput, rules: Rules): Foreseen {
+export function dryRunStep(node: Readonly<RaftNode>, input: NodeInput, rules: Rules): StepDryRun {
   const after = cloneNode(node);
-  const asked: RuleCall[] = [];
+  const calls: RuleCall[] = [];
   try {
-    return { outcome: step(after, input, writingDown(rules, asked)), error: null, asked, after };
+    return { outcome: step(after, input, withCallRecording(rules, calls)), error: null, ruleCalls: calls, after };
   } catch (error) {
-    return { outcome: null, error: error instanceof Error ? error.message : String(error), asked, after };
+    return { outcome: null, error: error instanceof Error ? error.message : String(error), ruleCalls: calls, after };
   }
 }
 
 /** Wraps `rules` so that every call is appended to `calls`. */
-function writingDown(rules: Rules, asked: RuleCall[]): Rules {
+function withCallRecording(rules: Rules, calls: RuleCall[]): Rules {
   const names = Object.keys(rules) as (keyof Rules)[];
   const wrapped = names.map((rule) => [
     rule,
     (...args: unknown[]) => {
       const says = (rules[rule] as (...given: unknown[]) => unknown)(...args);
-      asked.push({ rule, args, says } as RuleCall);
+      calls.push({ rule, args, says } as RuleCall);
       return says;
     },
   ]);

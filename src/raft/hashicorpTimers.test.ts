@@ -1,12 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftNode } from './state.ts';
-import { appendEntries, deliver, elect, feed, nodeOf, persistAll, preVote, requestVote, whats } from './node.testkit.ts';
+import {
+  appendEntries,
+  deliver,
+  electLeader,
+  feedInput,
+  createTestNode,
+  persistAll,
+  preVote,
+  requestVote,
+  noteKindsOf,
+} from './node.testkit.ts';
 
 const options = { hashicorpTimers: true, electionTimeoutMs: [200, 200] } as const;
 
 /** Its timer fires at 200 ms, 400 ms and so on. It has heard S2 at `heardAt`. */
 function follower(heardAt: number): RaftNode {
-  const node = nodeOf({ term: 1, options });
+  const node = createTestNode({ term: 1, options });
   deliver(node, appendEntries({ from: 'S2' }), heardAt);
   return node;
 }
@@ -15,34 +25,34 @@ describe('with HashiCorp’s timers', () => {
   it('a heartbeat doesn’t restart the timer, and only a whole timeout of silence starts an election', () => {
     const node = follower(1);
     expect(node.electionDeadline).toBe(200);
-    expect(whats(feed(node, { kind: 'timer' }, 200))).toEqual(['contactChecked']);
+    expect(noteKindsOf(feedInput(node, { kind: 'timer' }, 200))).toEqual(['contactChecked']);
     expect([node.role, node.electionDeadline]).toEqual(['follower', 400]);
-    feed(node, { kind: 'timer' }, 400);
+    feedInput(node, { kind: 'timer' }, 400);
     expect(node.role).toBe('candidate');
     const silent = follower(0);
-    feed(silent, { kind: 'timer' }, 200);
+    feedInput(silent, { kind: 'timer' }, 200);
     expect(silent.role).toBe('candidate');
   });
 
   it('a follower helps nobody to win until its own timer has given up the leader', () => {
     const node = follower(1);
-    feed(node, { kind: 'timer' }, 200);
+    feedInput(node, { kind: 'timer' }, 200);
     expect(deliver(node, requestVote({ from: 'S3', term: 5 }), 399).notes).toMatchObject([
       { what: 'voteIgnored', rule: 'keepsKnownLeader' },
     ]);
     expect(deliver(node, preVote({ from: 'S3', term: 5 }), 399).notes).toMatchObject([
       { what: 'preVoteRefused', rule: 'keepsKnownLeader' },
     ]);
-    feed(node, { kind: 'timer' }, 400);
-    expect(whats(deliver(node, requestVote({ from: 'S3', term: 5 }), 401))).toContain('voteGranted');
+    feedInput(node, { kind: 'timer' }, 400);
+    expect(noteKindsOf(deliver(node, requestVote({ from: 'S3', term: 5 }), 401))).toContain('voteGranted');
   });
 
   it('a hand-over isn’t refused', () => {
-    expect(whats(deliver(follower(1), requestVote({ from: 'S3', term: 2, transfer: true }), 2))).toContain('voteGranted');
+    expect(noteKindsOf(deliver(follower(1), requestVote({ from: 'S3', term: 2, transfer: true }), 2))).toContain('voteGranted');
   });
 
   it('a heartbeat is answered ahead of the disk with what is durable, once the term is', () => {
-    const node = nodeOf({ options });
+    const node = createTestNode({ options });
     const heartbeatAfter = (index: number) => deliver(node, appendEntries({ prevLogIndex: index, prevLogTerm: 1 }));
     deliver(node, appendEntries({ terms: [1] }));
     expect(heartbeatAfter(1).sendNow).toEqual([]);
@@ -52,10 +62,10 @@ describe('with HashiCorp’s timers', () => {
   });
 
   it('a leader that hears nobody steps down after half a timeout', () => {
-    const node = nodeOf({ options: { ...options, checkQuorum: true } });
-    elect(node, 0);
-    feed(node, { kind: 'timer' }, 99);
+    const node = createTestNode({ options: { ...options, checkQuorum: true } });
+    electLeader(node, 0);
+    feedInput(node, { kind: 'timer' }, 99);
     expect(node.role).toBe('leader');
-    expect(whats(feed(node, { kind: 'timer' }, 100))).toContain('quorumLost');
+    expect(noteKindsOf(feedInput(node, { kind: 'timer' }, 100))).toContain('quorumLost');
   });
 });

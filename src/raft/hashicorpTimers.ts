@@ -15,11 +15,11 @@ import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import { note } from './notes.ts';
 import { startElectionTimer } from './roles.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, sendNow, type Step } from './step.ts';
+import { addNote, sendNow, type StepState } from './step.ts';
 import type { NodeId } from './types.ts';
 
 /** Includes learners, because a demoted voter keeps its timer until the demotion is committed. */
-function follows({ role }: RaftNode): boolean {
+function isFollowerOrLearner({ role }: RaftNode): boolean {
   return role === 'follower' || role === 'learner';
 }
 
@@ -27,9 +27,9 @@ function follows({ role }: RaftNode): boolean {
  * Called when the election timer fires. With `hashicorpTimers`, restarts the timer and returns true if the leader was heard
  * within the minimum timeout, so that no election starts.
  */
-export function hasRecentContact(step: Step): boolean {
+export function hasRecentContact(step: StepState): boolean {
   const { node, now } = step;
-  if (!node.options.hashicorpTimers || !follows(node) || node.leaderHeardAt === null) return false;
+  if (!node.options.hashicorpTimers || !isFollowerOrLearner(node) || node.leaderHeardAt === null) return false;
   const [leastTimeoutMs] = node.options.electionTimeoutMs;
   const heardMsAgo = now - node.leaderHeardAt;
   if (heardMsAgo >= leastTimeoutMs) return false;
@@ -44,7 +44,7 @@ export function hasRecentContact(step: Step): boolean {
  */
 export function keepsKnownLeader(node: RaftNode, candidate: NodeId): boolean {
   const { options, leaderId, electionDeadline } = node;
-  return options.hashicorpTimers && follows(node) && electionDeadline !== null && leaderId !== null && leaderId !== candidate;
+  return options.hashicorpTimers && isFollowerOrLearner(node) && electionDeadline !== null && leaderId !== null && leaderId !== candidate;
 }
 
 /**
@@ -52,7 +52,7 @@ export function keepsKnownLeader(node: RaftNode, candidate: NodeId): boolean {
  * durable, including the term; an entry of the current term on disk proves that the term is there too. Returns false if the
  * caller has to send the usual reply.
  */
-export function answerAheadOfDisk(step: Step, message: AppendEntries, usual: AppendEntriesReply): boolean {
+export function replyBeforePersist(step: StepState, message: AppendEntries, usual: AppendEntriesReply): boolean {
   const { node } = step;
   if (!node.options.hashicorpTimers || message.entries.length > 0 || node.writes.length === 0) return false;
   if (termAt(node.log, node.durableIndex) !== node.currentTerm) return false;

@@ -8,9 +8,9 @@
  */
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
 import { quorumIndex } from './quorum.ts';
-import type { Step } from './step.ts';
+import type { StepState } from './step.ts';
 import type { Progress, RaftNode } from './state.ts';
-import { ignoreAnswer, ignoreEarlierMember } from './turnDown.ts';
+import { noteIgnoredReply, noteReplyFromBeforeRejoin } from './turnDown.ts';
 import type { LocalMs, NodeId } from './types.ts';
 
 /**
@@ -18,16 +18,16 @@ import type { LocalMs, NodeId } from './types.ts';
  * and returns the sender's progress. Returns null for a reply from an earlier term or an earlier membership, which must not move
  * an index, confirm a read, extend a lease or satisfy CheckQuorum.
  */
-export function acceptReply(step: Step, reply: AppendEntriesReply | InstallSnapshotReply): Progress | null {
+export function acceptReply(step: StepState, reply: AppendEntriesReply | InstallSnapshotReply): Progress | null {
   const { node, rules } = step;
   const progress = node.progress[reply.from];
   if (node.role !== 'leader' || !rules.countsAck(reply.forTerm, node.currentTerm) || progress === undefined) {
-    ignoreAnswer(step, reply);
+    noteIgnoredReply(step, reply);
     return null;
   }
   const removedInRound = Object.hasOwn(node.removedInRound, reply.from) ? node.removedInRound[reply.from] : undefined;
   if (removedInRound !== undefined && !rules.countsAckAfterRejoin(reply.round, removedInRound)) {
-    ignoreEarlierMember(step, reply);
+    noteReplyFromBeforeRejoin(step, reply);
     return null;
   }
   progress.heardAt = step.now;
@@ -39,11 +39,11 @@ export function acceptReply(step: Step, reply: AppendEntriesReply | InstallSnaps
  * Returns the latest time since which a majority has replied to this leader. The leader counts itself as heard at the current
  * time (thesis §6.2).
  */
-export function majorityHeardAt(step: Step): LocalMs {
+export function majorityHeardAt(step: StepState): LocalMs {
   return quorumIndex(step.rules, step.node.config, heardAt, step);
 }
 
-function heardAt(id: NodeId, { node, now }: Step): LocalMs {
+function heardAt(id: NodeId, { node, now }: StepState): LocalMs {
   return id === node.id ? now : (node.progress[id]?.heardAt ?? 0);
 }
 
@@ -51,7 +51,7 @@ function heardAt(id: NodeId, { node, now }: Step): LocalMs {
  * Returns the latest heartbeat round that a majority has acknowledged. This node was still the leader when that round began
  * (thesis §6.4).
  */
-export function confirmedRound({ node, rules }: Step): number {
+export function confirmedRound({ node, rules }: StepState): number {
   return quorumIndex(rules, node.config, ackedRound, node);
 }
 
@@ -60,19 +60,19 @@ function ackedRound(id: NodeId, node: RaftNode): number {
 }
 
 /** Starts the next heartbeat round. With CheckQuorum, also records its start time, from which leases are measured. */
-export function beginRound(step: Step): void {
+export function beginHeartbeatRound(step: StepState): void {
   const { node, now } = step;
   node.round += 1;
   if (!node.options.checkQuorum) return;
   node.roundsBegan.push({ round: node.round, at: now });
-  forgetRounds(step);
+  pruneRoundStarts(step);
 }
 
 /**
  * Returns when the leader's read lease began: the start of the latest round acknowledged by a majority (thesis §6.4.1). Null if
  * no such round is on record.
  */
-export function leaseSince(step: Step): LocalMs | null {
+export function leaseStartedAt(step: StepState): LocalMs | null {
   const confirmed = confirmedRound(step);
   let since: LocalMs | null = null;
   for (const { round, at } of step.node.roundsBegan) if (round <= confirmed) since = at;
@@ -83,15 +83,15 @@ export function leaseSince(step: Step): LocalMs | null {
  * Drops the start times that no lease can use: those before the latest confirmed round, and those older than four minimum
  * election timeouts.
  */
-function forgetRounds(step: Step): void {
+function pruneRoundStarts(step: StepState): void {
   const { node, now } = step;
-  const [least] = node.options.electionTimeoutMs;
+  const [minTimeoutMs] = node.options.electionTimeoutMs;
   const confirmed = confirmedRound(step);
-  let gone = 0;
-  for (let next = node.roundsBegan[gone + 1]; next !== undefined; next = node.roundsBegan[gone + 1]) {
-    const over = next.round <= confirmed || (node.roundsBegan[gone]?.at ?? 0) + 4 * least < now;
-    if (!over) break;
-    gone += 1;
+  let dropCount = 0;
+  for (let next = node.roundsBegan[dropCount + 1]; next !== undefined; next = node.roundsBegan[dropCount + 1]) {
+    const isObsolete = next.round <= confirmed || (node.roundsBegan[dropCount]?.at ?? 0) + 4 * minTimeoutMs < now;
+    if (!isObsolete) break;
+    dropCount += 1;
   }
-  if (gone > 0) node.roundsBegan.splice(0, gone);
+  if (dropCount > 0) node.roundsBegan.splice(0, dropCount);
 }

@@ -13,13 +13,13 @@ import {
   termAt,
   truncateFrom,
 } from './log.ts';
-import { entriesOf } from './node.testkit.ts';
+import { entriesWithTerms } from './node.testkit.ts';
 import type { Log, Term } from './types.ts';
 
 /** A log whose first `compacted` of `terms` have gone into a snapshot. */
 function logOf(terms: readonly Term[], compacted = 0): Log {
   return {
-    entries: entriesOf(terms).slice(compacted),
+    entries: entriesWithTerms(terms).slice(compacted),
     snapshotIndex: compacted,
     snapshotTerm: terms[compacted - 1] ?? 0,
   };
@@ -71,7 +71,7 @@ describe.each([0, 1, 3, 8])('a log of which %d entries are compacted', (compacte
     for (let upTo = compacted; upTo <= 9; upTo += 1) {
       const log = logOf(terms, compacted);
       compactLog(log, upTo, 4);
-      expect(log).toEqual({ entries: entriesOf(terms).slice(upTo), snapshotIndex: upTo, snapshotTerm: 4 });
+      expect(log).toEqual({ entries: entriesWithTerms(terms).slice(upTo), snapshotIndex: upTo, snapshotTerm: 4 });
     }
     if (compacted > 0) expect(() => compactLog(logOf(terms, compacted), compacted - 1, 1)).toThrow(/cannot compact/);
   });

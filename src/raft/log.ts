@@ -67,9 +67,9 @@ export function truncateFrom(log: Log, from: LogIndex): void {
 
 /** Discards the entries up to and including `index`, whose term is `term`. Later entries stay (paper §7). */
 export function compactLog(log: Log, index: LogIndex, term: Term): void {
-  const gone = index - log.snapshotIndex;
-  assert(gone >= 0, `cannot compact up to ${index}, the snapshot ends at ${log.snapshotIndex}`);
-  log.entries = gone >= log.entries.length ? [] : log.entries.slice(gone);
+  const dropCount = index - log.snapshotIndex;
+  assert(dropCount >= 0, `cannot compact up to ${index}, the snapshot ends at ${log.snapshotIndex}`);
+  log.entries = dropCount >= log.entries.length ? [] : log.entries.slice(dropCount);
   log.snapshotIndex = index;
   log.snapshotTerm = term;
 }
@@ -86,8 +86,8 @@ export function firstIndexOfTerm(log: LogView, index: LogIndex): LogIndex {
  * Returns the last index at or before `upTo` whose entry has `term`, or null if there is none. Stops early, since terms in a log
  * never decrease.
  */
-export function lastIndexOfTerm(log: LogView, term: Term, below: LogIndex): LogIndex | null {
-  for (let index = Math.min(below, lastIndex(log)); index >= log.snapshotIndex; index -= 1) {
+export function lastIndexOfTerm(log: LogView, term: Term, upTo: LogIndex): LogIndex | null {
+  for (let index = Math.min(upTo, lastIndex(log)); index >= log.snapshotIndex; index -= 1) {
     const have = termAt(log, index);
     if (have === term && index > 0) return index;
     if (have === null || have < term) return null;

@@ -1,14 +1,25 @@
 /** Tests that a new voter catches up with the leader's log before it joins the configuration (thesis §4.2.1). */
 import { describe, expect, it } from 'vitest';
-import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, setX, whats, type TestNode } from './node.testkit.ts';
+import {
+  appendReply,
+  deliver,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
+  persistAll,
+  setXCommand,
+  noteKindsOf,
+  type TestNodeSpec,
+} from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { RaftNode } from './state.ts';
 import type { LocalMs, NodeId } from './types.ts';
 
 /** Leads term 1 of three since 1000 ms; its no-op and another entry are committed. The timeouts are 150 to 300 ms. */
-function leading(is: TestNode = {}): RaftNode {
-  const node = nodeOf(is);
-  elect(node, 1000);
+function leading(is: TestNodeSpec = {}): RaftNode {
+  const node = createTestNode(is);
+  electLeader(node, 1000);
   write(node, 1000);
   ack(node, 'S2', 2);
   expect(node.commitIndex).toBe(2);
@@ -20,10 +31,10 @@ const ack = (node: RaftNode, from: NodeId, matchIndex: number, now: LocalMs = 10
 const refusal = (node: RaftNode, from: NodeId, now: LocalMs): Outcome =>
   deliver(node, appendReply({ from, success: false, matchIndex: 0, prevLogIndex: 2, conflictIndex: 1 }), now);
 const change = (node: RaftNode, voters: NodeId[], learners: NodeId[] = []): Outcome =>
-  feed(node, { kind: 'change', request: 7, voters, learners }, 1000);
+  feedInput(node, { kind: 'change', request: 7, voters, learners }, 1000);
 
 function write(node: RaftNode, now: LocalMs, count = 1): void {
-  for (let i = 0; i < count; i += 1) feed(node, { kind: 'propose', request: 1, command: setX }, now);
+  for (let i = 0; i < count; i += 1) feedInput(node, { kind: 'propose', request: 1, command: setXCommand }, now);
   persistAll(node, now);
 }
 
@@ -33,7 +44,7 @@ describe('a new voter', () => {
   it('T4.2.1: is sent entries before it is in the configuration, and counts for nothing', () => {
     const node = leading();
     const outcome = change(node, four);
-    expect(noteOf(outcome, 'catchUpStarted')).toEqual({ peers: ['S4'], round: 1, target: 2 });
+    expect(noteValuesOf(outcome, 'catchUpStarted')).toEqual({ peers: ['S4'], round: 1, target: 2 });
     expect(outcome.sendNow).toMatchObject([{ type: 'AppendEntries', to: 'S4', prevLogIndex: 2, entries: [] }]);
     expect(node.change).toEqual({
       request: 7,
@@ -55,7 +66,7 @@ describe('a new voter', () => {
     expect(sent.sendNow).toMatchObject([{ to: 'S4', prevLogIndex: 0, entries: [{ index: 1 }, { index: 2 }] }]);
     expect(node.configIndex).toBe(0);
     const outcome = ack(node, 'S4', 2, 1020);
-    expect(noteOf(outcome, 'caughtUp')).toEqual({ peers: ['S4'], rounds: 1 });
+    expect(noteValuesOf(outcome, 'caughtUp')).toEqual({ peers: ['S4'], rounds: 1 });
     expect([node.config.voters, node.config.votersOutgoing, node.configIndex]).toEqual([four, ['S1', 'S2', 'S3'], 3]);
     expect(node.change).toMatchObject({ request: 7, catchUp: null });
     expect(node.progress['S4']).toMatchObject({ matchIndex: 2, state: 'stream', nextIndex: 4 });
@@ -64,19 +75,19 @@ describe('a new voter', () => {
   it('T4.2.1: a learner that has everything needs no catching up', () => {
     const node = leading({ learners: ['S4'] });
     ack(node, 'S4', 2);
-    expect(whats(change(node, four))).toEqual(['proposed', 'configInForce']);
+    expect(noteKindsOf(change(node, four))).toEqual(['proposed', 'configInForce']);
     const behind = leading({ learners: ['S4'] });
     ack(behind, 'S4', 1);
     const outcome = change(behind, four);
     // It is being sent entries already.
-    expect([whats(outcome), outcome.sendNow]).toEqual([['catchUpStarted'], []]);
+    expect([noteKindsOf(outcome), outcome.sendNow]).toEqual([['catchUpStarted'], []]);
     expect(ack(behind, 'S4', 2).notes.map(({ what }) => what)).toContain('caughtUp');
   });
 
   it('T4.2.1: learners may lag, and who leaves may, too', () => {
     expect(leading().config.learners).toEqual([]);
-    expect(whats(change(leading(), ['S1', 'S2', 'S3'], ['S4']))).toContain('configInForce');
-    expect(whats(change(leading(), ['S1', 'S2']))).toContain('configInForce');
+    expect(noteKindsOf(change(leading(), ['S1', 'S2', 'S3'], ['S4']))).toContain('configInForce');
+    expect(noteKindsOf(change(leading(), ['S1', 'S2']))).toContain('configInForce');
   });
 
   it('T4.2.1: everybody who joins is waited for', () => {
@@ -84,7 +95,7 @@ describe('a new voter', () => {
     change(node, [...four, 'S5']);
     ack(node, 'S4', 2, 1010);
     expect(node.configIndex).toBe(0);
-    expect(noteOf(ack(node, 'S5', 2, 1020), 'caughtUp')).toEqual({ peers: ['S4', 'S5'], rounds: 1 });
+    expect(noteValuesOf(ack(node, 'S5', 2, 1020), 'caughtUp')).toEqual({ peers: ['S4', 'S5'], rounds: 1 });
   });
 });
 
@@ -94,23 +105,23 @@ describe('rounds', () => {
     change(node, four);
     write(node, 1010, 3);
     const outcome = ack(node, 'S4', 2, 1150);
-    expect(noteOf(outcome, 'catchUpStarted')).toEqual({ peers: ['S4'], round: 2, target: 5 });
+    expect(noteValuesOf(outcome, 'catchUpStarted')).toEqual({ peers: ['S4'], round: 2, target: 5 });
     expect(node.change?.catchUp).toEqual({ round: 2, target: 5, beganAt: 1150, deadline: 1450 });
     const quick = ack(node, 'S4', 5, 1299);
-    expect(noteOf(quick, 'caughtUp')).toEqual({ peers: ['S4'], rounds: 2 });
+    expect(noteValuesOf(quick, 'caughtUp')).toEqual({ peers: ['S4'], rounds: 2 });
   });
 
   it('T4.2.1: one that was quicker than an election timeout is enough, though more has come meanwhile', () => {
     const node = leading();
     change(node, four);
     write(node, 1010, 3);
-    expect(noteOf(ack(node, 'S4', 2, 1149), 'caughtUp')).toEqual({ peers: ['S4'], rounds: 1 });
+    expect(noteValuesOf(ack(node, 'S4', 2, 1149), 'caughtUp')).toEqual({ peers: ['S4'], rounds: 1 });
   });
 
   it('T4.2.1: whoever has everything has caught up, however long it took', () => {
     const node = leading();
     change(node, four);
-    expect(noteOf(ack(node, 'S4', 2, 1290), 'caughtUp')).toEqual({ peers: ['S4'], rounds: 1 });
+    expect(noteValuesOf(ack(node, 'S4', 2, 1290), 'caughtUp')).toEqual({ peers: ['S4'], rounds: 1 });
   });
 
   it('T4.2.1: of two that joined, one that has everything is not enough', () => {
@@ -119,7 +130,7 @@ describe('rounds', () => {
     write(node, 1010);
     ack(node, 'S4', 3, 1020);
     const outcome = ack(node, 'S5', 2, 1200);
-    expect(noteOf(outcome, 'catchUpStarted')).toEqual({ peers: ['S4', 'S5'], round: 2, target: 3 });
+    expect(noteValuesOf(outcome, 'catchUpStarted')).toEqual({ peers: ['S4', 'S5'], round: 2, target: 3 });
   });
 
   it('T4.2.1: after ten rounds it is given up', () => {
@@ -129,7 +140,7 @@ describe('rounds', () => {
     for (let round = 1; round <= 9; round += 1) {
       write(node, now);
       now += 200;
-      expect(noteOf(ack(node, 'S4', target, now), 'catchUpStarted')).toMatchObject({ round: round + 1 });
+      expect(noteValuesOf(ack(node, 'S4', target, now), 'catchUpStarted')).toMatchObject({ round: round + 1 });
       target += 1;
     }
     write(node, now);
@@ -145,9 +156,9 @@ describe('a new voter that doesn’t answer', () => {
   it('T4.2.1: is given up after an election timeout, and the cluster stays as it is', () => {
     const node = leading();
     change(node, four);
-    expect(feed(node, { kind: 'clock' }, 1299).replies).toEqual([]);
-    const outcome = feed(node, { kind: 'clock' }, 1300);
-    expect(noteOf(outcome, 'catchUpGivenUp')).toEqual({ peer: 'S4', matchIndex: 0, target: 2 });
+    expect(feedInput(node, { kind: 'clock' }, 1299).replies).toEqual([]);
+    const outcome = feedInput(node, { kind: 'clock' }, 1300);
+    expect(noteValuesOf(outcome, 'catchUpGivenUp')).toEqual({ peer: 'S4', matchIndex: 0, target: 2 });
     expect(outcome.replies).toMatchObject([
       { request: 7, status: 'refused', reason: { kind: 'silent', peer: 'S4', timeoutMs: 300, matchIndex: 0, lastIndex: 2 }, leader: 'S1' },
     ]);
@@ -158,10 +169,10 @@ describe('a new voter that doesn’t answer', () => {
     const node = leading();
     change(node, four);
     refusal(node, 'S4', 1200);
-    expect(feed(node, { kind: 'clock' }, 1300).replies).toEqual([]);
+    expect(feedInput(node, { kind: 'clock' }, 1300).replies).toEqual([]);
     expect(node.change?.catchUp).toEqual({ round: 1, target: 2, beganAt: 1000, deadline: 1500 });
-    expect(feed(node, { kind: 'clock' }, 1499).replies).toEqual([]);
-    expect(feed(node, { kind: 'clock' }, 1500).replies).toHaveLength(1);
+    expect(feedInput(node, { kind: 'clock' }, 1499).replies).toEqual([]);
+    expect(feedInput(node, { kind: 'clock' }, 1500).replies).toHaveLength(1);
     expect(node.change).toBeNull();
   });
 
@@ -170,18 +181,18 @@ describe('a new voter that doesn’t answer', () => {
     change(node, [...four, 'S5']);
     refusal(node, 'S4', 1250);
     refusal(node, 'S5', 1200);
-    feed(node, { kind: 'clock' }, 1300);
+    feedInput(node, { kind: 'clock' }, 1300);
     expect(node.change?.catchUp?.deadline).toBe(1500);
-    expect(feed(node, { kind: 'clock' }, 1500).replies[0]?.reason).toMatchObject({ kind: 'silent', peer: 'S5', timeoutMs: 300 });
+    expect(feedInput(node, { kind: 'clock' }, 1500).replies[0]?.reason).toMatchObject({ kind: 'silent', peer: 'S5', timeoutMs: 300 });
   });
 
   it('T4.2.1: what it answered before the round counts from the round’s beginning', () => {
     const node = leading({ learners: ['S4'] });
     ack(node, 'S4', 1, 1000);
-    feed(node, { kind: 'change', request: 7, voters: four, learners: [] }, 1200);
+    feedInput(node, { kind: 'change', request: 7, voters: four, learners: [] }, 1200);
     expect(node.change?.catchUp?.deadline).toBe(1500);
-    expect(feed(node, { kind: 'clock' }, 1499).replies).toEqual([]);
-    expect(noteOf(feed(node, { kind: 'clock' }, 1500), 'catchUpGivenUp')).toEqual({ peer: 'S4', matchIndex: 1, target: 2 });
+    expect(feedInput(node, { kind: 'clock' }, 1499).replies).toEqual([]);
+    expect(noteValuesOf(feedInput(node, { kind: 'clock' }, 1500), 'catchUpGivenUp')).toEqual({ peer: 'S4', matchIndex: 1, target: 2 });
     // A learner stays one.
     expect(Object.keys(node.progress)).toEqual(['S2', 'S3', 'S4']);
   });
@@ -190,6 +201,6 @@ describe('a new voter that doesn’t answer', () => {
     const node = leading();
     change(node, four);
     node.heartbeatDeadline = 9999;
-    expect(feed(node, { kind: 'clock' }, 1001).deadline).toBe(1300);
+    expect(feedInput(node, { kind: 'clock' }, 1001).deadline).toBe(1300);
   });
 });

@@ -6,7 +6,17 @@ import { describe, expect, it } from 'vitest';
 import type { Outcome } from './contract.ts';
 import type { Message } from './messages.ts';
 import type { RaftNode } from './state.ts';
-import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, snapshotReply, whats } from './node.testkit.ts';
+import {
+  appendReply,
+  deliver,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
+  persistAll,
+  snapshotReply,
+  noteKindsOf,
+} from './node.testkit.ts';
 import type { NodeId, RaftOptions } from './types.ts';
 
 const lastOf = ({ log }: RaftNode): number => log.snapshotIndex + log.entries.length;
@@ -17,7 +27,7 @@ const ackOf = (node: RaftNode, from: NodeId, round = node.round): Message =>
 
 /** Asks for these members at `now`. `acking` acknowledge all that follows. */
 function change(node: RaftNode, voters: NodeId[], learners: NodeId[], acking: NodeId[], now = 1000): Outcome {
-  const outcome = feed(node, { kind: 'change', request: 1, voters, learners }, now);
+  const outcome = feedInput(node, { kind: 'change', request: 1, voters, learners }, now);
   for (let step = 0; step < 3; step += 1) {
     persistAll(node, now);
     for (const from of acking) deliver(node, ackOf(node, from), now);
@@ -27,8 +37,8 @@ function change(node: RaftNode, voters: NodeId[], learners: NodeId[], acking: No
 
 /** S1 leads term 1 since 1000 ms, and has removed S3. */
 function afterRemoval(options: Partial<RaftOptions> = {}): RaftNode {
-  const node = nodeOf({ options: { membership: 'single', ...options } });
-  elect(node, 1000);
+  const node = createTestNode({ options: { membership: 'single', ...options } });
+  electLeader(node, 1000);
   deliver(node, ackOf(node, 'S2'), 1000);
   change(node, ['S1', 'S2'], [], ['S2']);
   expect(Object.keys(node.progress)).toEqual(['S2']);
@@ -55,7 +65,7 @@ describe.each(['single', 'joint'] as const)('after a %s change', (membership) =>
     const outcome = deliver(node, reply(node, round), 1020);
     expect(outcome.notes).toMatchObject([{ what: 'replyIgnored', rule: 'countsAckAfterRejoin', values: { why: 'earlierMembership' } }]);
     expect([node, outcome.sendNow]).toEqual([before, []]);
-    expect(whats(deliver(node, ackOf(node, 'S3'), 1020))).toContain('matchAdvanced');
+    expect(noteKindsOf(deliver(node, ackOf(node, 'S3'), 1020))).toContain('matchAdvanced');
   });
 });
 
@@ -72,13 +82,13 @@ describe('a late acknowledgement of a node that votes again', () => {
   it('T6.2: keeps no leader in office', () => {
     const { node, late } = rejoined();
     deliver(node, late, 1140);
-    expect(whats(feed(node, { kind: 'clock' }, 1150))).toContain('quorumLost');
+    expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 1150))).toContain('quorumLost');
   });
 
   it('T6.4: gives no lease, and confirms no read', () => {
     const { node, late } = rejoined();
     deliver(node, late, 1140);
-    expect(whats(feed(node, { kind: 'read', request: 2, key: 'x', mode: 'lease' }, 1140))).toContain('leaseMissing');
+    expect(noteKindsOf(feedInput(node, { kind: 'read', request: 2, key: 'x', mode: 'lease' }, 1140))).toContain('leaseMissing');
     expect(deliver(node, late, 1141).replies).toEqual([]);
     expect(deliver(node, ackOf(node, 'S3'), 1142).replies).toMatchObject([{ request: 2, status: 'ok' }]);
   });
@@ -89,7 +99,7 @@ it('T3.10: a late acknowledgement makes no successor of a node that has not caug
   const late = ackOf(node, 'S3');
   change(node, ['S1', 'S2', 'S3'], [], []);
   deliver(node, late, 1000);
-  const outcome = feed(node, { kind: 'transfer', request: 2, target: 'S3' }, 1000);
+  const outcome = feedInput(node, { kind: 'transfer', request: 2, target: 'S3' }, 1000);
   expect(outcome.replies).toMatchObject([{ status: 'refused', reason: { kind: 'targetHasNoVote' } }]);
 });
 
@@ -97,9 +107,9 @@ it('T4.2.1: a reply to a catch-up that was given up doesn’t count for the next
   const node = afterRemoval();
   change(node, ['S1', 'S2', 'S4'], [], []);
   const late = ackOf(node, 'S4');
-  expect(whats(feed(node, { kind: 'clock' }, 1300))).toContain('catchUpGivenUp');
+  expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 1300))).toContain('catchUpGivenUp');
   change(node, ['S1', 'S2', 'S4'], [], [], 1300);
-  expect(noteOf(deliver(node, late, 1300), 'replyIgnored').why).toBe('earlierMembership');
+  expect(noteValuesOf(deliver(node, late, 1300), 'replyIgnored').why).toBe('earlierMembership');
   expect(node.config.voters).toEqual(['S1', 'S2']);
 });
 
@@ -108,7 +118,7 @@ it('no round is begun for another node, nor after a heartbeat', () => {
   const { round } = node;
   change(node, ['S1', 'S2'], ['S4'], ['S2']);
   expect(node.round).toBe(round);
-  feed(node, { kind: 'heartbeat' }, 1000);
+  feedInput(node, { kind: 'heartbeat' }, 1000);
   change(node, ['S1', 'S2'], ['S4', 'S3'], ['S2']);
   expect(node.round).toBe(round + 1);
 });
@@ -120,7 +130,7 @@ it('removals are forgotten with the term, as rounds are counted anew', () => {
 });
 
 it('a node that is named like a property of every object is not taken for a removed one', () => {
-  const node = nodeOf({ voters: ['S1', 'S2', 'constructor'] });
-  elect(node, 1000);
-  expect(whats(deliver(node, ackOf(node, 'constructor'), 1000))).toContain('matchAdvanced');
+  const node = createTestNode({ voters: ['S1', 'S2', 'constructor'] });
+  electLeader(node, 1000);
+  expect(noteKindsOf(deliver(node, ackOf(node, 'constructor'), 1000))).toContain('matchAdvanced');
 });

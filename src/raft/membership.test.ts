@@ -3,26 +3,26 @@ import {
   appendEntries,
   appendReply,
   deliver,
-  elect,
-  feed,
-  nodeOf,
-  noteOf,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
   persistAll,
   requestVoteReply,
-  setX,
+  setXCommand,
   TestCluster,
-  type TestNode,
-  whats,
+  type TestNodeSpec,
+  noteKindsOf,
 } from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
-import type { ReplyReason } from './notes.ts';
+import type { RequestFailureReason } from './notes.ts';
 import type { RaftNode } from './state.ts';
 import type { Configuration, LocalMs, NodeId } from './types.ts';
 
 /** Leads term 1 of three since 1000 ms; its no-op is committed. */
-function leading(is: TestNode = {}): RaftNode {
-  const node = nodeOf(is);
-  elect(node, 1000);
+function leading(is: TestNodeSpec = {}): RaftNode {
+  const node = createTestNode(is);
+  electLeader(node, 1000);
   for (const from of node.config.voters) if (from !== 'S1') ack(node, from, 1);
   expect(node.commitIndex).toBe(1);
   return node;
@@ -31,24 +31,24 @@ function leading(is: TestNode = {}): RaftNode {
 const ack = (node: RaftNode, from: NodeId, matchIndex: number, now: LocalMs = 1000): Outcome =>
   deliver(node, appendReply({ from, matchIndex, prevLogIndex: matchIndex, term: node.currentTerm }), now);
 const change = (node: RaftNode, voters: NodeId[], learners: NodeId[] = [], now: LocalMs = 1000, request = 7): Outcome =>
-  feed(node, { kind: 'change', request, voters, learners }, now);
+  feedInput(node, { kind: 'change', request, voters, learners }, now);
 const only = (voters: NodeId[], learners: NodeId[] = []): Configuration => ({ voters, votersOutgoing: [], learners });
-const reasonOf = (outcome: Outcome): ReplyReason | null | undefined => outcome.replies[0]?.reason;
+const reasonOf = (outcome: Outcome): RequestFailureReason | null | undefined => outcome.replies[0]?.reason;
 const ok = { request: 7, status: 'ok', result: null, reason: null, leader: 'S1' };
 
 describe('a change while leadership is handed over', () => {
-  const transfer = (node: RaftNode, target: NodeId): Outcome => feed(node, { kind: 'transfer', request: 8, target }, 1000);
+  const transfer = (node: RaftNode, target: NodeId): Outcome => feedInput(node, { kind: 'transfer', request: 8, target }, 1000);
 
   it('T3.10: stays joint, and goes on in the step in which the transfer is given up', () => {
     const node = leading({ voters: ['S1', 'S2', 'S3', 'S4'] });
     change(node, ['S1', 'S2', 'S3']);
     persistAll(node);
-    expect(noteOf(transfer(node, 'S2'), 'changeRests')).toEqual({ target: 'S2' });
+    expect(noteValuesOf(transfer(node, 'S2'), 'changeRests')).toEqual({ target: 'S2' });
     for (const from of ['S3', 'S2']) ack(node, from, 2, 1010);
     expect([node.commitIndex, node.log.entries.length, node.transfer?.told]).toEqual([2, 2, true]);
     ack(node, 'S2', 2, 1149);
     expect(node.log.entries).toHaveLength(2);
-    const outcome = feed(node, { kind: 'timer' }, 1150);
+    const outcome = feedInput(node, { kind: 'timer' }, 1150);
     expect(outcome.replies).toMatchObject([{ request: 8, status: 'refused' }]);
     expect([node.config, node.configIndex, node.change?.request]).toEqual([only(['S1', 'S2', 'S3']), 3, 7]);
   });
@@ -56,25 +56,25 @@ describe('a change while leadership is handed over', () => {
   it('T3.10: appends nothing when a catch-up ends, nor loses patience meanwhile', () => {
     const node = leading();
     change(node, ['S1', 'S2', 'S3', 'S4'], [], 1000);
-    expect(noteOf(transfer(node, 'S2'), 'changeRests')).toEqual({ target: 'S2' });
+    expect(noteValuesOf(transfer(node, 'S2'), 'changeRests')).toEqual({ target: 'S2' });
     ack(node, 'S4', 1, 1010);
     expect([node.configIndex, node.change?.catchUp?.round]).toEqual([0, 1]);
-    const outcome = feed(node, { kind: 'timer' }, 1150);
-    expect(whats(outcome)).toEqual(expect.arrayContaining(['transferGivenUp', 'caughtUp', 'configInForce']));
+    const outcome = feedInput(node, { kind: 'timer' }, 1150);
+    expect(noteKindsOf(outcome)).toEqual(expect.arrayContaining(['transferGivenUp', 'caughtUp', 'configInForce']));
     expect(node.configIndex).toBe(2);
     // A deadline that lies behind would wake the node without end.
     const patient = leading();
     change(patient, ['S1', 'S2', 'S3', 'S4'], [], 1000);
-    feed(patient, { kind: 'transfer', request: 8, target: 'S2' }, 1290);
-    expect(feed(patient, { kind: 'timer' }, 1301).deadline).toBe(1351);
+    feedInput(patient, { kind: 'transfer', request: 8, target: 'S2' }, 1290);
+    expect(feedInput(patient, { kind: 'timer' }, 1301).deadline).toBe(1351);
     patient.heartbeatDeadline = null;
-    expect(feed(patient, { kind: 'clock' }, 1302).deadline).toBe(1440);
-    const over = feed(patient, { kind: 'clock' }, 1440);
-    expect([whats(over).includes('catchUpGivenUp'), patient.change]).toEqual([true, null]);
+    expect(feedInput(patient, { kind: 'clock' }, 1302).deadline).toBe(1440);
+    const over = feedInput(patient, { kind: 'clock' }, 1440);
+    expect([noteKindsOf(over).includes('catchUpGivenUp'), patient.change]).toEqual([true, null]);
   });
 
   it('T3.10: a transfer without a change says nothing of one', () => {
-    expect(whats(transfer(leading(), 'S2'))).not.toContain('changeRests');
+    expect(noteKindsOf(transfer(leading(), 'S2'))).not.toContain('changeRests');
   });
 });
 
@@ -85,7 +85,7 @@ describe('joint consensus', () => {
     const joint: Configuration = { voters: ['S1', 'S2'], votersOutgoing: ['S1', 'S2', 'S3', 'S4'], learners: [] };
     expect(node).toMatchObject({ config: joint, configIndex: 2 });
     expect(node.log.entries.at(-1)?.command).toEqual({ config: joint });
-    expect(noteOf(outcome, 'configInForce')).toEqual({ index: 2, config: joint, before: only(['S1', 'S2', 'S3', 'S4']) });
+    expect(noteValuesOf(outcome, 'configInForce')).toEqual({ index: 2, config: joint, before: only(['S1', 'S2', 'S3', 'S4']) });
     expect(outcome.sendNow.map(({ to }) => to)).toEqual(['S2', 'S3', 'S4']);
     expect(outcome.replies).toEqual([]);
     persistAll(node);
@@ -95,10 +95,10 @@ describe('joint consensus', () => {
     expect([node.commitIndex, node.configIndex]).toEqual([1, 2]);
     const decided = ack(node, 'S2', 2);
     expect([node.commitIndex, node.config, node.configIndex]).toEqual([2, only(['S1', 'S2']), 3]);
-    expect([decided.replies, whats(decided).includes('changeDone')]).toEqual([[], false]);
+    expect([decided.replies, noteKindsOf(decided).includes('changeDone')]).toEqual([[], false]);
     persistAll(node);
     const done = ack(node, 'S2', 3);
-    expect(noteOf(done, 'changeDone')).toEqual({ index: 3, config: only(['S1', 'S2']) });
+    expect(noteValuesOf(done, 'changeDone')).toEqual({ index: 3, config: only(['S1', 'S2']) });
     expect([done.replies, node.change]).toEqual([[ok], null]);
   });
 
@@ -113,7 +113,7 @@ describe('joint consensus', () => {
     const done = ack(node, 'S2', 3);
     expect(done.sendNow.filter(({ to }) => to === 'S3')).toMatchObject([{ type: 'AppendEntries', leaderCommit: 3 }]);
     expect(Object.keys(node.progress)).toEqual(['S2']);
-    expect(feed(node, { kind: 'heartbeat' }).sendNow.map(({ to }) => to)).toEqual(['S2']);
+    expect(feedInput(node, { kind: 'heartbeat' }).sendNow.map(({ to }) => to)).toEqual(['S2']);
   });
 
   it('P6: learners come and go by one entry, as nobody’s vote changes', () => {
@@ -135,7 +135,7 @@ describe('joint consensus', () => {
     const cluster = new TestCluster({ S1: { voters }, S2: { voters }, S3: { voters }, S4: { voters: [] }, S5: { voters: [] } });
     cluster.campaign('S1');
     cluster.settle();
-    cluster.propose('S1', setX);
+    cluster.propose('S1', setXCommand);
     cluster.feed('S1', { kind: 'change', now: 0, request: 9, voters: ['S3', 'S4', 'S5'], learners: ['S2'] });
     cluster.settle();
     for (const id of ['S2', 'S3', 'S4', 'S5']) {
@@ -165,7 +165,7 @@ describe('one server at a time', () => {
     expect(change(leading({ options }), ['S1', 'S2']).replies).toEqual([]);
     const two = change(leading({ options }), ['S1']);
     expect(reasonOf(two)).toEqual({ kind: 'severalVoters', moved: ['S2', 'S3'] });
-    expect(noteOf(two, 'requestRefused')).toMatchObject({ request: 7, op: 'change', leader: 'S1', role: 'leader' });
+    expect(noteValuesOf(two, 'requestRefused')).toMatchObject({ request: 7, op: 'change', leader: 'S1', role: 'leader' });
     const swapped = change(leading({ options }), ['S1', 'S2', 'S4']);
     expect(reasonOf(swapped)).toEqual({ kind: 'severalVoters', moved: ['S3', 'S4'] });
     expect(change(leading({ options }), ['S1', 'S2', 'S3'], ['S4', 'S5']).replies).toEqual([]);
@@ -185,8 +185,8 @@ describe('a change is refused', () => {
   });
 
   it('T4.1 (the bug of 2015): before the leader has committed an entry of its own term', () => {
-    const node = nodeOf({ log: [1], commitIndex: 1 });
-    elect(node, 1000);
+    const node = createTestNode({ log: [1], commitIndex: 1 });
+    electLeader(node, 1000);
     const refused = change(node, ['S1', 'S2']);
     expect(reasonOf(refused)).toEqual({ kind: 'ownTermUncommitted', node: 'S1', currentTerm: 2, commitTerm: 1 });
     persistAll(node);
@@ -211,7 +211,7 @@ describe('a change is refused', () => {
   });
 
   it('P8: by who doesn’t lead', () => {
-    expect(reasonOf(change(nodeOf(), ['S1']))).toEqual({ kind: 'notLeader', node: 'S1', leader: null });
+    expect(reasonOf(change(createTestNode(), ['S1']))).toEqual({ kind: 'notLeader', node: 'S1', leader: null });
   });
 });
 
@@ -233,7 +233,7 @@ describe('a leader that isn’t in the new configuration', () => {
       { to: 'S3', leaderCommit: 2 },
     ]);
     expect(node).toMatchObject({ role: 'follower', leaderId: null, electionDeadline: null, currentTerm: 1 });
-    expect(whats(feed(node, { kind: 'campaign' }))).toEqual(['campaignIgnored']);
+    expect(noteKindsOf(feedInput(node, { kind: 'campaign' }))).toEqual(['campaignIgnored']);
   });
 
   it('T4.2.2: if its time comes before that is committed it campaigns: it may hold the only copy', () => {
@@ -242,7 +242,7 @@ describe('a leader that isn’t in the new configuration', () => {
     persistAll(node);
     deliver(node, requestVoteReply({ term: 2, voteGranted: false }), 1010);
     expect([node.role, node.electionDeadline]).toEqual(['follower', 1010 + node.electionTimeoutMs]);
-    const outcome = feed(node, { kind: 'timer' }, 2000);
+    const outcome = feedInput(node, { kind: 'timer' }, 2000);
     expect([node.role, node.currentTerm]).toEqual(['candidate', 3]);
     expect(outcome.sendAfterPersist.map(({ to }) => to)).toEqual(['S2', 'S3']);
     // Its own vote is nobody's.
@@ -274,12 +274,12 @@ describe('a committed configuration', () => {
     expect([node.configIndex, node.commitIndex]).toEqual([2, 2]);
     const outcome = change(node, [...everybody, 'S4'], ['S9'], 1000, 8);
     expect([outcome.replies, node.change?.request]).toEqual([[], 8]);
-    const beat = feed(node, { kind: 'heartbeat' });
+    const beat = feedInput(node, { kind: 'heartbeat' });
     expect([beat.replies, Object.keys(node.progress)]).toEqual([[], ['S2', 'S3', 'S9', 'S4']]);
   });
 
   it('T4.1: a new leader goes on from a joint one only when an entry of its own term is committed', () => {
-    const node = nodeOf();
+    const node = createTestNode();
     const joint: Configuration = { voters: ['S1', 'S2'], votersOutgoing: everybody, learners: [] };
     deliver(node, {
       ...appendEntries({ leaderCommit: 1 }),
@@ -287,11 +287,11 @@ describe('a committed configuration', () => {
     });
     persistAll(node);
     expect([node.configIndex, node.commitIndex]).toEqual([1, 1]);
-    feed(node, { kind: 'campaign' }, 1000);
+    feedInput(node, { kind: 'campaign' }, 1000);
     persistAll(node, 1000);
     deliver(node, requestVoteReply({ term: 2 }), 1000);
     expect([node.role, node.log.entries.length, node.config]).toEqual(['leader', 2, joint]);
-    feed(node, { kind: 'heartbeat' }, 1001);
+    feedInput(node, { kind: 'heartbeat' }, 1001);
     expect(node.log.entries).toHaveLength(2);
     persistAll(node, 1001);
     ack(node, 'S2', 2, 1001);
@@ -306,7 +306,7 @@ describe('a change whose leader steps down', () => {
     const outcome = deliver(node, requestVoteReply({ term: 9, voteGranted: false }), 1010);
     expect(outcome.replies).toMatchObject([{ request: 7, status: 'unknown', result: null, leader: null }]);
     expect(reasonOf(outcome)).toEqual({ kind: 'leadLostBeforeChange', node: 'S1' });
-    expect(noteOf(outcome, 'requestLost')).toEqual({ request: 7, op: 'change' });
+    expect(noteValuesOf(outcome, 'requestLost')).toEqual({ request: 7, op: 'change' });
     expect([node.change, node.configIndex]).toEqual([null, 2]);
   });
 

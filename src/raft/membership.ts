@@ -11,44 +11,44 @@
 
 import { adoptConfig } from './config.ts';
 import { isJoint } from './configAt.ts';
-import { beginRound } from './leadership.ts';
+import { beginHeartbeatRound } from './leadership.ts';
 import { lastIndex, termAt } from './log.ts';
-import { type CatchUpReason, note, type ReplyReason } from './notes.ts';
+import { type CatchUpFailureReason, note, type RequestFailureReason } from './notes.ts';
 import { otherMembers } from './quorum.ts';
-import { appendEntry, broadcastHeartbeat, probe, replicate } from './replication.ts';
+import { appendEntry, broadcastHeartbeat, sendProbe, replicateToAll } from './replication.ts';
 import { becomeFollower, newProgress } from './roles.ts';
 import type { RuleId } from './ruleBook.ts';
-import type { CatchUp, PendingChange, Progress, RaftNode } from './state.ts';
-import { addNote, answer, type Step } from './step.ts';
-import { refuse, refuseUnlessLeader } from './turnDown.ts';
+import type { CatchUpRound, PendingChange, Progress, RaftNode } from './state.ts';
+import { addNote, replyToClient, type StepState } from './step.ts';
+import { refuseRequest, refuseUnlessLeader } from './turnDown.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RequestId } from './types.ts';
 
 /** Handles a client's request to change the configuration to these voters and learners. Refuses it, or starts the change. */
-export function requestChange(step: Step, request: RequestId, voters: readonly NodeId[], learners: readonly NodeId[]): void {
+export function requestMembershipChange(step: StepState, request: RequestId, voters: readonly NodeId[], learners: readonly NodeId[]): void {
   const { node } = step;
   if (refuseUnlessLeader(step, request, 'change')) return;
-  const refusal = whyNot(step, voters, learners);
+  const refusal = validateChange(step, voters, learners);
   if (refusal !== null) {
-    refuse(step, request, 'change', refusal.rule, refusal.reason);
+    refuseRequest(step, request, 'change', refusal.rule, refusal.reason);
     return;
   }
   node.change = { request, voters, learners, catchUp: null };
-  const behind = laggards(node, voters);
+  const behind = laggingNewVoters(node, voters);
   if (behind.length > 0) beginCatchUp(step, node.change, behind);
   else appendChange(step, node.change);
 }
 
-function whyNot(
-  step: Step,
+function validateChange(
+  step: StepState,
   voters: readonly NodeId[],
   learners: readonly NodeId[],
-): { readonly rule: RuleId; readonly reason: ReplyReason } | null {
+): { readonly rule: RuleId; readonly reason: RequestFailureReason } | null {
   const { node, rules } = step;
   const { id, config, configIndex, commitIndex, currentTerm, transfer, change, options } = node;
   if (voters.length === 0) return { rule: 'needsVoter', reason: { kind: 'needsVoter' } };
-  const everybody = [...voters, ...learners];
-  const twice = everybody.find((member, i) => everybody.indexOf(member) !== i);
-  if (twice !== undefined) return { rule: 'needsVoter', reason: { kind: 'namedTwice', member: twice } };
+  const members = [...voters, ...learners];
+  const duplicate = members.find((member, i) => members.indexOf(member) !== i);
+  if (duplicate !== undefined) return { rule: 'needsVoter', reason: { kind: 'namedTwice', member: duplicate } };
   if (transfer !== null) {
     return { rule: 'transfersLeadership', reason: { kind: 'handsOver', node: id, target: transfer.target } };
   }
@@ -59,7 +59,7 @@ function whyNot(
   if (change !== null || !rules.oneChangeAtATime(configIndex, commitIndex, isJoint(config))) {
     return { rule: 'oneChangeAtATime', reason: { kind: 'changeUnderWay', node: id } };
   }
-  const moved = difference(config.voters, voters);
+  const moved = symmetricDifference(config.voters, voters);
   if (options.membership === 'single' && moved.length > 1) {
     return { rule: 'singleStep', reason: { kind: 'severalVoters', moved } };
   }
@@ -67,7 +67,7 @@ function whyNot(
 }
 
 /** Returns the nodes that are in exactly one of the two lists. */
-function difference(before: readonly NodeId[], after: readonly NodeId[]): NodeId[] {
+function symmetricDifference(before: readonly NodeId[], after: readonly NodeId[]): NodeId[] {
   return [...before.filter((id) => !after.includes(id)), ...after.filter((id) => !before.includes(id))];
 }
 
@@ -75,25 +75,25 @@ function difference(before: readonly NodeId[], after: readonly NodeId[]): NodeId
  * Advances a change whose new voters are catching up: appends the configuration once they have caught up, or abandons the change
  * if they can't.
  */
-export function continueChange(step: Step, change: PendingChange): void {
+export function advanceMembershipChange(step: StepState, change: PendingChange): void {
   const { node, rules } = step;
   if (change.catchUp === null || rules.changeRests(node.transfer !== null)) return;
   const outcome = advanceCatchUp(step, change, change.catchUp);
   if (outcome === 'done') appendChange(step, change);
-  else if (outcome !== 'goesOn') abandon(step, change, outcome.gaveUp);
+  else if (outcome !== 'goesOn') abandonChange(step, change, outcome.gaveUp);
 }
 
-function abandon(step: Step, { request }: PendingChange, reason: CatchUpReason): void {
+function abandonChange(step: StepState, { request }: PendingChange, reason: CatchUpFailureReason): void {
   const { node } = step;
   node.change = null;
-  dropOutsiders(step);
-  refuse(step, request, 'change', 'isCaughtUp', reason);
+  dropNonMemberPeers(step);
+  refuseRequest(step, request, 'change', 'isCaughtUp', reason);
 }
 
-function appendChange(step: Step, change: PendingChange): void {
+function appendChange(step: StepState, change: PendingChange): void {
   const { node } = step;
   const { voters, learners } = change;
-  const joint = node.options.membership === 'joint' && difference(node.config.voters, voters).length > 0;
+  const joint = node.options.membership === 'joint' && symmetricDifference(node.config.voters, voters).length > 0;
   node.change = { ...change, catchUp: null };
   appendConfig(step, { voters, votersOutgoing: joint ? node.config.voters : [], learners });
 }
@@ -102,14 +102,14 @@ function appendChange(step: Step, change: PendingChange): void {
  * Appends and adopts `config`. Removed nodes still get entries until it is committed, so that they learn of it and don't campaign
  * (thesis §4.2.2).
  */
-function appendConfig(step: Step, config: Configuration): void {
+function appendConfig(step: StepState, config: Configuration): void {
   const { node } = step;
   const { index } = appendEntry(step, { config }, null);
   adoptConfig(step, { config, index });
   for (const peer of otherMembers(config, node.id)) {
     if (node.progress[peer] === undefined) startSendingTo(step, peer, index, 'stream');
   }
-  replicate(step);
+  replicateToAll(step);
 }
 
 /**
@@ -117,20 +117,20 @@ function appendConfig(step: Step, config: Configuration): void {
  * be in flight, and the node may have lost what they acknowledge. Only the heartbeat round distinguishes them from new replies,
  * so a new round starts if the removal was in the current one.
  */
-function startSendingTo(step: Step, peer: NodeId, nextIndex: LogIndex, state: Progress['state']): void {
+function startSendingTo(step: StepState, peer: NodeId, nextIndex: LogIndex, state: Progress['state']): void {
   const { node } = step;
-  if (node.removedInRound[peer] === node.round) beginRound(step);
+  if (node.removedInRound[peer] === node.round) beginHeartbeatRound(step);
   node.progress[peer] = newProgress(step, nextIndex, state);
 }
 
 /** Returns true if the leader still replicates to a node outside its configuration. */
-function hasOutsiders({ config, progress, id }: RaftNode): boolean {
+function hasNonMemberPeers({ config, progress, id }: RaftNode): boolean {
   const members = otherMembers(config, id);
   return Object.keys(progress).some((peer) => !members.includes(peer));
 }
 
 /** Stops replicating to nodes outside the configuration, and records the round in which each was removed. */
-function dropOutsiders({ node }: Step): void {
+function dropNonMemberPeers({ node }: StepState): void {
   const members = otherMembers(node.config, node.id);
   for (const peer in node.progress) {
     if (!members.includes(peer)) node.removedInRound = { ...node.removedInRound, [peer]: node.round };
@@ -145,7 +145,7 @@ function dropOutsiders({ node }: Step): void {
  * term is committed (thesis §4.1) and no leadership transfer is in progress (thesis §3.10). Otherwise replies to the client, and
  * steps down if the leader is no longer a voter (thesis §4.2.2).
  */
-export function followCommittedConfig(step: Step): void {
+export function handleCommittedConfig(step: StepState): void {
   const { node, rules } = step;
   const { config, configIndex, change } = node;
   if (node.role !== 'leader' || configIndex > node.commitIndex) return;
@@ -159,17 +159,17 @@ export function followCommittedConfig(step: Step): void {
     node.change = null;
     addNote(step, note('changeDone', 'configTakesEffect', { index: configIndex, config }));
     const leader = node.leaderId;
-    answer(step, { request: change.request, status: 'ok', result: null, reason: null, leader });
+    replyToClient(step, { request: change.request, status: 'ok', result: null, reason: null, leader });
   }
   const leaves = !config.voters.includes(node.id);
-  const outsiders = node.change === null && hasOutsiders(node);
+  const hasNonMembers = node.change === null && hasNonMemberPeers(node);
   // Announce the commit before dropping anyone, so that remaining and removed nodes both learn of it.
-  if (leaves || outsiders) broadcastHeartbeat(step);
-  if (outsiders) dropOutsiders(step);
-  if (leaves) leave(step);
+  if (leaves || hasNonMembers) broadcastHeartbeat(step);
+  if (hasNonMembers) dropNonMemberPeers(step);
+  if (leaves) stepDownAfterRemoval(step);
 }
 
-function leave(step: Step): void {
+function stepDownAfterRemoval(step: StepState): void {
   const { node } = step;
   const { currentTerm } = node;
   addNote(step, note('steppedDown', 'removedLeader', { from: 'leader', currentTerm, messageTerm: currentTerm }));
@@ -180,26 +180,26 @@ function leave(step: Step): void {
 // ended when the round began. Once a round takes less than an election timeout, they are close enough not to delay commits.
 
 /** The fixed number of rounds that the thesis suggests. */
-const MOST_ROUNDS = 10;
+const MAX_CATCH_UP_ROUNDS = 10;
 
 /** Returns the new voters that lack some of the leader's entries. */
-function laggards(node: RaftNode, voters: readonly NodeId[]): NodeId[] {
+function laggingNewVoters(node: RaftNode, voters: readonly NodeId[]): NodeId[] {
   return voters.filter(
     (id) => id !== node.id && !node.config.voters.includes(id) && (node.progress[id]?.matchIndex ?? 0) < lastIndex(node.log),
   );
 }
 
 /** Starts the first catch-up round and begins replicating to `peers`, which don't count towards any majority yet. */
-function beginCatchUp(step: Step, change: PendingChange, peers: readonly NodeId[]): void {
-  beginRoundOf(step, change, peers, 1);
+function beginCatchUp(step: StepState, change: PendingChange, peers: readonly NodeId[]): void {
+  beginCatchUpRound(step, change, peers, 1);
   for (const peer of peers) {
     if (step.node.progress[peer] !== undefined) continue;
     startSendingTo(step, peer, lastIndex(step.node.log) + 1, 'probe');
-    probe(step, peer);
+    sendProbe(step, peer);
   }
 }
 
-function beginRoundOf(step: Step, change: PendingChange, peers: readonly NodeId[], round: number): void {
+function beginCatchUpRound(step: StepState, change: PendingChange, peers: readonly NodeId[], round: number): void {
   const { node, now } = step;
   const target = lastIndex(node.log);
   const [, patience] = node.options.electionTimeoutMs;
@@ -208,29 +208,29 @@ function beginRoundOf(step: Step, change: PendingChange, peers: readonly NodeId[
 }
 
 /** The state of a catch-up: `done` if the new voters may join, `goesOn` if it continues, or the reason for giving up. */
-export type CatchUpOutcome = 'done' | 'goesOn' | { readonly gaveUp: CatchUpReason };
+export type CatchUpOutcome = 'done' | 'goesOn' | { readonly gaveUp: CatchUpFailureReason };
 
 /** Checks whether the current round is complete. If so, finishes the catch-up, starts another round, or gives up after too many. */
-function advanceCatchUp(step: Step, change: PendingChange, catchUp: CatchUp): CatchUpOutcome {
+function advanceCatchUp(step: StepState, change: PendingChange, catchUp: CatchUpRound): CatchUpOutcome {
   const { node, rules, now } = step;
   const joining = change.voters.filter((id) => id !== node.id && !node.config.voters.includes(id));
   const behind = joining.filter((id) => !rules.isCaughtUp(node.progress[id]?.matchIndex ?? 0, catchUp.target));
-  if (behind.length > 0) return patience(step, change, catchUp, behind);
+  if (behind.length > 0) return checkCatchUpDeadline(step, change, catchUp, behind);
   const [leastTimeoutMs] = node.options.electionTimeoutMs;
-  const level = joining.every((id) => rules.isCaughtUp(node.progress[id]?.matchIndex ?? 0, lastIndex(node.log)));
-  if (level || now - catchUp.beganAt < leastTimeoutMs) {
+  const isFullyCaughtUp = joining.every((id) => rules.isCaughtUp(node.progress[id]?.matchIndex ?? 0, lastIndex(node.log)));
+  if (isFullyCaughtUp || now - catchUp.beganAt < leastTimeoutMs) {
     addNote(step, note('caughtUp', 'isCaughtUp', { peers: joining, rounds: catchUp.round }));
     return 'done';
   }
-  if (catchUp.round >= MOST_ROUNDS) {
-    return { gaveUp: { kind: 'tooFarBehind', joining, rounds: MOST_ROUNDS } };
+  if (catchUp.round >= MAX_CATCH_UP_ROUNDS) {
+    return { gaveUp: { kind: 'tooFarBehind', joining, rounds: MAX_CATCH_UP_ROUNDS } };
   }
-  beginRoundOf(step, change, joining, catchUp.round + 1);
+  beginCatchUpRound(step, change, joining, catchUp.round + 1);
   return 'goesOn';
 }
 
 /** Gives up on a new voter that hasn't replied for the maximum election timeout. Otherwise extends the deadline. */
-function patience(step: Step, change: PendingChange, catchUp: CatchUp, behind: readonly NodeId[]): CatchUpOutcome {
+function checkCatchUpDeadline(step: StepState, change: PendingChange, catchUp: CatchUpRound, behind: readonly NodeId[]): CatchUpOutcome {
   const { node, now } = step;
   if (now < catchUp.deadline) return 'goesOn';
   const [, timeoutMs] = node.options.electionTimeoutMs;

@@ -18,7 +18,7 @@ import type {
 import { createNode, step } from './node.ts';
 import type { Note, NoteKind, NoteOf } from './notes.ts';
 import { paperRules, type Rules } from './rules.ts';
-import { encodeState, type ReplicatedState } from './snapshotState.ts';
+import { encodeSnapshotState, type ReplicatedState } from './snapshotState.ts';
 import type { Progress, RaftNode } from './state.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, RaftOptions, Snapshot, Term } from './types.ts';
 
@@ -41,7 +41,7 @@ export const testOptions: RaftOptions = {
 };
 
 /** The initial state of a test node. `log` lists the term of each entry, starting at index 1. */
-export interface TestNode {
+export interface TestNodeSpec {
   readonly id?: NodeId;
   readonly voters?: readonly NodeId[];
   readonly votersOutgoing?: readonly NodeId[];
@@ -56,41 +56,41 @@ export interface TestNode {
 }
 
 /** Creates one entry per term, starting at index `first`. Each sets the key `k` to `index@term`. */
-export function entriesOf(terms: readonly Term[], first: LogIndex = 1): Entry[] {
+export function entriesWithTerms(terms: readonly Term[], first: LogIndex = 1): Entry[] {
   return terms.map((term, i) => ({ index: first + i, term, command: { set: ['k', `${first + i}@${term}`] } }));
 }
 
 /** Creates a node that has just started with the given state on disk. By default it is S1 in a cluster of three voters. */
-export function nodeOf(is: TestNode = {}): RaftNode {
-  const log = is.log ?? [];
+export function createTestNode(overrides: TestNodeSpec = {}): RaftNode {
+  const log = overrides.log ?? [];
   return createNode(
     {
-      id: is.id ?? 'S1',
-      options: { ...testOptions, ...is.options },
+      id: overrides.id ?? 'S1',
+      options: { ...testOptions, ...overrides.options },
       config: {
-        voters: is.voters ?? ['S1', 'S2', 'S3'],
-        votersOutgoing: is.votersOutgoing ?? [],
-        learners: is.learners ?? [],
+        voters: overrides.voters ?? ['S1', 'S2', 'S3'],
+        votersOutgoing: overrides.votersOutgoing ?? [],
+        learners: overrides.learners ?? [],
       },
       disk: {
-        currentTerm: is.term ?? log.at(-1) ?? 0,
-        votedFor: is.votedFor ?? null,
-        log: { entries: entriesOf(log), snapshotIndex: 0, snapshotTerm: 0 },
+        currentTerm: overrides.term ?? log.at(-1) ?? 0,
+        votedFor: overrides.votedFor ?? null,
+        log: { entries: entriesWithTerms(log), snapshotIndex: 0, snapshotTerm: 0 },
         snapshot: null,
       },
-      commitIndex: is.commitIndex ?? 0,
+      commitIndex: overrides.commitIndex ?? 0,
       restarted: false,
       prng: createPrng(7),
-      now: is.now ?? 0,
+      now: overrides.now ?? 0,
     },
-    is.rules ?? paperRules,
+    overrides.rules ?? paperRules,
   );
 }
 
 type UntimedInput<I> = I extends NodeInput ? Omit<I, 'now'> : never;
 
 /** Steps `node` with `input` at time `now`, and returns the outcome. */
-export function feed(node: RaftNode, input: UntimedInput<NodeInput>, now: LocalMs = 0, rules: Rules = paperRules): Outcome {
+export function feedInput(node: RaftNode, input: UntimedInput<NodeInput>, now: LocalMs = 0, rules: Rules = paperRules): Outcome {
   return step(node, { ...input, now }, rules);
 }
 
@@ -112,8 +112,8 @@ export function persistAll(node: RaftNode, now: LocalMs = 0, rules: Rules = pape
  * Makes `node` leader: it campaigns, its writes complete, and every other voter votes for it. Returns the messages that it sent
  * as leader.
  */
-export function elect(node: RaftNode, now: LocalMs = 0, rules: Rules = paperRules): Message[] {
-  feed(node, { kind: 'campaign' }, now, rules);
+export function electLeader(node: RaftNode, now: LocalMs = 0, rules: Rules = paperRules): Message[] {
+  feedInput(node, { kind: 'campaign' }, now, rules);
   const outcomes = persistAll(node, now, rules);
   for (const from of node.config.voters) {
     if (from === node.id) continue;
@@ -124,10 +124,10 @@ export function elect(node: RaftNode, now: LocalMs = 0, rules: Rules = paperRule
 }
 
 /** A sample command (x = 1) for tests in which the content of an entry doesn't matter. */
-export const setX: DictCommand = { set: ['x', '1'] };
+export const setXCommand: DictCommand = { set: ['x', '1'] };
 
 /** Returns the term of each entry in the node's log, excluding compacted ones. */
-export function termsOf(node: RaftNode): Term[] {
+export function logTermsOf(node: RaftNode): Term[] {
   return node.log.entries.map(({ term }) => term);
 }
 
@@ -135,7 +135,7 @@ export function termsOf(node: RaftNode): Term[] {
  * Returns the values of the outcome's first note of kind `what`.
  * @throws Error if there is no such note
  */
-export function noteOf<K extends NoteKind>(outcome: Outcome, what: K): NoteOf<K>['values'] {
+export function noteValuesOf<K extends NoteKind>(outcome: Outcome, what: K): NoteOf<K>['values'] {
   const found = outcome.notes.find((note: Note): note is NoteOf<K> & Note => note.what === what);
   if (found === undefined) {
     throw new Error(`no note ${what} among ${outcome.notes.map((note) => note.what).join(', ')}`);
@@ -144,12 +144,12 @@ export function noteOf<K extends NoteKind>(outcome: Outcome, what: K): NoteOf<K>
 }
 
 /** Returns the kinds of the outcome's notes, in order. */
-export function whats(outcome: Outcome): NoteKind[] {
+export function noteKindsOf(outcome: Outcome): NoteKind[] {
   return outcome.notes.map((note) => note.what);
 }
 
 /** Builds a leader's progress record for a follower that hasn't replied yet. */
-export function progressAt(is: Partial<Progress> = {}): Progress {
+export function testProgress(overrides: Partial<Progress> = {}): Progress {
   return {
     nextIndex: 1,
     matchIndex: 0,
@@ -162,24 +162,24 @@ export function progressAt(is: Partial<Progress> = {}): Progress {
     sentAgainAt: 0,
     ackedRound: 0,
     recovery: null,
-    ...is,
+    ...overrides,
   };
 }
 
 /** Builds a RequestVote. By default S2, with an empty log, asks S1 in term 1. */
-export function requestVote(is: Partial<RequestVote> = {}): RequestVote {
-  return { type: 'RequestVote', from: 'S2', to: 'S1', term: 1, lastLogIndex: 0, lastLogTerm: 0, transfer: false, ...is };
+export function requestVote(overrides: Partial<RequestVote> = {}): RequestVote {
+  return { type: 'RequestVote', from: 'S2', to: 'S1', term: 1, lastLogIndex: 0, lastLogTerm: 0, transfer: false, ...overrides };
 }
 
 /** Builds a RequestVoteReply. By default S2 grants S1 its vote in term 1. */
-export function requestVoteReply(is: Partial<RequestVoteReply> = {}): RequestVoteReply {
-  const term = is.term ?? 1;
-  return { type: 'RequestVoteReply', from: 'S2', to: 'S1', term, forTerm: term, voteGranted: true, ...is };
+export function requestVoteReply(overrides: Partial<RequestVoteReply> = {}): RequestVoteReply {
+  const term = overrides.term ?? 1;
+  return { type: 'RequestVoteReply', from: 'S2', to: 'S1', term, forTerm: term, voteGranted: true, ...overrides };
 }
 
 /** Builds an AppendEntries. By default it is a heartbeat from S2 to S1 in term 1; `terms` adds entries after `prevLogIndex`. */
-export function appendEntries(is: Partial<AppendEntries> & { terms?: readonly Term[] } = {}): AppendEntries {
-  const { terms, ...given } = is;
+export function appendEntries(overrides: Partial<AppendEntries> & { terms?: readonly Term[] } = {}): AppendEntries {
+  const { terms, ...given } = overrides;
   return {
     type: 'AppendEntries',
     from: 'S2',
@@ -187,7 +187,7 @@ export function appendEntries(is: Partial<AppendEntries> & { terms?: readonly Te
     term: 1,
     prevLogIndex: 0,
     prevLogTerm: 0,
-    entries: entriesOf(terms ?? [], (is.prevLogIndex ?? 0) + 1),
+    entries: entriesWithTerms(terms ?? [], (overrides.prevLogIndex ?? 0) + 1),
     leaderCommit: 0,
     round: 0,
     ...given,
@@ -195,8 +195,8 @@ export function appendEntries(is: Partial<AppendEntries> & { terms?: readonly Te
 }
 
 /** Builds an AppendEntriesReply. By default S2 acknowledges index 1 to S1 in term 1. */
-export function appendReply(is: Partial<AppendEntriesReply> = {}): AppendEntriesReply {
-  const term = is.term ?? 1;
+export function appendReply(overrides: Partial<AppendEntriesReply> = {}): AppendEntriesReply {
+  const term = overrides.term ?? 1;
   return {
     type: 'AppendEntriesReply',
     from: 'S2',
@@ -209,57 +209,57 @@ export function appendReply(is: Partial<AppendEntriesReply> = {}): AppendEntries
     conflictTerm: null,
     conflictIndex: 0,
     round: 0,
-    ...is,
+    ...overrides,
   };
 }
 
 /** Builds a PreVote. By default S2, with an empty log, asks S1 about term 1. */
-export function preVote(is: Partial<PreVote> = {}): PreVote {
-  return { type: 'PreVote', from: 'S2', to: 'S1', term: 1, round: 1, lastLogIndex: 0, lastLogTerm: 0, ...is };
+export function preVote(overrides: Partial<PreVote> = {}): PreVote {
+  return { type: 'PreVote', from: 'S2', to: 'S1', term: 1, round: 1, lastLogIndex: 0, lastLogTerm: 0, ...overrides };
 }
 
 /** Builds a PreVoteReply. By default S2, in term 0, would vote for S1 in term 1. */
-export function preVoteReply(is: Partial<PreVoteReply> = {}): PreVoteReply {
-  return { type: 'PreVoteReply', from: 'S2', to: 'S1', term: 0, forTerm: 1, round: 1, voteGranted: true, ...is };
+export function preVoteReply(overrides: Partial<PreVoteReply> = {}): PreVoteReply {
+  return { type: 'PreVoteReply', from: 'S2', to: 'S1', term: 0, forTerm: 1, round: 1, voteGranted: true, ...overrides };
 }
 
 /** Builds a TimeoutNow. By default S2, the leader of term 1, sends it to S1. */
-export function timeoutNow(is: Partial<TimeoutNow> = {}): TimeoutNow {
-  return { type: 'TimeoutNow', from: 'S2', to: 'S1', term: 1, ...is };
+export function timeoutNow(overrides: Partial<TimeoutNow> = {}): TimeoutNow {
+  return { type: 'TimeoutNow', from: 'S2', to: 'S1', term: 1, ...overrides };
 }
 
 /** Builds a snapshot through `index`. By default it holds the single key `k` and the initial configuration of three voters. */
-export function snapshotOf(index: LogIndex, term: Term, is: Partial<ReplicatedState> = {}): Snapshot {
+export function testSnapshot(index: LogIndex, term: Term, overrides: Partial<ReplicatedState> = {}): Snapshot {
   const state: ReplicatedState = {
     dict: new Map([['k', `snapshot ${index}`]]),
     sessions: new Map(),
     config: { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: [] },
     configIndex: 0,
-    ...is,
+    ...overrides,
   };
-  return { lastIncludedIndex: index, lastIncludedTerm: term, data: encodeState(state) };
+  return { lastIncludedIndex: index, lastIncludedTerm: term, data: encodeSnapshotState(state) };
 }
 
 /** Builds an InstallSnapshot that carries all of `snapshot` in one chunk. By default S2 sends it to S1 in term 1. */
-export function installSnapshot(snapshot: Snapshot, is: Partial<InstallSnapshot> = {}): InstallSnapshot {
-  return { type: 'InstallSnapshot', from: 'S2', to: 'S1', term: 1, ...snapshot, offset: 0, done: true, round: 0, ...is };
+export function installSnapshot(snapshot: Snapshot, overrides: Partial<InstallSnapshot> = {}): InstallSnapshot {
+  return { type: 'InstallSnapshot', from: 'S2', to: 'S1', term: 1, ...snapshot, offset: 0, done: true, round: 0, ...overrides };
 }
 
 /** Splits `snapshot` into InstallSnapshot messages of `size` characters each. By default S2 sends them to S1. */
-export function chunksOf(snapshot: Snapshot, size: number, is: Partial<InstallSnapshot> = {}): InstallSnapshot[] {
+export function snapshotChunks(snapshot: Snapshot, size: number, overrides: Partial<InstallSnapshot> = {}): InstallSnapshot[] {
   const chunks: InstallSnapshot[] = [];
   for (let offset = 0; offset < snapshot.data.length; offset += size) {
     const data = snapshot.data.slice(offset, offset + size);
-    chunks.push(installSnapshot(snapshot, { offset, data, done: offset + size >= snapshot.data.length, ...is }));
+    chunks.push(installSnapshot(snapshot, { offset, data, done: offset + size >= snapshot.data.length, ...overrides }));
   }
   return chunks;
 }
 
 /** Builds an InstallSnapshotReply. By default S2 tells S1, in term 1, that it has installed the snapshot through `lastIncludedIndex`. */
-export function snapshotReply(lastIncludedIndex: LogIndex, is: Partial<InstallSnapshotReply> = {}): InstallSnapshotReply {
-  const term = is.term ?? 1;
+export function snapshotReply(lastIncludedIndex: LogIndex, overrides: Partial<InstallSnapshotReply> = {}): InstallSnapshotReply {
+  const term = overrides.term ?? 1;
   const answer = { lastIncludedIndex, installed: true, nextOffset: 0, round: 0 };
-  return { type: 'InstallSnapshotReply', from: 'S2', to: 'S1', term, forTerm: term, ...answer, ...is };
+  return { type: 'InstallSnapshotReply', from: 'S2', to: 'S1', term, forTerm: term, ...answer, ...overrides };
 }
 
 // A minimal cluster for unit tests. Disk writes complete at once, and messages stay in flight until the test delivers or drops them.
@@ -273,10 +273,10 @@ export class TestCluster {
   readonly #rules: Rules;
   #requests = 0;
 
-  constructor(nodes: Readonly<Record<NodeId, TestNode>>, rules: Rules = paperRules) {
+  constructor(nodes: Readonly<Record<NodeId, TestNodeSpec>>, rules: Rules = paperRules) {
     this.#rules = rules;
     const voters = Object.keys(nodes);
-    for (const [id, is] of Object.entries(nodes)) this.nodes.set(id, nodeOf({ voters, ...is, id, rules }));
+    for (const [id, overrides] of Object.entries(nodes)) this.nodes.set(id, createTestNode({ voters, ...overrides, id, rules }));
   }
 
   node(id: NodeId): RaftNode {

@@ -6,31 +6,31 @@
 import { unreachable } from '../base/assert.ts';
 import type { Prng } from '../base/prng.ts';
 import { onAppendEntries } from './append.ts';
-import { applyCommitted, commitByCounting } from './commit.ts';
-import { ignoresVoteRequest, lookForQuorum } from './checkQuorum.ts';
+import { applyCommitted, advanceLeaderCommit } from './commit.ts';
+import { ignoresVoteRequest, checkLeaderQuorum } from './checkQuorum.ts';
 import { configAt } from './configAt.ts';
 import {
   countVote,
-  expireOwnPromise,
+  countDeferredOwnVote,
   onCampaign,
   onElectionTimeout,
-  onPreVoteAnswer,
+  onPreVoteReply,
   onRequestVote,
   onRequestVoteReply,
   onTimeoutNow,
 } from './election.ts';
 import { hasRecentContact } from './hashicorpTimers.ts';
-import { compact, compactByThreshold, onInstallSnapshot, onInstallSnapshotReply } from './snapshot.ts';
+import { takeSnapshot, takeSnapshotIfDue, onInstallSnapshot, onInstallSnapshotReply } from './snapshot.ts';
 import { cloneLog, lastIndex } from './log.ts';
-import { continueChange, followCommittedConfig, requestChange } from './membership.ts';
+import { advanceMembershipChange, handleCommittedConfig, requestMembershipChange } from './membership.ts';
 import { note } from './notes.ts';
 import { onPreVote } from './preVote.ts';
 import { advanceReads, requestRead } from './reads.ts';
 import { broadcastHeartbeat, onAppendEntriesReply, propose } from './replication.ts';
-import { becomeFollower, refreshRole, restingRole, startElectionTimer } from './roles.ts';
+import { becomeFollower, refreshRole, passiveRole, startElectionTimer } from './roles.ts';
 import type { Rules } from './rules.ts';
-import { decodeState } from './snapshotState.ts';
-import { addNote, beginStep, finishStep, type Step } from './step.ts';
+import { decodeSnapshotState } from './snapshotState.ts';
+import { addNote, beginStep, finishStep, type StepState } from './step.ts';
 import { advanceTransfer, expireTransfer, requestTransfer } from './transfer.ts';
 import type { NodeInput, Outcome } from './contract.ts';
 import type { Message } from './messages.ts';
@@ -38,7 +38,7 @@ import type { DurableState, NodeCode, RaftNode } from './state.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RaftOptions } from './types.ts';
 
 /** The arguments for starting a node's process: its disk contents, initial configuration, clock and random generator. */
-export interface NodeStart {
+export interface NodeStartParams {
   readonly id: NodeId;
   readonly options: RaftOptions;
   readonly config: Configuration;
@@ -57,10 +57,10 @@ export interface NodeStart {
 }
 
 /** Creates a follower, or a learner, from the state on its disk. The node takes ownership of `start.prng` (paper §5.2). */
-export function createNode(start: NodeStart, rules: Rules): RaftNode {
+export function createNode(start: NodeStartParams, rules: Rules): RaftNode {
   const log = cloneLog(start.disk.log);
   const { snapshot } = start.disk;
-  const state = snapshot === null ? null : decodeState(snapshot);
+  const state = snapshot === null ? null : decodeSnapshotState(snapshot);
   const inForce = configAt(log, snapshot, start.config, lastIndex(log));
   const node: RaftNode = {
     id: start.id,
@@ -102,7 +102,7 @@ export function createNode(start: NodeStart, rules: Rules): RaftNode {
     nextWriteId: 1,
     prng: start.prng,
   };
-  node.role = restingRole(node);
+  node.role = passiveRole(node);
   const step = beginStep(node, rules, start.now);
   startElectionTimer(step);
   if (node.commitIndex > node.lastApplied) applyCommitted(step);
@@ -138,13 +138,13 @@ export function step(node: RaftNode, input: NodeInput, rules: Rules): Outcome {
       requestRead(current, input.request, input.key, input.mode);
       break;
     case 'change':
-      requestChange(current, input.request, input.voters, input.learners);
+      requestMembershipChange(current, input.request, input.voters, input.learners);
       break;
     case 'transfer':
       requestTransfer(current, input.request, input.target);
       break;
     case 'compact':
-      compact(current, input.upTo ?? node.lastApplied);
+      takeSnapshot(current, input.upTo ?? node.lastApplied);
       break;
     case 'election':
       expireElection(current);
@@ -155,7 +155,7 @@ export function step(node: RaftNode, input: NodeInput, rules: Rules): Outcome {
     default:
       unreachable(input);
   }
-  followUp(current);
+  advancePendingWork(current);
   return finishStep(current);
 }
 
@@ -163,28 +163,28 @@ export function step(node: RaftNode, input: NodeInput, rules: Rules): Outcome {
  * Does the work that the input may have unblocked: transfers, membership changes, reads and snapshots. Usually costs only a few
  * comparisons.
  */
-function followUp(current: Step): void {
+function advancePendingWork(current: StepState): void {
   const { node } = current;
   const { snapshotThreshold } = node.options;
   if (node.role === 'leader') {
     // The transfer goes first: it suspends membership changes, and a leader that is being removed must still send TimeoutNow.
     if (node.transfer !== null) advanceTransfer(current, node.transfer);
-    if (node.change !== null) continueChange(current, node.change);
-    if (node.configIndex > 0 && node.configIndex <= node.commitIndex) followCommittedConfig(current);
+    if (node.change !== null) advanceMembershipChange(current, node.change);
+    if (node.configIndex > 0 && node.configIndex <= node.commitIndex) handleCommittedConfig(current);
     if (node.reads.length > 0) advanceReads(current);
   } else if (node.configIndex > current.commitBefore && node.configIndex <= node.commitIndex) {
     refreshRole(current);
   }
-  if (snapshotThreshold !== null) compactByThreshold(current, snapshotThreshold);
+  if (snapshotThreshold !== null) takeSnapshotIfDue(current, snapshotThreshold);
 }
 
-function onMessage(current: Step, message: Message): void {
+function onMessage(current: StepState, message: Message): void {
   const { node, rules } = current;
   if (message.type === 'RequestVote' && ignoresVoteRequest(current, message)) return;
   // A PreVote doesn't change the term, because its sender isn't in that term yet. Nor does a granted PreVoteReply: the voter
   // would vote in the proposed term, and stepping down would lose that reply (thesis §9.6).
-  const proposes = message.type === 'PreVote' || (message.type === 'PreVoteReply' && message.voteGranted);
-  if (!proposes && rules.stepsDown(message.term, node.currentTerm)) {
+  const keepsTerm = message.type === 'PreVote' || (message.type === 'PreVoteReply' && message.voteGranted);
+  if (!keepsTerm && rules.stepsDown(message.term, node.currentTerm)) {
     addNote(
       current,
       note('steppedDown', 'stepsDown', {
@@ -212,7 +212,7 @@ function onMessage(current: Step, message: Message): void {
       onPreVote(current, message);
       break;
     case 'PreVoteReply':
-      onPreVoteAnswer(current, message);
+      onPreVoteReply(current, message);
       break;
     case 'InstallSnapshot':
       onInstallSnapshot(current, message);
@@ -228,28 +228,28 @@ function onMessage(current: Step, message: Message): void {
   }
 }
 
-function onTimer(current: Step): void {
+function onTimer(current: StepState): void {
   const { node, now } = current;
   if (node.heartbeatDeadline !== null && node.heartbeatDeadline <= now) broadcastHeartbeat(current);
   onClock(current);
   if (node.electionDeadline !== null && node.electionDeadline <= now && !hasRecentContact(current)) expireElection(current);
 }
 
-function expireElection(current: Step): void {
+function expireElection(current: StepState): void {
   // Clear the deadline first, or a node that turns out to be ineligible would be woken by it for ever.
   current.node.electionDeadline = null;
   onElectionTimeout(current);
 }
 
 /** Checks the deadlines for a deferred own vote, CheckQuorum and a transfer. Catch-up deadlines are checked in `advancePendingWork`. */
-function onClock(current: Step): void {
-  expireOwnPromise(current);
-  lookForQuorum(current);
+function onClock(current: StepState): void {
+  countDeferredOwnVote(current);
+  checkLeaderQuorum(current);
   expireTransfer(current);
 }
 
 /** Handles a completed disk write. From this point on, the node's own copy of the entries and its own vote count towards majorities. */
-function onPersisted(current: Step, write: number): void {
+function onPersisted(current: StepState, write: number): void {
   const { node } = current;
   let votedForSelf = false;
   while (node.writes.length > 0 && (node.writes[0]?.id ?? Infinity) <= write) {
@@ -260,5 +260,5 @@ function onPersisted(current: Step, write: number): void {
   }
   addNote(current, note('durable', 'persistsFirst', { lastIndex: node.durableIndex }));
   if (votedForSelf && node.role === 'candidate') countVote(current, node.id, true);
-  else if (node.role === 'leader') commitByCounting(current);
+  else if (node.role === 'leader') advanceLeaderCommit(current);
 }

@@ -96,7 +96,7 @@ export interface NoteValues {
     readonly op: RequestOp;
     readonly leader: NodeId | null;
     readonly role: Role;
-    readonly reason: ReplyReason;
+    readonly reason: RequestFailureReason;
   };
   /** The node stopped leading before a read, membership change or transfer finished. */
   requestLost: { readonly request: RequestId; readonly op: RequestOp };
@@ -245,7 +245,7 @@ export interface NoteValues {
   sessionOpened: { readonly client: ClientId; readonly index: LogIndex };
   sessionExpired: { readonly client: ClientId; readonly index: LogIndex; readonly usedAt: LogIndex };
   commandRepeated: { readonly client: ClientId; readonly seq: number; readonly lastSeq: number; readonly index: LogIndex };
-  sessionRefused: { readonly client: ClientId; readonly seq: number; readonly index: LogIndex; readonly reason: SessionReason };
+  sessionRefused: { readonly client: ClientId; readonly seq: number; readonly index: LogIndex; readonly reason: SessionFailureReason };
 }
 
 /** The candidate's and the voter's state, as compared when a pre-vote is granted or refused (thesis §9.6). */
@@ -295,17 +295,17 @@ export function note<K extends NoteKind>(what: K, rule: RuleId, values: NoteValu
 // are built in `i18n/en/refusals.ts`.
 
 /** The reason why a client request was refused or has an unknown result. `node` is the node that received the request. */
-export type ReplyReason =
+export type RequestFailureReason =
   /** `leader` is the leader as far as the node knows, or null if it knows none. */
   | { readonly kind: 'notLeader'; readonly node: NodeId; readonly leader: NodeId | null }
   | { readonly kind: 'handsOver'; readonly node: NodeId; readonly target: NodeId }
-  | TransferReason
-  | ChangeReason
-  | SessionReason
-  | LostReason;
+  | TransferFailureReason
+  | MembershipFailureReason
+  | SessionFailureReason
+  | LostRequestReason;
 
 /** The reason why a leadership transfer to `target` failed (thesis §3.10). */
-export type TransferReason =
+export type TransferFailureReason =
   | { readonly kind: 'leadsAlready'; readonly node: NodeId }
   | { readonly kind: 'targetLearns'; readonly target: NodeId }
   | { readonly kind: 'targetHasNoVote'; readonly node: NodeId; readonly target: NodeId }
@@ -324,17 +324,17 @@ export type TransferReason =
     };
 
 /** The reason why a membership change was refused or abandoned (paper §6, thesis §4). */
-export type ChangeReason =
+export type MembershipFailureReason =
   | { readonly kind: 'needsVoter' }
   | { readonly kind: 'namedTwice'; readonly member: NodeId }
   | { readonly kind: 'ownTermUncommitted'; readonly node: NodeId; readonly currentTerm: Term; readonly commitTerm: Term }
   | { readonly kind: 'changeUnderWay'; readonly node: NodeId }
   /** `moved` lists the voters that would join or leave. */
   | { readonly kind: 'severalVoters'; readonly moved: readonly NodeId[] }
-  | CatchUpReason;
+  | CatchUpFailureReason;
 
 /** The reason why a leader stopped waiting for new voters to catch up (thesis §4.2.1). */
-export type CatchUpReason =
+export type CatchUpFailureReason =
   | { readonly kind: 'tooFarBehind'; readonly joining: readonly NodeId[]; readonly rounds: number }
   | {
       readonly kind: 'silent';
@@ -345,7 +345,7 @@ export type CatchUpReason =
     };
 
 /** The reason why a command was refused by its client's session when it was applied (thesis §6.3). */
-export type SessionReason =
+export type SessionFailureReason =
   /** Every node refuses this command, so retrying is pointless. */
   | { readonly kind: 'sessionExpired'; readonly client: ClientId }
   | { readonly kind: 'sequencePassed'; readonly client: ClientId; readonly seq: number; readonly lastSeq: number };
@@ -354,7 +354,7 @@ export type SessionReason =
  * The reason why a node can't finish a request: it lost leadership, or its process is gone. The simulation reports the last three
  * kinds on the node's behalf.
  */
-export type LostReason =
+export type LostRequestReason =
   | { readonly kind: 'leadLostBeforeApplied'; readonly node: NodeId; readonly index: LogIndex }
   | { readonly kind: 'leadLostBeforeChange'; readonly node: NodeId }
   | { readonly kind: 'leadLostBeforeRead'; readonly node: NodeId }

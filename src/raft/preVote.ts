@@ -1,19 +1,19 @@
 /** Implements PreVote: a node asks whether it could win an election before it increments its term (thesis §9.6). */
-import { stickiness } from './checkQuorum.ts';
+import { leaderStickinessFacts } from './checkQuorum.ts';
 import { keepsKnownLeader } from './hashicorpTimers.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import { note, type PreVoteValues } from './notes.ts';
 import { allVoters, hasQuorum } from './quorum.ts';
-import { ignoreVote } from './turnDown.ts';
+import { noteIgnoredVote } from './turnDown.ts';
 import { becomePreCandidate, startElectionTimer } from './roles.ts';
 import type { RuleId } from './ruleBook.ts';
 import type { Rules, VoteReplyFacts } from './rules.ts';
-import { addNote, sendAfterPersist, sendNow, type Step } from './step.ts';
+import { addNote, sendAfterPersist, sendNow, type StepState } from './step.ts';
 import type { PreVote, PreVoteReply, RequestVoteReply } from './messages.ts';
 import type { NodeId } from './types.ts';
 
 /** Becomes a pre-candidate and sends PreVote to every other voter. Returns true if the node's own pre-vote is already a majority. */
-export function startPreVote(step: Step): boolean {
+export function startPreVote(step: StepState): boolean {
   const { node } = step;
   becomePreCandidate(step);
   node.preVoteRound += 1;
@@ -38,7 +38,7 @@ export function startPreVote(step: Step): boolean {
 }
 
 /** Replies whether this node would vote for the sender in the proposed term. Changes neither its term nor its vote. */
-export function onPreVote(step: Step, message: PreVote): void {
+export function onPreVote(step: StepState, message: PreVote): void {
   const { node, rules } = step;
   const values: PreVoteValues = {
     candidate: message.from,
@@ -48,7 +48,7 @@ export function onPreVote(step: Step, message: PreVote): void {
     candidateLastIndex: message.lastLogIndex,
     lastLogTerm: lastTerm(node.log),
     lastLogIndex: lastIndex(node.log),
-    ...stickiness(step),
+    ...leaderStickinessFacts(step),
   };
   const refusedBy = refusingRule(step, values);
   const stale = rules.isStale(message.term, node.currentTerm);
@@ -74,7 +74,7 @@ export function onPreVote(step: Step, message: PreVote): void {
 }
 
 /** Returns the first rule that would forbid the vote, or null if the vote would be granted. */
-function refusingRule(step: Step, values: PreVoteValues): RuleId | null {
+function refusingRule(step: StepState, values: PreVoteValues): RuleId | null {
   const { node, rules } = step;
   const { proposedTerm, candidate } = values;
   if (rules.isStale(proposedTerm, node.currentTerm)) return 'isStale';
@@ -82,11 +82,11 @@ function refusingRule(step: Step, values: PreVoteValues): RuleId | null {
   if (rules.ignoresVoteRequest(values)) return 'ignoresVoteRequest';
   if (proposedTerm === node.currentTerm && !rules.mayVoteFor(node.votedFor, candidate)) return 'mayVoteFor';
   if (!rules.mayGrantVotes(node.role === 'learner')) return 'mayGrantVotes';
-  return isUpToDate(rules, values) ? null : 'logIsUpToDate';
+  return isCandidateLogUpToDate(rules, values) ? null : 'logIsUpToDate';
 }
 
 /** Returns true if the candidate's log is at least as up to date as the voter's, according to `rules` (paper §5.4.1). */
-export function isUpToDate(rules: Rules, values: ComparedLogs): boolean {
+export function isCandidateLogUpToDate(rules: Rules, values: ComparedLogs): boolean {
   const { candidateLastTerm, candidateLastIndex, lastLogTerm, lastLogIndex } = values;
   return rules.logIsUpToDate(candidateLastTerm, candidateLastIndex, lastLogTerm, lastLogIndex);
 }
@@ -98,17 +98,17 @@ type ComparedLogs = Pick<PreVoteValues, 'candidateLastTerm' | 'candidateLastInde
  * direction within one term, so only replies to the latest round count. An old refusal would hide a new grant, and an old grant
  * would raise the term although the voter has since heard from a leader.
  */
-export function onPreVoteReply(step: Step, message: PreVoteReply): boolean {
+export function tallyPreVoteReply(step: StepState, message: PreVoteReply): boolean {
   const { node, rules } = step;
   const facts: VoteReplyFacts = {
     askedTerm: message.forTerm - 1,
     currentTerm: node.currentTerm,
     isLatestRound: message.round === node.preVoteRound,
     isCandidate: node.role === 'preCandidate',
-    saysNothingNew: saysNothingNew(node, message),
+    saysNothingNew: isRedundantVote(node, message),
   };
   if (rules.countsVote(facts) && node.role === 'preCandidate') return countPreVote(step, message.from, message.voteGranted);
-  ignoreVote(step, message.from, facts);
+  noteIgnoredVote(step, message.from, facts);
   return false;
 }
 
@@ -116,14 +116,14 @@ export function onPreVoteReply(step: Step, message: PreVoteReply): boolean {
  * Returns true if a vote reply adds nothing to `votes`: it is a duplicate, or the voter has already granted. A grant overrides an
  * earlier refusal, but a refusal never withdraws a grant.
  */
-export function saysNothingNew(
+export function isRedundantVote(
   { votes }: { readonly votes: Readonly<Record<NodeId, boolean>> },
   { from, voteGranted }: Pick<PreVoteReply | RequestVoteReply, 'from' | 'voteGranted'>,
 ): boolean {
   return votes[from] === true || votes[from] === voteGranted;
 }
 
-function countPreVote(step: Step, voter: NodeId, granted: boolean): boolean {
+function countPreVote(step: StepState, voter: NodeId, granted: boolean): boolean {
   const { node, rules } = step;
   node.votes[voter] = granted;
   const votes = allVoters(node.config).filter((id) => node.votes[id] === true).length;

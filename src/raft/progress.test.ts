@@ -1,10 +1,21 @@
 /** Tests the leader's record of each follower's progress, including how late replies affect it (Figure 2, paper §5.3, thesis §10.2). */
 import { describe, expect, it } from 'vitest';
 import type { Note } from './notes.ts';
-import { probe } from './replication.ts';
+import { sendProbe } from './replication.ts';
 import { paperRules } from './rules.ts';
 import { beginStep } from './step.ts';
-import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, requestVoteReply, setX, whats } from './node.testkit.ts';
+import {
+  appendReply,
+  deliver,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
+  persistAll,
+  requestVoteReply,
+  setXCommand,
+  noteKindsOf,
+} from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { AppendEntriesReply } from './messages.ts';
 import type { Progress, RaftNode } from './state.ts';
@@ -12,8 +23,8 @@ import type { LogIndex, RaftOptions } from './types.ts';
 
 /** Leads term 2 with entries 1–9 of term 1; S2's progress is as told. */
 function leading(is: Partial<Progress> = {}, options: Partial<RaftOptions> = {}): RaftNode {
-  const node = nodeOf({ log: new Array<number>(9).fill(1), options: { noOpOnElection: false, ...options } });
-  elect(node, 1000);
+  const node = createTestNode({ log: new Array<number>(9).fill(1), options: { noOpOnElection: false, ...options } });
+  electLeader(node, 1000);
   Object.assign(node.progress['S2'] ?? expect.fail(), is);
   return node;
 }
@@ -47,19 +58,19 @@ describe('a new leader', () => {
   });
 
   it('P5.2: a heartbeat says how many it went to', () => {
-    expect(noteOf(feed(leading(), { kind: 'heartbeat' }), 'heartbeatSent')).toEqual({ term: 2, peers: 2 });
+    expect(noteValuesOf(feedInput(leading(), { kind: 'heartbeat' }), 'heartbeatSent')).toEqual({ term: 2, peers: 2 });
   });
 });
 
 describe('what is appended', () => {
   it('P5.3, P6, P8: says by which rule', () => {
-    const node = nodeOf({ log: [1], commitIndex: 1 });
-    const noOp = feed(node, { kind: 'campaign' }).notes.concat(elected(node));
+    const node = createTestNode({ log: [1], commitIndex: 1 });
+    const noOp = feedInput(node, { kind: 'campaign' }).notes.concat(elected(node));
     persistAll(node, 1000);
     deliver(node, ack(2, 1), 1000);
-    const command = feed(node, { kind: 'propose', request: 1, command: setX }, 1000).notes;
-    const read = feed(node, { kind: 'read', request: 2, key: 'x', mode: 'log' }, 1000).notes;
-    const config = feed(node, { kind: 'change', request: 3, voters: ['S1', 'S2', 'S3'], learners: ['S4'] }, 1000).notes;
+    const command = feedInput(node, { kind: 'propose', request: 1, command: setXCommand }, 1000).notes;
+    const read = feedInput(node, { kind: 'read', request: 2, key: 'x', mode: 'log' }, 1000).notes;
+    const config = feedInput(node, { kind: 'change', request: 3, voters: ['S1', 'S2', 'S3'], learners: ['S4'] }, 1000).notes;
     const rules = [noOp, command, read, config].map((notes) => notes.find(({ what }) => what === 'proposed')?.rule);
     expect(rules).toEqual(['noOpOnElection', 'leaderAppends', 'leaderAppends', 'configTakesEffect']);
   });
@@ -67,23 +78,23 @@ describe('what is appended', () => {
 
 describe('what must not be', () => {
   it('P5.3: a leader that would send after an entry it doesn’t have stops rather than go on', () => {
-    expect(() => feed(leading({ nextIndex: 99 }), { kind: 'heartbeat' })).toThrow(/S1 has no entry 98 to check S2 against/);
+    expect(() => feedInput(leading({ nextIndex: 99 }), { kind: 'heartbeat' })).toThrow(/S1 has no entry 98 to check S2 against/);
   });
 
   it('P Fig. 2: nor does it send to somebody it knows nothing of', () => {
     const node = leading();
-    expect(() => probe(beginStep(node, paperRules, 1000), 'S9')).toThrow(/S1 keeps no progress for S9/);
+    expect(() => sendProbe(beginStep(node, paperRules, 1000), 'S9')).toThrow(/S1 keeps no progress for S9/);
   });
 });
 
 describe('an answer', () => {
   it('P Fig. 2: is told: what it brought, that it is late, or that it is nobody’s', () => {
     const node = leading();
-    expect(noteOf(deliver(node, ack(4, 0)), 'matchAdvanced')).toEqual({ peer: 'S2', from: 0, to: 4 });
-    expect(noteOf(deliver(node, ack(3, 0)), 'ackStale')).toEqual({ peer: 'S2', acked: 3, matchIndex: 4 });
-    expect(whats(deliver(node, ack(4, 0)))).toEqual([]);
+    expect(noteValuesOf(deliver(node, ack(4, 0)), 'matchAdvanced')).toEqual({ peer: 'S2', from: 0, to: 4 });
+    expect(noteValuesOf(deliver(node, ack(3, 0)), 'ackStale')).toEqual({ peer: 'S2', acked: 3, matchIndex: 4 });
+    expect(noteKindsOf(deliver(node, ack(4, 0)))).toEqual([]);
     const stray = deliver(node, { ...ack(4, 0), from: 'S9' });
-    expect(noteOf(stray, 'replyIgnored')).toEqual({ peer: 'S9', askedTerm: 2, currentTerm: 2, role: 'leader', why: 'stranger' });
+    expect(noteValuesOf(stray, 'replyIgnored')).toEqual({ peer: 'S9', askedTerm: 2, currentTerm: 2, role: 'leader', why: 'stranger' });
   });
 
   it('P5.1, T6.4: to what it sent as leader of an earlier term says nothing, though it carries the present term', () => {
@@ -91,11 +102,11 @@ describe('an answer', () => {
     const before = structuredClone(node.progress);
     for (const success of [true, false]) {
       const late = { ...ack(4, 0), forTerm: 1, round: 50, success };
-      expect(noteOf(deliver(node, late, 2000), 'replyIgnored')).toMatchObject({ askedTerm: 1, currentTerm: 2, why: 'earlierTerm' });
+      expect(noteValuesOf(deliver(node, late, 2000), 'replyIgnored')).toMatchObject({ askedTerm: 1, currentTerm: 2, why: 'earlierTerm' });
     }
     expect(node.progress).toEqual(before);
     deliver(node, requestVoteReply({ term: 3, voteGranted: false }));
-    expect(noteOf(deliver(node, { ...ack(4, 0), term: 3, forTerm: 3 }), 'replyIgnored')).toMatchObject({
+    expect(noteValuesOf(deliver(node, { ...ack(4, 0), term: 3, forTerm: 3 }), 'replyIgnored')).toMatchObject({
       why: 'notWaiting',
       role: 'follower',
     });
@@ -105,15 +116,15 @@ describe('an answer', () => {
 describe('what is in flight', () => {
   it('T10.2.2: are messages with entries: a heartbeat without any takes no room', () => {
     const node = leading({}, { maxInflightAppends: 2 });
-    feed(node, { kind: 'heartbeat' });
+    feedInput(node, { kind: 'heartbeat' });
     expect(progressOf(node).inflight).toEqual([]);
-    feed(node, { kind: 'propose', request: 1, command: setX });
+    feedInput(node, { kind: 'propose', request: 1, command: setXCommand });
     expect(progressOf(node).inflight).toEqual([10]);
   });
 
   it('T10.2.2: isn’t kept where there is no limit', () => {
     const node = leading();
-    feed(node, { kind: 'propose', request: 1, command: setX });
+    feedInput(node, { kind: 'propose', request: 1, command: setXCommand });
     expect(progressOf(node).inflight).toEqual([]);
   });
 
@@ -128,7 +139,7 @@ describe('what is in flight', () => {
 describe('a success', () => {
   it('P5.3: ends the search, also when the probe was empty', () => {
     const node = leading({ state: 'probe', nextIndex: 4 }, { probeWithEntries: false });
-    expect(feed(node, { kind: 'heartbeat' }).sendNow[0]).toMatchObject({ to: 'S2', prevLogIndex: 3, entries: [] });
+    expect(feedInput(node, { kind: 'heartbeat' }).sendNow[0]).toMatchObject({ to: 'S2', prevLogIndex: 3, entries: [] });
     const outcome = deliver(node, ack(3, 3));
     expect(outcome.sendNow).toMatchObject([{ prevLogIndex: 3, entries: { length: 6 } }]);
     expect(progressOf(node)).toMatchObject({ state: 'stream', nextIndex: 10, matchIndex: 3 });
@@ -147,20 +158,20 @@ describe('a success', () => {
 describe('a refusal', () => {
   it('P5.3: of a probe that isn’t the one under way is late', () => {
     const node = leading({ state: 'probe', nextIndex: 5 });
-    for (const prevLogIndex of [2, 3, 5, 9]) expect(whats(deliver(node, refusal(prevLogIndex, 1)))).toEqual(['ackStale']);
+    for (const prevLogIndex of [2, 3, 5, 9]) expect(noteKindsOf(deliver(node, refusal(prevLogIndex, 1)))).toEqual(['ackStale']);
     expect(progressOf(node)).toMatchObject({ state: 'probe', nextIndex: 5, rollbacks: 0 });
-    expect(whats(deliver(node, refusal(4, 1)))).toEqual(['rolledBack']);
+    expect(noteKindsOf(deliver(node, refusal(4, 1)))).toEqual(['rolledBack']);
   });
 
   it('P5.3: of what is known to match, or was not sent since, is late', () => {
     const node = leading({ nextIndex: 6, matchIndex: 3 });
     for (const prevLogIndex of [2, 3, 6, 7]) {
       const late = deliver(node, refusal(prevLogIndex, 1));
-      expect(noteOf(late, 'ackStale')).toEqual({ peer: 'S2', acked: prevLogIndex, matchIndex: 3 });
+      expect(noteValuesOf(late, 'ackStale')).toEqual({ peer: 'S2', acked: prevLogIndex, matchIndex: 3 });
       expect(late.sendNow).toEqual([]);
     }
     expect(progressOf(node)).toMatchObject({ state: 'stream', nextIndex: 6, rollbacks: 0 });
-    expect(whats(deliver(node, refusal(5, 5)))).toEqual(['rolledBack']);
+    expect(noteKindsOf(deliver(node, refusal(5, 5)))).toEqual(['rolledBack']);
   });
 
   it('P5.3: by terms, goes by the hint also after a common point was found', () => {
@@ -169,8 +180,8 @@ describe('a refusal', () => {
   });
 
   it('P5.3: by terms, after the leader’s own last entry of the follower’s term', () => {
-    const node = nodeOf({ log: [1, 1, 2, 2, 4, 4, 4], options: { noOpOnElection: false } });
-    elect(node, 1000);
+    const node = createTestNode({ log: [1, 1, 2, 2, 4, 4, 4], options: { noOpOnElection: false } });
+    electLeader(node, 1000);
     const outcome = deliver(
       node,
       appendReply({ term: 5, success: false, matchIndex: 0, prevLogIndex: 7, conflictTerm: 2, conflictIndex: 3 }),
@@ -189,7 +200,7 @@ describe('a refusal', () => {
 });
 
 describe('a follower that isn’t heard', () => {
-  const beat = (node: RaftNode, now: number): Outcome => feed(node, { kind: 'heartbeat' }, now);
+  const beat = (node: RaftNode, now: number): Outcome => feedInput(node, { kind: 'heartbeat' }, now);
   const toS2 = ({ sendNow }: Outcome): unknown[] =>
     sendNow.flatMap((message) =>
       message.type === 'AppendEntries' && message.to === 'S2' ? [[message.prevLogIndex, message.entries.map(({ index }) => index)]] : [],
@@ -197,9 +208,9 @@ describe('a follower that isn’t heard', () => {
 
   /** S2 holds 1 and 2; entries 3 to 5 are on their way. S2 was heard at 1010. */
   function streaming(options: Partial<RaftOptions> = {}): RaftNode {
-    const node = nodeOf({ options });
-    elect(node, 1000);
-    for (const now of [1000, 1000, 1000, 1000]) feed(node, { kind: 'propose', request: 1, command: setX }, now);
+    const node = createTestNode({ options });
+    electLeader(node, 1000);
+    for (const now of [1000, 1000, 1000, 1000]) feedInput(node, { kind: 'propose', request: 1, command: setXCommand }, now);
     deliver(node, appendReply({ matchIndex: 2, prevLogIndex: 1 }), 1010);
     return node;
   }
@@ -222,11 +233,11 @@ describe('a follower that isn’t heard', () => {
     beat(node, 1160);
     expect(toS2(beat(node, 1309))).toEqual([[5, []]]);
     const again = beat(node, 1310);
-    expect([toS2(again), noteOf(again, 'sentAgain').silentMs]).toEqual([[[2, [3, 4, 5]]], 300]);
+    expect([toS2(again), noteValuesOf(again, 'sentAgain').silentMs]).toEqual([[[2, [3, 4, 5]]], 300]);
     deliver(node, appendReply({ matchIndex: 2, prevLogIndex: 2 }), 1400);
     expect(toS2(beat(node, 1549))).toEqual([[5, []]]);
     deliver(node, appendReply({ matchIndex: 5, prevLogIndex: 2 }), 1549);
-    expect(whats(beat(node, 1800)).filter((what) => what === 'sentAgain')).toHaveLength(1);
+    expect(noteKindsOf(beat(node, 1800)).filter((what) => what === 'sentAgain')).toHaveLength(1);
   });
 
   it('T10.2: all of it, in as many messages as the options want', () => {
@@ -258,16 +269,16 @@ describe('a follower that isn’t heard', () => {
   });
 
   it('P7: gets the snapshot where the log begins too late, and no chunk of it twice as fast', () => {
-    const node = nodeOf({ log: [1, 1, 1], commitIndex: 3 });
-    elect(node, 1000);
-    feed(node, { kind: 'compact', upTo: 3 }, 1000);
+    const node = createTestNode({ log: [1, 1, 1], commitIndex: 3 });
+    electLeader(node, 1000);
+    feedInput(node, { kind: 'compact', upTo: 3 }, 1000);
     const outcome = beat(node, 1150);
     expect(outcome.sendNow.map(({ type, to }) => [type, to])).toEqual([
       ['InstallSnapshot', 'S2'],
       ['InstallSnapshot', 'S3'],
     ]);
     const next = beat(node, 1300);
-    expect([whats(next).includes('sentAgain'), next.sendNow.length]).toEqual([false, 2]);
+    expect([noteKindsOf(next).includes('sentAgain'), next.sendNow.length]).toEqual([false, 2]);
   });
 
   it('P5.2: has acknowledged all there is: a heartbeat is enough', () => {

@@ -3,13 +3,15 @@ import type { Rules } from './rules.ts';
 import type { Configuration, NodeId } from './types.ts';
 
 /** Returns true if the nodes marked true in `granted` form a majority, of both voter sets if the configuration is joint. */
-export function hasQuorum(rules: Rules, config: Configuration, yes: Readonly<Record<NodeId, boolean>>): boolean {
-  return hasMajority(rules, config.voters, yes) && (config.votersOutgoing.length === 0 || hasMajority(rules, config.votersOutgoing, yes));
+export function hasQuorum(rules: Rules, config: Configuration, granted: Readonly<Record<NodeId, boolean>>): boolean {
+  return (
+    hasMajority(rules, config.voters, granted) && (config.votersOutgoing.length === 0 || hasMajority(rules, config.votersOutgoing, granted))
+  );
 }
 
-function hasMajority(rules: Rules, voters: readonly NodeId[], yes: Readonly<Record<NodeId, boolean>>): boolean {
+function hasMajority(rules: Rules, voters: readonly NodeId[], granted: Readonly<Record<NodeId, boolean>>): boolean {
   let count = 0;
-  for (const voter of voters) if (yes[voter] === true) count += 1;
+  for (const voter of voters) if (granted[voter] === true) count += 1;
   return count >= rules.quorumSize(voters.length);
 }
 
@@ -23,25 +25,25 @@ function hasMajority(rules: Rules, voters: readonly NodeId[], yes: Readonly<Reco
 export function quorumIndex<Known>(
   rules: Rules,
   config: Configuration,
-  reached: (id: NodeId, known: Known) => number,
-  known: Known,
+  valueOf: (id: NodeId, context: Known) => number,
+  context: Known,
 ): number {
-  const index = reachedBy(rules.quorumSize(config.voters.length), config.voters, reached, known);
+  const index = highestReachedBy(rules.quorumSize(config.voters.length), config.voters, valueOf, context);
   if (config.votersOutgoing.length === 0) return index;
-  return Math.min(index, reachedBy(rules.quorumSize(config.votersOutgoing.length), config.votersOutgoing, reached, known));
+  return Math.min(index, highestReachedBy(rules.quorumSize(config.votersOutgoing.length), config.votersOutgoing, valueOf, context));
 }
 
 /** Returns the highest value that at least `needed` of `voters` have reached, or 0 if there are too few voters. */
-export function reachedBy<Known>(
+export function highestReachedBy<Known>(
   needed: number,
   voters: readonly NodeId[],
-  reached: (id: NodeId, known: Known) => number,
-  known: Known,
+  valueOf: (id: NodeId, context: Known) => number,
+  context: Known,
 ): number {
   const matches: number[] = [];
   for (const voter of voters) {
     // Insertion sort, largest first: there are few values, and it needs no comparator calls.
-    const match = reached(voter, known);
+    const match = valueOf(voter, context);
     let at = matches.length;
     while (at > 0 && (matches[at - 1] as number) < match) {
       matches[at] = matches[at - 1] as number;

@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import {
   appendReply,
   deliver,
-  elect,
-  feed,
-  nodeOf,
-  noteOf,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
   persistAll,
   requestVoteReply,
-  setX,
-  whats,
-  type TestNode,
+  setXCommand,
+  noteKindsOf,
+  type TestNodeSpec,
 } from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { RaftNode } from './state.ts';
@@ -19,9 +19,9 @@ import type { LocalMs, ReadMode } from './types.ts';
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
 /** Leads term 1 of five since 1000 ms; its no-op is committed. Everybody has answered round 1 then, unless told. */
-function leading(is: TestNode = {}): RaftNode {
-  const node = nodeOf({ voters: five, ...is });
-  elect(node, 1000);
+function leading(is: TestNodeSpec = {}): RaftNode {
+  const node = createTestNode({ voters: five, ...is });
+  electLeader(node, 1000);
   for (const from of ['S2', 'S3']) deliver(node, appendReply({ from, round: 1 }), 1000);
   expect(node.commitIndex).toBe(1);
   node.dict.set('k', 'v');
@@ -29,7 +29,7 @@ function leading(is: TestNode = {}): RaftNode {
 }
 
 const read = (node: RaftNode, mode: ReadMode, now: LocalMs = 1000, request = 7): Outcome =>
-  feed(node, { kind: 'read', request, key: 'k', mode }, now);
+  feedInput(node, { kind: 'read', request, key: 'k', mode }, now);
 const ack = (node: RaftNode, from: string, round: number, matchIndex: number, now: LocalMs = 1000): Outcome =>
   deliver(node, appendReply({ from, round, matchIndex, prevLogIndex: matchIndex }), now);
 const served = (result: unknown, request = 7): object => ({ request, status: 'ok', result, reason: null, leader: 'S1' });
@@ -40,11 +40,11 @@ describe('ReadIndex', () => {
     const outcome = read(node, 'readIndex');
     expect(outcome.replies).toEqual([]);
     expect(outcome.sendNow.map((message) => message.type === 'AppendEntries' && message.round)).toEqual([2, 2, 2, 2]);
-    expect(noteOf(outcome, 'readStarted')).toEqual({ request: 7, key: 'k', mode: 'readIndex', readIndex: 1, round: 2 });
+    expect(noteValuesOf(outcome, 'readStarted')).toEqual({ request: 7, key: 'k', mode: 'readIndex', readIndex: 1, round: 2 });
     expect(ack(node, 'S2', 2, 1).replies).toEqual([]);
     const confirmed = ack(node, 'S3', 2, 1);
     expect(confirmed.replies).toEqual([served('v')]);
-    expect(noteOf(confirmed, 'readServed')).toEqual({
+    expect(noteValuesOf(confirmed, 'readServed')).toEqual({
       request: 7,
       key: 'k',
       mode: 'readIndex',
@@ -60,7 +60,7 @@ describe('ReadIndex', () => {
 
   it('T6.4: answers to earlier rounds confirm nothing', () => {
     const node = leading();
-    feed(node, { kind: 'heartbeat' });
+    feedInput(node, { kind: 'heartbeat' });
     read(node, 'readIndex');
     for (const from of ['S2', 'S3', 'S4', 'S5']) expect(ack(node, from, 2, 1).replies).toEqual([]);
     ack(node, 'S2', 4, 1);
@@ -68,12 +68,12 @@ describe('ReadIndex', () => {
   });
 
   it('T6.4: says how many confirmed', () => {
-    const node = nodeOf({ voters: ['S1', 'S2', 'S3', 'S4'] });
-    elect(node, 1000);
+    const node = createTestNode({ voters: ['S1', 'S2', 'S3', 'S4'] });
+    electLeader(node, 1000);
     for (const from of ['S2', 'S3']) deliver(node, appendReply({ from, round: 1 }), 1000);
     read(node, 'readIndex');
     ack(node, 'S2', 2, 1);
-    expect(noteOf(ack(node, 'S3', 2, 1), 'readServed')).toMatchObject({ confirmed: 3, needed: 3 });
+    expect(noteValuesOf(ack(node, 'S3', 2, 1), 'readServed')).toMatchObject({ confirmed: 3, needed: 3 });
   });
 
   it('T6.4: asks even where a lease is held', () => {
@@ -103,11 +103,11 @@ describe('ReadIndex', () => {
   });
 
   it('T6.4: waits until an entry of its own term is committed, then begins a round', () => {
-    const node = nodeOf({ voters: five, log: [1, 1], commitIndex: 2 });
-    elect(node, 1000);
+    const node = createTestNode({ voters: five, log: [1, 1], commitIndex: 2 });
+    electLeader(node, 1000);
     const outcome = read(node, 'readIndex');
-    expect(noteOf(outcome, 'readWaits')).toEqual({ request: 7, commitTerm: 1, currentTerm: 2 });
-    expect([noteOf(outcome, 'readStarted').readIndex, outcome.sendNow]).toEqual([null, []]);
+    expect(noteValuesOf(outcome, 'readWaits')).toEqual({ request: 7, commitTerm: 1, currentTerm: 2 });
+    expect([noteValuesOf(outcome, 'readStarted').readIndex, outcome.sendNow]).toEqual([null, []]);
     deliver(node, appendReply({ from: 'S2', term: 2, round: 1, matchIndex: 3 }), 1000);
     const committed = deliver(node, appendReply({ from: 'S3', term: 2, round: 1, matchIndex: 3 }), 1000);
     expect([node.commitIndex, committed.replies]).toEqual([3, []]);
@@ -119,8 +119,8 @@ describe('ReadIndex', () => {
   });
 
   it('T6.4: a read that waits doesn’t change those that don’t', () => {
-    const node = nodeOf({ voters: five, log: [1, 1], commitIndex: 2 });
-    elect(node, 1000);
+    const node = createTestNode({ voters: five, log: [1, 1], commitIndex: 2 });
+    electLeader(node, 1000);
     read(node, 'readIndex', 1000, 7);
     node.reads.push({ request: 8, key: 'k', mode: 'readIndex', readIndex: 2, round: 1 });
     deliver(node, appendReply({ from: 'S2', term: 2, round: 0, matchIndex: 3 }), 1000);
@@ -133,7 +133,7 @@ describe('ReadIndex', () => {
 
   it('T6.4: sees everything that was committed when it came', () => {
     const node = leading();
-    feed(node, { kind: 'propose', request: 1, command: { set: ['k', 'new'] } });
+    feedInput(node, { kind: 'propose', request: 1, command: { set: ['k', 'new'] } });
     persistAll(node);
     ack(node, 'S2', 1, 2);
     ack(node, 'S3', 1, 2);
@@ -143,16 +143,16 @@ describe('ReadIndex', () => {
   });
 
   it('T6.4: learners confirm nothing; a single voter needs nobody', () => {
-    const node = nodeOf({ voters: ['S1', 'S2'], learners: ['S3'] });
-    elect(node, 1000);
+    const node = createTestNode({ voters: ['S1', 'S2'], learners: ['S3'] });
+    electLeader(node, 1000);
     ack(node, 'S2', 1, 1);
     read(node, 'readIndex');
     expect(ack(node, 'S3', 2, 1).replies).toEqual([]);
     expect(ack(node, 'S2', 2, 1).replies).toMatchObject([{ status: 'ok', result: null }]);
-    const lone = nodeOf({ voters: ['S1'] });
-    elect(lone, 1000);
+    const lone = createTestNode({ voters: ['S1'] });
+    electLeader(lone, 1000);
     const outcome = read(lone, 'readIndex');
-    expect([outcome.replies, noteOf(outcome, 'readServed').confirmed]).toEqual([[served(null)], 1]);
+    expect([outcome.replies, noteValuesOf(outcome, 'readServed').confirmed]).toEqual([[served(null)], 1]);
   });
 
   it('T6.4: of a leader that steps down is refused: it took no effect', () => {
@@ -161,15 +161,15 @@ describe('ReadIndex', () => {
     const outcome = deliver(node, requestVoteReply({ term: 9, voteGranted: false }), 1010);
     expect(outcome.replies).toMatchObject([{ request: 7, status: 'refused', result: null, leader: null }]);
     expect(outcome.replies[0]?.reason).toEqual({ kind: 'leadLostBeforeRead', node: 'S1' });
-    expect(noteOf(outcome, 'requestLost')).toEqual({ request: 7, op: 'read' });
+    expect(noteValuesOf(outcome, 'requestLost')).toEqual({ request: 7, op: 'read' });
     expect(node.reads).toEqual([]);
   });
 
   it('P8: is asked of a leader', () => {
     for (const mode of ['readIndex', 'lease', 'log'] as const) {
-      const outcome = read(nodeOf(), mode);
+      const outcome = read(createTestNode(), mode);
       expect(outcome.replies).toMatchObject([{ request: 7, status: 'refused', reason: { kind: 'notLeader', node: 'S1', leader: null } }]);
-      expect(noteOf(outcome, 'requestRefused').op).toBe('read');
+      expect(noteValuesOf(outcome, 'requestRefused').op).toBe('read');
     }
   });
 });
@@ -179,11 +179,11 @@ describe('a read through the log', () => {
     const node = leading();
     const outcome = read(node, 'log');
     expect(node.log.entries.at(-1)).toEqual({ index: 2, term: 1, command: { read: 'k' } });
-    expect(noteOf(outcome, 'proposed')).toEqual({ index: 2, term: 1, request: 7 });
+    expect(noteValuesOf(outcome, 'proposed')).toEqual({ index: 2, term: 1, request: 7 });
     persistAll(node);
     ack(node, 'S2', 1, 2);
     expect(ack(node, 'S3', 1, 2).replies).toEqual([served('v')]);
-    feed(node, { kind: 'read', request: 9, key: 'absent', mode: 'log' });
+    feedInput(node, { kind: 'read', request: 9, key: 'absent', mode: 'log' });
     persistAll(node);
     ack(node, 'S2', 1, 3);
     expect(ack(node, 'S3', 1, 3).replies).toEqual([served(null, 9)]);
@@ -192,10 +192,10 @@ describe('a read through the log', () => {
 
 describe('a local read', () => {
   it('T6.4: is answered by anybody at once, with what it has', () => {
-    const node = nodeOf({ log: [1, 1], commitIndex: 1 });
+    const node = createTestNode({ log: [1, 1], commitIndex: 1 });
     const outcome = read(node, 'local');
     expect(outcome.replies).toEqual([{ ...served('1@1'), leader: null }]);
-    expect(noteOf(outcome, 'readServed')).toEqual({
+    expect(noteValuesOf(outcome, 'readServed')).toEqual({
       request: 7,
       key: 'k',
       mode: 'local',
@@ -217,73 +217,73 @@ describe('a lease', () => {
     const node = leading({ options });
     const outcome = read(node, 'lease', 1119);
     expect([outcome.replies, outcome.sendNow]).toEqual([[served('v')], []]);
-    expect(noteOf(outcome, 'readServed')).toMatchObject({ mode: 'lease', confirmed: null, needed: null, sinceMs: 119, leaseMs: 120 });
+    expect(noteValuesOf(outcome, 'readServed')).toMatchObject({ mode: 'lease', confirmed: null, needed: null, sinceMs: 119, leaseMs: 120 });
     const late = read(node, 'lease', 1120);
-    expect(noteOf(late, 'leaseMissing')).toEqual({ request: 7, leaseMs: 120, sinceMs: 120 });
+    expect(noteValuesOf(late, 'leaseMissing')).toEqual({ request: 7, leaseMs: 120, sinceMs: 120 });
     // Then it goes the ReadIndex way.
-    expect([late.replies, noteOf(late, 'readStarted').mode, late.sendNow.length]).toEqual([[], 'lease', 4]);
+    expect([late.replies, noteValuesOf(late, 'readStarted').mode, late.sendNow.length]).toEqual([[], 'lease', 4]);
     ack(node, 'S2', 2, 1, 1125);
     const confirmed = ack(node, 'S3', 2, 1, 1130);
-    expect([confirmed.replies, noteOf(confirmed, 'readServed').mode]).toEqual([[served('v')], 'lease']);
+    expect([confirmed.replies, noteValuesOf(confirmed, 'readServed').mode]).toEqual([[served('v')], 'lease']);
     expect(read(node, 'lease', 1239).replies).toHaveLength(1);
     expect(read(node, 'lease', 1240).replies).toEqual([]);
   });
 
   it('T6.4.1: counts from the latest round that a majority has answered, not from the answers', () => {
     const node = leading({ options });
-    feed(node, { kind: 'heartbeat' }, 1040);
-    feed(node, { kind: 'heartbeat' }, 1080);
+    feedInput(node, { kind: 'heartbeat' }, 1040);
+    feedInput(node, { kind: 'heartbeat' }, 1080);
     ack(node, 'S2', 3, 1, 1090);
-    expect(noteOf(read(node, 'lease', 1100), 'readServed').sinceMs).toBe(100);
+    expect(noteValuesOf(read(node, 'lease', 1100), 'readServed').sinceMs).toBe(100);
     ack(node, 'S3', 2, 1, 1090);
-    expect(noteOf(read(node, 'lease', 1100), 'readServed').sinceMs).toBe(60);
+    expect(noteValuesOf(read(node, 'lease', 1100), 'readServed').sinceMs).toBe(60);
     ack(node, 'S3', 3, 1, 1095);
-    expect(noteOf(read(node, 'lease', 1100), 'readServed').sinceMs).toBe(20);
+    expect(noteValuesOf(read(node, 'lease', 1100), 'readServed').sinceMs).toBe(20);
   });
 
   it('T6.4.1: none before a round was answered, none without CheckQuorum: others could be elected', () => {
-    const node = nodeOf({ options: { ...options, noOpOnElection: false }, log: [1], commitIndex: 1, term: 0 });
-    elect(node, 1000);
+    const node = createTestNode({ options: { ...options, noOpOnElection: false }, log: [1], commitIndex: 1, term: 0 });
+    electLeader(node, 1000);
     expect(node.currentTerm).toBe(1);
-    expect(noteOf(read(node, 'lease', 1001), 'leaseMissing').sinceMs).toBeNull();
+    expect(noteValuesOf(read(node, 'lease', 1001), 'leaseMissing').sinceMs).toBeNull();
     const unwatched = leading({ options: { ...options, checkQuorum: false } });
-    expect(noteOf(read(unwatched, 'lease'), 'leaseMissing').sinceMs).toBeNull();
+    expect(noteValuesOf(read(unwatched, 'lease'), 'leaseMissing').sinceMs).toBeNull();
     expect(unwatched.roundsBegan).toEqual([]);
   });
 
   it('T3.10, T6.4.1: none once a transfer told somebody to campaign', () => {
     const node = leading({ options });
-    feed(node, { kind: 'transfer', request: 1, target: 'S2' }, 1000);
-    expect(noteOf(read(node, 'lease', 1010), 'leaseMissing').sinceMs).toBeNull();
+    feedInput(node, { kind: 'transfer', request: 1, target: 'S2' }, 1000);
+    expect(noteValuesOf(read(node, 'lease', 1010), 'leaseMissing').sinceMs).toBeNull();
   });
 
   it('T6.4: none before an entry of the leader’s own term is committed', () => {
-    const node = nodeOf({ voters: five, log: [1], commitIndex: 1, options });
-    elect(node, 1000);
+    const node = createTestNode({ voters: five, log: [1], commitIndex: 1, options });
+    electLeader(node, 1000);
     for (const from of ['S2', 'S3']) deliver(node, appendReply({ from, term: 2, round: 1, matchIndex: 1 }), 1000);
     const outcome = read(node, 'lease', 1001);
-    expect([outcome.replies, whats(outcome)]).toEqual([[], ['readWaits', 'readStarted']]);
+    expect([outcome.replies, noteKindsOf(outcome)]).toEqual([[], ['readWaits', 'readStarted']]);
   });
 
   it('T6.4.1: remembers the rounds that still matter, and no others', () => {
     const node = leading({ options });
-    for (let now = 1010; now <= 1500; now += 10) feed(node, { kind: 'heartbeat' }, now);
+    for (let now = 1010; now <= 1500; now += 10) feedInput(node, { kind: 'heartbeat' }, now);
     // Unanswered rounds may yet be answered; those of longer ago than four timeouts help nobody.
     expect(node.roundsBegan[0]).toEqual({ round: 1, at: 1000 });
     ack(node, 'S2', 30, 1, 1505);
     ack(node, 'S3', 28, 1, 1505);
-    feed(node, { kind: 'heartbeat' }, 1510);
+    feedInput(node, { kind: 'heartbeat' }, 1510);
     expect(node.roundsBegan[0]).toEqual({ round: 28, at: 1270 });
-    feed(node, { kind: 'heartbeat' }, 1870);
+    feedInput(node, { kind: 'heartbeat' }, 1870);
     expect(node.roundsBegan[0]).toEqual({ round: 28, at: 1270 });
-    feed(node, { kind: 'heartbeat' }, 1871);
+    feedInput(node, { kind: 'heartbeat' }, 1871);
     expect(node.roundsBegan[0]).toEqual({ round: 29, at: 1280 });
     expect(node.roundsBegan.at(-1)).toEqual({ round: node.round, at: 1871 });
   });
 
   it('P5.2: a new leadership knows no rounds of the last', () => {
     const node = leading({ options });
-    feed(node, { kind: 'propose', request: 1, command: setX }, 1000);
+    feedInput(node, { kind: 'propose', request: 1, command: setXCommand }, 1000);
     deliver(node, requestVoteReply({ term: 9, voteGranted: false }), 1010);
     expect(node).toMatchObject({
       round: 0,

@@ -6,38 +6,38 @@
  * - `lease` replies at once while the leader's lease is valid, and otherwise falls back to ReadIndex.
  * - `local` replies at once on any node, and may be stale.
  */
-import { confirmedRound, leaseSince } from './leadership.ts';
+import { confirmedRound, leaseStartedAt } from './leadership.ts';
 import { termAt } from './log.ts';
 import { note, type NoteValues } from './notes.ts';
 import { allVoters } from './quorum.ts';
 import { broadcastHeartbeat, propose } from './replication.ts';
 import { refuseUnlessLeader } from './turnDown.ts';
 import type { RuleId } from './ruleBook.ts';
-import { addNote, answer, type Step } from './step.ts';
+import { addNote, replyToClient, type StepState } from './step.ts';
 import type { PendingRead } from './state.ts';
 import type { LogIndex, ReadMode, RequestId, Term } from './types.ts';
 
 /** Handles a client's read of `key` in the given mode. Only the leader serves reads, except in `local` mode. */
-export function requestRead(step: Step, request: RequestId, key: string, mode: ReadMode): void {
+export function requestRead(step: StepState, request: RequestId, key: string, mode: ReadMode): void {
   if (mode === 'log') {
     propose(step, request, { read: key });
     return;
   }
   if (mode === 'local') {
-    serve(step, { request, key }, 'local', 'readsLocally', NOBODY_ASKED);
+    serveRead(step, { request, key }, 'local', 'readsLocally', NO_CONFIRMATION);
     return;
   }
   if (refuseUnlessLeader(step, request, 'read')) return;
-  if (mode === 'lease' && readByLease(step, request, key)) return;
+  if (mode === 'lease' && tryLeaseRead(step, request, key)) return;
   const { node } = step;
-  const readIndex = indexToRead(step, request);
+  const readIndex = currentReadIndex(step, request);
   if (readIndex !== null) broadcastHeartbeat(step);
   node.reads.push({ request, key, mode, readIndex, round: node.round });
   addNote(step, note('readStarted', 'confirmsLeadership', { request, key, mode, readIndex, round: node.round }));
 }
 
 /** Returns the index that must be applied before a new read is served. Null if the leader hasn't committed an entry of its own term yet. */
-function indexToRead(step: Step, request: RequestId): LogIndex | null {
+function currentReadIndex(step: StepState, request: RequestId): LogIndex | null {
   const { node, rules } = step;
   const commitTerm = lastCommittedTerm(step);
   if (rules.mayServeReads(commitTerm, node.currentTerm)) return node.commitIndex;
@@ -46,31 +46,31 @@ function indexToRead(step: Step, request: RequestId): LogIndex | null {
   return null;
 }
 
-function lastCommittedTerm({ node }: Step): Term {
+function lastCommittedTerm({ node }: StepState): Term {
   return termAt(node.log, node.commitIndex) ?? 0;
 }
 
 /** Serves the read and returns true if the leader holds a valid lease. */
-function readByLease(step: Step, request: RequestId, key: string): boolean {
+function tryLeaseRead(step: StepState, request: RequestId, key: string): boolean {
   const { node, rules, now } = step;
   if (!rules.mayServeReads(lastCommittedTerm(step), node.currentTerm)) return false;
   const [leastTimeoutMs] = node.options.electionTimeoutMs;
   const leaseMs = rules.leaseMs(leastTimeoutMs, node.options.clockDriftBound);
-  const since = node.options.checkQuorum && rules.keepsLease(node.leaseVoid) ? leaseSince(step) : null;
+  const since = node.options.checkQuorum && rules.keepsLease(node.leaseVoid) ? leaseStartedAt(step) : null;
   const sinceMs = since === null ? null : now - since;
   if (sinceMs === null || sinceMs >= leaseMs) {
     addNote(step, note('leaseMissing', 'leaseMs', { request, leaseMs, sinceMs }));
     return false;
   }
-  serve(step, { request, key }, 'lease', 'leaseMs', { ...NOBODY_ASKED, sinceMs, leaseMs });
+  serveRead(step, { request, key }, 'lease', 'leaseMs', { ...NO_CONFIRMATION, sinceMs, leaseMs });
   return true;
 }
 
 type Confirmation = Pick<NoteValues['readServed'], 'confirmed' | 'needed' | 'sinceMs' | 'leaseMs'>;
-const NOBODY_ASKED: Confirmation = { confirmed: null, needed: null, sinceMs: null, leaseMs: null };
+const NO_CONFIRMATION: Confirmation = { confirmed: null, needed: null, sinceMs: null, leaseMs: null };
 
-function serve(
-  step: Step,
+function serveRead(
+  step: StepState,
   { request, key }: Pick<PendingRead, 'request' | 'key'>,
   mode: ReadMode,
   rule: RuleId,
@@ -80,14 +80,14 @@ function serve(
   const { lastApplied } = node;
   addNote(step, note('readServed', rule, { request, key, mode, lastApplied, ...confirmation }));
   const result = node.dict.get(key) ?? null;
-  answer(step, { request, status: 'ok', result, reason: null, leader: node.leaderId });
+  replyToClient(step, { request, status: 'ok', result, reason: null, leader: node.leaderId });
 }
 
 /**
  * Serves the pending reads whose round is confirmed and whose read index is applied. Also starts a heartbeat round for reads that
  * were waiting for the term's first commit.
  */
-export function advanceReads(step: Step): void {
+export function advanceReads(step: StepState): void {
   const { node, rules } = step;
   if (node.reads.some(({ readIndex }) => readIndex === null) && rules.mayServeReads(lastCommittedTerm(step), node.currentTerm)) {
     broadcastHeartbeat(step);
@@ -101,14 +101,14 @@ export function advanceReads(step: Step): void {
   const ready = node.reads.filter(isReady);
   node.reads = node.reads.filter((read) => !isReady(read));
   for (const read of ready) {
-    serve(step, read, read.mode, 'confirmsLeadership', {
-      ...NOBODY_ASKED,
+    serveRead(step, read, read.mode, 'confirmsLeadership', {
+      ...NO_CONFIRMATION,
       confirmed: countConfirmed(step, read.round),
       needed: rules.quorumSize(node.config.voters.length),
     });
   }
 }
 
-function countConfirmed({ node }: Step, round: number): number {
+function countConfirmed({ node }: StepState, round: number): number {
   return allVoters(node.config).filter((id) => id === node.id || (node.progress[id]?.ackedRound ?? 0) >= round).length;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClientReply, Outcome } from './contract.ts';
 import { applyCommand } from './replicatedState.ts';
 import type { RaftNode } from './state.ts';
-import { elect, feed, nodeOf, noteOf, persistAll, whats } from './node.testkit.ts';
+import { electLeader, feedInput, createTestNode, noteValuesOf, persistAll, noteKindsOf } from './node.testkit.ts';
 import type { DictCommand, DictValue, RaftOptions } from './types.ts';
 
 /** The dict after `commands`, and what the last one returned. */
@@ -63,8 +63,8 @@ describe('the dict', () => {
 
 /** A cluster of one: what it takes commits as soon as it is on disk. */
 function loneLeader(options: Partial<RaftOptions> = {}): RaftNode {
-  const node = nodeOf({ voters: ['S1'], options });
-  elect(node);
+  const node = createTestNode({ voters: ['S1'], options });
+  electLeader(node);
   return node;
 }
 
@@ -72,7 +72,7 @@ let requests = 0;
 
 function applied(node: RaftNode, command: DictCommand): Outcome {
   requests += 1;
-  feed(node, { kind: 'propose', request: requests, command });
+  feedInput(node, { kind: 'propose', request: requests, command });
   const [outcome] = persistAll(node);
   if (outcome === undefined) throw new Error('nothing was written');
   return outcome;
@@ -93,7 +93,7 @@ describe('client sessions', () => {
     const again = applied(node, add('A', 1));
     expect(replyTo(again)).toMatchObject({ status: 'ok', result: 1, reason: null });
     expect(node.dict.get('l')).toEqual(['A1']);
-    expect(noteOf(again, 'commandRepeated')).toEqual({ client: 'A', seq: 1, lastSeq: 1, index: 3 });
+    expect(noteValuesOf(again, 'commandRepeated')).toEqual({ client: 'A', seq: 1, lastSeq: 1, index: 3 });
     expect(replyTo(applied(node, add('A', 2))).result).toBe(2);
     expect(node.sessions.get('A')).toEqual({ seq: 2, result: 2, usedAt: 4, expired: false });
   });
@@ -105,14 +105,14 @@ describe('client sessions', () => {
     const late = applied(node, add('A', 1));
     expect(replyTo(late)).toMatchObject({ status: 'refused', result: null });
     expect(replyTo(late).reason).toEqual({ kind: 'sequencePassed', client: 'A', seq: 1, lastSeq: 2 });
-    expect(noteOf(late, 'sessionRefused')).toMatchObject({ client: 'A', seq: 1, index: 4 });
+    expect(noteValuesOf(late, 'sessionRefused')).toMatchObject({ client: 'A', seq: 1, index: 4 });
     expect(node.dict.get('l')).toEqual(['A1', 'A2']);
   });
 
   it('T6.3: the first command opens the session, and only the first', () => {
     const node = loneLeader();
-    expect(noteOf(applied(node, add('A', 1)), 'sessionOpened')).toEqual({ client: 'A', index: 2 });
-    expect(whats(applied(node, add('A', 2)))).not.toContain('sessionOpened');
+    expect(noteValuesOf(applied(node, add('A', 1)), 'sessionOpened')).toEqual({ client: 'A', index: 2 });
+    expect(noteKindsOf(applied(node, add('A', 2)))).not.toContain('sessionOpened');
   });
 
   it('T6.3: clients don’t touch each other’s sessions, and without a client nothing is kept', () => {
@@ -143,14 +143,14 @@ describe('a limit of sessions', () => {
   it('T6.3: one session too many, and that which was used longest ago expires', () => {
     const node = loneLeader({ maxSessions: 2 });
     applied(node, add('A', 1));
-    expect(whats(applied(node, add('B', 1)))).not.toContain('sessionExpired');
+    expect(noteKindsOf(applied(node, add('B', 1)))).not.toContain('sessionExpired');
     // A retry is a use: now B is the oldest.
     applied(node, add('A', 1));
-    expect(noteOf(applied(node, add('C', 1)), 'sessionExpired')).toEqual({ client: 'B', index: 5, usedAt: 3 });
+    expect(noteValuesOf(applied(node, add('C', 1)), 'sessionExpired')).toEqual({ client: 'B', index: 5, usedAt: 3 });
     expect(node.sessions.get('B')).toEqual({ seq: 1, result: null, usedAt: 3, expired: true });
     expect([node.sessions.get('A')?.expired, node.sessions.get('C')?.expired]).toEqual([false, false]);
     // An expired one takes no place: the next to go is the older of the two that are open.
-    expect(noteOf(applied(node, add('D', 1)), 'sessionExpired')).toMatchObject({ client: 'A' });
+    expect(noteValuesOf(applied(node, add('D', 1)), 'sessionExpired')).toMatchObject({ client: 'A' });
     expect(node.sessions.get('B')?.usedAt).toBe(3);
   });
 
@@ -162,7 +162,7 @@ describe('a limit of sessions', () => {
       const refused = applied(node, add('A', seq));
       expect(replyTo(refused)).toMatchObject({ status: 'refused', result: null });
       expect(replyTo(refused).reason).toEqual({ kind: 'sessionExpired', client: 'A' });
-      expect(noteOf(refused, 'sessionRefused')).toMatchObject({ client: 'A', seq });
+      expect(noteValuesOf(refused, 'sessionRefused')).toMatchObject({ client: 'A', seq });
     }
     expect(node.dict.get('l')).toEqual(['A1', 'B1']);
     expect(node.sessions.get('B')?.expired).toBe(false);

@@ -3,23 +3,23 @@
 import { assertDefined, unreachable } from '../base/assert.ts';
 import type { ClientReply } from './contract.ts';
 import { entryAt } from './log.ts';
-import { note, type SessionReason } from './notes.ts';
-import { decodeState } from './snapshotState.ts';
+import { note, type SessionFailureReason } from './notes.ts';
+import { decodeSnapshotState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, type Step } from './step.ts';
+import { addNote, type StepState } from './step.ts';
 import type { ClientId, DictCommand, DictValue, Entry, LogIndex } from './types.ts';
 
 /** The result of applying one entry. `refused` is set if the client's session prevented the command from taking effect. */
-export interface AppliedEntry {
+export interface ApplyOutcome {
   readonly result: ApplyResult;
-  readonly refused: SessionReason | null;
+  readonly refused: SessionFailureReason | null;
 }
 
 /** The parts of a node that applying an entry reads or changes. */
 export type StateMachine = Pick<RaftNode, 'dict' | 'sessions' | 'options'>;
 
 /** The context for applying entries: the state machine, the rules, and the list that collects notes. Either a live step or a replay. */
-export interface Applying extends Pick<Step, 'rules' | 'notes'> {
+export interface ApplyContext extends Pick<StepState, 'rules' | 'notes'> {
   readonly node: StateMachine;
 }
 
@@ -66,30 +66,30 @@ function append(dict: Map<string, DictValue>, key: string, value: string): numbe
 // client.
 
 /** Applies the command of entry `index`, unless its session has already applied it or has expired. */
-function applyInSession(applying: Applying, index: LogIndex, command: DictCommand): AppliedEntry {
-  const { node, rules } = applying;
+function applyInSession(context: ApplyContext, index: LogIndex, command: DictCommand): ApplyOutcome {
+  const { node, rules } = context;
   const { client = '', seq = 0 } = command;
   const session = node.sessions.get(client);
-  if (session?.expired === true) return refuse(applying, index, client, seq, { kind: 'sessionExpired', client });
+  if (session?.expired === true) return refuseCommand(context, index, client, seq, { kind: 'sessionExpired', client });
   if (session !== undefined && rules.isRepeated(seq, session.seq)) {
     if (seq < session.seq) {
-      return refuse(applying, index, client, seq, { kind: 'sequencePassed', client, seq, lastSeq: session.seq });
+      return refuseCommand(context, index, client, seq, { kind: 'sequencePassed', client, seq, lastSeq: session.seq });
     }
-    addNote(applying, note('commandRepeated', 'isRepeated', { client, seq, lastSeq: session.seq, index }));
+    addNote(context, note('commandRepeated', 'isRepeated', { client, seq, lastSeq: session.seq, index }));
     node.sessions.set(client, { ...session, usedAt: index });
     return { result: session.result, refused: null };
   }
   const result = applyCommand(node.dict, command);
   node.sessions.set(client, { seq, result, usedAt: index, expired: false });
   if (session === undefined) {
-    addNote(applying, note('sessionOpened', 'isRepeated', { client, index }));
-    expireOldest(applying, index);
+    addNote(context, note('sessionOpened', 'isRepeated', { client, index }));
+    expireOldestSession(context, index);
   }
   return { result, refused: null };
 }
 
-function refuse(applying: Applying, index: LogIndex, client: ClientId, seq: number, refused: SessionReason): AppliedEntry {
-  addNote(applying, note('sessionRefused', 'sessionExpired', { client, seq, index, reason: refused }));
+function refuseCommand(context: ApplyContext, index: LogIndex, client: ClientId, seq: number, refused: SessionFailureReason): ApplyOutcome {
+  addNote(context, note('sessionRefused', 'sessionExpired', { client, seq, index, reason: refused }));
   return { result: null, refused };
 }
 
@@ -97,42 +97,42 @@ function refuse(applying: Applying, index: LogIndex, client: ClientId, seq: numb
  * Expires the least recently used session if there are too many. Depends only on the log, so all nodes expire the same session at
  * the same entry.
  */
-function expireOldest(applying: Applying, index: LogIndex): void {
-  const { node } = applying;
+function expireOldestSession(context: ApplyContext, index: LogIndex): void {
+  const { node } = context;
   const { maxSessions } = node.options;
   if (maxSessions === null) return;
   const open = [...node.sessions].filter(([, session]) => !session.expired);
   if (open.length <= maxSessions) return;
   const [client, session] = open.reduce((oldest, one) => (one[1].usedAt < oldest[1].usedAt ? one : oldest));
   node.sessions.set(client, { ...session, result: null, expired: true });
-  addNote(applying, note('sessionExpired', 'sessionExpired', { client, index, usedAt: session.usedAt }));
+  addNote(context, note('sessionExpired', 'sessionExpired', { client, index, usedAt: session.usedAt }));
 }
 
-const NOTHING: AppliedEntry = { result: null, refused: null };
+const NO_RESULT: ApplyOutcome = { result: null, refused: null };
 
 /**
  * Applies one committed entry to the state machine. Configuration entries do nothing here, since they took effect when appended
  * (paper §6).
  */
-export function applyEntry(applying: Applying, { index, command }: Entry): AppliedEntry {
-  const { node } = applying;
-  if (command === null || 'config' in command) return NOTHING;
+export function applyEntry(context: ApplyContext, { index, command }: Entry): ApplyOutcome {
+  const { node } = context;
+  if (command === null || 'config' in command) return NO_RESULT;
   if ('read' in command) return { result: node.dict.get(command.read) ?? null, refused: null };
-  if (command.client !== undefined) return applyInSession(applying, index, command);
+  if (command.client !== undefined) return applyInSession(context, index, command);
   const result = applyCommand(node.dict, command);
-  return result === null ? NOTHING : { result, refused: null };
+  return result === null ? NO_RESULT : { result, refused: null };
 }
 
 /**
  * Rebuilds the dict and sessions as of index `upTo`, by replaying entries on top of the snapshot (paper §7). O(entries since the
  * snapshot).
  */
-export function replayState({ node, rules }: Step, upTo: LogIndex): Pick<StateMachine, 'dict' | 'sessions'> {
+export function replayState({ node, rules }: StepState, upTo: LogIndex): Pick<StateMachine, 'dict' | 'sessions'> {
   const { snapshot, options } = node;
-  const { dict, sessions } = snapshot === null ? { dict: new Map(), sessions: new Map() } : decodeState(snapshot);
-  const again = { node: { dict, sessions, options }, rules, notes: null };
+  const { dict, sessions } = snapshot === null ? { dict: new Map(), sessions: new Map() } : decodeSnapshotState(snapshot);
+  const replay = { node: { dict, sessions, options }, rules, notes: null };
   for (let index = node.log.snapshotIndex + 1; index <= upTo; index += 1) {
-    applyEntry(again, assertDefined(entryAt(node.log, index), `applied entry ${index}`));
+    applyEntry(replay, assertDefined(entryAt(node.log, index), `applied entry ${index}`));
   }
   return { dict, sessions };
 }

@@ -3,17 +3,17 @@ import { describe, expect, it } from 'vitest';
 import {
   appendReply,
   deliver,
-  elect,
-  feed,
-  nodeOf,
-  noteOf,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
   persistAll,
   requestVoteReply,
-  setX,
+  setXCommand,
   snapshotReply,
-  termsOf,
+  logTermsOf,
   TestCluster,
-  whats,
+  noteKindsOf,
 } from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { InstallSnapshot } from './messages.ts';
@@ -22,10 +22,10 @@ import type { RaftOptions } from './types.ts';
 
 /** Leads term 2 with entries 1–5 of term 1, of which `compacted` are in a snapshot. */
 function leading(options: Partial<RaftOptions> = {}, compacted = 3): RaftNode {
-  const node = nodeOf({ log: [1, 1, 1, 1, 1], commitIndex: 4, options: { noOpOnElection: false, ...options } });
-  feed(node, { kind: 'compact', upTo: compacted });
+  const node = createTestNode({ log: [1, 1, 1, 1, 1], commitIndex: 4, options: { noOpOnElection: false, ...options } });
+  feedInput(node, { kind: 'compact', upTo: compacted });
   persistAll(node);
-  elect(node, 1000);
+  electLeader(node, 1000);
   return node;
 }
 
@@ -56,7 +56,7 @@ describe('a follower that needs what is compacted', () => {
       done: true,
       round: node.round,
     });
-    expect(noteOf(outcome, 'snapshotSent')).toEqual({
+    expect(noteValuesOf(outcome, 'snapshotSent')).toEqual({
       peer: 'S2',
       lastIncludedIndex: 3,
       nextIndex: 1,
@@ -103,7 +103,7 @@ describe('a follower that needs what is compacted', () => {
     const node = leading({ snapshotChunkBytes: 50 });
     deliver(node, lacksAll);
     deliver(node, snapshotReply(3, { term: 2, installed: false, nextOffset: 50 }));
-    const beat = feed(node, { kind: 'heartbeat' }, 1050);
+    const beat = feedInput(node, { kind: 'heartbeat' }, 1050);
     expect(beat.sendNow).toMatchObject([
       { type: 'InstallSnapshot', to: 'S2', offset: 50, round: node.round },
       { type: 'AppendEntries', to: 'S3' },
@@ -122,25 +122,25 @@ describe('a follower that needs what is compacted', () => {
   it('P7: gets entries neither by new commands nor by late refusals until it has the snapshot', () => {
     const node = leading();
     deliver(node, lacksAll);
-    const outcome = feed(node, { kind: 'propose', request: 1, command: setX });
+    const outcome = feedInput(node, { kind: 'propose', request: 1, command: setXCommand });
     expect(outcome.sendNow.map(({ to }) => to)).toEqual(['S3']);
-    expect(whats(deliver(node, { ...lacksAll, prevLogIndex: 4 }))).toEqual(['ackStale']);
+    expect(noteKindsOf(deliver(node, { ...lacksAll, prevLogIndex: 4 }))).toEqual(['ackStale']);
     expect(node.progress['S2']).toMatchObject({ state: 'snapshot', rollbacks: 1 });
     const near = leading();
     deliver(near, { ...lacksAll, conflictIndex: 3 });
-    expect(whats(deliver(near, { ...lacksAll, prevLogIndex: 2 }))).toEqual(['ackStale']);
+    expect(noteKindsOf(deliver(near, { ...lacksAll, prevLogIndex: 2 }))).toEqual(['ackStale']);
   });
 
   it('P7: a newer snapshot takes the place of the one under way', () => {
     const node = leading({ snapshotChunkBytes: 50 });
     deliver(node, lacksAll);
     deliver(node, snapshotReply(3, { term: 2, installed: false, nextOffset: 50 }));
-    feed(node, { kind: 'compact', upTo: 4 });
+    feedInput(node, { kind: 'compact', upTo: 4 });
     // An answer about the old one leads nowhere.
     expect(deliver(node, snapshotReply(3, { term: 2, installed: false, nextOffset: 100 })).sendNow).toMatchObject([
       { lastIncludedIndex: 4, offset: 0 },
     ]);
-    const beat = feed(node, { kind: 'heartbeat' }, 1050);
+    const beat = feedInput(node, { kind: 'heartbeat' }, 1050);
     expect(beat.sendNow[0]).toMatchObject({ type: 'InstallSnapshot', lastIncludedIndex: 4, offset: 0 });
     expect(node.progress['S2']).toMatchObject({ snapshotIndex: 4, snapshotOffset: 0 });
     expect(deliver(node, snapshotReply(3, { term: 2, installed: false, nextOffset: 100 })).sendNow).toEqual([]);
@@ -153,7 +153,7 @@ describe('once it is installed', () => {
     deliver(node, lacksAll);
     const outcome = deliver(node, snapshotReply(3, { term: 2, round: 1 }), 1020);
     expect(node.progress['S2']).toMatchObject({ state: 'stream', matchIndex: 3, nextIndex: 6, heardAt: 1020, ackedRound: 1 });
-    expect(noteOf(outcome, 'matchAdvanced')).toEqual({ peer: 'S2', from: 0, to: 3 });
+    expect(noteValuesOf(outcome, 'matchAdvanced')).toEqual({ peer: 'S2', from: 0, to: 3 });
     expect(outcome.sendNow).toMatchObject([
       { type: 'AppendEntries', to: 'S2', prevLogIndex: 3, prevLogTerm: 1, entries: [{ index: 4 }, { index: 5 }] },
     ]);
@@ -179,7 +179,7 @@ describe('once it is installed', () => {
     deliver(node, appendReply({ term: 2, matchIndex: 5 }));
     const late = deliver(node, snapshotReply(3, { term: 2 }));
     expect(node.progress['S2']).toMatchObject({ state: 'stream', matchIndex: 5, nextIndex: 6 });
-    expect([whats(late), late.sendNow]).toEqual([[], []]);
+    expect([noteKindsOf(late), late.sendNow]).toEqual([[], []]);
   });
 
   it('P7: the same answer again, or a late one about a chunk, sends nothing again', () => {
@@ -211,17 +211,17 @@ describe('once it is installed', () => {
   });
 
   it('P5.3: it may make a majority', () => {
-    const node = nodeOf({ log: [1, 1], commitIndex: 2 });
-    elect(node, 0);
+    const node = createTestNode({ log: [1, 1], commitIndex: 2 });
+    electLeader(node, 0);
     deliver(node, appendReply({ from: 'S3', term: 2, matchIndex: 3, prevLogIndex: 2 }));
     expect(node.commitIndex).toBe(3);
     // S3 alone commits entry 4 with S1; the snapshot holds entry 4 before S2 has anything.
-    const five = nodeOf({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'], log: [1, 1], commitIndex: 2 });
-    elect(five, 0);
+    const five = createTestNode({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'], log: [1, 1], commitIndex: 2 });
+    electLeader(five, 0);
     deliver(five, appendReply({ from: 'S3', term: 2, matchIndex: 3, prevLogIndex: 2 }));
     expect(five.commitIndex).toBe(2);
     const outcome = deliver(five, snapshotReply(3, { term: 2 }));
-    expect([five.commitIndex, whats(outcome)]).toEqual([3, ['matchAdvanced', 'commitAdvanced', 'applied']]);
+    expect([five.commitIndex, noteKindsOf(outcome)]).toEqual([3, ['matchAdvanced', 'commitAdvanced', 'applied']]);
   });
 
   it('P5.1: answers of an earlier term, of strangers and to a node that leads no more are ignored', () => {
@@ -235,11 +235,11 @@ describe('once it is installed', () => {
     ] as const;
     for (const [stray, why] of strays) {
       const { forTerm: askedTerm, from: peer } = stray;
-      expect(noteOf(deliver(node, stray), 'replyIgnored')).toEqual({ peer, askedTerm, currentTerm: 2, role: 'leader', why });
+      expect(noteValuesOf(deliver(node, stray), 'replyIgnored')).toEqual({ peer, askedTerm, currentTerm: 2, role: 'leader', why });
     }
     expect(node.progress).toEqual(before);
     deliver(node, requestVoteReply({ term: 9, voteGranted: false }));
-    expect(whats(deliver(node, snapshotReply(3, { term: 9 })))).toEqual(['replyIgnored']);
+    expect(noteKindsOf(deliver(node, snapshotReply(3, { term: 9 })))).toEqual(['replyIgnored']);
   });
 
   it('P7: whole: a follower that was away, with chunks that are lost and doubled, has what the others have', () => {
@@ -262,7 +262,7 @@ describe('once it is installed', () => {
     }
     cluster.settle();
     expect(cluster.node('S3').dict).toEqual(cluster.node('S1').dict);
-    expect(termsOf(cluster.node('S3')).length).toBe(cluster.node('S3').commitIndex - cluster.node('S3').log.snapshotIndex);
+    expect(logTermsOf(cluster.node('S3')).length).toBe(cluster.node('S3').commitIndex - cluster.node('S3').log.snapshotIndex);
     expect(cluster.node('S3').commitIndex).toBe(cluster.node('S1').commitIndex);
   });
 });

@@ -3,18 +3,18 @@ import {
   appendEntries,
   appendReply,
   deliver,
-  elect,
-  entriesOf,
-  feed,
-  nodeOf,
-  noteOf,
+  electLeader,
+  entriesWithTerms,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
   persistAll,
-  progressAt,
+  testProgress,
   requestVoteReply,
-  setX,
-  termsOf,
+  setXCommand,
+  logTermsOf,
   TestCluster,
-  whats,
+  noteKindsOf,
 } from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { AppendEntries, Message } from './messages.ts';
@@ -32,45 +32,45 @@ function shapes(sent: readonly Message[], to = 'S2'): [number, number][] {
 
 /** A leader of three with an empty log whose S2 has answered, so it streams. */
 function streamingLeader(options: Partial<RaftOptions> = {}): RaftNode {
-  const node = nodeOf({ options: { noOpOnElection: false, ...options } });
-  elect(node);
+  const node = createTestNode({ options: { noOpOnElection: false, ...options } });
+  electLeader(node);
   deliver(node, appendReply({ matchIndex: 0 }));
   return node;
 }
 
 function proposeTo(node: RaftNode, count: number): Message[] {
-  return Array.from({ length: count }, (_, i) => feed(node, { kind: 'propose', request: i + 1, command: setX }).sendNow).flat();
+  return Array.from({ length: count }, (_, i) => feedInput(node, { kind: 'propose', request: i + 1, command: setXCommand }).sendNow).flat();
 }
 
 describe('proposing', () => {
   it('P5.3: the leader appends, sends to everybody at once, and does not wait for its disk to send', () => {
     const node = streamingLeader();
-    const outcome = feed(node, { kind: 'propose', request: 7, command: setX });
-    expect(node.log.entries).toEqual([{ index: 1, term: 1, command: setX }]);
+    const outcome = feedInput(node, { kind: 'propose', request: 7, command: setXCommand });
+    expect(node.log.entries).toEqual([{ index: 1, term: 1, command: setXCommand }]);
     expect(outcome.persist).toEqual([{ id: 2, hardState: null, truncateFrom: null, snapshot: null, append: node.log.entries }]);
     expect(outcome.sendNow.map(({ to }) => to)).toEqual(['S2', 'S3']);
     expect(outcome.replies).toEqual([]);
-    expect(noteOf(outcome, 'proposed')).toEqual({ index: 1, term: 1, request: 7 });
+    expect(noteValuesOf(outcome, 'proposed')).toEqual({ index: 1, term: 1, request: 7 });
   });
 
   it('P8: everybody else refuses and names the leader', () => {
-    const follower = nodeOf();
-    expect(feed(follower, { kind: 'propose', request: 1, command: setX }).replies).toEqual([
+    const follower = createTestNode();
+    expect(feedInput(follower, { kind: 'propose', request: 1, command: setXCommand }).replies).toEqual([
       { request: 1, status: 'refused', result: null, reason: { kind: 'notLeader', node: 'S1', leader: null }, leader: null },
     ]);
     deliver(follower, appendEntries());
-    expect(feed(follower, { kind: 'propose', request: 2, command: setX }).replies).toMatchObject([
+    expect(feedInput(follower, { kind: 'propose', request: 2, command: setXCommand }).replies).toMatchObject([
       { request: 2, status: 'refused', reason: { kind: 'notLeader', node: 'S1', leader: 'S2' }, leader: 'S2' },
     ]);
     expect(follower.log.entries).toEqual([]);
-    const outcome = feed(follower, { kind: 'propose', request: 3, command: null });
-    expect(noteOf(outcome, 'proposalRefused')).toEqual({ request: 3, leader: 'S2', role: 'follower' });
+    const outcome = feedInput(follower, { kind: 'propose', request: 3, command: null });
+    expect(noteValuesOf(outcome, 'proposalRefused')).toEqual({ request: 3, leader: 'S2', role: 'follower' });
   });
 
   it('P8: a single node answers when its disk has the entry', () => {
-    const node = nodeOf({ voters: ['S1'] });
-    elect(node);
-    const outcome = feed(node, { kind: 'propose', request: 1, command: { append: ['l', 'a'] } });
+    const node = createTestNode({ voters: ['S1'] });
+    electLeader(node);
+    const outcome = feedInput(node, { kind: 'propose', request: 1, command: { append: ['l', 'a'] } });
     expect(outcome.replies).toEqual([]);
     expect(persistAll(node).flatMap(({ replies }) => replies)).toMatchObject([{ request: 1, status: 'ok', result: 1 }]);
   });
@@ -102,15 +102,15 @@ describe('streaming', () => {
   it('T10.2.2: a heartbeat at the limit carries no entries; its answer sets free what it proves', () => {
     const node = streamingLeader({ maxInflightAppends: 1 });
     proposeTo(node, 3);
-    const beat = feed(node, { kind: 'heartbeat' });
+    const beat = feedInput(node, { kind: 'heartbeat' });
     expect(shapes(beat.sendNow)).toEqual([[1, 0]]);
     const answered = deliver(node, appendReply({ matchIndex: 1, prevLogIndex: 1 }));
     expect(shapes(answered.sendNow)).toEqual([[1, 2]]);
   });
 
   it('T10.2.2: keeps to the limit of entries per message', () => {
-    const node = nodeOf({ log: [1, 1, 1, 1, 1, 1, 1], options: { maxEntriesPerAppend: 3, noOpOnElection: false } });
-    elect(node);
+    const node = createTestNode({ log: [1, 1, 1, 1, 1, 1, 1], options: { maxEntriesPerAppend: 3, noOpOnElection: false } });
+    electLeader(node);
     deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 7, conflictIndex: 1 }));
     const outcome = deliver(node, appendReply({ term: 2, matchIndex: 3, prevLogIndex: 0 }));
     expect(shapes(outcome.sendNow)).toEqual([
@@ -123,12 +123,12 @@ describe('streaming', () => {
     const cluster = new TestCluster({ S1: {}, S2: {}, S3: {} });
     cluster.campaign('S1');
     cluster.settle();
-    cluster.propose('S1', setX);
+    cluster.propose('S1', setXCommand);
     cluster.drop();
-    cluster.propose('S1', setX);
+    cluster.propose('S1', setXCommand);
     cluster.drop();
     cluster.settle();
-    for (const id of ['S1', 'S2', 'S3']) expect([termsOf(cluster.node(id)), cluster.node(id).commitIndex]).toEqual([[1, 1, 1], 3]);
+    for (const id of ['S1', 'S2', 'S3']) expect([logTermsOf(cluster.node(id)), cluster.node(id).commitIndex]).toEqual([[1, 1, 1], 3]);
   });
 
   it('P Fig. 2: a late acknowledgement moves nothing back', () => {
@@ -137,7 +137,7 @@ describe('streaming', () => {
     deliver(node, appendReply({ matchIndex: 3 }));
     const late = deliver(node, appendReply({ matchIndex: 1 }));
     expect(node.progress['S2']).toMatchObject({ matchIndex: 3, nextIndex: 4 });
-    expect(whats(late)).toEqual(['ackStale']);
+    expect(noteKindsOf(late)).toEqual(['ackStale']);
   });
 
   it('P Fig. 2: a late refusal moves nothing back', () => {
@@ -146,7 +146,7 @@ describe('streaming', () => {
     deliver(node, appendReply({ matchIndex: 3 }));
     const late = deliver(node, appendReply({ success: false, prevLogIndex: 2, conflictIndex: 1, matchIndex: 0 }));
     expect(node.progress['S2']).toMatchObject({ matchIndex: 3, nextIndex: 4, state: 'stream' });
-    expect([whats(late), late.sendNow]).toEqual([['ackStale'], []]);
+    expect([noteKindsOf(late), late.sendNow]).toEqual([['ackStale'], []]);
   });
 
   it('P Fig. 2: a follower that refuses what it had acknowledged is sent nothing for that, looked for or not', () => {
@@ -158,7 +158,7 @@ describe('streaming', () => {
     expect(node.progress['S2']).toMatchObject({ matchIndex: 2, nextIndex: 3, state: 'probe' });
     for (let times = 0; times < 3; times += 1) {
       const refused = deliver(node, appendReply({ success: false, prevLogIndex: 2, conflictIndex: 1, matchIndex: 0 }));
-      expect([whats(refused), refused.sendNow]).toEqual([['ackStale'], []]);
+      expect([noteKindsOf(refused), refused.sendNow]).toEqual([['ackStale'], []]);
     }
   });
 
@@ -167,18 +167,18 @@ describe('streaming', () => {
     proposeTo(node, 1);
     const before = structuredClone(node.progress);
     for (const stray of [appendReply({ term: 0 }), appendReply({ from: 'S9' })]) {
-      expect(whats(deliver(node, stray))).toEqual(['replyIgnored']);
+      expect(noteKindsOf(deliver(node, stray))).toEqual(['replyIgnored']);
     }
     expect(node.progress).toEqual(before);
     deliver(node, requestVoteReply({ term: 9, voteGranted: false }));
-    expect(whats(deliver(node, appendReply({ term: 9 })))).toEqual(['replyIgnored']);
+    expect(noteKindsOf(deliver(node, appendReply({ term: 9 })))).toEqual(['replyIgnored']);
   });
 });
 
 describe('probe, then stream', () => {
   function refusedLeader(options: Partial<RaftOptions> = {}): { node: RaftNode; refused: Outcome } {
-    const node = nodeOf({ log: [1, 1, 1], options: { noOpOnElection: false, ...options } });
-    elect(node);
+    const node = createTestNode({ log: [1, 1, 1], options: { noOpOnElection: false, ...options } });
+    electLeader(node);
     const refused = deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 3, conflictIndex: 1 }));
     return { node, refused };
   }
@@ -187,7 +187,7 @@ describe('probe, then stream', () => {
     const { node, refused } = refusedLeader();
     expect(shapes(refused.sendNow)).toEqual([[0, 3]]);
     expect(node.progress['S2']).toMatchObject({ state: 'probe', nextIndex: 1, rollbacks: 1 });
-    expect(shapes(feed(node, { kind: 'propose', request: 1, command: setX }).sendNow)).toEqual([]);
+    expect(shapes(feedInput(node, { kind: 'propose', request: 1, command: setXCommand }).sendNow)).toEqual([]);
   });
 
   it('P5.3: the same refusal twice is answered once', () => {
@@ -199,13 +199,13 @@ describe('probe, then stream', () => {
 
   it('P5.3: a lost probe is repeated by the heartbeat', () => {
     const { node } = refusedLeader();
-    expect(shapes(feed(node, { kind: 'heartbeat' }).sendNow)).toEqual([[0, 3]]);
+    expect(shapes(feedInput(node, { kind: 'heartbeat' }).sendNow)).toEqual([[0, 3]]);
     expect(node.progress['S2']).toMatchObject({ state: 'probe', nextIndex: 1 });
   });
 
   it('P5.3: a late answer to what was sent before the search ends no search', () => {
     const { node } = refusedLeader({ maxEntriesPerAppend: 1 });
-    node.progress = { S2: progressAt({ nextIndex: 3, matchIndex: 1, state: 'probe', rollbacks: 1 }) };
+    node.progress = { S2: testProgress({ nextIndex: 3, matchIndex: 1, state: 'probe', rollbacks: 1 }) };
     for (const late of [
       appendReply({ term: 2, matchIndex: 1, prevLogIndex: 0 }),
       appendReply({ term: 2, matchIndex: 0, prevLogIndex: 0 }),
@@ -233,7 +233,7 @@ describe('probe, then stream', () => {
     storm.campaign('S1');
     storm.settle();
     const count = 40;
-    for (let i = 0; i < count; i += 1) storm.propose('S1', setX);
+    for (let i = 0; i < count; i += 1) storm.propose('S1', setXCommand);
     storm.delivered = [];
     while (storm.inFlight.length > 0) {
       storm.inFlight.reverse();
@@ -241,7 +241,7 @@ describe('probe, then stream', () => {
       expect(storm.delivered.length).toBeLessThan(2 * count * count);
     }
     storm.settle();
-    expect(termsOf(storm.node('S2'))).toHaveLength(count);
+    expect(logTermsOf(storm.node('S2'))).toHaveLength(count);
   });
 
   it('P5.3: the first success ends the search and the stream begins', () => {
@@ -276,7 +276,7 @@ function roundTrips(leader: Term[], follower: Term[], fastBacktracking: boolean)
   cluster.drop(isPeer3);
   const probes = cluster.delivered.filter(({ type, to }) => type === 'AppendEntries' && to === 'S2').length;
   cluster.quiesce(isPeer2);
-  expect(termsOf(cluster.node('S2'))).toEqual(leader);
+  expect(logTermsOf(cluster.node('S2'))).toEqual(leader);
   // Each round trip but the last was a refusal.
   expect(cluster.node('S1').progress['S2']?.rollbacks).toBe(probes - 1);
   return probes - 1;
@@ -309,16 +309,16 @@ describe('backtracking', () => {
   });
 
   it('P5.3: each answer leads strictly back and never below what is known to match', () => {
-    const node = nodeOf({ log: [1, 1, 1, 1, 1], options: { noOpOnElection: false } });
-    elect(node);
+    const node = createTestNode({ log: [1, 1, 1, 1, 1], options: { noOpOnElection: false } });
+    electLeader(node);
     deliver(node, appendReply({ term: 2, matchIndex: 2 }));
     for (const conflictIndex of [0, 99]) {
       const prevLogIndex = (node.progress['S2']?.nextIndex ?? 0) - 1;
       const outcome = deliver(node, appendReply({ term: 2, success: false, prevLogIndex, conflictTerm: 1, conflictIndex, matchIndex: 0 }));
-      const { from, to } = noteOf(outcome, 'rolledBack');
+      const { from, to } = noteValuesOf(outcome, 'rolledBack');
       expect(to).toBeLessThan(from);
       expect(to).toBeGreaterThan(2);
-      node.progress = { ...node.progress, S2: progressAt({ nextIndex: 6, matchIndex: 2 }) };
+      node.progress = { ...node.progress, S2: testProgress({ nextIndex: 6, matchIndex: 2 }) };
     }
   });
 });
@@ -346,7 +346,7 @@ describe('Figure 7 of the paper', () => {
     expect(Object.fromEntries(votes)).toEqual({ a: true, b: true, c: false, d: false, e: true, f: true });
     cluster.settle();
     expect(cluster.node('S1').role).toBe('leader');
-    const whole = [...entriesOf(leader), { index: 11, term: 8, command: null }];
+    const whole = [...entriesWithTerms(leader), { index: 11, term: 8, command: null }];
     for (const [id, node] of cluster.nodes) {
       expect(node.log.entries, id).toEqual(whole);
       expect([node.commitIndex, node.lastApplied], id).toEqual([11, 11]);
@@ -378,10 +378,10 @@ describe('Figure 8 of the paper', () => {
     d.quiesce((message) => message.to !== 'S1' && message.from !== 'S1');
     d.settle();
     expect(d.node('S5').role).toBe('leader');
-    for (const node of d.nodes.values()) expect(termsOf(node)).toEqual([1, 3]);
+    for (const node of d.nodes.values()) expect(logTermsOf(node)).toEqual([1, 3]);
 
     const e = stateC();
-    e.propose('S1', setX);
+    e.propose('S1', setXCommand);
     e.quiesce((message) => !['S4', 'S5'].includes(message.to) && !['S4', 'S5'].includes(message.from));
     e.drop();
     expect(e.node('S1').commitIndex).toBe(3);

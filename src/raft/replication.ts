@@ -13,20 +13,20 @@
 // probes at 7. That succeeds, and streaming resumes.
 
 import { assertFail, assertDefined } from '../base/assert.ts';
-import { commitByCounting } from './commit.ts';
-import { acceptReply, beginRound } from './leadership.ts';
+import { advanceLeaderCommit } from './commit.ts';
+import { acceptReply, beginHeartbeatRound } from './leadership.ts';
 import { entriesFrom, lastIndex, lastIndexOfTerm, putEntry, termAt } from './log.ts';
 import type { AppendEntriesReply } from './messages.ts';
 import { note } from './notes.ts';
 import type { Progress } from './state.ts';
-import { addNote, sendNow, type Step } from './step.ts';
-import { refuse, refuseUnlessLeader } from './turnDown.ts';
+import { addNote, sendNow, type StepState } from './step.ts';
+import { refuseRequest, refuseUnlessLeader } from './turnDown.ts';
 import type { Command, DictCommand, Entry, NodeId, RequestId } from './types.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];
 
 /** Appends a no-op to a new leader's log if `noOpOnElection` is set, so that entries from earlier terms can be committed (paper §8). */
-export function beginLeading(step: Step): void {
+export function appendLeaderNoOp(step: StepState): void {
   const { node } = step;
   if (node.options.noOpOnElection) appendEntry(step, null, null);
 }
@@ -35,36 +35,36 @@ export function beginLeading(step: Step): void {
  * Appends a client's command to the log and replicates it. Refuses the request unless this node is the leader and isn't
  * transferring leadership (paper §5.3, §8).
  */
-export function propose(step: Step, request: RequestId, command: DictCommand | { readonly read: string } | null): void {
+export function propose(step: StepState, request: RequestId, command: DictCommand | { readonly read: string } | null): void {
   const { node } = step;
   const op = command !== null && 'read' in command ? 'read' : 'propose';
   if (refuseUnlessLeader(step, request, op)) return;
   if (node.transfer !== null) {
-    refuse(step, request, op, 'transfersLeadership', { kind: 'handsOver', node: node.id, target: node.transfer.target });
+    refuseRequest(step, request, op, 'transfersLeadership', { kind: 'handsOver', node: node.id, target: node.transfer.target });
     return;
   }
   const entry = appendEntry(step, command, request);
   node.proposals.push({ request, index: entry.index, term: entry.term });
-  replicate(step);
+  replicateToAll(step);
 }
 
 /** Sends every follower the entries that it hasn't been sent yet, within the in-flight limit (paper §5.3). */
-export function replicate(step: Step): void {
+export function replicateToAll(step: StepState): void {
   for (const peer in step.node.progress) sendEntriesTo(step, peer);
 }
 
 /** Sends one follower the entries that it hasn't been sent yet, within the in-flight limit (paper §5.3). */
-export function sendEntriesTo(step: Step, peer: NodeId): void {
+export function sendEntriesTo(step: StepState, peer: NodeId): void {
   sendEntries(step, peer, progressOf(step, peer));
 }
 
 /** Sends one AppendEntries to `peer` immediately, even if there are no entries to send (paper §5.3). */
-export function probe(step: Step, peer: NodeId): void {
+export function sendProbe(step: StepState, peer: NodeId): void {
   sendAppend(step, peer, progressOf(step, peer));
 }
 
 /** Appends a new entry to the leader's own log and returns it. The leader's copy counts towards a majority only once it is on disk. */
-export function appendEntry(step: Step, command: Command, request: RequestId | null): Entry {
+export function appendEntry(step: StepState, command: Command, request: RequestId | null): Entry {
   const { node } = step;
   const entry: Entry = {
     index: lastIndex(node.log) + 1,
@@ -72,7 +72,7 @@ export function appendEntry(step: Step, command: Command, request: RequestId | n
     command,
   };
   putEntry(node.log, entry);
-  step.putFrom ??= entry.index;
+  step.appendedFrom ??= entry.index;
   const rule = command === null ? 'noOpOnElection' : 'config' in command ? 'configTakesEffect' : 'leaderAppends';
   addNote(step, note('proposed', rule, { index: entry.index, term: entry.term, request }));
   return entry;
@@ -82,13 +82,13 @@ export function appendEntry(step: Step, command: Command, request: RequestId | n
  * Starts a heartbeat round: sends every follower an AppendEntries, including any entries that it needs, and restarts the
  * heartbeat timer (paper §5.2).
  */
-export function broadcastHeartbeat(step: Step): void {
+export function broadcastHeartbeat(step: StepState): void {
   const { node } = step;
-  beginRound(step);
+  beginHeartbeatRound(step);
   let peers = 0;
   for (const peer in node.progress) {
     const progress = progressOf(step, peer);
-    takeForLost(step, peer, progress);
+    rewindIfSilent(step, peer, progress);
     sendAppend(step, peer, progress);
     sendEntries(step, peer, progress);
     peers += 1;
@@ -105,7 +105,7 @@ export function broadcastHeartbeat(step: Step): void {
  * since the logs are known to match up to matchIndex. Snapshots don't need this, because the expected chunk goes out with every
  * heartbeat.
  */
-function takeForLost(step: Step, peer: NodeId, progress: Progress): void {
+function rewindIfSilent(step: StepState, peer: NodeId, progress: Progress): void {
   const { node, rules, now } = step;
   const { state, nextIndex, matchIndex } = progress;
   if (state === 'snapshot' || (state === 'stream' && nextIndex === matchIndex + 1)) return;
@@ -120,7 +120,7 @@ function takeForLost(step: Step, peer: NodeId, progress: Progress): void {
 }
 
 /** Streams entries to `peer` up to the in-flight limit. Does nothing while probing: the next probe is sent on a reply or a heartbeat. */
-function sendEntries(step: Step, peer: NodeId, progress: Progress): void {
+function sendEntries(step: StepState, peer: NodeId, progress: Progress): void {
   const { node } = step;
   const { maxInflightAppends } = node.options;
   while (
@@ -136,7 +136,7 @@ function sendEntries(step: Step, peer: NodeId, progress: Progress): void {
  * Sends one AppendEntries starting at nextIndex, or a snapshot chunk if that index is compacted. The message is empty if there is
  * nothing to send or the in-flight limit is reached.
  */
-function sendAppend(step: Step, peer: NodeId, progress: Progress): void {
+function sendAppend(step: StepState, peer: NodeId, progress: Progress): void {
   const { node } = step;
   const { maxInflightAppends, maxEntriesPerAppend, probeWithEntries } = node.options;
   const prevLogIndex = progress.nextIndex - 1;
@@ -145,8 +145,9 @@ function sendAppend(step: Step, peer: NodeId, progress: Progress): void {
     return;
   }
   const full = maxInflightAppends !== null && progress.inflight.length >= maxInflightAppends;
-  const bare = full || (progress.state === 'probe' && !probeWithEntries);
-  const entries = bare || prevLogIndex >= lastIndex(node.log) ? NO_ENTRIES : entriesFrom(node.log, progress.nextIndex, maxEntriesPerAppend);
+  const omitsEntries = full || (progress.state === 'probe' && !probeWithEntries);
+  const entries =
+    omitsEntries || prevLogIndex >= lastIndex(node.log) ? NO_ENTRIES : entriesFrom(node.log, progress.nextIndex, maxEntriesPerAppend);
   const prevLogTerm = termAt(node.log, prevLogIndex);
   if (prevLogTerm === null) assertFail(`${node.id} has no entry ${prevLogIndex} to check ${peer} against`);
   sendNow(step, {
@@ -166,14 +167,14 @@ function sendAppend(step: Step, peer: NodeId, progress: Progress): void {
 }
 
 /** Handles a follower's reply to AppendEntries: advances its progress on success, and backtracks on refusal (paper §5.3). */
-export function onAppendEntriesReply(step: Step, message: AppendEntriesReply): void {
+export function onAppendEntriesReply(step: StepState, message: AppendEntriesReply): void {
   const progress = acceptReply(step, message);
   if (progress === null) return;
   if (message.success) onAccepted(step, message, progress);
   else onRefused(step, message, progress);
 }
 
-function onAccepted(step: Step, message: AppendEntriesReply, progress: Progress): void {
+function onAccepted(step: StepState, message: AppendEntriesReply, progress: Progress): void {
   const { rules } = step;
   const before = progress.matchIndex;
   const match = rules.matchAfterAck(before, message.matchIndex);
@@ -192,7 +193,7 @@ function onAccepted(step: Step, message: AppendEntriesReply, progress: Progress)
   }
   if (match !== before) {
     addNote(step, note('matchAdvanced', 'matchAfterAck', { peer: message.from, from: before, to: match }));
-    if (match > step.node.commitIndex) commitByCounting(step);
+    if (match > step.node.commitIndex) advanceLeaderCommit(step);
   } else if (message.matchIndex < before) {
     addNote(
       step,
@@ -206,7 +207,7 @@ function onAccepted(step: Step, message: AppendEntriesReply, progress: Progress)
   sendEntries(step, message.from, progress);
 }
 
-function onRefused(step: Step, message: AppendEntriesReply, progress: Progress): void {
+function onRefused(step: StepState, message: AppendEntriesReply, progress: Progress): void {
   const { node, rules } = step;
   const { from: peer, prevLogIndex, conflictTerm, conflictIndex } = message;
   const stale =
@@ -251,7 +252,7 @@ function onRefused(step: Step, message: AppendEntriesReply, progress: Progress):
   sendAppend(step, peer, progress);
 }
 
-function progressOf(step: Step, peer: NodeId): Progress {
+function progressOf(step: StepState, peer: NodeId): Progress {
   return step.node.progress[peer] ?? assertFail(`${step.node.id} keeps no progress for ${peer}`);
 }
 
@@ -259,7 +260,7 @@ function progressOf(step: Step, peer: NodeId): Progress {
  * Sends `peer` the snapshot chunk that it expects, or the first chunk if it isn't receiving this snapshot yet. The chunk also
  * serves as a heartbeat (paper §7, Figure 13).
  */
-export function sendSnapshotChunk(step: Step, peer: NodeId, progress: Progress): void {
+export function sendSnapshotChunk(step: StepState, peer: NodeId, progress: Progress): void {
   const { node } = step;
   const { lastIncludedIndex, lastIncludedTerm, data: whole } = assertDefined(node.snapshot, `${node.id}'s snapshot`);
   if (progress.state !== 'snapshot' || progress.snapshotIndex !== lastIncludedIndex) {

@@ -5,16 +5,16 @@
 import { describe, expect, it } from 'vitest';
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from './roles.ts';
 import { paperRules } from './rules.ts';
-import { beginStep, type Step } from './step.ts';
-import { elect, nodeOf, type TestNode } from './node.testkit.ts';
+import { beginStep, type StepState } from './step.ts';
+import { electLeader, createTestNode, type TestNodeSpec } from './node.testkit.ts';
 import type { RaftNode } from './state.ts';
 
-const stepOf = (node: RaftNode): Step => beginStep(node, paperRules, 0);
-const fresh = (is: TestNode = {}): Step => stepOf(nodeOf(is));
+const stepOf = (node: RaftNode): StepState => beginStep(node, paperRules, 0);
+const fresh = (is: TestNodeSpec = {}): StepState => stepOf(createTestNode(is));
 
-function leading(): Step {
-  const node = nodeOf();
-  elect(node);
+function leading(): StepState {
+  const node = createTestNode();
+  electLeader(node);
   return stepOf(node);
 }
 

@@ -2,13 +2,13 @@
 
 import { assert, assertFail } from '../base/assert.ts';
 import { nextDurationMs } from '../base/prng.ts';
-import { audienceOf, watchesElections } from './configAt.ts';
+import { replicationTargets, needsElectionTimer } from './configAt.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
 import { allVoters } from './quorum.ts';
-import type { TimerOccasion } from './rules.ts';
+import type { ElectionTimerTrigger } from './rules.ts';
 import type { Progress, RaftNode } from './state.ts';
-import { addNote, answer, type Step } from './step.ts';
+import { addNote, replyToClient, type StepState } from './step.ts';
 import { concludeTransfer } from './transfer.ts';
 import type { LogIndex, NodeId, RaftOptions, RequestId, Role, Term } from './types.ts';
 
@@ -16,7 +16,7 @@ import type { LogIndex, NodeId, RaftOptions, RequestId, Role, Term } from './typ
  * Returns the role that the node has when it isn't leading or campaigning: learner if the configuration says so, otherwise
  * follower (thesis §4.2.1).
  */
-export function restingRole(node: RaftNode): Role {
+export function passiveRole(node: RaftNode): Role {
   const { config, id } = node;
   const votes = config.voters.includes(id) || config.votersOutgoing.includes(id);
   return !votes && config.learners.includes(id) ? 'learner' : 'follower';
@@ -26,20 +26,20 @@ export function restingRole(node: RaftNode): Role {
  * Updates a follower or learner after a configuration change: switches between those two roles, and starts or stops the election
  * timer (paper §6, thesis §4.2.1).
  */
-export function refreshRole(step: Step): void {
+export function refreshRole(step: StepState): void {
   const { node, rules } = step;
   if (node.role !== 'follower' && node.role !== 'learner') return;
-  node.role = restingRole(node);
-  if (watchesElections(node, rules) !== (node.electionDeadline !== null)) startElectionTimer(step);
+  node.role = passiveRole(node);
+  if (needsElectionTimer(node, rules) !== (node.electionDeadline !== null)) startElectionTimer(step);
 }
 
 /**
  * Restarts the election timer with a new random timeout. On leaders and nodes that can't campaign, stops the timer instead (paper
  * §5.2).
  */
-export function startElectionTimer(step: Step): void {
+export function startElectionTimer(step: StepState): void {
   const { node, rules, now } = step;
-  if (node.role === 'leader' || !watchesElections(node, rules)) {
+  if (node.role === 'leader' || !needsElectionTimer(node, rules)) {
     node.electionDeadline = null;
     return;
   }
@@ -49,15 +49,15 @@ export function startElectionTimer(step: Step): void {
 }
 
 /** Restarts the election timer if `rules.resetsElectionTimer` says that `trigger` should (paper §5.2). */
-export function touchElectionTimer(step: Step, occasion: TimerOccasion, logsDiffer = false): void {
-  if (step.rules.resetsElectionTimer(occasion, logsDiffer)) startElectionTimer(step);
+export function maybeResetElectionTimer(step: StepState, trigger: ElectionTimerTrigger, logsDiffer = false): void {
+  if (step.rules.resetsElectionTimer(trigger, logsDiffer)) startElectionTimer(step);
 }
 
 /**
  * Makes the node a follower, with no known leader, in `term`, which must not be lower than its current term. Allowed from every
  * role. A leader that steps down also fails its pending client requests (paper §8).
  */
-export function becomeFollower(step: Step, term: Term): void {
+export function becomeFollower(step: StepState, term: Term): void {
   const { node, rules } = step;
   assert(term >= node.currentTerm, `term may not fall from ${node.currentTerm} to ${term}`);
   const vote = rules.voteAfterTermChange(node.currentTerm, term, node.votedFor);
@@ -68,7 +68,7 @@ export function becomeFollower(step: Step, term: Term): void {
   const wasLeader = node.role === 'leader';
   node.currentTerm = term;
   node.votedFor = vote;
-  node.role = restingRole(node);
+  node.role = passiveRole(node);
   node.leaderId = null;
   node.votes = {};
   node.ownVoteAt = null;
@@ -82,14 +82,14 @@ export function becomeFollower(step: Step, term: Term): void {
   node.roundsBegan = [];
   node.leaseVoid = false;
   startElectionTimer(step);
-  loseRequests(step);
+  failPendingRequests(step);
 }
 
 /** Makes the node a pre-candidate, without changing its term. Allowed for any node that may campaign and isn't the leader (thesis §9.6). */
-export function becomePreCandidate(step: Step): void {
+export function becomePreCandidate(step: StepState): void {
   const { node, rules } = step;
   assert(node.role !== 'leader', 'a leader may not campaign');
-  assert(watchesElections(node, rules), `${node.id} is no voter and may not campaign`);
+  assert(needsElectionTimer(node, rules), `${node.id} is no voter and may not campaign`);
   node.role = 'preCandidate';
   node.leaderId = null;
   node.votes = {};
@@ -101,10 +101,10 @@ export function becomePreCandidate(step: Step): void {
  * Makes the node a candidate in the next term, with a vote for itself. Allowed for any node that may campaign and isn't the
  * leader (paper §5.2).
  */
-export function becomeCandidate(step: Step): void {
+export function becomeCandidate(step: StepState): void {
   const { node, rules } = step;
   assert(node.role !== 'leader', 'a leader may not campaign');
-  assert(watchesElections(node, rules), `${node.id} is no voter and may not campaign`);
+  assert(needsElectionTimer(node, rules), `${node.id} is no voter and may not campaign`);
   node.currentTerm += 1;
   node.votedFor = node.id;
   node.role = 'candidate';
@@ -117,7 +117,7 @@ export function becomeCandidate(step: Step): void {
 }
 
 /** Makes a candidate the leader of its term, and initialises nextIndex and matchIndex for each follower (paper §5.2, Figure 2). */
-export function becomeLeader(step: Step): void {
+export function becomeLeader(step: StepState): void {
   const { node } = step;
   assert(node.role === 'candidate', `a ${node.role} may not become leader`);
   node.role = 'leader';
@@ -127,7 +127,7 @@ export function becomeLeader(step: Step): void {
   node.electionDeadline = null;
   const nextIndex = lastIndex(node.log) + 1;
   const progress: Record<NodeId, Progress> = {};
-  for (const peer of audienceOf(node)) progress[peer] = newProgress(step, nextIndex, 'stream');
+  for (const peer of replicationTargets(node)) progress[peer] = newProgress(step, nextIndex, 'stream');
   node.progress = progress;
   if (node.options.checkQuorum) node.quorumDeadline = step.now + quorumTimeoutMs(node.options);
   const votes = allVoters(node.config).filter((id) => node.votes[id] === true).length;
@@ -136,12 +136,12 @@ export function becomeLeader(step: Step): void {
 }
 
 /** Returns how long a leader with CheckQuorum stays in office without hearing from a majority (thesis §6.2). */
-export function quorumTimeoutMs({ electionTimeoutMs: [least], hashicorpTimers }: RaftOptions): number {
-  return hashicorpTimers ? least / 2 : least;
+export function quorumTimeoutMs({ electionTimeoutMs: [minTimeoutMs], hashicorpTimers }: RaftOptions): number {
+  return hashicorpTimers ? minTimeoutMs / 2 : minTimeoutMs;
 }
 
 /** Returns the leader's initial progress record for a node that hasn't replied in this term. */
-export function newProgress(step: Step, nextIndex: LogIndex, state: Progress['state']): Progress {
+export function newProgress(step: StepState, nextIndex: LogIndex, state: Progress['state']): Progress {
   return {
     nextIndex,
     matchIndex: 0,
@@ -161,14 +161,14 @@ export function newProgress(step: Step, nextIndex: LogIndex, state: Progress['st
  * Fails the pending requests of a leader that steps down. Commands and changes may still be committed, so their result is
  * `unknown`; reads are `refused`.
  */
-function loseRequests(step: Step): void {
+function failPendingRequests(step: StepState): void {
   const { node } = step;
   for (const { request, index } of node.proposals) {
     const command = entryAt(node.log, index)?.command ?? null;
-    if (command !== null && 'read' in command) loseRead(step, request);
+    if (command !== null && 'read' in command) failPendingRead(step, request);
     else {
       addNote(step, note('proposalLost', 'leaderLost', { request, index }));
-      answer(step, {
+      replyToClient(step, {
         request,
         status: 'unknown',
         result: null,
@@ -181,26 +181,26 @@ function loseRequests(step: Step): void {
   const { reads, change } = node;
   node.reads = [];
   node.change = null;
-  for (const { request } of reads) loseRead(step, request);
+  for (const { request } of reads) failPendingRead(step, request);
   if (change === null) return;
   addNote(step, note('requestLost', 'leaderLost', { request: change.request, op: 'change' }));
   const reason = { kind: 'leadLostBeforeChange', node: node.id } as const;
-  answer(step, { request: change.request, status: 'unknown', result: null, reason, leader: node.leaderId });
+  replyToClient(step, { request: change.request, status: 'unknown', result: null, reason, leader: node.leaderId });
 }
 
 /** Refuses a pending read. That is safe even if the read is in the log, since it has returned nothing and changes nothing (thesis §6.4). */
-function loseRead(step: Step, request: RequestId): void {
+function failPendingRead(step: StepState, request: RequestId): void {
   const { id, leaderId: leader } = step.node;
   addNote(step, note('requestLost', 'leaderLost', { request, op: 'read' }));
   const reason = { kind: 'leadLostBeforeRead', node: id } as const;
-  answer(step, { request, status: 'refused', result: null, reason, leader });
+  replyToClient(step, { request, status: 'refused', result: null, reason, leader });
 }
 
 /**
  * Accepts `leader` as the leader of the current term: ends any candidacy, records the contact and restarts the election timer
  * (paper §5.2).
  */
-export function followLeader(step: Step, leader: NodeId, term: Term, logsDiffer = false): void {
+export function followLeader(step: StepState, leader: NodeId, term: Term, logsDiffer = false): void {
   const { node } = step;
   const { role } = node;
   if (role === 'leader') assertFail(`${node.id} leads term ${node.currentTerm} and hears ${leader} lead it too`);
@@ -222,5 +222,5 @@ export function followLeader(step: Step, leader: NodeId, term: Term, logsDiffer 
     if (node.transfer !== null) concludeTransfer(step, node.transfer, leader);
   }
   const runsFreely = node.options.hashicorpTimers && node.electionDeadline !== null;
-  if (!runsFreely) touchElectionTimer(step, 'leaderHeard', logsDiffer);
+  if (!runsFreely) maybeResetElectionTimer(step, 'leaderHeard', logsDiffer);
 }

@@ -4,12 +4,12 @@
  * In `section`, P is the Raft paper (extended version) and T is Ongaro's thesis. `raft-dev 2015` is his correction of thesis §4.1
  * on that mailing list (10 July 2015), and `hashicorp/raft` marks rules that apply only with the `hashicorpTimers` option.
  */
-export interface RuleEntry {
+export interface RuleDescription {
   readonly section: string;
   readonly sentence: string;
 }
 
-export const ruleBook = {
+export const ruleDescriptions = {
   stepsDown: {
     section: 'P5.1',
     sentence: 'A node that sees a higher term switches to it and becomes a follower.',
@@ -248,7 +248,7 @@ export const ruleBook = {
     section: 'T6.3',
     sentence: 'Nodes refuse a command from an expired session, because they can’t tell whether it’s a retry.',
   },
-} as const satisfies Record<string, RuleEntry>;
+} as const satisfies Record<string, RuleDescription>;
 
 /** The name of a rule that a note can cite. Includes fixed rules that have no replaceable function in `Rules`. */
-export type RuleId = keyof typeof ruleBook;
+export type RuleId = keyof typeof ruleDescriptions;

@@ -4,11 +4,11 @@
  * The descriptions shown to users are in ruleDescriptions.ts, under the same names.
  */
 import type { DurableState, RaftNode } from './state.ts';
-import type { ConfigInForce, Configuration, LogIndex, NodeId, Term } from './types.ts';
-import { isUpToDate } from './upToDate.ts';
+import type { ActiveConfig, Configuration, LogIndex, NodeId, Term } from './types.ts';
+import { isLogUpToDate } from './upToDate.ts';
 
 /** An event that may restart a node's election timer. */
-export type TimerOccasion = 'voteGranted' | 'voteRefused' | 'leaderHeard';
+export type ElectionTimerTrigger = 'voteGranted' | 'voteRefused' | 'leaderHeard';
 
 /** The inputs of `Rules.countsVote`: the state of a candidate or pre-candidate when a vote reply arrives. */
 export interface VoteReplyFacts {
@@ -113,7 +113,7 @@ export interface Rules {
    * Whether the event restarts the election timer (paper §5.2). `logsDiffer` is true if the leader was heard, but its
    * AppendEntries doesn't match the log.
    */
-  resetsElectionTimer(occasion: TimerOccasion, logsDiffer?: boolean): boolean;
+  resetsElectionTimer(trigger: ElectionTimerTrigger, logsDiffer?: boolean): boolean;
   /** Returns the atomic writes that persist a change of term or vote. Both must go into a single write (Figure 2). */
   hardStateWrites(state: HardState, before: HardState): readonly HardState[];
   /** Returns the state that a restarting node recovers from its disk: all of it (Figure 2). */
@@ -176,7 +176,7 @@ export interface Rules {
   /** Returns the dict after a snapshot is installed: the snapshot's, with nothing left of the node's own (paper §7, Figure 13). */
   restoredDict(snapshots: Dict, own: Dict): Dict;
   /** Returns the configuration after a snapshot is installed: the snapshot's, unless the log has a later one (paper §7, Figure 13). */
-  restoredConfig(inForce: ConfigInForce, own: ConfigInForce): ConfigInForce;
+  restoredConfig(inForce: ActiveConfig, own: ActiveConfig): ActiveConfig;
   /**
    * Whether the leader may change the membership: only after committing an entry of its own term (Ongaro on raft-dev, 2015).
    * `commitTerm` is the term of its last committed entry.
@@ -216,11 +216,11 @@ export const paperRules: Rules = {
   voteAfterTermChange: (oldTerm, newTerm, votedFor) => (newTerm > oldTerm ? null : votedFor),
   mayCampaign: (config, id) => config.voters.includes(id) || config.votersOutgoing.includes(id),
   mayVoteFor: (votedFor, candidate) => votedFor === null || votedFor === candidate,
-  logIsUpToDate: isUpToDate,
+  logIsUpToDate: isLogUpToDate,
   countsVote: ({ askedTerm, currentTerm, isLatestRound, isCandidate, saysNothingNew }) =>
     isCandidate && askedTerm === currentTerm && isLatestRound && !saysNothingNew,
   quorumSize: (voters) => Math.floor(voters / 2) + 1,
-  resetsElectionTimer: (occasion) => occasion !== 'voteRefused',
+  resetsElectionTimer: (trigger) => trigger !== 'voteRefused',
   hardStateWrites: (state) => [state],
   recover: (disk) => disk,
   commitAtStart: (known) => known,

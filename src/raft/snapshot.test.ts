@@ -2,56 +2,56 @@ import { describe, expect, it } from 'vitest';
 import { createPrng } from '../base/prng.ts';
 import type { Outcome } from './contract.ts';
 import type { InstallSnapshotReply } from './messages.ts';
-import { createNode, type NodeStart } from './node.ts';
+import { createNode, type NodeStartParams } from './node.ts';
 import { paperRules } from './rules.ts';
-import { decodeState } from './snapshotState.ts';
+import { decodeSnapshotState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
 import {
   appendEntries,
   appendReply,
-  chunksOf,
+  snapshotChunks,
   deliver,
-  elect,
-  entriesOf,
-  feed,
+  electLeader,
+  entriesWithTerms,
+  feedInput,
   installSnapshot,
-  nodeOf,
-  noteOf,
+  createTestNode,
+  noteValuesOf,
   persistAll,
   requestVote,
-  setX,
-  snapshotOf,
+  setXCommand,
+  testSnapshot,
   snapshotReply,
-  termsOf,
+  logTermsOf,
   testOptions,
-  whats,
+  noteKindsOf,
 } from './node.testkit.ts';
 import type { Configuration, DictCommand, Entry, LogIndex, RaftOptions, Snapshot } from './types.ts';
 
 // Taking snapshots, and starting from one. P7, T5
 
 function loneLeader(options: Partial<RaftOptions> = {}): RaftNode {
-  const node = nodeOf({ voters: ['S1'], options });
-  elect(node);
+  const node = createTestNode({ voters: ['S1'], options });
+  electLeader(node);
   return node;
 }
 
 function apply(node: RaftNode, command: DictCommand): Outcome {
-  feed(node, { kind: 'propose', request: 1, command });
+  feedInput(node, { kind: 'propose', request: 1, command });
   return persistAll(node)[0] ?? expect.fail();
 }
 
-const compact = (node: RaftNode, upTo: LogIndex | null = null): Outcome => feed(node, { kind: 'compact', upTo });
+const compact = (node: RaftNode, upTo: LogIndex | null = null): Outcome => feedInput(node, { kind: 'compact', upTo });
 
 describe('a snapshot', () => {
   it('P7: stands for the entries that it forgets, and goes to the disk with its boundary', () => {
-    const node = nodeOf({ log: [1, 1, 2, 2], commitIndex: 3 });
+    const node = createTestNode({ log: [1, 1, 2, 2], commitIndex: 3 });
     const outcome = compact(node);
-    expect(noteOf(outcome, 'snapshotTaken')).toEqual({ from: 0, to: 3, term: 2, bytes: node.snapshot?.data.length });
-    expect(node.log).toEqual({ entries: entriesOf([2], 4), snapshotIndex: 3, snapshotTerm: 2 });
+    expect(noteValuesOf(outcome, 'snapshotTaken')).toEqual({ from: 0, to: 3, term: 2, bytes: node.snapshot?.data.length });
+    expect(node.log).toEqual({ entries: entriesWithTerms([2], 4), snapshotIndex: 3, snapshotTerm: 2 });
     expect(node.snapshot).toMatchObject({ lastIncludedIndex: 3, lastIncludedTerm: 2 });
     expect(outcome.persist).toEqual([{ id: 1, hardState: null, truncateFrom: null, snapshot: node.snapshot, append: [] }]);
-    expect(decodeState(node.snapshot ?? expect.fail())).toEqual({
+    expect(decodeSnapshotState(node.snapshot ?? expect.fail())).toEqual({
       dict: new Map([['k', '3@2']]),
       sessions: new Map(),
       config: { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: [] },
@@ -69,7 +69,7 @@ describe('a snapshot', () => {
     const states = [2, 3, 4].map((upTo) => {
       compact(node, upTo);
       expect([node.log.snapshotIndex, node.snapshot?.lastIncludedIndex]).toEqual([upTo, upTo]);
-      return decodeState(node.snapshot ?? expect.fail());
+      return decodeSnapshotState(node.snapshot ?? expect.fail());
     });
     expect(states.map(({ dict }) => dict.get('l'))).toEqual([['a'], ['a', 'b'], ['a', 'b', 'c']]);
     expect(states.map(({ sessions }) => [...sessions].map(([client, { seq, expired }]) => [client, seq, expired]))).toEqual([
@@ -83,82 +83,82 @@ describe('a snapshot', () => {
         ['B', 2, false],
       ],
     ]);
-    expect([node.dict.size, node.lastApplied, termsOf(node)]).toEqual([0, 5, [1]]);
+    expect([node.dict.size, node.lastApplied, logTermsOf(node)]).toEqual([0, 5, [1]]);
   });
 
   it('P7: never beyond what is applied, nor before the last', () => {
-    const node = nodeOf({ log: [1, 1, 1, 1], commitIndex: 3 });
-    expect(noteOf(compact(node, 4), 'compactRefused')).toEqual({ upTo: 4, lastApplied: 3, snapshotIndex: 0 });
+    const node = createTestNode({ log: [1, 1, 1, 1], commitIndex: 3 });
+    expect(noteValuesOf(compact(node, 4), 'compactRefused')).toEqual({ upTo: 4, lastApplied: 3, snapshotIndex: 0 });
     compact(node, 2);
     for (const upTo of [1, 2]) {
       const outcome = compact(node, upTo);
-      expect(noteOf(outcome, 'compactRefused')).toEqual({ upTo, lastApplied: 3, snapshotIndex: 2 });
+      expect(noteValuesOf(outcome, 'compactRefused')).toEqual({ upTo, lastApplied: 3, snapshotIndex: 2 });
       expect(outcome.persist).toEqual([]);
     }
     expect(node.log.snapshotIndex).toBe(2);
   });
 
   it('P7: a node that has applied nothing has nothing to compact', () => {
-    const node = nodeOf({ log: [1] });
-    expect(whats(compact(node))).toEqual(['compactRefused']);
+    const node = createTestNode({ log: [1] });
+    expect(noteKindsOf(compact(node))).toEqual(['compactRefused']);
     expect(node.snapshot).toBeNull();
   });
 
   it('P6, P7: holds the configuration in force at its end, not the latest', () => {
-    const node = nodeOf({ voters: ['S1', 'S2'], log: [1] });
+    const node = createTestNode({ voters: ['S1', 'S2'], log: [1] });
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
-    node.log.entries.push({ index: 2, term: 1, command: { config } }, ...entriesOf([1], 3));
-    elect(node);
+    node.log.entries.push({ index: 2, term: 1, command: { config } }, ...entriesWithTerms([1], 3));
+    electLeader(node);
     deliver(node, appendReply({ term: 2, matchIndex: 4 }));
     expect(node.lastApplied).toBe(4);
     compact(node, 1);
-    expect(decodeState(node.snapshot ?? expect.fail())).toMatchObject({ config: { learners: [] }, configIndex: 0 });
+    expect(decodeSnapshotState(node.snapshot ?? expect.fail())).toMatchObject({ config: { learners: [] }, configIndex: 0 });
     compact(node, 3);
-    expect(decodeState(node.snapshot ?? expect.fail())).toMatchObject({ config, configIndex: 2 });
+    expect(decodeSnapshotState(node.snapshot ?? expect.fail())).toMatchObject({ config, configIndex: 2 });
     compact(node, 4);
-    expect(decodeState(node.snapshot ?? expect.fail())).toMatchObject({ config, configIndex: 2 });
+    expect(decodeSnapshotState(node.snapshot ?? expect.fail())).toMatchObject({ config, configIndex: 2 });
   });
 });
 
 describe('the threshold', () => {
   it('P7: takes a snapshot whenever so many entries have been applied since the last', () => {
     const node = loneLeader({ snapshotThreshold: 3 });
-    const taken = [2, 3, 4, 5, 6, 7].map(() => whats(apply(node, setX)).includes('snapshotTaken'));
+    const taken = [2, 3, 4, 5, 6, 7].map(() => noteKindsOf(apply(node, setXCommand)).includes('snapshotTaken'));
     expect(taken).toEqual([false, true, false, false, true, false]);
     expect([node.log.snapshotIndex, node.lastApplied]).toEqual([6, 7]);
   });
 
   it('P7: leaves it alone when there is none', () => {
     const node = loneLeader();
-    for (let i = 0; i < 50; i += 1) apply(node, setX);
+    for (let i = 0; i < 50; i += 1) apply(node, setXCommand);
     expect(node.snapshot).toBeNull();
   });
 
   it('P7: what was put in and compacted by one step is written once, in the snapshot', () => {
-    const node = nodeOf({ voters: ['S1'], options: { snapshotThreshold: 1, noOpOnElection: false } });
-    elect(node);
+    const node = createTestNode({ voters: ['S1'], options: { snapshotThreshold: 1, noOpOnElection: false } });
+    electLeader(node);
     const outcome = apply(node, { set: ['x', '1'] });
     expect(outcome.persist).toMatchObject([{ append: [], snapshot: { lastIncludedIndex: 1 } }]);
     expect([node.log.entries, node.durableIndex]).toEqual([[], 1]);
   });
 
   it('P7: waits while a leader sends the last one to somebody who answers', () => {
-    const node = nodeOf({ voters: ['S1', 'S2', 'S3'], log: [1, 1, 1], commitIndex: 3, options: { snapshotThreshold: 3 } });
-    elect(node, 1000);
+    const node = createTestNode({ voters: ['S1', 'S2', 'S3'], log: [1, 1, 1], commitIndex: 3, options: { snapshotThreshold: 3 } });
+    electLeader(node, 1000);
     expect(node.log.snapshotIndex).toBe(3);
     // S2 lacks what is compacted.
     deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 3, conflictIndex: 1 }), 1000);
     expect(node.progress['S2']?.state).toBe('snapshot');
     const commit = (index: number, now: number): string[] => {
-      feed(node, { kind: 'propose', request: index, command: setX }, now);
+      feedInput(node, { kind: 'propose', request: index, command: setXCommand }, now);
       persistAll(node, now);
-      return whats(deliver(node, appendReply({ from: 'S3', term: 2, matchIndex: index, prevLogIndex: index - 1 }), now));
+      return noteKindsOf(deliver(node, appendReply({ from: 'S3', term: 2, matchIndex: index, prevLogIndex: index - 1 }), now));
     };
     for (const index of [5, 6]) expect(commit(index, 1140)).not.toContain('snapshotTaken');
     expect([node.lastApplied, node.log.snapshotIndex]).toEqual([6, 3]);
     // S2 has not answered for an election timeout: it is not waited for any longer.
     expect(commit(7, 1149)).not.toContain('snapshotTaken');
-    expect(whats(feed(node, { kind: 'clock' }, 1150))).toEqual(['snapshotTaken']);
+    expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 1150))).toEqual(['snapshotTaken']);
     expect(node.log.snapshotIndex).toBe(7);
   });
 });
@@ -166,7 +166,7 @@ describe('the threshold', () => {
 describe('a process that starts from a snapshot', () => {
   const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
 
-  function start(snapshot: Snapshot | null, entries: Entry[], commitIndex = 0, is: Partial<NodeStart> = {}): RaftNode {
+  function start(snapshot: Snapshot | null, entries: Entry[], commitIndex = 0, is: Partial<NodeStartParams> = {}): RaftNode {
     const [snapshotIndex, snapshotTerm] = [snapshot?.lastIncludedIndex ?? 0, snapshot?.lastIncludedTerm ?? 0];
     const log = { entries, snapshotIndex, snapshotTerm };
     return createNode(
@@ -187,26 +187,26 @@ describe('a process that starts from a snapshot', () => {
 
   it('P7: has its state, and applies what comes after', () => {
     const sessions = new Map([['A', { seq: 4, result: null, usedAt: 5, expired: false }]]);
-    const node = start(snapshotOf(5, 2, { config, configIndex: 3, sessions }), entriesOf([2, 3], 6), 6);
+    const node = start(testSnapshot(5, 2, { config, configIndex: 3, sessions }), entriesWithTerms([2, 3], 6), 6);
     expect(node).toMatchObject({ commitIndex: 6, lastApplied: 6, durableIndex: 7, config, configIndex: 3 });
     expect([node.dict.get('k'), node.sessions]).toEqual(['6@2', sessions]);
   });
 
   it('P7: knows that everything in the snapshot is committed', () => {
-    const node = start(snapshotOf(5, 2), entriesOf([2, 3], 6));
+    const node = start(testSnapshot(5, 2), entriesWithTerms([2, 3], 6));
     expect([node.commitIndex, node.lastApplied, node.dict.get('k'), node.config.voters.length]).toEqual([5, 5, 'snapshot 5', 3]);
   });
 
   it('P6: goes by the last configuration of its log, committed or not', () => {
-    const entries: Entry[] = [{ index: 6, term: 2, command: { config: { ...config, learners: ['S7'] } } }, ...entriesOf([3], 7)];
-    const node = start(snapshotOf(5, 2, { config, configIndex: 3 }), entries);
+    const entries: Entry[] = [{ index: 6, term: 2, command: { config: { ...config, learners: ['S7'] } } }, ...entriesWithTerms([3], 7)];
+    const node = start(testSnapshot(5, 2, { config, configIndex: 3 }), entries);
     expect([node.config.learners, node.configIndex]).toEqual([['S7'], 6]);
   });
 
   it('T6.4.1: may have promised a leader to elect no other: with CheckQuorum it waits as if it had just heard one', () => {
     const options = { ...testOptions, checkQuorum: true };
-    const ignores = (is: Partial<NodeStart>, now: number): boolean =>
-      whats(deliver(start(null, [], 0, { now: 1000, ...is }), requestVote({ term: 9 }), now)).includes('voteIgnored');
+    const ignores = (is: Partial<NodeStartParams>, now: number): boolean =>
+      noteKindsOf(deliver(start(null, [], 0, { now: 1000, ...is }), requestVote({ term: 9 }), now)).includes('voteIgnored');
     expect(ignores({ restarted: true, options }, 1149)).toBe(true);
     expect(ignores({ restarted: true, options }, 1150)).toBe(false);
     expect(ignores({ restarted: false, options }, 1149)).toBe(false);
@@ -232,8 +232,8 @@ describe('installing', () => {
   it('P7: a follower that lacks it takes the state over: dict, sessions, configuration, commit', () => {
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
     const sessions = new Map([['A', { seq: 4, result: 1, usedAt: 5, expired: false }]]);
-    const snapshot = snapshotOf(5, 1, { config, configIndex: 3, sessions });
-    const node = nodeOf({ log: [1] });
+    const snapshot = testSnapshot(5, 1, { config, configIndex: 3, sessions });
+    const node = createTestNode({ log: [1] });
     node.dict.set('old', 'x');
     const outcome = deliver(node, installSnapshot(snapshot, { round: 4 }), 100);
     expect(node).toMatchObject({ commitIndex: 5, lastApplied: 5, config, configIndex: 3, snapshot, sessions, incoming: null });
@@ -241,107 +241,113 @@ describe('installing', () => {
     expect(node.log).toEqual({ entries: [], snapshotIndex: 5, snapshotTerm: 1 });
     expect(outcome.persist).toEqual([{ id: 1, hardState: null, truncateFrom: null, snapshot, append: [] }]);
     expect(replyOf(outcome)).toEqual(snapshotReply(5, { from: 'S1', to: 'S2', round: 4 }));
-    expect(noteOf(outcome, 'snapshotInstalled')).toEqual({
+    expect(noteValuesOf(outcome, 'snapshotInstalled')).toEqual({
       lastIncludedIndex: 5,
       lastIncludedTerm: 1,
       haveTerm: null,
       kept: 0,
       dropped: 0,
     });
-    expect(noteOf(outcome, 'configInForce')).toMatchObject({ index: 3, config });
+    expect(noteValuesOf(outcome, 'configInForce')).toMatchObject({ index: 3, config });
   });
 
   it('P7, Fig. 13: what follows a matching entry stays', () => {
-    const node = nodeOf({ log: [1, 1, 1, 1, 1] });
-    const outcome = deliver(node, installSnapshot(snapshotOf(3, 1)));
-    expect(node.log).toEqual({ entries: entriesOf([1, 1], 4), snapshotIndex: 3, snapshotTerm: 1 });
-    expect(noteOf(outcome, 'snapshotInstalled')).toMatchObject({ haveTerm: 1, kept: 2, dropped: 0 });
+    const node = createTestNode({ log: [1, 1, 1, 1, 1] });
+    const outcome = deliver(node, installSnapshot(testSnapshot(3, 1)));
+    expect(node.log).toEqual({ entries: entriesWithTerms([1, 1], 4), snapshotIndex: 3, snapshotTerm: 1 });
+    expect(noteValuesOf(outcome, 'snapshotInstalled')).toMatchObject({ haveTerm: 1, kept: 2, dropped: 0 });
     expect(outcome.persist).toMatchObject([{ truncateFrom: null, append: [], snapshot: { lastIncludedIndex: 3 } }]);
     expect([node.commitIndex, node.dict.get('k'), node.durableIndex]).toEqual([3, 'snapshot 3', 5]);
   });
 
   it('P7, Fig. 13: a log that conflicts goes, also on the disk', () => {
-    const node = nodeOf({ log: [1, 1, 1, 1, 1] });
-    const outcome = deliver(node, installSnapshot(snapshotOf(3, 2), { term: 3 }));
+    const node = createTestNode({ log: [1, 1, 1, 1, 1] });
+    const outcome = deliver(node, installSnapshot(testSnapshot(3, 2), { term: 3 }));
     expect(node.log).toEqual({ entries: [], snapshotIndex: 3, snapshotTerm: 2 });
-    expect(noteOf(outcome, 'snapshotInstalled')).toMatchObject({ haveTerm: 1, kept: 0, dropped: 2 });
+    expect(noteValuesOf(outcome, 'snapshotInstalled')).toMatchObject({ haveTerm: 1, kept: 0, dropped: 2 });
     expect(outcome.persist).toMatchObject([{ truncateFrom: 4, append: [], snapshot: { lastIncludedIndex: 3 } }]);
     persistAll(node);
     expect(node.durableIndex).toBe(3);
   });
 
   it('P7, Fig. 13: a log that ends at the snapshot, whatever it has there, is replaced', () => {
-    const node = nodeOf({ log: [1, 1, 1] });
-    const outcome = deliver(node, installSnapshot(snapshotOf(3, 2), { term: 3 }));
+    const node = createTestNode({ log: [1, 1, 1] });
+    const outcome = deliver(node, installSnapshot(testSnapshot(3, 2), { term: 3 }));
     expect(node.log).toEqual({ entries: [], snapshotIndex: 3, snapshotTerm: 2 });
-    expect(noteOf(outcome, 'snapshotInstalled')).toMatchObject({ kept: 0, dropped: 0 });
+    expect(noteValuesOf(outcome, 'snapshotInstalled')).toMatchObject({ kept: 0, dropped: 0 });
     expect(outcome.persist).toMatchObject([{ truncateFrom: null }]);
   });
 
   it('P7: one that brings nothing new changes nothing, but is acknowledged', () => {
-    const node = nodeOf({ log: [1, 1, 1, 1], commitIndex: 3 });
+    const node = createTestNode({ log: [1, 1, 1, 1], commitIndex: 3 });
     for (const index of [2, 3]) {
-      const outcome = deliver(node, installSnapshot(snapshotOf(index, 1)));
-      expect(noteOf(outcome, 'snapshotStale')).toEqual({ lastIncludedIndex: index, commitIndex: 3 });
+      const outcome = deliver(node, installSnapshot(testSnapshot(index, 1)));
+      expect(noteValuesOf(outcome, 'snapshotStale')).toEqual({ lastIncludedIndex: index, commitIndex: 3 });
       expect(replyOf(outcome)).toMatchObject({ installed: true, lastIncludedIndex: index, nextOffset: 0 });
       expect(outcome.persist).toEqual([]);
     }
-    expect([termsOf(node), node.log.snapshotIndex, node.dict.get('k')]).toEqual([[1, 1, 1, 1], 0, '3@1']);
+    expect([logTermsOf(node), node.log.snapshotIndex, node.dict.get('k')]).toEqual([[1, 1, 1, 1], 0, '3@1']);
   });
 
   it('P6: a configuration after the snapshot stays in force', () => {
-    const node = nodeOf({ log: [1, 1] });
+    const node = createTestNode({ log: [1, 1] });
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
     deliver(node, { ...appendEntries({ prevLogIndex: 2, prevLogTerm: 1 }), entries: [{ index: 3, term: 1, command: { config } }] });
     expect(node.configIndex).toBe(3);
-    const outcome = deliver(node, installSnapshot(snapshotOf(2, 1)));
-    expect([node.config, node.configIndex, whats(outcome).includes('configInForce')]).toEqual([config, 3, false]);
+    const outcome = deliver(node, installSnapshot(testSnapshot(2, 1)));
+    expect([node.config, node.configIndex, noteKindsOf(outcome).includes('configInForce')]).toEqual([config, 3, false]);
   });
 
   it('P6: the snapshot’s is in force by its entry’s index, also if it says the same; and another of the same index', () => {
-    const node = nodeOf();
-    deliver(node, installSnapshot(snapshotOf(5, 1, { configIndex: 3 })));
+    const node = createTestNode();
+    deliver(node, installSnapshot(testSnapshot(5, 1, { configIndex: 3 })));
     expect([node.configIndex, node.config.voters.length]).toEqual([3, 3]);
-    const other = nodeOf();
+    const other = createTestNode();
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
     deliver(other, { ...appendEntries(), entries: [{ index: 1, term: 1, command: { config } }] });
-    deliver(other, installSnapshot(snapshotOf(5, 2, { config: { ...config, learners: ['S3'] }, configIndex: 1 }), { term: 2 }));
+    deliver(other, installSnapshot(testSnapshot(5, 2, { config: { ...config, learners: ['S3'] }, configIndex: 1 }), { term: 2 }));
     expect([other.configIndex, other.config.learners]).toEqual([1, ['S3']]);
   });
 
   it('P6: a configuration that is cut with the log is not', () => {
-    const node = nodeOf({ log: [1, 1] });
+    const node = createTestNode({ log: [1, 1] });
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
     deliver(node, { ...appendEntries({ prevLogIndex: 2, prevLogTerm: 1 }), entries: [{ index: 3, term: 1, command: { config } }] });
-    deliver(node, installSnapshot(snapshotOf(2, 2), { term: 3 }));
+    deliver(node, installSnapshot(testSnapshot(2, 2), { term: 3 }));
     expect([node.config.voters.length, node.configIndex]).toEqual([3, 0]);
   });
 });
 
 describe('chunks', () => {
-  const snapshot = snapshotOf(5, 1);
-  const chunks = chunksOf(snapshot, 40);
+  const snapshot = testSnapshot(5, 1);
+  const chunks = snapshotChunks(snapshot, 40);
   const [first, second, third] = [chunks[0] ?? expect.fail(), chunks[1] ?? expect.fail(), chunks[2] ?? expect.fail()];
 
   it('Fig. 13: are put together in order, and the last one installs', () => {
-    const node = nodeOf();
+    const node = createTestNode();
     for (const chunk of chunks.slice(0, -1)) {
       const outcome = deliver(node, chunk);
       expect(node.commitIndex).toBe(0);
       expect(replyOf(outcome)).toMatchObject({ installed: false, nextOffset: chunk.offset + 40 });
-      expect(noteOf(outcome, 'chunkTaken')).toEqual({ leader: 'S2', lastIncludedIndex: 5, offset: chunk.offset, bytes: 40, done: false });
+      expect(noteValuesOf(outcome, 'chunkTaken')).toEqual({
+        leader: 'S2',
+        lastIncludedIndex: 5,
+        offset: chunk.offset,
+        bytes: 40,
+        done: false,
+      });
     }
     expect(node.incoming).toMatchObject({ leader: 'S2', term: 1, lastIncludedIndex: 5, lastIncludedTerm: 1 });
     const outcome = deliver(node, chunks.at(-1) ?? expect.fail());
-    expect([replyOf(outcome).installed, noteOf(outcome, 'chunkTaken').done]).toEqual([true, true]);
+    expect([replyOf(outcome).installed, noteValuesOf(outcome, 'chunkTaken').done]).toEqual([true, true]);
     expect([node.snapshot, node.incoming, node.dict.get('k')]).toEqual([snapshot, null, 'snapshot 5']);
   });
 
   it('Fig. 13: one that isn’t waited for is refused with the one that is', () => {
-    const node = nodeOf();
+    const node = createTestNode();
     const early = deliver(node, second);
     expect(replyOf(early)).toMatchObject({ installed: false, nextOffset: 0 });
-    expect(noteOf(early, 'chunkRefused')).toEqual({
+    expect(noteValuesOf(early, 'chunkRefused')).toEqual({
       leader: 'S2',
       messageTerm: 1,
       currentTerm: 1,
@@ -358,7 +364,7 @@ describe('chunks', () => {
   it('Fig. 13: what there is of another snapshot is dropped', () => {
     const others = [{ from: 'S3' }, { term: 2 }, { lastIncludedIndex: 6 }, { lastIncludedTerm: 0 }];
     for (const other of others) {
-      const node = nodeOf();
+      const node = createTestNode();
       deliver(node, first);
       if (other.from !== undefined) node.leaderId = 'S3';
       const outcome = deliver(node, { ...second, ...other });
@@ -369,7 +375,7 @@ describe('chunks', () => {
   });
 
   it('P7: when entries came meanwhile by another way, the rest isn’t wanted', () => {
-    const node = nodeOf();
+    const node = createTestNode();
     deliver(node, first);
     deliver(node, appendEntries({ terms: [1, 1, 1, 1, 1], leaderCommit: 5 }));
     const outcome = deliver(node, second);
@@ -377,26 +383,26 @@ describe('chunks', () => {
   });
 
   it('P5.1: an earlier leader’s is refused and heeded in nothing', () => {
-    const node = nodeOf({ term: 3 });
+    const node = createTestNode({ term: 3 });
     const { electionDeadline } = node;
     const outcome = deliver(node, first, 50);
     expect(replyOf(outcome)).toMatchObject({ term: 3, installed: false, nextOffset: 0 });
-    expect(noteOf(outcome, 'chunkRefused')).toMatchObject({ messageTerm: 1, currentTerm: 3, expected: 0 });
+    expect(noteValuesOf(outcome, 'chunkRefused')).toMatchObject({ messageTerm: 1, currentTerm: 3, expected: 0 });
     expect([node.incoming, node.leaderId, node.electionDeadline]).toEqual([null, null, electionDeadline]);
   });
 
   it('P5.2: its sender leads: the timer restarts, a candidate follows', () => {
-    const node = nodeOf();
-    feed(node, { kind: 'campaign' });
+    const node = createTestNode();
+    feedInput(node, { kind: 'campaign' });
     deliver(node, first, 70);
     expect([node.role, node.leaderId, node.electionDeadline]).toEqual(['follower', 'S2', 70 + node.electionTimeoutMs]);
-    const leader = nodeOf();
-    elect(leader);
+    const leader = createTestNode();
+    electLeader(leader);
     expect(() => deliver(leader, first)).toThrow(/S1 leads term 1 and hears S2 lead it too/);
   });
 
   it('P Fig. 2: the answer waits for the disk', () => {
-    const node = nodeOf();
+    const node = createTestNode();
     deliver(node, requestVote());
     for (const chunk of chunks) expect(deliver(node, chunk).sendNow).toEqual([]);
   });

@@ -2,7 +2,7 @@
 // Chunks are sent from replication.ts.
 
 import { assertDefined } from '../base/assert.ts';
-import { commitByCounting } from './commit.ts';
+import { advanceLeaderCommit } from './commit.ts';
 import { adoptConfig } from './config.ts';
 import { configAt, isSameConfig } from './configAt.ts';
 import { acceptReply } from './leadership.ts';
@@ -13,16 +13,16 @@ import { replayState } from './replicatedState.ts';
 import { sendEntriesTo, sendSnapshotChunk } from './replication.ts';
 import { compactionLimit, trackRecovery } from './retention.ts';
 import { followLeader } from './roles.ts';
-import { decodeState, encodeState, type ReplicatedState } from './snapshotState.ts';
+import { decodeSnapshotState, encodeSnapshotState, type ReplicatedState } from './snapshotState.ts';
 import type { Progress } from './state.ts';
-import { addNote, cutLog, sendAfterPersist, type Step } from './step.ts';
+import { addNote, truncateLog, sendAfterPersist, type StepState } from './step.ts';
 import type { LogIndex, Snapshot } from './types.ts';
 
 /**
  * Takes a snapshot through `upTo` and discards the log up to there. Only records a refusal if `upTo` isn't applied or is already
  * compacted.
  */
-export function compact(step: Step, upTo: LogIndex): void {
+export function takeSnapshot(step: StepState, upTo: LogIndex): void {
   const { node, rules } = step;
   const { lastApplied, log } = node;
   if (!rules.mayCompact(upTo, lastApplied, log.snapshotIndex)) {
@@ -31,7 +31,7 @@ export function compact(step: Step, upTo: LogIndex): void {
     return;
   }
   const term = assertDefined(termAt(log, upTo), `term of entry ${upTo}`);
-  const data = encodeState(stateAt(step, upTo));
+  const data = encodeSnapshotState(stateAt(step, upTo));
   const snapshot = { lastIncludedIndex: upTo, lastIncludedTerm: term, data };
   addNote(step, note('snapshotTaken', 'mayCompact', { from: log.snapshotIndex, to: upTo, term, bytes: data.length }));
   node.snapshot = snapshot;
@@ -43,14 +43,14 @@ export function compact(step: Step, upTo: LogIndex): void {
  * Takes a snapshot once `threshold` entries can be compacted. A leader excludes entries that it retains for a follower (see
  * retention.ts).
  */
-export function compactByThreshold(step: Step, threshold: number): void {
+export function takeSnapshotIfDue(step: StepState, threshold: number): void {
   const { node } = step;
   const upTo = node.role === 'leader' ? compactionLimit(step, threshold) : node.lastApplied;
-  if (upTo - node.log.snapshotIndex >= threshold) compact(step, upTo);
+  if (upTo - node.log.snapshotIndex >= threshold) takeSnapshot(step, upTo);
 }
 
 /** Returns the replicated state as of index `upTo`: the current state, or one rebuilt from the last snapshot. */
-function stateAt(step: Step, upTo: LogIndex): ReplicatedState {
+function stateAt(step: StepState, upTo: LogIndex): ReplicatedState {
   const { node } = step;
   const { config, index: configIndex } = configAt(node.log, node.snapshot, node.bootConfig, upTo);
   const { dict, sessions } = upTo === node.lastApplied ? node : replayState(step, upTo);
@@ -61,7 +61,7 @@ function stateAt(step: Step, upTo: LogIndex): ReplicatedState {
  * Handles one snapshot chunk on a follower, and installs the snapshot after the last one (Figure 13). The caller has already
  * adopted the message's term if it was higher.
  */
-export function onInstallSnapshot(step: Step, message: InstallSnapshot): void {
+export function onInstallSnapshot(step: StepState, message: InstallSnapshot): void {
   const { node, rules } = step;
   if (rules.isStale(message.term, node.currentTerm)) {
     refuseChunk(step, message, 0, 'isStale');
@@ -73,33 +73,33 @@ export function onInstallSnapshot(step: Step, message: InstallSnapshot): void {
     const { commitIndex } = node;
     addNote(step, note('snapshotStale', 'installsSnapshot', { lastIncludedIndex, commitIndex }));
     node.incoming = null;
-    reply(step, message, true, 0);
+    replyToChunk(step, message, true, 0);
     return;
   }
-  const there = incomingOf(step, message);
-  if (offset !== there.length) {
-    refuseChunk(step, message, there.length, 'sendsSnapshot');
+  const received = receivedData(step, message);
+  if (offset !== received.length) {
+    refuseChunk(step, message, received.length, 'sendsSnapshot');
     return;
   }
-  const data = there + message.data;
+  const data = received + message.data;
   const bytes = message.data.length;
   addNote(step, note('chunkTaken', 'sendsSnapshot', { leader: message.from, lastIncludedIndex, offset, bytes, done }));
   if (!done) {
     const { from: leader, term } = message;
     node.incoming = { leader, term, lastIncludedIndex, lastIncludedTerm, data };
-    reply(step, message, false, data.length);
+    replyToChunk(step, message, false, data.length);
     return;
   }
   node.incoming = null;
-  install(step, { lastIncludedIndex, lastIncludedTerm, data });
-  reply(step, message, true, 0);
+  installReceivedSnapshot(step, { lastIncludedIndex, lastIncludedTerm, data });
+  replyToChunk(step, message, true, 0);
 }
 
 /**
  * Returns the data received so far for this chunk's snapshot, or an empty string if it is a different snapshot (Figure 13, rules
  * 2 and 3).
  */
-function incomingOf({ node }: Step, message: InstallSnapshot): string {
+function receivedData({ node }: StepState, message: InstallSnapshot): string {
   const { incoming } = node;
   const same =
     incoming !== null &&
@@ -114,14 +114,14 @@ function incomingOf({ node }: Step, message: InstallSnapshot): string {
  * Replaces the state machine with the snapshot. Later entries stay if the log matches the snapshot, and are discarded otherwise
  * (Figure 13, rules 5–8).
  */
-function install(step: Step, snapshot: Snapshot): void {
+function installReceivedSnapshot(step: StepState, snapshot: Snapshot): void {
   const { node, rules } = step;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
   const last = lastIndex(node.log);
   const after = Math.max(0, last - lastIncludedIndex);
   const haveTerm = termAt(node.log, lastIncludedIndex);
   const keep = rules.keepsTail(haveTerm, lastIncludedTerm);
-  if (!keep && after > 0) cutLog(step, lastIncludedIndex + 1);
+  if (!keep && after > 0) truncateLog(step, lastIncludedIndex + 1);
   compactLog(node.log, lastIncludedIndex, lastIncludedTerm);
   const kept = keep ? after : 0;
   addNote(
@@ -134,27 +134,27 @@ function install(step: Step, snapshot: Snapshot): void {
       dropped: after - kept,
     }),
   );
-  const { dict, sessions } = decodeState(snapshot);
+  const { dict, sessions } = decodeSnapshotState(snapshot);
   node.dict = rules.restoredDict(dict, node.dict);
   node.sessions = sessions;
   node.snapshot = snapshot;
   step.snapshot = snapshot;
   node.commitIndex = lastIncludedIndex;
   node.lastApplied = lastIncludedIndex;
-  const own = { config: node.config, index: node.configIndex };
-  const inForce = rules.restoredConfig(configAt(node.log, snapshot, node.bootConfig, lastIndex(node.log)), own);
+  const current = { config: node.config, index: node.configIndex };
+  const inForce = rules.restoredConfig(configAt(node.log, snapshot, node.bootConfig, lastIndex(node.log)), current);
   // Compare the contents too: a discarded entry may have had a different configuration at the same index.
   if (inForce.index !== node.configIndex || !isSameConfig(inForce.config, node.config)) adoptConfig(step, inForce);
 }
 
-function refuseChunk(step: Step, message: InstallSnapshot, expected: number, rule: 'isStale' | 'sendsSnapshot'): void {
+function refuseChunk(step: StepState, message: InstallSnapshot, expected: number, rule: 'isStale' | 'sendsSnapshot'): void {
   const { from: leader, term: messageTerm, lastIncludedIndex, offset } = message;
   const { currentTerm } = step.node;
   addNote(step, note('chunkRefused', rule, { leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }));
-  reply(step, message, false, expected);
+  replyToChunk(step, message, false, expected);
 }
 
-function reply(step: Step, message: InstallSnapshot, installed: boolean, nextOffset: number): void {
+function replyToChunk(step: StepState, message: InstallSnapshot, installed: boolean, nextOffset: number): void {
   const { node } = step;
   sendAfterPersist(step, {
     type: 'InstallSnapshotReply',
@@ -173,7 +173,7 @@ function reply(step: Step, message: InstallSnapshot, installed: boolean, nextOff
  * Handles a follower's reply to a snapshot chunk: sends the chunk that it expects next, or resumes sending entries once the
  * snapshot is installed.
  */
-export function onInstallSnapshotReply(step: Step, message: InstallSnapshotReply): void {
+export function onInstallSnapshotReply(step: StepState, message: InstallSnapshotReply): void {
   const progress = acceptReply(step, message);
   if (progress === null) return;
   trackRecovery(step, progress, message);
@@ -189,7 +189,7 @@ export function onInstallSnapshotReply(step: Step, message: InstallSnapshotReply
 }
 
 /** Advances the follower's matchIndex to the end of the snapshot, and resumes streaming entries. */
-function onInstalled(step: Step, { from: peer, lastIncludedIndex }: InstallSnapshotReply, progress: Progress): void {
+function onInstalled(step: StepState, { from: peer, lastIncludedIndex }: InstallSnapshotReply, progress: Progress): void {
   const { node, rules } = step;
   const before = progress.matchIndex;
   const match = rules.matchAfterAck(before, lastIncludedIndex);
@@ -198,7 +198,7 @@ function onInstalled(step: Step, { from: peer, lastIncludedIndex }: InstallSnaps
   if (progress.nextIndex <= match) progress.nextIndex = match + 1;
   if (match !== before) {
     addNote(step, note('matchAdvanced', 'matchAfterAck', { peer, from: before, to: match }));
-    if (match > node.commitIndex) commitByCounting(step);
+    if (match > node.commitIndex) advanceLeaderCommit(step);
   }
   sendEntriesTo(step, peer);
 }

@@ -66,11 +66,11 @@ export interface PendingChange {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
   /** The current catch-up round of the new voters (thesis §4.2.1). Null once the configuration entry has been appended. */
-  readonly catchUp: CatchUp | null;
+  readonly catchUp: CatchUpRound | null;
 }
 
 /** One round in which new voters catch up to `target`, the leader's last index when the round began (thesis §4.2.1). */
-export interface CatchUp {
+export interface CatchUpRound {
   readonly round: number;
   readonly target: LogIndex;
   readonly beganAt: LocalMs;
@@ -112,11 +112,11 @@ export interface Progress {
   /** The latest heartbeat round that the follower has acknowledged (thesis §6.4). */
   ackedRound: number;
   /** Set if the follower has needed a snapshot and has kept replying since. The object is replaced, never mutated. */
-  recovery: Recovery | null;
+  recovery: SnapshotRecovery | null;
 }
 
 /** Tracks a follower that is catching up from a snapshot, so that the leader can retain the entries it needs (see retention.ts). */
-export interface Recovery {
+export interface SnapshotRecovery {
   /** The last index of the latest snapshot that the follower has replied to. */
   readonly snapshotIndex: LogIndex;
   /** The leader's last index when the follower installed that snapshot or had to start it over. Null if neither has happened. */
@@ -128,7 +128,7 @@ export interface Recovery {
 }
 
 /** A client's session: the sequence number and result of its latest command, used to deduplicate retries (thesis §6.3). */
-export interface Session {
+export interface ClientSession {
   readonly seq: number;
   readonly result: RequestResult;
   /** The index of the entry that last used the session. The session with the lowest one expires first. */
@@ -159,7 +159,7 @@ export interface RaftNode {
   /** The configuration to use if neither the log nor the snapshot has one. */
   readonly bootConfig: Configuration;
   dict: Map<string, DictValue>;
-  sessions: Map<ClientId, Session>;
+  sessions: Map<ClientId, ClientSession>;
   /** The snapshot that replaces the compacted entries. Null if nothing is compacted (paper §7). */
   snapshot: Snapshot | null;
   /** The snapshot that this follower is receiving, or null. */
@@ -223,7 +223,7 @@ export interface RaftNode {
    * The state of user code that implements a complete Raft. The fields above then only mirror it. The object is replaced, never
    * mutated.
    */
-  own?: OwnPart;
+  own?: UserCodeState;
 }
 
 /** User-written code for a node: either a complete Raft implementation or a single rule. */
@@ -238,7 +238,7 @@ export interface NodeCode {
 export type PackedValue = readonly (string | number | boolean | null)[];
 
 /** The state of a node that runs a user's complete Raft implementation. src/userCode extends it with more fields. */
-export interface OwnPart {
+export interface UserCodeState {
   /** All state fields of the user code, except the log entries. */
   readonly fields: PackedValue;
   /** The number of changes made to the dict and the sessions so far. */

@@ -16,7 +16,7 @@ const NO_NOTES: readonly Note[] = [];
  * The context of a step in progress: the node, its rules, the time, and the effects collected so far. The lists are null until
  * first used, since most steps fill only one or two.
  */
-export interface Step {
+export interface StepState {
   readonly node: RaftNode;
   readonly rules: Rules;
   readonly now: LocalMs;
@@ -30,7 +30,7 @@ export interface Step {
   votedForSelf: boolean;
   truncatedFrom: LogIndex | null;
   /** The lowest index written to the log in this step. Null if none was. */
-  putFrom: LogIndex | null;
+  appendedFrom: LogIndex | null;
   /** The snapshot that was taken or installed in this step, if any. */
   snapshot: Snapshot | null;
   readonly commitBefore: LogIndex;
@@ -39,7 +39,7 @@ export interface Step {
 }
 
 /** Creates an empty context for a step at the node's local time `now`. */
-export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): Step {
+export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): StepState {
   return {
     node,
     rules,
@@ -51,7 +51,7 @@ export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): Step {
     hardStateChanged: false,
     votedForSelf: false,
     truncatedFrom: null,
-    putFrom: null,
+    appendedFrom: null,
     snapshot: null,
     commitBefore: node.commitIndex,
     termBefore: node.currentTerm,
@@ -60,33 +60,35 @@ export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): Step {
 }
 
 /** Queues `message` to be sent without waiting for the disk. Only for messages that promise nothing about persistent state. */
-export function sendNow(step: Step, message: Message): void {
+export function sendNow(step: StepState, message: Message): void {
   if (step.sendNow === null) step.sendNow = [message];
   else step.sendNow.push(message);
 }
 
 /** Queues `message` to be sent once all writes issued so far are durable (Figure 2, "updated on stable storage before responding"). */
-export function sendAfterPersist(step: Step, message: Message): void {
+export function sendAfterPersist(step: StepState, message: Message): void {
   if (step.sendAfterPersist === null) step.sendAfterPersist = [message];
   else step.sendAfterPersist.push(message);
 }
 
 /** Queues the reply to a client request. */
-export function answer(step: Step, reply: ClientReply): void {
+export function replyToClient(step: StepState, reply: ClientReply): void {
   if (step.replies === null) step.replies = [reply];
   else step.replies.push(reply);
 }
 
 /** Records a note that explains a decision of this step. */
-export function addNote(step: Pick<Step, 'notes'>, reason: Note): void {
+export function addNote(step: Pick<StepState, 'notes'>, reason: Note): void {
   if (step.notes === null) step.notes = [reason];
   else step.notes.push(reason);
 }
 
 /** Returns the step's `Outcome`, including disk writes for any persistent state that changed. */
-export function finishStep(step: Step): Outcome {
+export function finishStep(step: StepState): Outcome {
   const persist =
-    step.hardStateChanged || step.putFrom !== null || step.truncatedFrom !== null || step.snapshot !== null ? writesOf(step) : NO_WRITES;
+    step.hardStateChanged || step.appendedFrom !== null || step.truncatedFrom !== null || step.snapshot !== null
+      ? buildDiskWrites(step)
+      : NO_WRITES;
   return {
     sendNow: step.sendNow ?? NO_MESSAGES,
     persist,
@@ -101,7 +103,7 @@ export function finishStep(step: Step): Outcome {
 /** Returns the earliest of all the node's deadlines, or null if no timer is running. */
 export function nextDeadline(node: RaftNode): LocalMs | null {
   const { electionDeadline, heartbeatDeadline } = node;
-  let deadline = clockDeadline(node);
+  let deadline = nextAuxiliaryDeadline(node);
   if (electionDeadline !== null && (deadline === null || electionDeadline < deadline)) deadline = electionDeadline;
   if (heartbeatDeadline !== null && (deadline === null || heartbeatDeadline < deadline)) deadline = heartbeatDeadline;
   return deadline;
@@ -111,7 +113,7 @@ export function nextDeadline(node: RaftNode): LocalMs | null {
  * Returns the earliest deadline other than the election and heartbeat timers: CheckQuorum, deferred own vote, transfer or
  * catch-up. Null if there is none.
  */
-export function clockDeadline({
+export function nextAuxiliaryDeadline({
   quorumDeadline,
   ownVoteAt,
   transfer,
@@ -129,7 +131,7 @@ export function clockDeadline({
 }
 
 /** Removes the entries at and above `cut`, schedules the truncation for the disk, and lowers the durable indexes to match. */
-export function cutLog(step: Step, cut: LogIndex): void {
+export function truncateLog(step: StepState, cut: LogIndex): void {
   const { node } = step;
   truncateFrom(node.log, cut);
   step.truncatedFrom = cut;
@@ -137,13 +139,13 @@ export function cutLog(step: Step, cut: LogIndex): void {
   for (const write of node.writes) write.lastIndex = Math.min(write.lastIndex, cut - 1);
 }
 
-function writesOf(step: Step): DiskWrite[] {
+function buildDiskWrites(step: StepState): DiskWrite[] {
   const { node, rules } = step;
   const append =
-    step.putFrom === null
+    step.appendedFrom === null
       ? []
       : // Entries that were appended and compacted in the same step are covered by the snapshot.
-        node.log.entries.slice(Math.max(0, step.putFrom - node.log.snapshotIndex - 1));
+        node.log.entries.slice(Math.max(0, step.appendedFrom - node.log.snapshotIndex - 1));
   const { termBefore: currentTerm, voteBefore: votedFor } = step;
   const hardStates = step.hardStateChanged
     ? rules.hardStateWrites({ currentTerm: node.currentTerm, votedFor: node.votedFor }, { currentTerm, votedFor })

@@ -1,6 +1,16 @@
 /** Tests the election and heartbeat timers, in particular which events restart the election timer (paper §5.2). */
 import { describe, expect, it } from 'vitest';
-import { appendEntries, deliver, elect, feed, nodeOf, requestVote, noteOf, requestVoteReply, whats } from './node.testkit.ts';
+import {
+  appendEntries,
+  deliver,
+  electLeader,
+  feedInput,
+  createTestNode,
+  requestVote,
+  noteValuesOf,
+  requestVoteReply,
+  noteKindsOf,
+} from './node.testkit.ts';
 import { paperRules, type Rules } from './rules.ts';
 import { nextDeadline } from './step.ts';
 import type { Message } from './messages.ts';
@@ -17,7 +27,7 @@ function restarts(node: RaftNode, message: Message): boolean {
 
 describe('the election timer', () => {
   it('P5.2: is drawn from the range of the options, anew each time, from the node’s own generator', () => {
-    const node = nodeOf({ options: { electionTimeoutMs: [200, 400] }, now: 1000 });
+    const node = createTestNode({ options: { electionTimeoutMs: [200, 400] }, now: 1000 });
     const drawn = new Set<number>();
     for (let i = 0; i < 200; i += 1) {
       expect(node.electionTimeoutMs >= 200 && node.electionTimeoutMs <= 400).toBe(true);
@@ -29,56 +39,56 @@ describe('the election timer', () => {
   });
 
   it('P5.2: restarts on hearing the current leader, even one that it has to refuse', () => {
-    expect(restarts(nodeOf({ term: 1 }), appendEntries())).toBe(true);
-    expect(restarts(nodeOf({ term: 1 }), appendEntries({ prevLogIndex: 5, prevLogTerm: 1 }))).toBe(true);
+    expect(restarts(createTestNode({ term: 1 }), appendEntries())).toBe(true);
+    expect(restarts(createTestNode({ term: 1 }), appendEntries({ prevLogIndex: 5, prevLogTerm: 1 }))).toBe(true);
   });
 
   it('P5.2: does not restart on the message of an old leader', () => {
-    expect(restarts(nodeOf({ term: 2 }), appendEntries({ term: 1 }))).toBe(false);
+    expect(restarts(createTestNode({ term: 2 }), appendEntries({ term: 1 }))).toBe(false);
   });
 
   it('P5.2: restarts on granting a vote', () => {
-    expect(restarts(nodeOf(), requestVote())).toBe(true);
+    expect(restarts(createTestNode(), requestVote())).toBe(true);
   });
 
   it('P5.2: does not restart on refusing one: an old log, a vote given away, an old term', () => {
-    expect(restarts(nodeOf({ log: [1, 1] }), requestVote({ term: 9 }))).toBe(false);
-    expect(restarts(nodeOf({ term: 1, votedFor: 'S3' }), requestVote())).toBe(false);
-    expect(restarts(nodeOf({ term: 5 }), requestVote({ term: 4 }))).toBe(false);
+    expect(restarts(createTestNode({ log: [1, 1] }), requestVote({ term: 9 }))).toBe(false);
+    expect(restarts(createTestNode({ term: 1, votedFor: 'S3' }), requestVote())).toBe(false);
+    expect(restarts(createTestNode({ term: 5 }), requestVote({ term: 4 }))).toBe(false);
   });
 
   it('P5.2: does not restart on a higher term alone', () => {
-    expect(restarts(nodeOf(), requestVoteReply({ term: 9, voteGranted: false }))).toBe(false);
+    expect(restarts(createTestNode(), requestVoteReply({ term: 9, voteGranted: false }))).toBe(false);
   });
 
   it('P5.2: a leader has none; it starts again when it steps down', () => {
-    const node = nodeOf();
-    elect(node, 50);
+    const node = createTestNode();
+    electLeader(node, 50);
     expect(node.electionDeadline).toBeNull();
     deliver(node, requestVoteReply({ term: 9, voteGranted: false }), 500);
     expect(node.electionDeadline).toBe(500 + node.electionTimeoutMs);
   });
 
   it('P5.2: nothing happens when the wake-up comes before a deadline', () => {
-    const node = nodeOf();
-    const outcome = feed(node, { kind: 'timer' }, 149);
+    const node = createTestNode();
+    const outcome = feedInput(node, { kind: 'timer' }, 149);
     expect([node.role, outcome.deadline]).toEqual(['follower', node.electionDeadline]);
   });
 });
 
 describe('the heartbeat timer', () => {
   it('P5.2: fires every heartbeatMs, to everybody', () => {
-    const node = nodeOf({ options: { heartbeatMs: 40 } });
-    elect(node, 100);
+    const node = createTestNode({ options: { heartbeatMs: 40 } });
+    electLeader(node, 100);
     expect(node.heartbeatDeadline).toBe(140);
-    const outcome = feed(node, { kind: 'timer' }, 141);
+    const outcome = feedInput(node, { kind: 'timer' }, 141);
     expect(outcome.sendNow.map(({ to }) => to)).toEqual(['S2', 'S3']);
     expect(outcome.deadline).toBe(181);
   });
 
   it('P5.2: is not for followers', () => {
-    const outcome = feed(nodeOf(), { kind: 'heartbeat' });
-    expect([outcome.sendNow, whats(outcome)]).toEqual([[], []]);
+    const outcome = feedInput(createTestNode(), { kind: 'heartbeat' });
+    expect([outcome.sendNow, noteKindsOf(outcome)]).toEqual([[], []]);
   });
 });
 
@@ -86,37 +96,37 @@ describe('a node with a broken rule', () => {
   // Found by reading: the simulation would have fired such a timer at one moment for ever.
   it('is not woken again and again by a deadline that leads nowhere', () => {
     const refusalsRestart: Rules = { ...paperRules, resetsElectionTimer: () => true };
-    const leader = nodeOf();
-    elect(leader);
+    const leader = createTestNode();
+    electLeader(leader);
     deliver(leader, requestVote({ from: 'S3' }), 10, refusalsRestart);
     expect(leader.electionDeadline).toBeNull();
-    const refusing = nodeOf({ term: 1, votedFor: 'S2' });
+    const refusing = createTestNode({ term: 1, votedFor: 'S2' });
     deliver(refusing, requestVote({ from: 'S3' }), 10, refusalsRestart);
     expect(refusing.electionDeadline).toBe(10 + refusing.electionTimeoutMs);
     // Of an earlier term nothing restarts it, not even then.
-    const follower = nodeOf({ term: 5 });
+    const follower = createTestNode({ term: 5 });
     const before = follower.electionDeadline;
     deliver(follower, requestVote({ term: 4 }), 10, refusalsRestart);
     expect(follower.electionDeadline).toBe(before);
 
     const anybodyCampaigns: Rules = { ...paperRules, mayCampaign: () => true };
-    const learner = nodeOf({ id: 'S4', learners: ['S4'], rules: anybodyCampaigns });
+    const learner = createTestNode({ id: 'S4', learners: ['S4'], rules: anybodyCampaigns });
     // The timer that a broken rule has started leads nowhere by the right one.
-    const outcome = feed(learner, { kind: 'timer' }, 300);
-    expect(noteOf(outcome, 'campaignIgnored')).toEqual({ role: 'learner', voter: false });
+    const outcome = feedInput(learner, { kind: 'timer' }, 300);
+    expect(noteValuesOf(outcome, 'campaignIgnored')).toEqual({ role: 'learner', voter: false });
     expect(outcome.deadline).toBeNull();
   });
 });
 
 describe('a deadline', () => {
   it('P5.2: is over when it is reached, the election’s and the heartbeat’s', () => {
-    const node = nodeOf();
+    const node = createTestNode();
     const at = node.electionDeadline ?? expect.fail();
-    expect(whats(feed(node, { kind: 'timer' }, at))).toEqual(['electionStarted']);
-    const leader = nodeOf();
-    elect(leader, 1000);
+    expect(noteKindsOf(feedInput(node, { kind: 'timer' }, at))).toEqual(['electionStarted']);
+    const leader = createTestNode();
+    electLeader(leader, 1000);
     expect(leader.heartbeatDeadline).toBe(1050);
-    expect(whats(feed(leader, { kind: 'timer' }, 1050))).toEqual(['heartbeatSent']);
+    expect(noteKindsOf(feedInput(leader, { kind: 'timer' }, 1050))).toEqual(['heartbeatSent']);
   });
 
   it('P5.2: the next one is the earliest there is', () => {
@@ -138,7 +148,7 @@ describe('a deadline', () => {
       [{ change: { request: 1, voters: [], learners: [], catchUp: { round: 1, target: 1, beganAt: 0, deadline: 6 } } }, 6],
     ];
     for (const [is, deadline] of deadlines) {
-      const node = { ...nodeOf(), electionDeadline: null, ...is };
+      const node = { ...createTestNode(), electionDeadline: null, ...is };
       expect([is, nextDeadline(node)]).toEqual([is, deadline]);
     }
   });

@@ -3,18 +3,18 @@ import {
   appendEntries,
   appendReply,
   deliver,
-  elect,
-  feed,
-  nodeOf,
-  noteOf,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
   persistAll,
   requestVote,
   requestVoteReply,
-  setX,
+  setXCommand,
   TestCluster,
-  type TestNode,
+  type TestNodeSpec,
   timeoutNow,
-  whats,
+  noteKindsOf,
 } from './node.testkit.ts';
 import { paperRules } from './rules.ts';
 import type { Outcome } from './contract.ts';
@@ -23,22 +23,22 @@ import type { RaftNode } from './state.ts';
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
 /** Leads term 1 since 1000 ms; its no-op, entry 1, is durable here, and on S2 if told. */
-function leading(is: TestNode = {}, acked = false): RaftNode {
-  const node = nodeOf({ voters: five, learners: ['S6'], ...is });
-  elect(node, 1000);
+function leading(is: TestNodeSpec = {}, acked = false): RaftNode {
+  const node = createTestNode({ voters: five, learners: ['S6'], ...is });
+  electLeader(node, 1000);
   if (acked) deliver(node, appendReply(), 1000);
   return node;
 }
 
 const transfer = (node: RaftNode, target: string, now = 1000, request = 7): Outcome =>
-  feed(node, { kind: 'transfer', request, target }, now);
+  feedInput(node, { kind: 'transfer', request, target }, now);
 
 describe('a transfer', () => {
   it('T3.10: tells a target that has everything to campaign at once', () => {
     const node = leading({}, true);
     const outcome = transfer(node, 'S2');
-    expect(noteOf(outcome, 'transferStarted')).toEqual({ target: 'S2', matchIndex: 1, lastLogIndex: 1 });
-    expect(noteOf(outcome, 'timeoutNowSent')).toEqual({ target: 'S2', term: 1 });
+    expect(noteValuesOf(outcome, 'transferStarted')).toEqual({ target: 'S2', matchIndex: 1, lastLogIndex: 1 });
+    expect(noteValuesOf(outcome, 'timeoutNowSent')).toEqual({ target: 'S2', term: 1 });
     expect(outcome.sendNow).toEqual([timeoutNow({ from: 'S1', to: 'S2' })]);
     expect(node.transfer).toEqual({ request: 7, target: 'S2', term: 1, deadline: 1150, told: true });
     expect([outcome.replies, outcome.deadline, node.leaseVoid]).toEqual([[], 1050, true]);
@@ -46,21 +46,21 @@ describe('a transfer', () => {
 
   it('T3.10: brings the target up to date first', () => {
     const node = leading({ options: { maxInflightAppends: 1 } }, true);
-    for (let request = 1; request <= 3; request += 1) feed(node, { kind: 'propose', request, command: setX }, 1000);
+    for (let request = 1; request <= 3; request += 1) feedInput(node, { kind: 'propose', request, command: setXCommand }, 1000);
     persistAll(node, 1000);
     const outcome = transfer(node, 'S2', 1010);
-    expect(noteOf(outcome, 'transferStarted')).toEqual({ target: 'S2', matchIndex: 1, lastLogIndex: 4 });
-    expect([whats(outcome), node.leaseVoid]).toEqual([['transferStarted'], false]);
-    expect(whats(deliver(node, appendReply({ matchIndex: 2, prevLogIndex: 1 }), 1020))).not.toContain('timeoutNowSent');
+    expect(noteValuesOf(outcome, 'transferStarted')).toEqual({ target: 'S2', matchIndex: 1, lastLogIndex: 4 });
+    expect([noteKindsOf(outcome), node.leaseVoid]).toEqual([['transferStarted'], false]);
+    expect(noteKindsOf(deliver(node, appendReply({ matchIndex: 2, prevLogIndex: 1 }), 1020))).not.toContain('timeoutNowSent');
     const caughtUp = deliver(node, appendReply({ matchIndex: 4, prevLogIndex: 2 }), 1030);
     expect(caughtUp.sendNow).toContainEqual(timeoutNow({ from: 'S1', to: 'S2' }));
     // It is told once.
-    expect(whats(deliver(node, appendReply({ matchIndex: 4, prevLogIndex: 4 }), 1040))).not.toContain('timeoutNowSent');
+    expect(noteKindsOf(deliver(node, appendReply({ matchIndex: 4, prevLogIndex: 4 }), 1040))).not.toContain('timeoutNowSent');
   });
 
   it('T3.10: sends the target what it has not been sent', () => {
     const node = leading({ options: { maxInflightAppends: 1 } });
-    for (let request = 1; request <= 2; request += 1) feed(node, { kind: 'propose', request, command: setX }, 1000);
+    for (let request = 1; request <= 2; request += 1) feedInput(node, { kind: 'propose', request, command: setXCommand }, 1000);
     node.progress['S2'] = { ...(node.progress['S2'] ?? expect.fail()), inflight: [], nextIndex: 2 };
     const outcome = transfer(node, 'S2');
     expect(outcome.sendNow).toMatchObject([{ type: 'AppendEntries', to: 'S2', prevLogIndex: 1, entries: [{ index: 2 }, { index: 3 }] }]);
@@ -70,9 +70,9 @@ describe('a transfer', () => {
     const node = leading({}, true);
     transfer(node, 'S2');
     const refused = [
-      feed(node, { kind: 'propose', request: 8, command: setX }, 1010),
-      feed(node, { kind: 'read', request: 8, key: 'x', mode: 'log' }, 1010),
-      feed(node, { kind: 'change', request: 8, voters: ['S1'], learners: [] }, 1010),
+      feedInput(node, { kind: 'propose', request: 8, command: setXCommand }, 1010),
+      feedInput(node, { kind: 'read', request: 8, key: 'x', mode: 'log' }, 1010),
+      feedInput(node, { kind: 'change', request: 8, voters: ['S1'], learners: [] }, 1010),
       transfer(node, 'S3', 1010, 8),
     ];
     for (const { replies } of refused) {
@@ -80,21 +80,21 @@ describe('a transfer', () => {
     }
     const kinds = refused.map(({ replies }) => replies[0]?.reason?.kind);
     expect(kinds).toEqual(['handsOver', 'handsOver', 'handsOver', 'handsOverAlready']);
-    expect(refused.map((outcome) => noteOf(outcome, 'requestRefused').op)).toEqual(['propose', 'read', 'change', 'transfer']);
+    expect(refused.map((outcome) => noteValuesOf(outcome, 'requestRefused').op)).toEqual(['propose', 'read', 'change', 'transfer']);
     expect([node.log.entries.length, node.transfer?.target]).toEqual([1, 'S2']);
   });
 
   it('T3.10: is given up after an election timeout, and then commands are taken again', () => {
     const node = leading({}, true);
     transfer(node, 'S2');
-    feed(node, { kind: 'timer' }, 1149);
+    feedInput(node, { kind: 'timer' }, 1149);
     expect(node.transfer).not.toBeNull();
-    const outcome = feed(node, { kind: 'timer' }, 1150);
-    expect(noteOf(outcome, 'transferGivenUp')).toEqual({ target: 'S2', timeoutMs: 150 });
+    const outcome = feedInput(node, { kind: 'timer' }, 1150);
+    expect(noteValuesOf(outcome, 'transferGivenUp')).toEqual({ target: 'S2', timeoutMs: 150 });
     expect(outcome.replies).toMatchObject([{ request: 7, status: 'refused', leader: 'S1' }]);
     expect(outcome.replies[0]?.reason).toEqual({ kind: 'targetTooSlow', node: 'S1', target: 'S2', timeoutMs: 150 });
     expect(node.transfer).toBeNull();
-    expect(feed(node, { kind: 'propose', request: 9, command: setX }, 1151).replies).toEqual([]);
+    expect(feedInput(node, { kind: 'propose', request: 9, command: setXCommand }, 1151).replies).toEqual([]);
   });
 
   it('T3.10: is done when the target leads', () => {
@@ -103,7 +103,7 @@ describe('a transfer', () => {
     deliver(node, requestVote({ term: 2, transfer: true, lastLogIndex: 1, lastLogTerm: 1 }), 1010);
     expect([node.role, node.transfer?.target]).toEqual(['follower', 'S2']);
     const outcome = deliver(node, appendEntries({ term: 2, prevLogIndex: 1, prevLogTerm: 1 }), 1020);
-    expect(noteOf(outcome, 'transferDone')).toEqual({ target: 'S2', term: 2 });
+    expect(noteValuesOf(outcome, 'transferDone')).toEqual({ target: 'S2', term: 2 });
     expect(outcome.replies).toEqual([{ request: 7, status: 'ok', result: null, reason: null, leader: 'S2' }]);
     expect(node.transfer).toBeNull();
   });
@@ -123,7 +123,7 @@ describe('a transfer', () => {
     const again = leading({}, true);
     transfer(again, 'S2');
     deliver(again, requestVote({ term: 2, transfer: true }), 1010);
-    feed(again, { kind: 'campaign' }, 1020);
+    feedInput(again, { kind: 'campaign' }, 1020);
     const outcomes = persistAll(again, 1020);
     for (const from of ['S3', 'S4', 'S5']) outcomes.push(deliver(again, requestVoteReply({ from, term: 3 }), 1020));
     expect([again.role, again.transfer]).toEqual(['leader', null]);
@@ -140,39 +140,42 @@ describe('a transfer', () => {
     const node = leading({}, true);
     transfer(node, 'S2');
     deliver(node, requestVote({ term: 2, transfer: true, lastLogIndex: 1, lastLogTerm: 1 }), 1010);
-    expect(feed(node, { kind: 'timer' }, 1149).replies).toEqual([]);
-    const outcome = feed(node, { kind: 'timer' }, 1150);
+    expect(feedInput(node, { kind: 'timer' }, 1149).replies).toEqual([]);
+    const outcome = feedInput(node, { kind: 'timer' }, 1150);
     const reason = { kind: 'noLeaderSince', node: 'S1', target: 'S2' };
     expect(outcome.replies).toEqual([{ request: 7, status: 'unknown', result: null, reason, leader: null }]);
-    expect([whats(outcome).includes('transferGivenUp'), noteOf(outcome, 'requestLost')]).toEqual([false, { request: 7, op: 'transfer' }]);
+    expect([noteKindsOf(outcome).includes('transferGivenUp'), noteValuesOf(outcome, 'requestLost')]).toEqual([
+      false,
+      { request: 7, op: 'transfer' },
+    ]);
     expect(node.transfer).toBeNull();
   });
 
   it('T3.10: ends at once when its target votes no more', () => {
     // By the paper's rules a configuration that comes while leadership is handed over can't be.
     const rules = { ...paperRules, changeRests: () => false };
-    const node = nodeOf({ voters: ['S1', 'S2', 'S3'], rules });
-    elect(node, 1000, rules);
+    const node = createTestNode({ voters: ['S1', 'S2', 'S3'], rules });
+    electLeader(node, 1000, rules);
     deliver(node, appendReply({ from: 'S2', matchIndex: 1 }), 1000, rules);
-    feed(node, { kind: 'change', request: 8, voters: ['S1', 'S2', 'S4'], learners: [] }, 1000, rules);
-    feed(node, { kind: 'transfer', request: 7, target: 'S3' }, 1000, rules);
+    feedInput(node, { kind: 'change', request: 8, voters: ['S1', 'S2', 'S4'], learners: [] }, 1000, rules);
+    feedInput(node, { kind: 'transfer', request: 7, target: 'S3' }, 1000, rules);
     deliver(node, appendReply({ from: 'S4', matchIndex: 1 }), 1010, rules);
     expect(node.config.voters).toEqual(['S1', 'S2', 'S4']);
-    const outcome = feed(node, { kind: 'heartbeat' }, 1010, rules);
-    expect(noteOf(outcome, 'transferTargetLeft')).toEqual({ target: 'S3' });
+    const outcome = feedInput(node, { kind: 'heartbeat' }, 1010, rules);
+    expect(noteValuesOf(outcome, 'transferTargetLeft')).toEqual({ target: 'S3' });
     expect(outcome.replies).toMatchObject([{ request: 7, status: 'refused', reason: { kind: 'targetLeft', node: 'S1', target: 'S3' } }]);
-    expect(feed(node, { kind: 'propose', request: 9, command: setX }, 1011, rules).replies).toEqual([]);
+    expect(feedInput(node, { kind: 'propose', request: 9, command: setXCommand }, 1011, rules).replies).toEqual([]);
   });
 
   it('T3.10: tells its target also when its leader leaves with the same answer', () => {
-    const node = nodeOf({ voters: ['S1', 'S2'], options: { membership: 'single' } });
-    elect(node, 1000);
+    const node = createTestNode({ voters: ['S1', 'S2'], options: { membership: 'single' } });
+    electLeader(node, 1000);
     deliver(node, appendReply({ from: 'S2', matchIndex: 1 }), 1000);
-    feed(node, { kind: 'change', request: 8, voters: ['S2'], learners: [] }, 1000);
+    feedInput(node, { kind: 'change', request: 8, voters: ['S2'], learners: [] }, 1000);
     transfer(node, 'S2');
     persistAll(node, 1000);
     const outcome = deliver(node, appendReply({ from: 'S2', matchIndex: 2, prevLogIndex: 1 }), 1010);
-    expect([node.role, whats(outcome).filter((what) => /Sent|Down/.test(what))]).toEqual([
+    expect([node.role, noteKindsOf(outcome).filter((what) => /Sent|Down/.test(what))]).toEqual([
       'follower',
       ['timeoutNowSent', 'heartbeatSent', 'steppedDown'],
     ]);
@@ -191,7 +194,7 @@ describe('a transfer', () => {
   });
 
   it('P6: one that is about to leave is no target, nor a learner that was a voter', () => {
-    const node = nodeOf({ voters: ['S1', 'S2'], votersOutgoing: ['S1', 'S3'] });
+    const node = createTestNode({ voters: ['S1', 'S2'], votersOutgoing: ['S1', 'S3'] });
     node.role = 'candidate';
     node.votes = { S1: true, S2: true };
     deliver(node, { type: 'RequestVoteReply', from: 'S3', to: 'S1', term: 0, forTerm: 0, voteGranted: true });
@@ -200,11 +203,11 @@ describe('a transfer', () => {
   });
 
   it('P8: is asked of a leader', () => {
-    const outcome = transfer(nodeOf(), 'S2');
+    const outcome = transfer(createTestNode(), 'S2');
     expect(outcome.replies).toMatchObject([
       { request: 7, status: 'refused', reason: { kind: 'notLeader', node: 'S1', leader: null }, leader: null },
     ]);
-    expect(noteOf(outcome, 'requestRefused')).toMatchObject({ request: 7, op: 'transfer', leader: null, role: 'follower' });
+    expect(noteValuesOf(outcome, 'requestRefused')).toMatchObject({ request: 7, op: 'transfer', leader: null, role: 'follower' });
   });
 
   it('T3.10: whole: the target leads after one round trip, though everybody heard the leader a moment ago', () => {
@@ -225,11 +228,11 @@ describe('a transfer', () => {
 
 describe('being told to campaign', () => {
   it('T3.10: campaigns without a pre-vote, and says that nobody may ignore it', () => {
-    const node = nodeOf({ term: 1, options: { preVote: true, checkQuorum: true } });
+    const node = createTestNode({ term: 1, options: { preVote: true, checkQuorum: true } });
     deliver(node, appendEntries(), 1000);
     const outcome = deliver(node, timeoutNow(), 1001);
-    expect(whats(outcome)).toEqual(['timeoutNowTaken', 'electionStarted']);
-    expect(noteOf(outcome, 'timeoutNowTaken')).toEqual({ leader: 'S2', term: 1 });
+    expect(noteKindsOf(outcome)).toEqual(['timeoutNowTaken', 'electionStarted']);
+    expect(noteValuesOf(outcome, 'timeoutNowTaken')).toEqual({ leader: 'S2', term: 1 });
     expect([node.role, node.currentTerm]).toEqual(['candidate', 2]);
     expect(outcome.sendAfterPersist).toMatchObject([
       { type: 'RequestVote', to: 'S2', transfer: true },
@@ -238,26 +241,30 @@ describe('being told to campaign', () => {
   });
 
   it('P5.2: other elections are nobody’s wish', () => {
-    const node = nodeOf();
-    expect(feed(node, { kind: 'campaign' }).sendAfterPersist).toMatchObject([{ transfer: false }, { transfer: false }]);
+    const node = createTestNode();
+    expect(feedInput(node, { kind: 'campaign' }).sendAfterPersist).toMatchObject([{ transfer: false }, { transfer: false }]);
   });
 
   it('T3.10: not for an earlier term, not a learner, not who has no vote', () => {
-    const ignoring = [nodeOf({ term: 2 }), nodeOf({ term: 1, id: 'S4', learners: ['S4'] }), nodeOf({ term: 1, id: 'S4' })];
+    const ignoring = [
+      createTestNode({ term: 2 }),
+      createTestNode({ term: 1, id: 'S4', learners: ['S4'] }),
+      createTestNode({ term: 1, id: 'S4' }),
+    ];
     for (const node of ignoring) {
       const { role, currentTerm } = node;
       const outcome = deliver(node, timeoutNow());
-      expect(noteOf(outcome, 'timeoutNowIgnored')).toEqual({ leader: 'S2', messageTerm: 1, currentTerm, role });
+      expect(noteValuesOf(outcome, 'timeoutNowIgnored')).toEqual({ leader: 'S2', messageTerm: 1, currentTerm, role });
       expect([node.role, node.currentTerm]).toEqual([role, currentTerm]);
     }
-    const leader = nodeOf();
-    elect(leader);
-    expect(whats(deliver(leader, timeoutNow()))).toEqual(['timeoutNowIgnored']);
+    const leader = createTestNode();
+    electLeader(leader);
+    expect(noteKindsOf(deliver(leader, timeoutNow()))).toEqual(['timeoutNowIgnored']);
     expect(leader.role).toBe('leader');
   });
 
   it('T3.10: a later term is taken over, and the order is obeyed', () => {
-    const node = nodeOf({ term: 1 });
+    const node = createTestNode({ term: 1 });
     deliver(node, timeoutNow({ term: 5 }));
     expect([node.role, node.currentTerm]).toEqual(['candidate', 6]);
   });

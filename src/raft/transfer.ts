@@ -4,10 +4,10 @@
  */
 import { isJoint } from './configAt.ts';
 import { lastIndex } from './log.ts';
-import { note, type TransferReason } from './notes.ts';
+import { note, type TransferFailureReason } from './notes.ts';
 import { sendEntriesTo } from './replication.ts';
-import { refuse, refuseUnlessLeader } from './turnDown.ts';
-import { addNote, answer, sendNow, type Step } from './step.ts';
+import { refuseRequest, refuseUnlessLeader } from './turnDown.ts';
+import { addNote, replyToClient, sendNow, type StepState } from './step.ts';
 import type { PendingTransfer } from './state.ts';
 import type { ClientReply } from './contract.ts';
 import type { NodeId, RequestId } from './types.ts';
@@ -16,12 +16,12 @@ import type { NodeId, RequestId } from './types.ts';
  * Handles a client's request to transfer leadership to `target`. Refused unless this node is the leader, the target is another
  * voter, and no transfer is in progress.
  */
-export function requestTransfer(step: Step, request: RequestId, target: NodeId): void {
+export function requestTransfer(step: StepState, request: RequestId, target: NodeId): void {
   const { node, now } = step;
   if (refuseUnlessLeader(step, request, 'transfer')) return;
-  const reason = whyNot(step, target);
+  const reason = validateTransfer(step, target);
   if (reason !== null) {
-    refuse(step, request, 'transfer', 'transfersLeadership', reason);
+    refuseRequest(step, request, 'transfer', 'transfersLeadership', reason);
     return;
   }
   const [timeoutMs] = node.options.electionTimeoutMs;
@@ -32,7 +32,7 @@ export function requestTransfer(step: Step, request: RequestId, target: NodeId):
   if (matchIndex < lastIndex(node.log)) sendEntriesTo(step, target);
 }
 
-function whyNot(step: Step, target: NodeId): TransferReason | null {
+function validateTransfer(step: StepState, target: NodeId): TransferFailureReason | null {
   const { node } = step;
   const { id, config, transfer } = node;
   if (target === id) return { kind: 'leadsAlready', node: id };
@@ -46,7 +46,7 @@ function whyNot(step: Step, target: NodeId): TransferReason | null {
  * Sends TimeoutNow once the target has the whole log, which also invalidates the leader's lease (thesis §6.4.1). Abandons the
  * transfer if the target is no longer a voter.
  */
-export function advanceTransfer(step: Step, transfer: PendingTransfer): void {
+export function advanceTransfer(step: StepState, transfer: PendingTransfer): void {
   const { node } = step;
   const { target, told } = transfer;
   if (!node.config.voters.includes(target)) {
@@ -65,7 +65,7 @@ export function advanceTransfer(step: Step, transfer: PendingTransfer): void {
  * Ends a transfer whose deadline has passed. A node that still leads reports `refused` and carries on; one that has stepped down
  * reports `unknown`.
  */
-export function expireTransfer(step: Step): void {
+export function expireTransfer(step: StepState): void {
   const { node, now } = step;
   const { transfer } = node;
   if (transfer === null || transfer.deadline > now) return;
@@ -75,7 +75,7 @@ export function expireTransfer(step: Step): void {
     addNote(step, note('transferGivenUp', 'givesUpTransfer', { target, timeoutMs }));
     endTransfer(step, transfer, 'refused', { kind: 'targetTooSlow', node: node.id, target, timeoutMs });
   } else {
-    loseTransfer(step, transfer, { kind: 'noLeaderSince', node: node.id, target });
+    endTransferAsUnknown(step, transfer, { kind: 'noLeaderSince', node: node.id, target });
   }
 }
 
@@ -84,7 +84,7 @@ export function expireTransfer(step: Step): void {
  * next term, the target can't have led, so it is `refused`. If terms were skipped, the target may have led in between, so it is
  * `unknown`.
  */
-export function concludeTransfer(step: Step, transfer: PendingTransfer, leader: NodeId): void {
+export function concludeTransfer(step: StepState, transfer: PendingTransfer, leader: NodeId): void {
   const { node } = step;
   const { target, term } = transfer;
   if (leader === target) {
@@ -93,18 +93,23 @@ export function concludeTransfer(step: Step, transfer: PendingTransfer, leader: 
     return;
   }
   const between = node.currentTerm > term + 1;
-  const reason: TransferReason = { kind: 'anotherLeads', leader, term: node.currentTerm, target, between };
-  if (between) loseTransfer(step, transfer, reason);
+  const reason: TransferFailureReason = { kind: 'anotherLeads', leader, term: node.currentTerm, target, between };
+  if (between) endTransferAsUnknown(step, transfer, reason);
   else endTransfer(step, transfer, 'refused', reason);
 }
 
-function loseTransfer(step: Step, transfer: PendingTransfer, reason: TransferReason): void {
+function endTransferAsUnknown(step: StepState, transfer: PendingTransfer, reason: TransferFailureReason): void {
   addNote(step, note('requestLost', 'leaderLost', { request: transfer.request, op: 'transfer' }));
   endTransfer(step, transfer, 'unknown', reason);
 }
 
-function endTransfer(step: Step, { request }: PendingTransfer, status: ClientReply['status'], reason: TransferReason | null): void {
+function endTransfer(
+  step: StepState,
+  { request }: PendingTransfer,
+  status: ClientReply['status'],
+  reason: TransferFailureReason | null,
+): void {
   const { node } = step;
   node.transfer = null;
-  answer(step, { request, status, result: null, reason, leader: node.leaderId });
+  replyToClient(step, { request, status, result: null, reason, leader: node.leaderId });
 }

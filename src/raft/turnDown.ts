@@ -1,52 +1,55 @@
 // Helpers for ignoring stale replies and refusing client requests. Each records a note with the reason (paper §5.1, §8).
 
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
-import { note, type ReplyReason } from './notes.ts';
+import { note, type RequestFailureReason } from './notes.ts';
 import type { RuleId } from './ruleBook.ts';
 import type { VoteReplyFacts } from './rules.ts';
-import { addNote, answer, type Step } from './step.ts';
+import { addNote, replyToClient, type StepState } from './step.ts';
 import type { NodeId, RequestId, RequestOp } from './types.ts';
 
 /**
  * Records why a reply to AppendEntries or InstallSnapshot is ignored: it is for another term, from a non-member, or this node no
  * longer leads.
  */
-export function ignoreAnswer(step: Step, { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply): void {
+export function noteIgnoredReply(step: StepState, { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply): void {
   const { currentTerm, role } = step.node;
   const why = askedTerm !== currentTerm ? 'earlierTerm' : role === 'leader' ? 'stranger' : 'notWaiting';
   addNote(step, note('replyIgnored', 'countsAck', { peer, askedTerm, currentTerm, role, why }));
 }
 
 /** Records that a reply is ignored because its sender has been removed and added again since the request was sent (paper §6). */
-export function ignoreEarlierMember(step: Step, { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply): void {
+export function noteReplyFromBeforeRejoin(
+  step: StepState,
+  { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply,
+): void {
   const { currentTerm, role } = step.node;
   addNote(step, note('replyIgnored', 'countsAckAfterRejoin', { peer, askedTerm, currentTerm, role, why: 'earlierMembership' }));
 }
 
 /** Records why a reply to RequestVote or PreVote is ignored. */
-export function ignoreVote(step: Step, peer: NodeId, facts: VoteReplyFacts): void {
+export function noteIgnoredVote(step: StepState, peer: NodeId, facts: VoteReplyFacts): void {
   const { role } = step.node;
   const { askedTerm, currentTerm, isCandidate, isLatestRound } = facts;
-  const same = isCandidate ? (isLatestRound ? 'saidBefore' : 'earlierRound') : 'notWaiting';
-  const why = askedTerm === currentTerm ? same : 'earlierTerm';
+  const sameTermReason = isCandidate ? (isLatestRound ? 'saidBefore' : 'earlierRound') : 'notWaiting';
+  const why = askedTerm === currentTerm ? sameTermReason : 'earlierTerm';
   addNote(step, note('replyIgnored', 'countsVote', { peer, askedTerm, currentTerm, role, why }));
 }
 
 /** Refuses a client request: records a note that cites `rule`, and replies with `reason`. */
-export function refuse(step: Step, request: RequestId, op: RequestOp, rule: RuleId, reason: ReplyReason): void {
+export function refuseRequest(step: StepState, request: RequestId, op: RequestOp, rule: RuleId, reason: RequestFailureReason): void {
   const { leaderId: leader, role } = step.node;
   addNote(step, note('requestRefused', rule, { request, op, leader, role, reason }));
-  answer(step, { request, status: 'refused', result: null, reason, leader });
+  replyToClient(step, { request, status: 'refused', result: null, reason, leader });
 }
 
 /** Refuses a client request if this node isn't the leader. Returns true if it refused (paper §8). */
-export function refuseUnlessLeader(step: Step, request: RequestId, op: RequestOp): boolean {
+export function refuseUnlessLeader(step: StepState, request: RequestId, op: RequestOp): boolean {
   const { node } = step;
   if (node.role === 'leader') return false;
   const { id, leaderId: leader, role } = node;
   const reason = { kind: 'notLeader', node: id, leader } as const;
   if (op === 'propose') addNote(step, note('proposalRefused', 'onlyLeaderAccepts', { request, leader, role }));
   else addNote(step, note('requestRefused', 'onlyLeaderAccepts', { request, op, leader, role, reason }));
-  answer(step, { request, status: 'refused', result: null, reason, leader });
+  replyToClient(step, { request, status: 'refused', result: null, reason, leader });
   return true;
 }

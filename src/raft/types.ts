@@ -31,14 +31,14 @@ export type ClientId = Flavor<string, 'ClientId'>;
  * The client name and sequence number that identify a command, so that retries are deduplicated. Without them, a retry counts as
  * a new command (thesis §6.3).
  */
-export interface SessionStamp {
+export interface SessionFields {
   readonly client?: ClientId;
   /** The command's sequence number within the client's session, starting at 1. A client has one command outstanding at a time. */
   readonly seq?: number;
 }
 
 /** A client's write to the replicated key-value store: set, delete, compare-and-set, or append to a list. */
-export type DictCommand = SessionStamp &
+export type DictCommand = SessionFields &
   (
     | { readonly set: readonly [key: string, value: string] }
     | { readonly delete: string }
@@ -164,7 +164,7 @@ export interface RaftOptions {
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'learner';
 
 /** A node's active configuration, with the index of the entry that holds it. The index is 0 for the initial configuration. */
-export interface ConfigInForce {
+export interface ActiveConfig {
   readonly config: Configuration;
   readonly index: LogIndex;
 }

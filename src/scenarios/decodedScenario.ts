@@ -1,7 +1,7 @@
 // Defines a scenario in the form that the runner executes: validated, with defaults filled in and node ids checked. Also defines
 // the reasons why a step can fail or have no effect.
 
-import type { ReplyReason } from '../raft/notes.ts';
+import type { RequestFailureReason } from '../raft/notes.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { CommandRefusal, RunCommand, RunLimit } from '../trace/command.ts';
 import type { MessageId, VirtualMs } from '../trace/names.ts';
@@ -91,7 +91,7 @@ export type StepFault =
  * import `i18n`, so whoever runs a scenario passes an implementation in.
  */
 export interface Wording {
-  reply(reason: ReplyReason): string;
+  reply(reason: RequestFailureReason): string;
   idle(reason: IdleReason): string;
   breach(breach: Breach): string;
 }

@@ -5,8 +5,8 @@ import type { Resumable } from '../base/pieces.ts';
 import { configAt } from '../raft/configAt.ts';
 import { lastIndex } from '../raft/log.ts';
 import type { Message } from '../raft/messages.ts';
-import { decodeState } from '../raft/snapshotState.ts';
-import type { Session } from '../raft/state.ts';
+import { decodeSnapshotState } from '../raft/snapshotState.ts';
+import type { ClientSession } from '../raft/state.ts';
 import type { ClientId, NodeId } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { CommandRefusal, RunCommand } from '../trace/command.ts';
@@ -200,7 +200,7 @@ function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot
   const { snapshotIndex } = log;
   const boot = { voters: cluster.voters, votersOutgoing: [], learners: cluster.learners };
   const { voters, votersOutgoing, learners } = configAt(log, snapshot, boot, lastIndex(log)).config;
-  const saved = snapshot === null ? null : decodeState(snapshot);
+  const saved = snapshot === null ? null : decodeSnapshotState(snapshot);
   return {
     up: false,
     role: 'follower',
@@ -220,6 +220,6 @@ function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot
   };
 }
 
-function sessionStates(sessions: ReadonlyMap<ClientId, Session>): Record<ClientId, SessionState> {
+function sessionStates(sessions: ReadonlyMap<ClientId, ClientSession>): Record<ClientId, SessionState> {
   return Object.fromEntries(Array.from(sessions, ([client, { seq, result, expired }]) => [client, { seq, result, expired }]));
 }

@@ -4,7 +4,7 @@ import { heapPush, heapRemoveWhere } from '../base/heap.ts';
 import { rulesWithBugs } from '../bugs/registry.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import { cloneLog } from '../raft/log.ts';
-import { clockDeadline } from '../raft/step.ts';
+import { nextAuxiliaryDeadline } from '../raft/step.ts';
 import type { LocalMs, NodeId } from '../raft/types.ts';
 import type { RequestCommand, RunCommand, TimerKind } from '../trace/command.ts';
 import type { Disk, Envelope } from '../trace/event.ts';
@@ -263,7 +263,7 @@ function changeClocks(
 function lookAtClock(state: SimulationState, slot: Slot): void {
   const { node } = slot;
   if (node === null || state.setup.network.mode !== 'manual') return;
-  const due = clockDeadline(node);
+  const due = nextAuxiliaryDeadline(node);
   if (due === null || due > localTime(slot.clock, state.now)) return;
   if (slot.status === 'paused') slot.inbox.push({ kind: 'clock' });
   else handle(state, slot, { kind: 'clock' });

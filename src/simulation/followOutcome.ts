@@ -5,7 +5,7 @@ import { heapRemoveWhere } from '../base/heap.ts';
 import { nextDurationMs } from '../base/prng.ts';
 import type { ClientReply, Outcome } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
-import type { LostReason } from '../raft/notes.ts';
+import type { LostRequestReason } from '../raft/notes.ts';
 import type { LocalMs } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
@@ -88,7 +88,7 @@ export function timerDue(state: SimulationState, { deadline, status, clock }: Sl
  * Kills a node's process, discarding its memory, its inbox and its pending writes. Returns the failure replies for its pending
  * client requests.
  */
-export function stopProcess(state: SimulationState, slot: Slot, reason: LostReason): ClientReply[] {
+export function stopProcess(state: SimulationState, slot: Slot, reason: LostRequestReason): ClientReply[] {
   slot.status = 'down';
   slot.node = null;
   slot.writes = [];

@@ -2,7 +2,7 @@
 // stops before its next event and reports which limit it reached.
 
 import type { NodeInput } from '../raft/contract.ts';
-import type { NodeStart } from '../raft/node.ts';
+import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { InFlightLimit, RunLimit } from '../trace/command.ts';
 import { EVENTS_OF_INSTANT_MAX, IN_FLIGHT_MAX, REQUESTS_MAX } from '../trace/inputLimits.ts';
@@ -78,7 +78,7 @@ export type NodeWork =
       readonly message: MessageId | null;
     }
   /** Start the node's process from its disk. */
-  | { readonly op: 'start'; readonly id: NodeId; readonly start: NodeStart }
+  | { readonly op: 'start'; readonly id: NodeId; readonly start: NodeStartParams }
   /** Kill the node's process. */
   | { readonly op: 'stop'; readonly id: NodeId };
 

@@ -12,7 +12,7 @@
  */
 import { assert, assertDefined } from '../base/assert.ts';
 import { heapPop } from '../base/heap.ts';
-import type { NodeStart } from '../raft/node.ts';
+import type { NodeStartParams } from '../raft/node.ts';
 import { nextDeadline } from '../raft/step.ts';
 import type { Outcome } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
@@ -179,7 +179,7 @@ export class Simulation {
    * Returns the start parameters of the nodes that are up at time 0. The host must start each and pass it to `attachNode` before
    * the first event.
    */
-  boot(): NodeStart[] {
+  boot(): NodeStartParams[] {
     const { setup, slots } = this.#state;
     return slots
       .filter((slot) => slot.status === 'up')

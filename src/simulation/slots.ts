@@ -4,7 +4,7 @@
  */
 import type { Prng } from '../base/prng.ts';
 import { cloneNode } from '../raft/clone.ts';
-import type { NodeStart } from '../raft/node.ts';
+import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeCode, RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
@@ -112,7 +112,7 @@ export function cloneSlot(slot: Slot): Slot {
 }
 
 /** Returns the parameters for starting the slot's next process, with a random stream specific to this incarnation. */
-export function nodeStart(setup: RunSetup, slot: Slot, now: VirtualMs, commitIndex: LogIndex): NodeStart {
+export function nodeStart(setup: RunSetup, slot: Slot, now: VirtualMs, commitIndex: LogIndex): NodeStartParams {
   const { cluster, seed } = setup;
   const code = codeOf(cluster, slot);
   return {

@@ -8,18 +8,18 @@ import {
   appendEntries,
   appendReply,
   deliver,
-  elect,
-  feed,
-  nodeOf,
+  electLeader,
+  feedInput,
+  createTestNode,
   persistAll,
   preVoteReply,
   requestVote,
   requestVoteReply,
-  setX,
-  termsOf,
+  setXCommand,
+  logTermsOf,
   TestCluster,
-  type TestNode,
-  whats,
+  type TestNodeSpec,
+  noteKindsOf,
 } from '../raft/node.testkit.ts';
 import type { Outcome } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
@@ -35,10 +35,10 @@ function granted(node: RaftNode, message: Partial<Message> & object, rules: Rule
   return reply?.type === 'RequestVoteReply' && reply.voteGranted;
 }
 
-function append(is: TestNode, message: Parameters<typeof appendEntries>[0], rules: Rules): unknown {
-  const node = nodeOf({ ...is, rules });
+function append(is: TestNodeSpec, message: Parameters<typeof appendEntries>[0], rules: Rules): unknown {
+  const node = createTestNode({ ...is, rules });
   const outcome = deliver(node, appendEntries(message), 0, rules);
-  return [termsOf(node), node.commitIndex, node.leaderId, replies(outcome)];
+  return [logTermsOf(node), node.commitIndex, node.leaderId, replies(outcome)];
 }
 
 /** nextIndex after each refusal of a follower that has terms of its own. */
@@ -60,8 +60,8 @@ function searching(fastBacktracking: boolean, rules: Rules): unknown {
 const scenarios: Record<keyof Rules, FeatureScenario> = {
   ...featureScenarios,
   stepsDown: (rules) => {
-    const node = nodeOf({ rules });
-    elect(node, 0, rules);
+    const node = createTestNode({ rules });
+    electLeader(node, 0, rules);
     return [appendReply(), requestVote({ term: 3 })].map((message) => {
       deliver(node, message, 0, rules);
       return [node.role, node.currentTerm];
@@ -69,22 +69,22 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
   },
   isStale: (rules) => [1, 2].map((term) => append({ log: [1], term: 2 }, { term, prevLogIndex: 1, prevLogTerm: 1, terms: [2] }, rules)),
   voteAfterTermChange: (rules) => {
-    const node = nodeOf({ rules });
-    feed(node, { kind: 'campaign' }, 0, rules);
+    const node = createTestNode({ rules });
+    feedInput(node, { kind: 'campaign' }, 0, rules);
     deliver(node, appendEntries(), 0, rules);
     return [granted(node, { from: 'S3', term: 1 }, rules), granted(node, { from: 'S3', term: 2 }, rules)];
   },
   mayCampaign: (rules) =>
-    [nodeOf({ rules }), nodeOf({ id: 'S4', learners: ['S4'], rules })].map((node) => {
+    [createTestNode({ rules }), createTestNode({ id: 'S4', learners: ['S4'], rules })].map((node) => {
       try {
-        feed(node, { kind: 'campaign' }, 0, rules);
+        feedInput(node, { kind: 'campaign' }, 0, rules);
       } catch (error) {
         return String(error);
       }
       return [node.role, node.currentTerm, node.electionDeadline !== null];
     }),
   mayVoteFor: (rules) => {
-    const node = nodeOf({ rules });
+    const node = createTestNode({ rules });
     return ['S2', 'S3', 'S2'].map((from) => granted(node, { from }, rules));
   },
   logIsUpToDate: (rules) =>
@@ -96,14 +96,14 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
         [2, 1],
         [3, 1],
       ] as const
-    ).map(([lastLogTerm, lastLogIndex]) => granted(nodeOf({ log: [1, 2], rules }), { term: 5, lastLogTerm, lastLogIndex }, rules)),
+    ).map(([lastLogTerm, lastLogIndex]) => granted(createTestNode({ log: [1, 2], rules }), { term: 5, lastLogTerm, lastLogIndex }, rules)),
   countsVote: (rules) => {
-    const node = nodeOf({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'], rules });
-    feed(node, { kind: 'campaign' }, 0, rules);
-    feed(node, { kind: 'campaign' }, 0, rules);
+    const node = createTestNode({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'], rules });
+    feedInput(node, { kind: 'campaign' }, 0, rules);
+    feedInput(node, { kind: 'campaign' }, 0, rules);
     persistAll(node, 0, rules);
-    const asking = nodeOf({ options: { preVote: true }, rules });
-    for (const now of [0, 400]) feed(asking, { kind: 'campaign' }, now, rules);
+    const asking = createTestNode({ options: { preVote: true }, rules });
+    for (const now of [0, 400]) feedInput(asking, { kind: 'campaign' }, now, rules);
     deliver(asking, preVoteReply({ round: 1 }), 400, rules);
     return [
       asking.role,
@@ -112,7 +112,7 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
         requestVoteReply({ from: 'S3', term: 2 }),
         requestVoteReply({ from: 'S3', term: 2 }),
         requestVoteReply({ from: 'S4', term: 2 }),
-      ].map((message) => [whats(deliver(node, message, 0, rules)), node.role]),
+      ].map((message) => [noteKindsOf(deliver(node, message, 0, rules)), node.role]),
     ];
   },
   quorumSize: (rules) =>
@@ -120,8 +120,8 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
       ['S1', 'S2', 'S3'],
       ['S1', 'S2', 'S3', 'S4'],
     ].map((voters) => {
-      const node = nodeOf({ voters, rules });
-      feed(node, { kind: 'campaign' }, 0, rules);
+      const node = createTestNode({ voters, rules });
+      feedInput(node, { kind: 'campaign' }, 0, rules);
       persistAll(node, 0, rules);
       deliver(node, requestVoteReply(), 0, rules);
       return node.role;
@@ -133,7 +133,7 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
       appendEntries(),
       appendEntries({ prevLogIndex: 4, prevLogTerm: 1 }),
     ].map((message) => {
-      const node = nodeOf({ log: [1], term: 1, rules });
+      const node = createTestNode({ log: [1], term: 1, rules });
       const before = node.electionDeadline;
       deliver(node, message, 100, rules);
       return node.electionDeadline !== before;
@@ -152,7 +152,7 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
       const { currentTerm, votedFor } = driver.observed('S2').disk;
       return [currentTerm, votedFor];
     });
-    return [survives, deliver(nodeOf({ rules }), requestVote(), 0, rules).persist];
+    return [survives, deliver(createTestNode({ rules }), requestVote(), 0, rules).persist];
   },
   matchesPrevious: (rules) =>
     [
@@ -171,8 +171,8 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
   ],
   ackedIndex: (rules) => append({ log: [1, 1, 1] }, { prevLogIndex: 1, prevLogTerm: 1 }, rules),
   matchAfterAck: (rules) => {
-    const node = nodeOf({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'], log: [1, 1, 1], options: { noOpOnElection: false }, rules });
-    elect(node, 0, rules);
+    const node = createTestNode({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'], log: [1, 1, 1], options: { noOpOnElection: false }, rules });
+    electLeader(node, 0, rules);
     return [2, 1].map((matchIndex) => {
       deliver(node, appendReply({ term: 2, matchIndex }), 0, rules);
       return node.progress['S2']?.matchIndex;
@@ -180,20 +180,20 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
   },
   backtrack: (rules) => [searching(true, rules), searching(false, rules)],
   sendsAgain: (rules) => {
-    const node = nodeOf({ rules });
-    elect(node, 1000, rules);
-    return [1149, 1150].map((now) => [whats(feed(node, { kind: 'heartbeat' }, now, rules)), node.progress['S2']?.nextIndex]);
+    const node = createTestNode({ rules });
+    electLeader(node, 1000, rules);
+    return [1149, 1150].map((now) => [noteKindsOf(feedInput(node, { kind: 'heartbeat' }, now, rules)), node.progress['S2']?.nextIndex]);
   },
   followerCommit: (rules) => [
     append({ log: [1, 1, 2, 2] }, { term: 3, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 4 }, rules),
     append({ log: [1, 1] }, { prevLogIndex: 2, prevLogTerm: 1, terms: [1], leaderCommit: 1 }, rules),
   ],
   mayCommit: (rules) => {
-    const node = nodeOf({ log: [1], options: { noOpOnElection: false }, rules });
-    elect(node, 0, rules);
+    const node = createTestNode({ log: [1], options: { noOpOnElection: false }, rules });
+    electLeader(node, 0, rules);
     deliver(node, appendReply({ term: 2, matchIndex: 1 }), 0, rules);
     const before = node.commitIndex;
-    feed(node, { kind: 'propose', request: 1, command: setX }, 0, rules);
+    feedInput(node, { kind: 'propose', request: 1, command: setXCommand }, 0, rules);
     persistAll(node, 0, rules);
     deliver(node, appendReply({ term: 2, matchIndex: 2 }), 0, rules);
     return [before, node.commitIndex];

@@ -6,20 +6,20 @@ import {
   appendEntries,
   appendReply,
   deliver,
-  elect,
-  entriesOf,
-  feed,
+  electLeader,
+  entriesWithTerms,
+  feedInput,
   installSnapshot,
-  nodeOf,
+  createTestNode,
   persistAll,
   preVote,
   requestVote,
-  setX,
-  snapshotOf,
+  setXCommand,
+  testSnapshot,
   snapshotReply,
-  termsOf,
+  logTermsOf,
   testOptions,
-  whats,
+  noteKindsOf,
 } from '../raft/node.testkit.ts';
 import type { Outcome } from '../raft/contract.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
@@ -61,8 +61,8 @@ function seen({ sendNow, sendAfterPersist, replies, notes }: Outcome): unknown {
 
 /** Leads since 1000 ms, after a log of one earlier term. */
 function leading(rules: Rules, options: Partial<RaftOptions> = {}): RaftNode {
-  const node = nodeOf({ log: [1, 1], commitIndex: 2, options, rules });
-  elect(node, 1000, rules);
+  const node = createTestNode({ log: [1, 1], commitIndex: 2, options, rules });
+  electLeader(node, 1000, rules);
   return node;
 }
 
@@ -75,7 +75,7 @@ function changing(rules: Rules, commitFirst: boolean): unknown {
   const voters = ['S1', 'S2', 'S3'];
   if (commitFirst) ack(node, 'S2', 3, 1000, rules);
   const ask = (request: number, learners: string[]): unknown =>
-    seen(feed(node, { kind: 'change', request, voters, learners }, 1000, rules));
+    seen(feedInput(node, { kind: 'change', request, voters, learners }, 1000, rules));
   const first = ask(1, ['S4']);
   // The request is forgotten, as by the next leader: the rule alone sees the entry that isn't committed.
   node.change = null;
@@ -90,31 +90,31 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
     const disk: DurableState = {
       currentTerm: 3,
       votedFor: 'S2',
-      log: { entries: entriesOf([1, 2]), snapshotIndex: 0, snapshotTerm: 0 },
+      log: { entries: entriesWithTerms([1, 2]), snapshotIndex: 0, snapshotTerm: 0 },
       snapshot: null,
     };
     const config = { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: [] };
     const start = { id: 'S1', options: testOptions, config, disk: rules.recover(disk), commitIndex: 0, restarted: true };
     const node = createNode({ ...start, prng: createPrng(1), now: 0 }, rules);
-    return [termsOf(node), seen(deliver(node, requestVote({ from: 'S3', term: 3, lastLogIndex: 2, lastLogTerm: 2 }), 0, rules))];
+    return [logTermsOf(node), seen(deliver(node, requestVote({ from: 'S3', term: 3, lastLogIndex: 2, lastLogTerm: 2 }), 0, rules))];
   },
   ignoresVoteRequest: (rules) =>
     [10, 149, 150].map((after) => {
-      const node = nodeOf({ options: { checkQuorum: true }, rules });
+      const node = createTestNode({ options: { checkQuorum: true }, rules });
       deliver(node, appendEntries(), 1000, rules);
-      return whats(deliver(node, requestVote({ from: 'S3', term: 2 }), 1000 + after, rules));
+      return noteKindsOf(deliver(node, requestVote({ from: 'S3', term: 2 }), 1000 + after, rules));
     }),
   mayGrantVotes: (rules) =>
-    [nodeOf({ rules }), nodeOf({ id: 'S4', learners: ['S4'], rules })].map((node) => [
+    [createTestNode({ rules }), createTestNode({ id: 'S4', learners: ['S4'], rules })].map((node) => [
       seen(deliver(node, preVote({ to: node.id }), 0, rules)),
       seen(deliver(node, requestVote({ to: node.id }), 0, rules)),
     ]),
-  answersStalePreVote: (rules) => [2, 3].map((term) => seen(deliver(nodeOf({ term: 3, rules }), preVote({ term }), 0, rules))),
+  answersStalePreVote: (rules) => [2, 3].map((term) => seen(deliver(createTestNode({ term: 3, rules }), preVote({ term }), 0, rules))),
   mayCompact: (rules) => {
-    const node = nodeOf({ log: [1, 1, 1, 1], commitIndex: 3, rules });
+    const node = createTestNode({ log: [1, 1, 1, 1], commitIndex: 3, rules });
     return [2, 1, 3, 4].map((upTo) => {
       try {
-        return whats(feed(node, { kind: 'compact', upTo }, 0, rules));
+        return noteKindsOf(feedInput(node, { kind: 'compact', upTo }, 0, rules));
       } catch (error) {
         return String(error);
       }
@@ -130,46 +130,47 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
       const node = leading(rules, { snapshotThreshold: 2, maxEntriesPerAppend: 1, maxInflightAppends: 1 });
       deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 2, conflictIndex: 1 }), 1000, rules);
       deliver(node, snapshotReply(2, { term: 2 }), 1000, rules);
-      for (let request = 1; request <= writes; request += 1) feed(node, { kind: 'propose', request, command: setX }, 1000, rules);
+      for (let request = 1; request <= writes; request += 1)
+        feedInput(node, { kind: 'propose', request, command: setXCommand }, 1000, rules);
       persistAll(node, 1000, rules);
       ack(node, 'S3', 3 + writes, now, rules);
       return node.log.snapshotIndex;
     }),
   installsSnapshot: (rules) =>
     [2, 3, 4].map((index) => {
-      const node = nodeOf({ log: [1, 1, 1, 1], commitIndex: 3, rules });
-      return [whats(deliver(node, installSnapshot(snapshotOf(index, 1)), 0, rules)), node.log.snapshotIndex];
+      const node = createTestNode({ log: [1, 1, 1, 1], commitIndex: 3, rules });
+      return [noteKindsOf(deliver(node, installSnapshot(testSnapshot(index, 1)), 0, rules)), node.log.snapshotIndex];
     }),
   keepsTail: (rules) =>
     [1, 2].map((term) => {
-      const node = nodeOf({ log: [1, 1, 1, 1], rules });
-      deliver(node, installSnapshot(snapshotOf(2, term), { term: 2 }), 0, rules);
-      return termsOf(node);
+      const node = createTestNode({ log: [1, 1, 1, 1], rules });
+      deliver(node, installSnapshot(testSnapshot(2, term), { term: 2 }), 0, rules);
+      return logTermsOf(node);
     }),
   restoredDict: (rules) => {
-    const node = nodeOf({ rules });
+    const node = createTestNode({ rules });
     node.dict.set('deleted since', '1');
-    deliver(node, installSnapshot(snapshotOf(2, 1)), 0, rules);
+    deliver(node, installSnapshot(testSnapshot(2, 1)), 0, rules);
     return [...node.dict];
   },
   restoredConfig: (rules) => {
-    const node = nodeOf({ rules });
+    const node = createTestNode({ rules });
     const config = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
-    deliver(node, installSnapshot(snapshotOf(2, 1, { config, configIndex: 2 })), 0, rules);
+    deliver(node, installSnapshot(testSnapshot(2, 1, { config, configIndex: 2 })), 0, rules);
     return node.config;
   },
   answersPreVote: (rules) =>
     [false, true].map((asks) => {
-      const node = nodeOf({ options: { preVote: true }, rules });
-      if (asks) feed(node, { kind: 'campaign' }, 0, rules);
+      const node = createTestNode({ options: { preVote: true }, rules });
+      if (asks) feedInput(node, { kind: 'campaign' }, 0, rules);
       return seen(deliver(node, preVote(), 0, rules));
     }),
-  commitAtStart: (rules) => nodeOf({ log: [1, 1, 1], commitIndex: 1, rules }).commitIndex,
+  commitAtStart: (rules) => createTestNode({ log: [1, 1, 1], commitIndex: 1, rules }).commitIndex,
   copiesThatCount: (rules) => {
     const node = leading(rules, { membership: 'single' });
     ack(node, 'S2', 3, 1000, rules);
     const before = node.commitIndex;
-    feed(node, { kind: 'change', request: 1, voters: ['S2', 'S3'], learners: [] }, 1000, rules);
+    feedInput(node, { kind: 'change', request: 1, voters: ['S2', 'S3'], learners: [] }, 1000, rules);
     persistAll(node, 1000, rules);
     ack(node, 'S2', 4, 1010, rules);
     return [before, node.commitIndex];
@@ -179,22 +180,22 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
   isCaughtUp: (rules) => {
     const node = leading(rules);
     ack(node, 'S2', 3, 1000, rules);
-    const asked = feed(node, { kind: 'change', request: 1, voters: ['S1', 'S2', 'S3', 'S4'], learners: [] }, 1000, rules);
-    return [asked, ack(node, 'S4', 2, 1010, rules), ack(node, 'S4', 3, 1020, rules)].map(whats);
+    const asked = feedInput(node, { kind: 'change', request: 1, voters: ['S1', 'S2', 'S3', 'S4'], learners: [] }, 1000, rules);
+    return [asked, ack(node, 'S4', 2, 1010, rules), ack(node, 'S4', 3, 1020, rules)].map(noteKindsOf);
   },
   changeRests: (rules) => {
     // Once with a transfer while S4 catches up, once without.
     return [true, false].map((handsOver) => {
       const node = leading(rules);
       ack(node, 'S2', 3, 1000, rules);
-      feed(node, { kind: 'change', request: 1, voters: ['S1', 'S2', 'S3', 'S4'], learners: [] }, 1000, rules);
-      if (handsOver) feed(node, { kind: 'transfer', request: 2, target: 'S3' }, 1000, rules);
-      return whats(ack(node, 'S4', 3, 1010, rules));
+      feedInput(node, { kind: 'change', request: 1, voters: ['S1', 'S2', 'S3', 'S4'], learners: [] }, 1000, rules);
+      if (handsOver) feedInput(node, { kind: 'transfer', request: 2, target: 'S3' }, 1000, rules);
+      return noteKindsOf(ack(node, 'S4', 3, 1010, rules));
     });
   },
   mayServeReads: (rules) => {
     const node = leading(rules);
-    const asked = feed(node, { kind: 'read', request: 1, key: 'k', mode: 'readIndex' }, 1000, rules);
+    const asked = feedInput(node, { kind: 'read', request: 1, key: 'k', mode: 'readIndex' }, 1000, rules);
     return [asked, ack(node, 'S2', 2, 1000, rules), ack(node, 'S2', 3, 1000, rules), ack(node, 'S2', 3, 1000, rules)].map(seen);
   },
   countsAck: (rules) =>
@@ -206,38 +207,40 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
   countsAckAfterRejoin: (rules) => {
     const node = leading(rules, { membership: 'single' });
     ack(node, 'S2', 3, 1000, rules);
-    feed(node, { kind: 'change', request: 1, voters: ['S1', 'S2'], learners: [] }, 1000, rules);
+    feedInput(node, { kind: 'change', request: 1, voters: ['S1', 'S2'], learners: [] }, 1000, rules);
     persistAll(node, 1000, rules);
     ack(node, 'S2', 4, 1000, rules);
     const removedInRound = node.round;
-    feed(node, { kind: 'change', request: 2, voters: ['S1', 'S2'], learners: ['S3'] }, 1000, rules);
-    return [removedInRound, node.round].map((round) => whats(deliver(node, appendReply({ from: 'S3', term: 2, round }), 1000, rules)));
+    feedInput(node, { kind: 'change', request: 2, voters: ['S1', 'S2'], learners: ['S3'] }, 1000, rules);
+    return [removedInRound, node.round].map((round) =>
+      noteKindsOf(deliver(node, appendReply({ from: 'S3', term: 2, round }), 1000, rules)),
+    );
   },
   confirmsLeadership: (rules) => {
     const node = leading(rules);
     ack(node, 'S2', 3, 1000, rules);
-    const asked = feed(node, { kind: 'read', request: 1, key: 'k', mode: 'readIndex' }, 1000, rules);
+    const asked = feedInput(node, { kind: 'read', request: 1, key: 'k', mode: 'readIndex' }, 1000, rules);
     return [asked, ack(node, 'S2', 3, 1000, rules)].map(seen);
   },
   keepsLease: (rules) =>
     [false, true].map((told) => {
       const node = leading(rules, { checkQuorum: true });
       ack(node, 'S2', 3, 1000, rules);
-      if (told) feed(node, { kind: 'transfer', request: 1, target: 'S2' }, 1000, rules);
-      return whats(feed(node, { kind: 'read', request: 2, key: 'k', mode: 'lease' }, 1010, rules));
+      if (told) feedInput(node, { kind: 'transfer', request: 1, target: 'S2' }, 1000, rules);
+      return noteKindsOf(feedInput(node, { kind: 'read', request: 2, key: 'k', mode: 'lease' }, 1010, rules));
     }),
   leaseMs: (rules) => {
     const node = leading(rules, { checkQuorum: true, clockDriftBound: 0.5 });
     ack(node, 'S2', 3, 1000, rules);
     return [99, 100, 149, 150].map((after) =>
-      whats(feed(node, { kind: 'read', request: 1, key: 'k', mode: 'lease' }, 1000 + after, rules)),
+      noteKindsOf(feedInput(node, { kind: 'read', request: 1, key: 'k', mode: 'lease' }, 1000 + after, rules)),
     );
   },
   isRepeated: (rules) => {
-    const node = nodeOf({ voters: ['S1'], rules });
-    elect(node, 0, rules);
+    const node = createTestNode({ voters: ['S1'], rules });
+    electLeader(node, 0, rules);
     return [1, 1, 3, 2, 4].map((seq) => {
-      feed(node, { kind: 'propose', request: 1, command: { append: ['l', `${seq}`], client: 'A', seq } }, 0, rules);
+      feedInput(node, { kind: 'propose', request: 1, command: { append: ['l', `${seq}`], client: 'A', seq } }, 0, rules);
       return [persistAll(node, 0, rules).map(seen), node.dict.get('l')];
     });
   },

@@ -10,7 +10,7 @@ import { rulesWithBugs } from '../bugs/registry.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { startInlineRun, type InlineHost } from '../hosts/inline/inlineHost.ts';
 import { dryRunEvent } from '../hosts/inline/foretell.ts';
-import { foresee, type Foreseen } from '../raft/foresee.ts';
+import { dryRunStep, type StepDryRun } from '../raft/foresee.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { MessageType } from '../raft/messages.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -113,12 +113,12 @@ class Again {
       return null;
     }
     const node = this.#host.memory(work.id);
-    const foreseen = foresee(node, work.input, rulesWithBugs(this.#bugs));
+    const foreseen = dryRunStep(node, work.input, rulesWithBugs(this.#bugs));
     this.#told.add(work.input.kind);
     return this.#step(work.id, work.input, foreseen);
   }
 
-  #step(id: string, input: NodeInput, { outcome, error, after }: Foreseen): string | null {
+  #step(id: string, input: NodeInput, { outcome, error, after }: StepDryRun): string | null {
     const node = this.#host.memory(id);
     try {
       const done = this.#host.step(id, input);

@@ -6,7 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ruleBook } from '../raft/ruleBook.ts';
+import { ruleDescriptions } from '../raft/ruleBook.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { library } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';
@@ -43,7 +43,7 @@ const told = [
 
 function line(event: TraceEvent): string {
   const clauses = [{ text: englishWords.happened(event), rule: rulingOf(event) }, ...englishWords.followed(event)].map(
-    ({ text, rule }) => `${plainText(text)}${rule === null ? '' : ` [${ruleBook[rule].section}]`}`,
+    ({ text, rule }) => `${plainText(text)}${rule === null ? '' : ` [${ruleDescriptions[rule].section}]`}`,
   );
   const place = `${String(event.id).padStart(4)} ${String(event.time).padStart(9)} ${(event.node ?? '–').padEnd(3)}`;
   return `${place} ${clauses.join(' · ')}`;

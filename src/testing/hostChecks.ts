@@ -8,7 +8,7 @@ import { bootNodes, driveUntil } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
 import { startInlineRun, runToEventCount, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
-import { createNode, step, type NodeStart } from '../raft/node.ts';
+import { createNode, step, type NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
@@ -35,7 +35,7 @@ function equal(a: unknown, b: unknown, what: string): void {
 }
 
 /** S1 of three, with an empty disk. Every call gives a new one, as a host takes over what it is given. */
-function startOf(id: NodeId = 'S1'): NodeStart {
+function startOf(id: NodeId = 'S1'): NodeStartParams {
   return {
     id,
     options: defaultOptions,
@@ -92,7 +92,7 @@ class Compared implements NodeHost {
     this.#host = host;
   }
 
-  async start(start: NodeStart): Promise<RaftNode> {
+  async start(start: NodeStartParams): Promise<RaftNode> {
     const core = createNode({ ...start, prng: { ...start.prng } }, paperRules);
     const mirror = await this.#host.start(start);
     equal(mirror, core, `memory of ${start.id} after its start`);

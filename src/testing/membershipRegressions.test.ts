@@ -2,7 +2,15 @@
 import { describe, expect, it, test } from 'vitest';
 import { createNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { appendReply, deliver, elect, entriesOf, installSnapshot, nodeOf, snapshotOf } from '../raft/node.testkit.ts';
+import {
+  appendReply,
+  deliver,
+  electLeader,
+  entriesWithTerms,
+  installSnapshot,
+  createTestNode,
+  testSnapshot,
+} from '../raft/node.testkit.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry } from '../raft/types.ts';
 import { Driver, setupOf } from '../simulation/driver.testkit.ts';
@@ -14,7 +22,7 @@ const joint: Configuration = { voters: three, votersOutgoing: ['S1', 'S2'], lear
 
 /** S1 of three with these entries on its disk. */
 function nodeWith(entries: readonly Entry[], commitIndex: number): RaftNode {
-  const template = nodeOf({ term: entries.at(-1)?.term ?? 0 });
+  const template = createTestNode({ term: entries.at(-1)?.term ?? 0 });
   const { id, options, bootConfig: config, currentTerm, votedFor, prng } = template;
   const log = { entries: entries.slice(), snapshotIndex: 0, snapshotTerm: 0 };
   const disk = { currentTerm, votedFor, log, snapshot: null };
@@ -22,8 +30,8 @@ function nodeWith(entries: readonly Entry[], commitIndex: number): RaftNode {
 }
 
 test('fuzz seed 8586: a new leader leaves a joint configuration only when it has committed an entry of its own term (T4.1)', () => {
-  const node = nodeWith([...entriesOf([1]), { index: 2, term: 1, command: { config: joint } }], 2);
-  elect(node);
+  const node = nodeWith([...entriesWithTerms([1]), { index: 2, term: 1, command: { config: joint } }], 2);
+  electLeader(node);
   expect([node.role, node.config, node.log.entries.length]).toEqual(['leader', joint, 3]);
   deliver(node, appendReply({ from: 'S2', term: 2, matchIndex: 3, prevLogIndex: 2 }));
   expect(node.commitIndex).toBe(3);
@@ -32,9 +40,9 @@ test('fuzz seed 8586: a new leader leaves a joint configuration only when it has
 
 test('a snapshot’s configuration takes the place of another that came with the same index (P7)', () => {
   const lost: Configuration = { voters: ['S1', 'S9'], votersOutgoing: [], learners: [] };
-  const node = nodeWith([...entriesOf([1]), { index: 2, term: 1, command: { config: lost } }], 0);
+  const node = nodeWith([...entriesWithTerms([1]), { index: 2, term: 1, command: { config: lost } }], 0);
   expect(node.config).toEqual(lost);
-  const snapshot = snapshotOf(3, 2, { config: joint, configIndex: 2 });
+  const snapshot = testSnapshot(3, 2, { config: joint, configIndex: 2 });
   deliver(node, installSnapshot(snapshot, { term: 2 }));
   expect([node.config, node.configIndex]).toEqual([joint, 2]);
 });

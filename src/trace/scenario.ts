@@ -15,7 +15,7 @@ import type {
   ReadMode,
   RequestOp,
   Role,
-  SessionStamp,
+  SessionFields,
   Term,
 } from '../raft/types.ts';
 import type { ClientSettings } from './client.ts';
@@ -52,7 +52,7 @@ export interface ConfigurationDocument {
  * A write to the key-value store. Give at most one of `set`, `delete`, `cas` and `append`, optionally with `client` and `seq`;
  * with none, it is a no-op.
  */
-export interface CommandDocument extends SessionStamp {
+export interface CommandDocument extends SessionFields {
   /** Sets a key to a value: [key, value]. */
   readonly set?: readonly [key: string, value: string];
   /** Deletes this key. */

@@ -11,7 +11,7 @@
 import { startInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { Rules } from '../raft/rules.ts';
-import type { OwnPart, RaftNode } from '../raft/state.ts';
+import type { UserCodeState, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
@@ -145,7 +145,7 @@ export class ExecRunner {
   readonly #transport: ExecTransport;
   readonly #module: UserRaftModule;
   /** The latest exchange of each node state. The key is `RaftNode.own`, which copies of a node share. */
-  readonly #historyByState = new WeakMap<OwnPart, Exchange>();
+  readonly #historyByState = new WeakMap<UserCodeState, Exchange>();
   /** The latest exchange of each node's operating system process. */
   readonly #historyByProcess = new Map<NodeId, Exchange>();
   /** The latest exchange of the node that is being stepped. */

@@ -3,7 +3,7 @@
  * standard form that the checkers and the page read. Entries are frozen in both forms, so logs, messages, disks and checkpoints
  * can share them.
  */
-import { decodeState } from '../raft/snapshotState.ts';
+import { decodeSnapshotState } from '../raft/snapshotState.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { Command, Entry, Snapshot } from '../raft/types.ts';
 import type { UserObject } from './loadCode.ts';
@@ -130,7 +130,7 @@ export function parseUserSnapshot(value: unknown, known: Snapshot | null): Snaps
 
 function hasValidData(snapshot: Snapshot): boolean {
   try {
-    return Array.isArray(decodeState(snapshot).config.voters);
+    return Array.isArray(decodeSnapshotState(snapshot).config.voters);
   } catch {
     return false;
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { dryRunEvent } from '../hosts/inline/foretell.ts';
 import { cloneNode } from '../raft/clone.ts';
-import type { NodeStart } from '../raft/node.ts';
+import type { NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import { changedLines, type CodeMark } from '../trace/code.ts';
@@ -290,7 +290,7 @@ describe('a program that keeps its state to itself', () => {
       cluster: freshCluster(3),
       network: defaultNetwork,
       disk: defaultDisk,
-    }).boot()[0] as NodeStart;
+    }).boot()[0] as NodeStartParams;
     return (terms) => {
       const node = program.create(start);
       program.step(node, { kind: 'campaign', now: 0 });

@@ -6,15 +6,15 @@ import { nextFloat } from '../base/prng.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { InstallSnapshot, Message, PreVote } from '../raft/messages.ts';
-import type { NodeStart } from '../raft/node.ts';
+import type { NodeStartParams } from '../raft/node.ts';
 import { note } from '../raft/notes.ts';
 import { replayState } from '../raft/replicatedState.ts';
 import { becomeFollower } from '../raft/roles.ts';
 import { paperRules } from '../raft/rules.ts';
-import { encodeState } from '../raft/snapshotState.ts';
+import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { addNote, beginStep, nextDeadline } from '../raft/step.ts';
-import type { Command, LocalMs, LogIndex, NodeId, RequestId, RequestOp, SessionStamp } from '../raft/types.ts';
+import type { Command, LocalMs, LogIndex, NodeId, RequestId, RequestOp, SessionFields } from '../raft/types.ts';
 import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, throwDiagnostic } from './guards.ts';
 import { OPERATION_BUDGET, type UserObject, type UserRaftModule } from './loadCode.ts';
 import { extractCommand, isSameCommand, parseUserSnapshot } from './ownEntries.ts';
@@ -136,7 +136,7 @@ function createStep(process: UserProcess, now: LocalMs, inbound: Message | null)
  * and the core has been running it, in which case it becomes a follower.
  * @throws UserCodeError
  */
-export function switchToUserCode(memory: RaftNode, module: UserRaftModule, start: NodeStart | null, now: LocalMs): UserStep {
+export function switchToUserCode(memory: RaftNode, module: UserRaftModule, start: NodeStartParams | null, now: LocalMs): UserStep {
   resetRuntimeChecks(module.sites, OPERATION_BUDGET);
   // User code can't continue what the core had started as leader or candidate.
   const handover = beginStep(memory, paperRules, now);
@@ -362,7 +362,7 @@ function redirectClient(step: UserStep, request: RequestId, op: RequestOp): void
  */
 function handleRetriedCommand({ process, replies }: UserStep, request: RequestId, command: Command): boolean {
   const { memory } = process;
-  const { client, seq } = (command ?? {}) as SessionStamp;
+  const { client, seq } = (command ?? {}) as SessionFields;
   if (client === undefined) return false;
   const session = memory.sessions.get(client);
   if (session?.expired === false && session.seq === seq) {
@@ -392,7 +392,7 @@ function offerSnapshot(step: UserStep, upTo: LogIndex): void {
   const isApplied = paperRules.mayCompact(upTo, Math.min(applied, memory.lastApplied), memory.log.snapshotIndex);
   if (module.handlers['onSnapshot'] === undefined || lastIncludedTerm === null || !isApplied) return;
   const { dict, sessions } = upTo === applied ? memory : replayState(beginStep(memory, paperRules, step.now), upTo);
-  const data = encodeState({ dict, sessions, config: memory.config, configIndex: 0 });
+  const data = encodeSnapshotState({ dict, sessions, config: memory.config, configIndex: 0 });
   callHandler(step, 'onSnapshot', { lastIncludedIndex: upTo, lastIncludedTerm, data });
   applyHandlerEffects(step);
 }

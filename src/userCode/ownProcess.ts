@@ -19,9 +19,9 @@
 import type { ClientReply, DiskWrite } from '../raft/contract.ts';
 import { lastIndex } from '../raft/log.ts';
 import type { Message } from '../raft/messages.ts';
-import type { NodeStart } from '../raft/node.ts';
+import type { NodeStartParams } from '../raft/node.ts';
 import type { Note } from '../raft/notes.ts';
-import type { OwnPart, PackedValue, RaftNode } from '../raft/state.ts';
+import type { UserCodeState, PackedValue, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import { isStateTooLarge } from './allocation.ts';
 import { lastLineThatModified, throwOutOfMemory, throwDiagnostic } from './guards.ts';
@@ -97,7 +97,7 @@ export interface UserStep {
  * persistent keep their values.
  * @throws UserCodeError
  */
-export function startProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, start: NodeStart | null): UserProcess {
+export function startProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, start: NodeStartParams | null): UserProcess {
   const node = unpackValue(module.initialState, module.constants, Object.create(nodePrototype) as object) as UserObject;
   const { currentTerm, votedFor, log, snapshot } = memory;
   const fields = start?.disk.fields ?? null;
@@ -127,7 +127,7 @@ export function startProcess(memory: RaftNode, module: UserRaftModule, nodeProto
  * @throws UserCodeError
  */
 export function restoreProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, codeChanged: boolean): UserProcess {
-  const stored = memory.own as OwnPart & StoredProcess;
+  const stored = memory.own as UserCodeState & StoredProcess;
   const node = unpackValue(stored.fields, module.constants, Object.create(nodePrototype) as object) as UserObject;
   const log = node['log'] as unknown[];
   const process = createProcess(memory, module, node, stored);
@@ -174,7 +174,7 @@ export function storeProcess(process: UserProcess): void {
   );
   if (process.fields !== before && isStateTooLarge(process.fields)) throwOutOfMemory(null);
   const { fields, changes, saved, applied, orders, unplaced, burst } = process;
-  const previous = memory.own as (OwnPart & StoredProcess) | undefined;
+  const previous = memory.own as (UserCodeState & StoredProcess) | undefined;
   const isSame = previous?.fields === fields && previous.changes === changes && previous.saved === saved && previous.applied === applied;
   if (
     isSame &&
@@ -184,7 +184,7 @@ export function storeProcess(process: UserProcess): void {
     previous.snapshots === module.snapshots
   )
     return;
-  const stored: OwnPart & StoredProcess = { fields, changes, saved, applied, orders, unplaced, burst, snapshots: module.snapshots };
+  const stored: UserCodeState & StoredProcess = { fields, changes, saved, applied, orders, unplaced, burst, snapshots: module.snapshots };
   memory.own = stored;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
-import { createNode, step, type NodeStart } from '../raft/node.ts';
+import { createNode, step, type NodeStartParams } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeCode, RaftNode } from '../raft/state.ts';
 import type { CodeCheck, CodeSlip } from '../trace/code.ts';
@@ -43,7 +43,7 @@ export class UserCodeProgram implements NodeProgram {
    * Creates a node. If its code fails to load, the node gets an expired timer instead, so that the error occurs in its first step
    * and is recorded as an ordinary event.
    */
-  create(start: NodeStart): RaftNode {
+  create(start: NodeStartParams): RaftNode {
     const code = start.code ?? (this.#nodes?.includes(start.id) === false ? undefined : this.#code);
     if (code === undefined) return createNode(start, this.#rules);
     let node: RaftNode | null = null;

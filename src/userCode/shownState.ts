@@ -11,7 +11,7 @@ import { entryAt, lastIndex, termAt } from '../raft/log.ts';
 import { note } from '../raft/notes.ts';
 import { applyEntry } from '../raft/replicatedState.ts';
 import { paperRules } from '../raft/rules.ts';
-import { decodeState } from '../raft/snapshotState.ts';
+import { decodeSnapshotState } from '../raft/snapshotState.ts';
 import type { Progress, RaftNode } from '../raft/state.ts';
 import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
@@ -293,7 +293,7 @@ function executeOperations(step: UserStep, upTo: LogIndex): void {
   let done = 0;
   for (const operation of orders) {
     if ('restore' in operation) {
-      const { dict, sessions } = decodeState(operation.restore);
+      const { dict, sessions } = decodeSnapshotState(operation.restore);
       Object.assign(memory, { dict, sessions });
       process.applied = operation.restore.lastIncludedIndex;
       process.changes += 1;

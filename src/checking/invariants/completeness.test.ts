@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { snapshotOf } from '../../raft/node.testkit.ts';
+import { testSnapshot } from '../../raft/node.testkit.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
   appendToLog,
@@ -351,7 +351,7 @@ describe('Commit Rule', () => {
       const watch = clusterWithLeader();
       watch.event('S2', (_, disk) => {
         disk.log = { entries: [], snapshotIndex: 3, snapshotTerm };
-        disk.snapshot = snapshotOf(3, snapshotTerm);
+        disk.snapshot = testSnapshot(3, snapshotTerm);
       });
       expect(violatedProperties(watch.event('S1', (node) => commitUpTo(node, 3)))).toEqual(expected);
     }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
+import { installSnapshot, testSnapshot } from '../../raft/node.testkit.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
   appendToLog,
@@ -151,7 +151,7 @@ describe('Configurations', () => {
         commitUpTo(node, 4);
         compactUpTo(node, 4, 2);
       });
-      const snapshot = snapshotOf(4, 2, { dict: new Map(), config, configIndex: 4 });
+      const snapshot = testSnapshot(4, 2, { dict: new Map(), config, configIndex: 4 });
       watch.event(
         'S3',
         (node) => {

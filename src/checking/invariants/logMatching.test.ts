@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
+import { installSnapshot, testSnapshot } from '../../raft/node.testkit.ts';
 import {
   appendToLog,
   deliveryOf,
@@ -311,7 +311,7 @@ describe('Truncation Safety', () => {
       { log: logWithTerms(1, 2, 2), term: 2 },
       { log: logWithTerms(1, 1, 1, 1, 1), term: 2 },
     ]);
-    const snapshot = snapshotOf(3, 2, { dict: new Map() });
+    const snapshot = testSnapshot(3, 2, { dict: new Map() });
     watch.event(
       'S3',
       (node, disk) => {

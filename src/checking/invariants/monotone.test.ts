@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftNode } from '../../raft/state.ts';
-import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
+import { installSnapshot, testSnapshot } from '../../raft/node.testkit.ts';
 import type { Disk } from '../../trace/event.ts';
 import {
   appendToLog,
@@ -63,7 +63,7 @@ describe('Monotone State', () => {
     const watch = clusterWithCommit();
     expect(broken(watch, (node) => compactUpTo(node, 3, 2))).toEqual([]);
     const { dict, sessions } = watch.node('S1');
-    const earlier = snapshotOf(2, 1, { dict, sessions });
+    const earlier = testSnapshot(2, 1, { dict, sessions });
     expect(broken(watch, (node) => replaceLogWithSnapshot(node, earlier, [makeEntry(3, 2)]))).toEqual(['Monotone State']);
   });
 
@@ -275,7 +275,7 @@ describe('Match Index', () => {
     ] as const) {
       const watch = clusterWithCommit();
       watch.event('S1', (node) => compactUpTo(node, 3, 2));
-      const snapshot = snapshotOf(3, 2, { dict: new Map() });
+      const snapshot = testSnapshot(3, 2, { dict: new Map() });
       watch.event(
         'S3',
         (node, disk) => {

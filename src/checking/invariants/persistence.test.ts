@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntriesReply } from '../../raft/messages.ts';
-import { installSnapshot, snapshotOf, snapshotReply } from '../../raft/node.testkit.ts';
+import { installSnapshot, testSnapshot, snapshotReply } from '../../raft/node.testkit.ts';
 import { appendEntriesReply, requestVote, requestVoteReply } from '../../trace/event.testkit.ts';
 import {
   appendToLog,
@@ -183,7 +183,7 @@ describe('Persist Before Send, acknowledgements', () => {
   });
 
   it('holds for an installed snapshot that is on disk, and is broken before', () => {
-    const snapshot = snapshotOf(3, 2, { dict: new Map() });
+    const snapshot = testSnapshot(3, 2, { dict: new Map() });
     const reply = snapshotReply(3, { from: 'S3', term: 2 });
     const install = (synced: boolean, term = 2): CheckedCluster => {
       const watch = clusterWithCommit();

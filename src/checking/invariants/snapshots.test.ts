@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
+import { installSnapshot, testSnapshot } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Snapshot } from '../../raft/types.ts';
 import {
@@ -59,7 +59,7 @@ describe('what a snapshot holds', () => {
     const watch = started();
     watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const found = watch.event('S2', (node) => {
-      replaceLogWithSnapshot(node, snapshotOf(2, 1, { dict: new Map([['x', '8']]) }));
+      replaceLogWithSnapshot(node, testSnapshot(2, 1, { dict: new Map([['x', '8']]) }));
     });
     expect(violatedProperties(found)).toEqual(['Log Matching']);
     expect(found[0]).toMatchObject({ nodes: ['S1', 'S2'], index: 2 });
@@ -75,7 +75,7 @@ describe('what a snapshot holds', () => {
 
   it('is made again from the entries by the thorough checker, so that even the first is found', () => {
     const watch = started();
-    watch.event('S1', (node) => replaceLogWithSnapshot(node, snapshotOf(2, 1, { dict: new Map([['x', '8']]) })));
+    watch.event('S1', (node) => replaceLogWithSnapshot(node, testSnapshot(2, 1, { dict: new Map([['x', '8']]) })));
     expect(watch.quick.violations).toEqual([]);
     expect(violatedProperties(watch.thorough.violations)).toEqual(['Log Matching']);
   });
@@ -87,7 +87,9 @@ describe('what a snapshot holds', () => {
     ]) {
       const watch = started();
       watch.event('S1', (node) => compactUpTo(node, 2, 1));
-      expect(violatedProperties(watch.event('S2', (node) => replaceLogWithSnapshot(node, snapshotOf(2, 1, is))))).toContain('Log Matching');
+      expect(violatedProperties(watch.event('S2', (node) => replaceLogWithSnapshot(node, testSnapshot(2, 1, is))))).toContain(
+        'Log Matching',
+      );
     }
   });
 
@@ -101,7 +103,7 @@ describe('what a snapshot holds', () => {
       violatedProperties(
         started().event('S1', (node) => {
           compactUpTo(node, 2, 1);
-          node.snapshot = snapshotOf(1, 1);
+          node.snapshot = testSnapshot(1, 1);
         }),
       ),
     ).toEqual(['Log Matching']);
@@ -112,7 +114,7 @@ describe('what a snapshot holds', () => {
     watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const found = watch.event('S1', (node, disk) => {
       syncToDisk(node, disk);
-      disk.snapshot = snapshotOf(2, 1, { dict: new Map([['x', '8']]) });
+      disk.snapshot = testSnapshot(2, 1, { dict: new Map([['x', '8']]) });
     });
     expect(violatedProperties(found)).toEqual(['Log Matching']);
   });
@@ -120,7 +122,7 @@ describe('what a snapshot holds', () => {
 
 describe('installing', () => {
   it('puts the snapshot’s state in the place of everything before', () => {
-    const watch = installing(snapshotOf(2, 1, x7));
+    const watch = installing(testSnapshot(2, 1, x7));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
     watch.event('S3', (node) => appendToLog(node, makeEntry(3, 1, '8')));
@@ -131,7 +133,7 @@ describe('installing', () => {
   });
 
   it('is broken by a dict that stays as it was', () => {
-    const found = installing(snapshotOf(2, 1, x7), (node) => {
+    const found = installing(testSnapshot(2, 1, x7), (node) => {
       node.dict = new Map();
     }).quick.violations;
     expect(found[0]?.detail).toEqual({ kind: 'restoredOther', node: 'S3', index: 2, key: 'x' });
@@ -139,7 +141,7 @@ describe('installing', () => {
   });
 
   it('is broken by a snapshot that nobody has committed', () => {
-    expect(violatedProperties(installing(snapshotOf(3, 1, x7)).quick.violations)).toEqual(['State Machine Safety']);
+    expect(violatedProperties(installing(testSnapshot(3, 1, x7)).quick.violations)).toEqual(['State Machine Safety']);
   });
 
   it('is broken by a restart that takes another state from it', () => {
@@ -159,7 +161,7 @@ describe('installing', () => {
     const start = { term: 2, log: logWithTerms(1, 1, 2), commitIndex: 3 };
     const kept = (keep: boolean): string[] => {
       const watch = new CheckedCluster([start, start, { term: 2, log: logWithTerms(1, 1, 1, 1) }]);
-      const snapshot = snapshotOf(3, 2, { dict: new Map() });
+      const snapshot = testSnapshot(3, 2, { dict: new Map() });
       watch.event(
         'S3',
         (node) => {
@@ -178,7 +180,7 @@ describe('installing', () => {
   it('is broken by losing newer entries that are committed', () => {
     const watch = clusterWithCommit();
     watch.event('S1', (node) => compactUpTo(node, 2, 1));
-    const snapshot = snapshotOf(2, 1, { dict: new Map() });
+    const snapshot = testSnapshot(2, 1, { dict: new Map() });
     const found = watch.event(
       'S2',
       (node) => {

@@ -3,7 +3,7 @@
  * node, and a snapshot's last term must be that of the entry committed at its index (paper §7, dissertation chapter 5).
  */
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
-import { decodeState } from '../../raft/snapshotState.ts';
+import { decodeSnapshotState } from '../../raft/snapshotState.ts';
 import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
 import type { RecordedSnapshot } from '../ghost.ts';
 import { entryAt, type ObservedEntry, type ObservedLog, type ObservedMemory, type ObservedSnapshot } from '../logView.ts';
@@ -90,7 +90,7 @@ function hashOf(text: string): string {
 
 /** Extracts the configuration from the snapshot, so that later checks needn't parse its data again. */
 function toRecordedSnapshot(snapshot: ObservedSnapshot, hash: string, node: NodeId): RecordedSnapshot {
-  const { config, configIndex } = decodeState(snapshot);
+  const { config, configIndex } = decodeSnapshotState(snapshot);
   return { hash, node, config, configIndex };
 }
 
@@ -112,7 +112,7 @@ function checkRebuiltData(context: CheckContext, id: NodeId, { lastIncludedIndex
 export function checkRestoredState(context: CheckContext, node: ObservedMemory): void {
   const { snapshot } = node;
   if (snapshot === null || node.lastApplied !== snapshot.lastIncludedIndex) return;
-  const { dict } = decodeState(snapshot);
+  const { dict } = decodeSnapshotState(snapshot);
   const differing = firstDifference(dict, node.dict);
   if (differing === null) return;
   context.report(

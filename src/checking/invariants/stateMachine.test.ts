@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Note } from '../../raft/notes.ts';
-import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
+import { installSnapshot, testSnapshot } from '../../raft/node.testkit.ts';
 import type { DictCommand, Entry } from '../../raft/types.ts';
 import {
   appendToLog,
@@ -99,10 +99,10 @@ describe('State Machine Safety', () => {
         'S3',
         (node) => {
           node.currentTerm = 2;
-          replaceLogWithSnapshot(node, snapshotOf(2, 1, { dict: new Map() }), [makeEntry(3, 2)]);
+          replaceLogWithSnapshot(node, testSnapshot(2, 1, { dict: new Map() }), [makeEntry(3, 2)]);
           commitUpTo(node, 3);
         },
-        { ...deliveryOf(installSnapshot(snapshotOf(2, 1))), notes: [installed(2, 1), ...applied(from, 3).notes] },
+        { ...deliveryOf(installSnapshot(testSnapshot(2, 1))), notes: [installed(2, 1), ...applied(from, 3).notes] },
       );
       expect(violatedProperties(watch.thorough.violations)).toEqual(violatedProperties(watch.quick.violations));
       return violatedProperties(watch.quick.violations);
@@ -148,10 +148,10 @@ describe('State Machine Safety', () => {
     const found = watch.event(
       'S2',
       (node) => {
-        replaceLogWithSnapshot(node, snapshotOf(2, 1, { dict: new Map() }));
+        replaceLogWithSnapshot(node, testSnapshot(2, 1, { dict: new Map() }));
         commitUpTo(node, 2);
       },
-      deliveryOf(installSnapshot(snapshotOf(2, 1))),
+      deliveryOf(installSnapshot(testSnapshot(2, 1))),
     );
     expect(violatedProperties(found)).toEqual(['State Machine Safety']);
     expect(found[0]?.detail).toEqual({ kind: 'snapshotOfUncommitted', node: 'S2', index: 2, term: 1, committed: null });

@@ -6,7 +6,7 @@ import type { Resumable } from '../../base/pieces.ts';
 import { allowUserCode, BuiltInRaftProgram, type NodeProgram } from '../../hosts/nodeProgram.ts';
 import { applyPatch } from '../../hosts/worker/memoryPatch.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
-import { createNode, type NodeStart } from '../../raft/node.ts';
+import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { ClusterCode } from '../../trace/run.ts';
@@ -73,7 +73,7 @@ class GradingPass {
     };
   }
 
-  #applyReply(node: RaftNode, input: NodeInput | NodeStart): Outcome {
+  #applyReply(node: RaftNode, input: NodeInput | NodeStartParams): Outcome {
     if (this.#ended !== null) return NO_OUTCOME;
     let stop: Error;
     try {

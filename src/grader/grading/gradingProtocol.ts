@@ -10,7 +10,7 @@
  *   {"to":"S1 campaign 0","runs":true,"patch":{…},"outcome":{…}}
  */
 import type { NodeInput } from '../../raft/contract.ts';
-import type { NodeStart } from '../../raft/node.ts';
+import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { UserCodeInspector } from '../judgeCode.ts';
 import type { GradeRequest, TestVerdict } from '../testVerdict.ts';
@@ -44,7 +44,7 @@ export type GraderReport =
  * Returns a label for a node's input, such as `S1 timer 150`. Each reply line carries one, so the grader can verify that both
  * threads simulate the same run.
  */
-export function inputLabelOf(node: NodeId, input: NodeInput | NodeStart): string {
+export function inputLabelOf(node: NodeId, input: NodeInput | NodeStartParams): string {
   return `${node} ${'kind' in input ? input.kind : 'start'} ${input.now}`;
 }
 

@@ -1,8 +1,8 @@
 /** Answers "what would happen if…?" by running a hypothetical event on a copy of the simulation. */
 import { assertDefined } from '../../base/assert.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { foresee, type RuleCall } from '../../raft/foresee.ts';
-import { createNode, type NodeStart } from '../../raft/node.ts';
+import { dryRunStep, type RuleCall } from '../../raft/foresee.ts';
+import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -64,17 +64,17 @@ function runBuiltIn(copy: Simulation, work: NodeWork, rules: Rules): readonly Ru
   if (work.op === 'step') {
     // Nothing else refers to the copy's nodes, and the dry run changes only a clone.
     const node = assertDefined(copy.observed.find(({ id }) => id === work.id)?.node, `process ${work.id}`) as Readonly<RaftNode>;
-    const { outcome, error, asked, after } = foresee(node, work.input, rules);
+    const { outcome, error, ruleCalls, after } = dryRunStep(node, work.input, rules);
     if (outcome === null) copy.fail(error ?? 'it throws');
     else copy.complete(outcome, after);
-    return asked;
+    return ruleCalls;
   }
   if (work.op === 'start') start(copy, work.start, rules);
   else copy.complete(null, null);
   return [];
 }
 
-function start(copy: Simulation, from: NodeStart, rules: Rules): void {
+function start(copy: Simulation, from: NodeStartParams, rules: Rules): void {
   try {
     copy.complete(null, createNode(from, rules));
   } catch (error) {

@@ -4,7 +4,7 @@
 import { throwMissing } from '../../base/assert.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
-import type { NodeStart } from '../../raft/node.ts';
+import type { NodeStartParams } from '../../raft/node.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -30,7 +30,7 @@ export class InlineHost implements NodeHost {
     return new InlineHost(createNodeProgram(cluster));
   }
 
-  start(start: NodeStart): RaftNode {
+  start(start: NodeStartParams): RaftNode {
     try {
       const node = this.#program.create(start);
       this.#nodes.set(start.id, node);

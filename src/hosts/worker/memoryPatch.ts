@@ -11,8 +11,8 @@
  */
 import { clonePrng, type Prng } from '../../base/prng.ts';
 import { compactLog, entryAt, putEntry, truncateFrom } from '../../raft/log.ts';
-import { decodeState } from '../../raft/snapshotState.ts';
-import type { IncomingSnapshot, Progress, RaftNode, Session } from '../../raft/state.ts';
+import { decodeSnapshotState } from '../../raft/snapshotState.ts';
+import type { IncomingSnapshot, Progress, RaftNode, ClientSession } from '../../raft/state.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { ClientId, DictCommand, DictValue, Entry, Log, NodeId, Snapshot } from '../../raft/types.ts';
 
@@ -96,14 +96,14 @@ export interface MemoryPatch {
    */
   order?: string[];
   /** The client sessions that were used, opened or expired. */
-  clients?: [client: ClientId, session: Session][];
+  clients?: [client: ClientId, session: ClientSession][];
   /**
    * Only for user code, which may change its log without a disk write. The new log is the first `kept` old entries followed by
    * `entries`.
    */
   log?: Log & { readonly kept: number; readonly snapshot?: Snapshot | null };
   /** Only for user code, which may apply entries in any way: the complete dictionary and sessions. */
-  machine?: [[string, DictValue][], [ClientId, Session][]];
+  machine?: [[string, DictValue][], [ClientId, ClientSession][]];
 }
 
 /**
@@ -213,7 +213,7 @@ export function applyPatch(mirror: RaftNode, outcome: Outcome, patch: MemoryPatc
     for (const entry of write.append) putEntry(mirror.log, entry);
   }
   if (patch.restored === true && mirror.snapshot !== null) {
-    const { dict, sessions } = decodeState(mirror.snapshot);
+    const { dict, sessions } = decodeSnapshotState(mirror.snapshot);
     mirror.dict = dict;
     mirror.sessions = sessions;
   }
@@ -291,7 +291,7 @@ function diffScalars(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatch
 
 function diffApplied(node: RaftNode, appliedBefore: number, patch: MemoryPatch): void {
   const touched = new Map<string, DictValue | null>();
-  const clients = new Map<ClientId, Session>();
+  const clients = new Map<ClientId, ClientSession>();
   let deletes = false;
   for (let index = appliedBefore + 1; index <= node.lastApplied; index += 1) {
     const command = entryAt(node.log, index)?.command ?? null;

@@ -1,5 +1,5 @@
 /** Defines and encodes the messages between `WorkerHost` and a node's worker. Each node has its own `MessagePort`. */
-import type { NodeStart } from '../../raft/node.ts';
+import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { KnownEntries, ToldMessage, ToldWrite } from '../../trace/knownEntries.ts';
@@ -16,7 +16,7 @@ export interface PortHandover {
  * thousands per second, are sent as JSON text, which costs half as much for such small objects and can represent all their data.
  */
 export type NodeWorkerRequest =
-  | { readonly op: 'start'; readonly start: NodeStart; readonly bugs: readonly string[] }
+  | { readonly op: 'start'; readonly start: NodeStartParams; readonly bugs: readonly string[] }
   | { readonly op: 'adopt'; readonly memory: RaftNode; readonly bugs: readonly string[] }
   /** A batch of `NodeInput`s, encoded by `encodeInputs`. */
   | string;

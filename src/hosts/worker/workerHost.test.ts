@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
 import { cloneNode } from '../../raft/clone.ts';
-import type { NodeStart } from '../../raft/node.ts';
+import type { NodeStartParams } from '../../raft/node.ts';
 import { defaultOptions } from '../../trace/run.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { ProcessLost } from '../host.ts';
@@ -37,7 +37,7 @@ class StandIn {
   }
 }
 
-const start = (id: string): NodeStart => ({
+const start = (id: string): NodeStartParams => ({
   id,
   options: defaultOptions,
   config: { voters: ['S1'], votersOutgoing: [], learners: [] },

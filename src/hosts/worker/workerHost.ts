@@ -5,7 +5,7 @@
  * A worker can die without notice, so a watchdog times every call that is waiting for a response (see watchdogTimer.ts).
  */
 import { assert, assertDefined } from '../../base/assert.ts';
-import type { NodeStart } from '../../raft/node.ts';
+import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -85,7 +85,7 @@ export class WorkerHost implements NodeHost {
     return this;
   }
 
-  start(start: NodeStart): Promise<RaftNode> {
+  start(start: NodeStartParams): Promise<RaftNode> {
     this.stop(start.id);
     return this.#bringUp(start.id, { op: 'start', start, bugs: this.#bugs });
   }

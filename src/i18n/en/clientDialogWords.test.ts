@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClientOperation } from '../../trace/client.ts';
 import { autoClientWords } from './clientDialogWords.ts';
-import type { ReplyReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/notes.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;
 const of = (is: Partial<ClientOperation> = {}): ClientOperation => ({
@@ -45,8 +45,11 @@ it('shortens an interval’s label to what it is about, and to its number', () =
 });
 
 it('says what became of every try', () => {
-  const said = (outcome: Parameters<typeof autoClientWords.try>[0]['outcome'], endedAt: number | null, reason: ReplyReason | null = null) =>
-    autoClientWords.try({ outcome, endedAt, reason });
+  const said = (
+    outcome: Parameters<typeof autoClientWords.try>[0]['outcome'],
+    endedAt: number | null,
+    reason: RequestFailureReason | null = null,
+  ) => autoClientWords.try({ outcome, endedAt, reason });
   expect([said('waits', null), said('lost', null), said('lost', 50), said('timesOut', 70), said('ok', 90)]).toEqual([
     'waiting',
     'the request is lost',

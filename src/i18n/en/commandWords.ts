@@ -3,7 +3,7 @@
  * nodes, cuts links and so on.
  */
 import { unreachable } from '../../base/assert.ts';
-import type { Command, DictCommand, NodeId, SessionStamp } from '../../raft/types.ts';
+import type { Command, DictCommand, NodeId, SessionFields } from '../../raft/types.ts';
 import type { DiskSettings, LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
 import { joinTexts, plainText, say, type RichText } from '../text.ts';
 import { truncateText, configLabel, nodeGroups, formatMs, node, readModeWord } from './nouns.ts';
@@ -21,7 +21,7 @@ export function formatCommand(command: Command): string {
 }
 
 /** Formats a command's client and sequence number: `c1 #2`. Null if the command has no session. */
-export function formatSessionStamp({ client, seq }: SessionStamp): string | null {
+export function formatSessionStamp({ client, seq }: SessionFields): string | null {
   if (client === undefined) return null;
   return seq === undefined ? client : `${client} #${seq}`;
 }

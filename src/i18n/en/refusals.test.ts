@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ReplyReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { Refused } from '../../session/contract/refused.ts';
 import { plainText } from '../text.ts';
 import { describeRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
@@ -48,7 +48,7 @@ test('a refused request names the section of the rule that decided', () => {
   );
 });
 
-test.each<[ReplyReason, string]>([
+test.each<[RequestFailureReason, string]>([
   [{ kind: 'notLeader', node: 'S2', leader: 'S5' }, 'S2 is not the leader; ask S5'],
   [{ kind: 'notLeader', node: 'S2', leader: null }, 'S2 is not the leader; it knows of none'],
   [{ kind: 'anotherLeads', leader: 'S3', term: 2, target: 'S2', between: false }, 'S3 leads term 2, not S2'],

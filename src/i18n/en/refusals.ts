@@ -1,7 +1,7 @@
 // Explains why something was refused or failed: a run command, a scenario step, a client's request, or a run that reached a limit.
 
 import { formatWithCommas } from '../../base/numberText.ts';
-import type { ReplyReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { StepFault } from '../../scenarios/decodedScenario.ts';
 import type { Failure, Refused, RequestRefusal } from '../../session/contract/refused.ts';
 import type { Setting } from '../../trace/command.ts';
@@ -144,7 +144,7 @@ export function describeStepFailure(fault: StepFault): RichText {
 
 // Reasons why a client's request failed, each as a clause: `S2 is not the leader; ask S5` (paper §8).
 
-const clauses: SentenceTable<ReplyReason> = {
+const clauses: SentenceTable<RequestFailureReason> = {
   notLeader: (of) => say`${node(of.node)} is not the leader; ${of.leader === null ? 'it knows of none' : say`ask ${node(of.leader)}`}`,
   handsOver: (of) => say`${node(of.node)} is handing over leadership to ${node(of.target)}`,
 
@@ -181,6 +181,6 @@ const clauses: SentenceTable<ReplyReason> = {
 };
 
 /** Explains in a clause why a client's request failed. */
-export function describeRequestFailure(reason: ReplyReason): RichText {
+export function describeRequestFailure(reason: RequestFailureReason): RichText {
   return sentenceFor(clauses, reason);
 }

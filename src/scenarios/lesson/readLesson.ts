@@ -3,7 +3,7 @@
 
 import { bugNames } from '../../bugs/registry.ts';
 import { type Bug, findBug } from '../../bugs/zoo.ts';
-import { ruleBook } from '../../raft/ruleBook.ts';
+import { ruleDescriptions } from '../../raft/ruleBook.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { type Json, SCENARIO_VERSION } from '../../trace/scenario.ts';
 import { decodeScenario, readCited, readScenario } from '../decode/decode.ts';
@@ -191,7 +191,7 @@ function readBugHunt(place: DocumentValue, question: string): BugHunt {
 /** Reads one of the offered rules. The correct answer is the rule that the bug overrides, so the document needn't mark it. */
 function readRule(place: DocumentValue, bug: Bug): Option {
   const fields = readFields(place, ['rule', 'text', 'because'], 'a rule as the code has it (an object)');
-  const rule = readWord(fields.at('rule'), Object.keys({ ...ruleBook, ...paperRules }));
+  const rule = readWord(fields.at('rule'), Object.keys({ ...ruleDescriptions, ...paperRules }));
   return {
     text: readWords(fields.at('text'), 'a rule', RULE_WORDS),
     when: rule === bug.rule ? ALWAYS : NEVER,

@@ -3,7 +3,7 @@
 
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import type { Rules } from '../../raft/rules.ts';
-import { clockDeadline } from '../../raft/step.ts';
+import { nextAuxiliaryDeadline } from '../../raft/step.ts';
 import type { LocalMs, NodeId, RequestId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
@@ -77,7 +77,7 @@ function standing({ status, node }: ObservedNode, rules: Rules): NodeBefore {
   if (node === null) return { status, leads: false, mayCampaign: false, clockDeadline: null };
   const leads = node.role === 'leader';
   const mayCampaign = !leads && node.role !== 'learner' && rules.mayCampaign(node.config, node.id);
-  return { status, leads, mayCampaign, clockDeadline: clockDeadline(node) };
+  return { status, leads, mayCampaign, clockDeadline: nextAuxiliaryDeadline(node) };
 }
 
 // Counting the copies of each message. Both the network's randomness and the user's commands can duplicate and lose messages.

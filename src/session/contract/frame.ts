@@ -1,7 +1,7 @@
 // Defines `Frame`, the snapshot of a simulated cluster that the UI renders, and the narration attached to a run. Frames are small
 // plain data, because the engine updates them up to once per animation frame.
 
-import type { PendingChange, PendingRead, PendingTransfer, Progress, Session } from '../../raft/state.ts';
+import type { PendingChange, PendingRead, PendingTransfer, Progress, ClientSession } from '../../raft/state.ts';
 import type { ClientId, Configuration, DictValue, Entry, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ClientActor } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
@@ -60,7 +60,7 @@ export interface NodeFrame {
   readonly progress: Readonly<Record<NodeId, Readonly<Progress>>>;
   readonly dict: ReadonlyMap<string, DictValue>;
   /** The client sessions that result from the applied entries (dissertation §6.3). */
-  readonly sessions: ReadonlyMap<ClientId, Session>;
+  readonly sessions: ReadonlyMap<ClientId, ClientSession>;
   /** The leadership transfer in progress, if any (dissertation §3.10). */
   readonly transfer: TransferFrame | null;
   /** A configuration change that this leader has accepted but not finished (paper §6, dissertation chapter 4). */

@@ -1,6 +1,6 @@
 // Describes the page's one-line notices and their buttons as data. The i18n layer turns them into sentences.
 
-import type { ReplyReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { StepFault } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -44,7 +44,7 @@ export type NoticeFact =
   | { readonly kind: 'notNow'; readonly node: NodeId; readonly reason: MemberObstacle }
   /** The page has switched to another branch. */
   | ({ readonly kind: 'onBranch' } & Pick<BranchInfo, 'id' | 'begunBy'>)
-  | { readonly kind: 'outcomeUnknown'; readonly node: NodeId; readonly reason: ReplyReason | null }
+  | { readonly kind: 'outcomeUnknown'; readonly node: NodeId; readonly reason: RequestFailureReason | null }
   /** A node refused a client's request. */
   | ({ readonly kind: 'requestRefused' } & RequestRefusal)
   | { readonly kind: 'noClientActs' }

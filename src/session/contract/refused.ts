@@ -1,6 +1,6 @@
 /** The reasons for which the engine, the page or a node can refuse a request, as data for the i18n layer to put into words. */
 import type { Message } from '../../raft/messages.ts';
-import type { ReplyReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { Grain } from '../../trace/grain.ts';
@@ -52,7 +52,7 @@ export type MemberObstacle =
 /** Describes a client request that a node refused. */
 export interface RequestRefusal {
   readonly node: NodeId;
-  readonly reason: ReplyReason | null;
+  readonly reason: RequestFailureReason | null;
   /** The section of the Raft paper or dissertation that has the deciding rule. Null if the page no longer has the deciding event. */
   readonly section: string | null;
 }

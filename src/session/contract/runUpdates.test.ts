@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Session } from '../../raft/state.ts';
+import type { ClientSession } from '../../raft/state.ts';
 import { entriesOf, nodeFrame } from '../facts/frame.testkit.ts';
 import type { NodeFrame } from './frame.ts';
 import { applyNodeDelta, nodeDelta } from './runUpdates.ts';
 
-const session = (seq: number): Session => ({ seq, result: null, usedAt: seq, expired: false });
+const session = (seq: number): ClientSession => ({ seq, result: null, usedAt: seq, expired: false });
 
 function passed(before: NodeFrame | null, after: NodeFrame): NodeFrame {
   const delta = nodeDelta(before, after);
@@ -42,7 +42,7 @@ describe('what is posted of a node', () => {
     const after = {
       ...before,
       dict: new Map([['y', '2']]),
-      sessions: new Map<string, Session>([...before.sessions, ['bob', session(3)]]),
+      sessions: new Map<string, ClientSession>([...before.sessions, ['bob', session(3)]]),
     };
     const delta = nodeDelta(before, after);
     expect(delta?.dict?.changes).toEqual([

@@ -1,7 +1,7 @@
 // Computes and applies the deltas by which the engine keeps the page up to date: changes to each node, and changes to the window
 // of events that the page holds.
 
-import type { Session } from '../../raft/state.ts';
+import type { ClientSession } from '../../raft/state.ts';
 import type { ClientId, DictValue, Entry } from '../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
@@ -16,7 +16,7 @@ export interface NodeDelta {
   /** Drop the first `drop` entries, keep the next `keep`, then add `append`. Null if the log is unchanged. */
   readonly log: { readonly drop: number; readonly keep: number; readonly append: readonly Entry[] } | null;
   readonly dict: MapDelta<string, DictValue> | null;
-  readonly sessions: MapDelta<ClientId, Session> | null;
+  readonly sessions: MapDelta<ClientId, ClientSession> | null;
 }
 
 /** The changed keys of a map, where a null value means deletion. If `fresh` is set, the changes apply to an empty map. */

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ruleBook, type RuleId } from '../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
 import { fires } from '../../trace/reasonRanks.ts';
 import { TestPage, trio } from './page.testkit.ts';
 
@@ -15,7 +15,7 @@ describe('the rules that have fired', () => {
   /** Counted by going through all events again. */
   const counted = () => {
     const firings: Record<string, unknown> = {};
-    for (const rule of Object.keys(ruleBook) as RuleId[]) {
+    for (const rule of Object.keys(ruleDescriptions) as RuleId[]) {
       const fired = page.state.events.filter((event) => event.id <= page.state.frame.eventCount && fires(event, rule));
       const last = fired.at(-1);
       if (last !== undefined) firings[rule] = { times: fired.length, event: last.id, time: last.time };

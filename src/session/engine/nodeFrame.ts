@@ -3,12 +3,12 @@
 
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { configAt } from '../../raft/configAt.ts';
-import { leaseSince } from '../../raft/leadership.ts';
+import { leaseStartedAt } from '../../raft/leadership.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
-import { decodeState } from '../../raft/snapshotState.ts';
+import { decodeSnapshotState } from '../../raft/snapshotState.ts';
 import type { Progress, RaftNode } from '../../raft/state.ts';
 import { beginStep } from '../../raft/step.ts';
-import type { ConfigInForce, Entry, LogIndex, Snapshot } from '../../raft/types.ts';
+import type { ActiveConfig, Entry, LogIndex, Snapshot } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import type { ChangeFrame, IncomingFrame, NodeFrame, SnapshotFrame, TransferFrame } from '../contract/frame.ts';
@@ -111,7 +111,7 @@ function durableTo(
  * Returns the configuration in force at the node (paper §6). For a node that is down this means searching its log, so the result
  * from `before` is reused if the node was already down with the same log.
  */
-function configOf({ setup }: Simulation, { node, disk }: ObservedNode, before: NodeFrame | null): ConfigInForce {
+function configOf({ setup }: Simulation, { node, disk }: ObservedNode, before: NodeFrame | null): ActiveConfig {
   if (node !== null) return { config: node.config, index: node.configIndex };
   if (before?.status === 'down') return { config: before.config, index: before.configIndex };
   const { voters, learners } = setup.cluster;
@@ -152,7 +152,7 @@ function snapshotFrame(snapshot: Snapshot | null): SnapshotFrame | null {
   if (snapshot === null) return null;
   const known = counted.get(snapshot);
   if (known !== undefined) return known;
-  const { dict, sessions, config } = decodeState(snapshot);
+  const { dict, sessions, config } = decodeSnapshotState(snapshot);
   const frame = { bytes: snapshot.data.length, keys: dict.size, sessions: sessions.size, config };
   counted.set(snapshot, frame);
   return frame;
@@ -205,7 +205,7 @@ function leaseOf(simulation: Simulation, node: Memory): Pick<NodeFrame, 'leaseSi
   const rules = rulesWithBugs(simulation.setup.cluster.bugs);
   const mayRead = rules.mayServeReads(termAt(node.log, node.commitIndex) ?? 0, node.currentTerm);
   // This doesn't modify the node. The step object is only needed because the core's functions take one.
-  const since = checkQuorum && rules.keepsLease(node.leaseVoid) && mayRead ? leaseSince(beginStep(node as RaftNode, rules, 0)) : null;
+  const since = checkQuorum && rules.keepsLease(node.leaseVoid) && mayRead ? leaseStartedAt(beginStep(node as RaftNode, rules, 0)) : null;
   if (since === null) return { ...none, quorumDeadline: quorumAt };
   return {
     leaseSince: simulation.virtualTimeOf(node.id, since),

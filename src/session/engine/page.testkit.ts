@@ -7,7 +7,7 @@ import { startInlineRun, InlineHost } from '../../hosts/inline/inlineHost.ts';
 import { type NodeProgram, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
-import type { NodeStart } from '../../raft/node.ts';
+import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeCode, RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
@@ -61,7 +61,7 @@ export class MirrorHost implements NodeHost {
     return null;
   }
 
-  start(start: NodeStart): RaftNode {
+  start(start: NodeStartParams): RaftNode {
     return this.#fresh(this.#nodes.start(start));
   }
 

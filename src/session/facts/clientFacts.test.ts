@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ReplyReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/notes.ts';
 import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
 import type { RequestFate, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { requestsOfClients } from '../contract/operations.ts';
@@ -135,7 +135,7 @@ describe('a client on the stage', () => {
     });
     expect(view({ phase: 'thinks', operation: null })?.doing).toEqual({ kind: 'begins' });
     expect(view({ phase: 'stopped' })?.doing).toEqual({ kind: 'stopped' });
-    const heard = (reason: ReplyReason): TraceEvent =>
+    const heard = (reason: RequestFailureReason): TraceEvent =>
       step(1, { did: 'hears', reply: { request: 4, status: 'refused', result: null, reason, leader: null } });
     expect(
       view({ phase: 'stopped' }, { outcome: 'gaveUp' }, [], [heard({ kind: 'notLeader', node: 'session', leader: null })])?.doing,

@@ -2,7 +2,7 @@
 // pending request will get, and the current status of a message (paper §8).
 
 import type { ClientReply } from '../../raft/contract.ts';
-import type { ReplyReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { ClientOperation, ClientStep } from '../../trace/client.ts';
 import type { Envelope, RequestRecord, TraceEvent } from '../../trace/event.ts';
@@ -24,7 +24,7 @@ export interface RequestAttempt {
   readonly endedAt: VirtualMs | null;
   readonly outcome: 'waits' | 'lost' | 'ok' | 'redirect' | 'refused' | 'unknown' | 'timesOut';
   /** The reason that the node gave. Null if it gave none, as on success. */
-  readonly reason: ReplyReason | null;
+  readonly reason: RequestFailureReason | null;
 }
 
 /** Collects the attempts of each operation, oldest first, from the events in `events` up to event `until`. */

@@ -3,7 +3,7 @@
  * liveness bug, which no safety invariant catches (paper §5.2).
  */
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
-import { isUpToDate } from '../../raft/upToDate.ts';
+import { isLogUpToDate } from '../../raft/upToDate.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { clusterConfig } from './members/memberFacts.ts';
 import { lastLogIndex, termAt } from './clusterFacts.ts';
@@ -47,5 +47,5 @@ function couldWin(frame: Frame, node: NodeFrame): boolean {
 /** Returns whether the paper's log comparison allows `voter` to vote for `candidate` (§5.4.1). */
 function isNoNewer(voter: NodeFrame, candidate: NodeFrame): boolean {
   const [mine, theirs] = [lastLogIndex(candidate), lastLogIndex(voter)];
-  return isUpToDate(termAt(candidate, mine) ?? 0, mine, termAt(voter, theirs) ?? 0, theirs);
+  return isLogUpToDate(termAt(candidate, mine) ?? 0, mine, termAt(voter, theirs) ?? 0, theirs);
 }

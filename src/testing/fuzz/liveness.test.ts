@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
 import { chooseElectableMajority } from '../../fuzzer/liveness.ts';
-import { nodeOf } from '../../raft/node.testkit.ts';
+import { createTestNode } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';
 import type { ObservedNode } from '../../trace/event.ts';
@@ -9,7 +9,7 @@ import type { ObservedNode } from '../../trace/event.ts';
 /** S1 has the newest log; everybody goes by `config` unless told otherwise. */
 function nodesOf(config: Configuration, others: Record<string, Configuration> = {}): RaftNode[] {
   return ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) => {
-    const node = nodeOf({ id, log: id === 'S1' ? [1, 2] : [1] });
+    const node = createTestNode({ id, log: id === 'S1' ? [1, 2] : [1] });
     node.config = others[id] ?? config;
     return node;
   });

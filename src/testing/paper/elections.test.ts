@@ -1,7 +1,16 @@
 /** P5.1 and P5.2: terms, and who gets to lead. cases.ts says which cases stand elsewhere. */
 import { expect, test } from 'vitest';
 import { startInlineRun, applyCommandNow } from '../../hosts/inline/inlineHost.ts';
-import { appendEntries, deliver, elect, feed, nodeOf, persistAll, requestVote, requestVoteReply } from '../../raft/node.testkit.ts';
+import {
+  appendEntries,
+  deliver,
+  electLeader,
+  feedInput,
+  createTestNode,
+  persistAll,
+  requestVote,
+  requestVoteReply,
+} from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
@@ -9,16 +18,16 @@ import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 const servers = (size: number): NodeId[] => Array.from({ length: size }, (_, i) => `S${i + 1}`);
 
 const inTerm2: Readonly<Record<string, () => RaftNode>> = {
-  follower: () => nodeOf({ term: 2, log: [1, 2] }),
+  follower: () => createTestNode({ term: 2, log: [1, 2] }),
   candidate: () => {
-    const node = nodeOf({ term: 1, log: [1] });
-    feed(node, { kind: 'campaign' });
+    const node = createTestNode({ term: 1, log: [1] });
+    feedInput(node, { kind: 'campaign' });
     persistAll(node);
     return node;
   },
   leader: () => {
-    const node = nodeOf({ term: 1, log: [1] });
-    elect(node);
+    const node = createTestNode({ term: 1, log: [1] });
+    electLeader(node);
     return node;
   },
 };
@@ -28,7 +37,7 @@ const stale = [requestVote({ term: 1, lastLogIndex: 9, lastLogTerm: 1 }), append
 test.each(Object.keys(inTerm2).flatMap((role) => stale.map((request) => [role, request.type, request] as const)))(
   '§5.1 a %s that receives a request with a stale term number rejects it: %s',
   (role, _type, request) => {
-    const node = inTerm2[role]?.() ?? nodeOf();
+    const node = inTerm2[role]?.() ?? createTestNode();
     expect([node.role, node.currentTerm]).toEqual([role, 2]);
     const before = structuredClone(node);
     const { sendNow, sendAfterPersist, persist } = deliver(node, request);
@@ -45,7 +54,7 @@ test.each([
   ['with a log and a vote on its disk', { term: 7, votedFor: 'S1', log: [1, 4, 7] }],
   ['alone', { voters: ['S1'] }],
 ] as const)('§5.2 a server that starts up begins as a follower: %s', (_when, disk) => {
-  const node = nodeOf(disk);
+  const node = createTestNode(disk);
   expect([node.role, node.leaderId, node.heartbeatDeadline]).toEqual(['follower', null, null]);
   expect(node.electionDeadline).not.toBeNull();
 });
@@ -55,8 +64,8 @@ const sizes = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 test.each(sizes.flatMap((size) => Array.from({ length: size }, (_, others) => [size, others] as const)))(
   '§5.2 in a cluster of %i a candidate with the votes of %i others and its own leads if that is a majority',
   (size, others) => {
-    const node = nodeOf({ voters: servers(size) });
-    feed(node, { kind: 'campaign' });
+    const node = createTestNode({ voters: servers(size) });
+    feedInput(node, { kind: 'campaign' });
     persistAll(node);
     servers(size)
       .slice(1)
@@ -75,31 +84,31 @@ test.each([
 ] as const)(
   '§5.4.1 a vote request says what the candidate’s log ends with: terms %j, last index %i, last term %i',
   (terms, lastLogIndex, lastLogTerm) => {
-    const node = nodeOf();
+    const node = createTestNode();
     // The entries come from a leader, and nobody has heard that they are committed.
     deliver(node, appendEntries({ term: 2, terms }));
     persistAll(node);
-    const { sendAfterPersist } = feed(node, { kind: 'timer' }, 1000);
+    const { sendAfterPersist } = feedInput(node, { kind: 'timer' }, 1000);
     expect(sendAfterPersist).toEqual(['S2', 'S3'].map((to) => requestVote({ from: 'S1', to, term: 3, lastLogIndex, lastLogTerm })));
   },
 );
 
 test('§5.2 the winner stops others: after its heartbeat nobody of its term campaigns or votes', () => {
-  const leader = nodeOf({ voters: servers(5) });
-  const beats = elect(leader);
+  const leader = createTestNode({ voters: servers(5) });
+  const beats = electLeader(leader);
   for (const beat of beats) {
-    const node = nodeOf({ id: beat.to, voters: servers(5) });
-    feed(node, { kind: 'campaign' });
+    const node = createTestNode({ id: beat.to, voters: servers(5) });
+    feedInput(node, { kind: 'campaign' });
     deliver(node, beat);
     expect([node.role, node.leaderId, node.currentTerm]).toEqual(['follower', 'S1', 1]);
   }
 });
 
 test('§5.2 a candidate starts each election with a timeout of its own, from the fixed interval', () => {
-  const node = nodeOf({ options: { electionTimeoutMs: [150, 300] } });
+  const node = createTestNode({ options: { electionTimeoutMs: [150, 300] } });
   const drawn = new Set<number>();
   for (let election = 0; election < 200; election += 1) {
-    feed(node, { kind: 'campaign' }, 1000 * election);
+    feedInput(node, { kind: 'campaign' }, 1000 * election);
     expect(node.electionTimeoutMs >= 150 && node.electionTimeoutMs <= 300).toBe(true);
     drawn.add(node.electionTimeoutMs);
   }

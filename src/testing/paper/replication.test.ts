@@ -4,12 +4,12 @@ import {
   appendEntries,
   appendReply,
   deliver,
-  elect,
-  feed,
-  nodeOf,
-  noteOf,
+  electLeader,
+  feedInput,
+  createTestNode,
+  noteValuesOf,
   persistAll,
-  setX,
+  setXCommand,
   TestCluster,
 } from '../../raft/node.testkit.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
@@ -20,7 +20,7 @@ test('§5.3 the leader applies an entry once it is safely replicated, answers, a
   const cluster = new TestCluster({ S1: {}, S2: {}, S3: {} });
   cluster.campaign('S1');
   cluster.settle();
-  cluster.propose('S1', setX);
+  cluster.propose('S1', setXCommand);
   const [request] = cluster.inFlight;
   expect(request).toMatchObject({ type: 'AppendEntries', entries: [{ index: 2 }], leaderCommit: 1 });
   cluster.quiesce();
@@ -61,9 +61,9 @@ const acceptors: readonly [size: number, others: NodeId[], committed: boolean][]
 ];
 
 test.each(acceptors)('§5.3 of %i servers the leader and %j have an entry; committed: %s', (size, others, committed) => {
-  const node = nodeOf({ voters: servers(size), options: { noOpOnElection: false } });
-  elect(node);
-  feed(node, { kind: 'propose', request: 1, command: setX });
+  const node = createTestNode({ voters: servers(size), options: { noOpOnElection: false } });
+  electLeader(node);
+  feedInput(node, { kind: 'propose', request: 1, command: setXCommand });
   const replies = persistAll(node).flatMap((outcome) => outcome.replies);
   for (const from of others) replies.push(...deliver(node, appendReply({ from })).replies);
   expect([node.commitIndex, node.lastApplied]).toEqual(committed ? [1, 1] : [0, 0]);
@@ -73,15 +73,15 @@ test.each(acceptors)('§5.3 of %i servers the leader and %j have an entry; commi
 test.each([[[]], [[2]], [[1]], [[1, 2]], [[1, 1, 2]]] as readonly [Term[]][])(
   '§5.3 committing an entry commits all preceding ones, those of earlier leaders too: %j',
   (log) => {
-    const node = nodeOf({ log, term: 2, options: { noOpOnElection: false } });
-    elect(node);
+    const node = createTestNode({ log, term: 2, options: { noOpOnElection: false } });
+    electLeader(node);
     expect([node.currentTerm, node.commitIndex]).toEqual([3, 0]);
-    feed(node, { kind: 'propose', request: 1, command: setX });
+    feedInput(node, { kind: 'propose', request: 1, command: setXCommand });
     persistAll(node);
     const last = log.length + 1;
     const outcome = deliver(node, appendReply({ term: 3, matchIndex: last, prevLogIndex: log.length }));
     expect(node.commitIndex).toBe(last);
-    expect(noteOf(outcome, 'applied')).toEqual({ from: 1, to: last });
+    expect(noteValuesOf(outcome, 'applied')).toEqual({ from: 1, to: last });
     expect(node.dict.get('k')).toBe(log.length === 0 ? undefined : `${log.length}@${log.at(-1)}`);
   },
 );
@@ -95,11 +95,11 @@ test.each([
 ] as readonly [Term[], number][])(
   '§5.3 a follower that learns that an entry is committed applies it, in log order: terms %j, committed %i',
   (sent, leaderCommit) => {
-    const node = nodeOf();
+    const node = createTestNode();
     const outcome = deliver(node, appendEntries({ terms: sent, leaderCommit }));
     expect([node.log.entries.length, node.commitIndex, node.lastApplied]).toEqual([sent.length, leaderCommit, leaderCommit]);
     expect(node.dict.get('k')).toBe(leaderCommit === 0 ? undefined : `${leaderCommit}@1`);
-    if (leaderCommit > 0) expect(noteOf(outcome, 'applied')).toEqual({ from: 1, to: leaderCommit });
+    if (leaderCommit > 0) expect(noteValuesOf(outcome, 'applied')).toEqual({ from: 1, to: leaderCommit });
   },
 );
 
@@ -107,7 +107,7 @@ test('§5.3 the leader retries AppendEntries until all followers have stored all
   const cluster = new TestCluster({ S1: {}, S2: {}, S3: {} });
   cluster.campaign('S1');
   cluster.settle();
-  cluster.propose('S1', setX);
+  cluster.propose('S1', setXCommand);
   const lose = (): void => cluster.drop(({ to }) => to === 'S3');
   lose();
   cluster.quiesce();

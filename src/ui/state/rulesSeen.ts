@@ -1,6 +1,6 @@
 /** Which rules somebody has seen at work on this device, over all runs: those that had decided something where a run stood. */
 import { useStore } from 'zustand';
-import { ruleBook, type RuleId } from '../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { Firings } from '../../trace/reasonRanks.ts';
@@ -18,7 +18,7 @@ function listIn(kept: unknown): readonly unknown[] {
 }
 
 function isRule(value: unknown): value is RuleId {
-  return typeof value === 'string' && Object.hasOwn(ruleBook, value);
+  return typeof value === 'string' && Object.hasOwn(ruleDescriptions, value);
 }
 
 const seen = new Shared<RulesSeen>(deviceStorage('rules'), readRules);

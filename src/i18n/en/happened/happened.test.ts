@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { ruleBook } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions } from '../../../raft/ruleBook.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
 import { rulingOf } from '../../../trace/reasonRanks.ts';
@@ -259,7 +259,7 @@ describe('a section', () => {
   });
 
   it('is readable for every rule of the book', () => {
-    for (const { section } of Object.values(ruleBook)) {
+    for (const { section } of Object.values(ruleDescriptions)) {
       for (const { label } of sectionLabels(section))
         expect(label).toMatch(/^(§[\d.]+|Figure \d+|raft-dev 2015|hashicorp\/raft|etcd #8243)$/);
     }

@@ -3,7 +3,7 @@
 // whyNodes.ts.
 
 import type { NoteKind } from '../../../raft/notes.ts';
-import { ruleBook, type RuleEntry } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleBook.ts';
 import type { Command } from '../../../raft/types.ts';
 import type { Foresight } from '../../../session/contract/foresight.ts';
 import type { Check, FactCheck, FactName, RuleCheck, Value } from '../../../session/facts/why/check.ts';
@@ -230,7 +230,7 @@ interface CheckText {
 function formatCheck(check: Check): CheckText {
   if ('fact' in check) return { text: factLabel(check), section: null, value: formatCheckValue(check.value), state: 'fact', paper: [] };
   const { state, value, paper } = check;
-  const { sentence, section } = check.rule === 'commits' ? commitRule : ruleBook[check.rule];
+  const { sentence, section } = check.rule === 'commits' ? commitRule : ruleDescriptions[check.rule];
   return {
     text: [sentence],
     section,
@@ -241,7 +241,7 @@ function formatCheck(check: Check): CheckText {
 }
 
 /** The last rule for leaders in Figure 2, as one sentence. `ruleBook` lists its two conditions separately. */
-const commitRule: RuleEntry = {
+const commitRule: RuleDescription = {
   section: 'P5.3, P5.4.2',
   sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
 };
@@ -335,7 +335,7 @@ function decidingRuleCheck(about: WhyQuestion): readonly CheckText[] {
   if (about.kind !== 'event') return [];
   const { rule, numbers } = mainDecisionOf(about.only === undefined ? about.event : { ...about.event, notes: [about.only] });
   if (rule === null) return [];
-  const { sentence, section } = ruleBook[rule];
+  const { sentence, section } = ruleDescriptions[rule];
   return [{ text: [sentence], section, value: numbers === null ? [] : [numbers], state: 'decides', paper: [] }];
 }
 

@@ -2,7 +2,7 @@
  * Describes why a node refused a client request: the reason that it gave, and the section of the Raft paper or dissertation that
  * has the deciding rule.
  */
-import { ruleBook } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions } from '../../../raft/ruleBook.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import type { RequestRefusal } from '../../contract/refused.ts';
 
@@ -16,7 +16,7 @@ function sectionOf({ id, submittedAt }: RequestRecord, events: readonly TraceEve
     const event = events[i];
     if (event === undefined || event.time < submittedAt) return null;
     for (const { what, rule, values } of event.notes) {
-      if ((what === 'requestRefused' || what === 'proposalRefused') && values.request === id) return ruleBook[rule].section;
+      if ((what === 'requestRefused' || what === 'proposalRefused') && values.request === id) return ruleDescriptions[rule].section;
     }
   }
   return null;

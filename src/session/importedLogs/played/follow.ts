@@ -9,7 +9,7 @@
 import { runToCompletion } from '../../../base/pieces.ts';
 import { lastIndex, lastTerm } from '../../../raft/log.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
-import { isUpToDate } from '../../../raft/upToDate.ts';
+import { isLogUpToDate } from '../../../raft/upToDate.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { scenarioPieces } from '../../../scenarios/runner.ts';
 import { kindsOnly } from '../../../scenarios/decodedScenario.ts';
@@ -261,6 +261,6 @@ function deviation(
     first !== undefined &&
     !away.includes(id) &&
     lastTerm(node.log) < term &&
-    !isUpToDate(lastTerm(first.log), lastIndex(first.log), lastTerm(node.log), lastIndex(node.log));
+    !isLogUpToDate(lastTerm(first.log), lastIndex(first.log), lastTerm(node.log), lastIndex(node.log));
   return observed.some(refuses) ? 'refused' : 'noMajority';
 }

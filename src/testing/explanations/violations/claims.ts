@@ -1,6 +1,6 @@
 /** What each sentence about a broken property claims, read as its reader does, and asked of the run beside it. */
 import type { Message } from '../../../raft/messages.ts';
-import { decodeState } from '../../../raft/snapshotState.ts';
+import { decodeSnapshotState } from '../../../raft/snapshotState.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Breach } from '../../../trace/verdict.ts';
 import type { BreachHistory, LogEverSeen, NodeStood } from './history.ts';
@@ -281,7 +281,7 @@ export const claims: { readonly [K in Breach['kind']]: (of: Of<K>, run: BreachHi
   restoredOther: ({ node, index, key }, run) => {
     const { node: memory } = run.now(node);
     const snapshot = memory?.snapshot ?? null;
-    return snapshot?.lastIncludedIndex === index && !same(decodeState(snapshot).dict.get(key), memory?.dict.get(key));
+    return snapshot?.lastIncludedIndex === index && !same(decodeSnapshotState(snapshot).dict.get(key), memory?.dict.get(key));
   },
 
   twoChanges: ({ node, index, config, before }, run) => {

@@ -2,7 +2,7 @@
 
 import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
-import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import type { ClientId, ClientRequest, NodeId, ReadMode } from '../../../raft/types.ts';
 import { entryAt, newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { showsLesson } from '../../../session/facts/story/storyMoments.ts';
@@ -21,7 +21,7 @@ const modes: Record<ReadMode, RuleId> = { log: 'leaderAppends', readIndex: 'conf
 /** Lets the user choose the read mode, which decides how (and whether) a read is linearizable (thesis §6.4). */
 function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMode) => void }) {
   const words = useWords().client;
-  const rule = ruleBook[modes[mode]];
+  const rule = ruleDescriptions[modes[mode]];
   return (
     <select
       aria-label={words.read}

@@ -2,7 +2,7 @@
 // §8, thesis §6.3).
 
 import { type FormEvent, useState } from 'react';
-import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import type { ReadMode } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { timePasses } from '../../../simulation/clients.ts';
@@ -135,7 +135,7 @@ function ReadSentence({ reads }: { reads: ClientForm['reads'] }) {
   const words = useAskedWords().clients.form;
   const id = readings[reads];
   if (id === null) return <p className={styles.sentence}>{words.onlyWrites}</p>;
-  const rule = ruleBook[id];
+  const rule = ruleDescriptions[id];
   return (
     <p className={styles.sentence}>
       {words.everySecond} {pageTranslation(rule.sentence)} <SectionTag sections={[rule.section]} />

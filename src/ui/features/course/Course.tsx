@@ -3,7 +3,7 @@
 
 import { Check } from 'lucide-react';
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react';
-import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import { type CourseLesson, talks } from '../../../scenarios/course.ts';
 import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
 import { beyondFigure2, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
@@ -65,7 +65,7 @@ function Groups() {
                   <i
                     key={rule}
                     data-seen={seen.has(rule) || undefined}
-                    title={isOfFigure2(rule) ? short[rule] : pageTranslation(ruleBook[rule].sentence)}
+                    title={isOfFigure2(rule) ? short[rule] : pageTranslation(ruleDescriptions[rule].sentence)}
                   />
                 ))}
               </span>

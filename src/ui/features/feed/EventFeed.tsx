@@ -3,7 +3,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
-import { ruleBook } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions } from '../../../raft/ruleBook.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type Interest, interestOf } from '../../../trace/grain.ts';
@@ -165,7 +165,7 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
     >
       <span className={styles.time}>{seconds(event.time)}</span>
       <Sentence text={happened(event)} node={event.node} />
-      <SectionTag sections={ruling === null ? [] : [ruleBook[ruling].section]} />
+      <SectionTag sections={ruling === null ? [] : [ruleDescriptions[ruling].section]} />
     </button>
   );
 });

@@ -5,7 +5,7 @@ import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { formatMsAsSeconds } from '../../../base/numberText.ts';
 import type { Bug } from '../../../bugs/zoo.ts';
-import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import { ruleRuns } from '../../../scenarios/ruleRuns.ts';
 import { beyondFigure2, bugsOf, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
@@ -29,8 +29,8 @@ function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) 
   const words = useAskedWords().figure2;
   const firing = useClusterState(({ frame }) => (rule === null ? null : (frame.firings[rule] ?? null)), 'shallow');
   if (rule === null) return <footer className={styles.foot}>{words.begin}</footer>;
-  const { section } = ruleBook[rule];
-  const sentence = pageTranslation(ruleBook[rule].sentence);
+  const { section } = ruleDescriptions[rule];
+  const sentence = pageTranslation(ruleDescriptions[rule].sentence);
   return (
     <footer className={styles.foot} aria-label={sentence}>
       <p className={styles.sentence}>
@@ -244,7 +244,7 @@ const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
         data-never={last === null || undefined}
         onClick={() => markRule(chosen ? null : rule)}
       >
-        <span>{isOfFigure2(rule) ? words.rules[rule] : pageTranslation(ruleBook[rule].sentence)}</span>
+        <span>{isOfFigure2(rule) ? words.rules[rule] : pageTranslation(ruleDescriptions[rule].sentence)}</span>
         <span className={styles.last}>{last ?? words.never}</span>
         <span className={styles.times} aria-hidden>
           {times > 0 && times}

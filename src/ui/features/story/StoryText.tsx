@@ -5,7 +5,7 @@ import { Crosshair } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
-import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { selectionOf } from '../../../session/facts/story/look.ts';
@@ -238,7 +238,7 @@ export function StoryHead({ view, titled = true }: { view: StoryView; titled?: b
   const bug = name === null ? null : findBug(name);
   const calm = useCalm();
   const { story, place } = view;
-  const rule = bug !== null && bug.rule in ruleBook ? ruleBook[bug.rule as RuleId] : null;
+  const rule = bug !== null && bug.rule in ruleDescriptions ? ruleDescriptions[bug.rule as RuleId] : null;
   const cites = story.cites.length > 0 || rule === null ? story.cites : [rule.section];
   // Always show the description of a run without chapters. Otherwise show it only before the first chapter, as an introduction.
   const intro = story.chapters.length === 0 || place.is === 'begin';

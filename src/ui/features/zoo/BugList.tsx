@@ -2,7 +2,7 @@
 import { Bug as BugIcon } from 'lucide-react';
 import { useState } from 'react';
 import { findBug, type Bug } from '../../../bugs/zoo.ts';
-import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
@@ -68,7 +68,7 @@ function showHunt(): void {
 
 function About({ bug: { number, does, breaks, seenIn, rule } }: { bug: Bug }) {
   const { zoo: words } = useWords();
-  const paper = rule in ruleBook ? ruleBook[rule as RuleId] : null;
+  const paper = rule in ruleDescriptions ? ruleDescriptions[rule as RuleId] : null;
   return (
     <section className={styles.about}>
       <h2>
