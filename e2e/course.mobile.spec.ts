@@ -1,6 +1,6 @@
 /** Lessons and stories on a phone, by touch. */
 import { expect, test } from './support/test.ts';
-import { course } from '../src/scenarios/course.ts';
+import { courseLessons } from '../src/scenarios/course.ts';
 import { complaints } from './support/axe.ts';
 import { finger, openLesson, playLesson, readOn } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
@@ -12,7 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {
   test(`the lesson ${id} by touch`, { tag: id === 'first-election' ? [] : '@full' }, async ({ page }) => {
     test.slow();
-    const lesson = course.find((each) => each.id === id);
+    const lesson = courseLessons.find((each) => each.id === id);
     if (lesson === undefined) throw new Error(`no lesson ${id}`);
     const visitor = await Visitor.arrive(page, finger);
     await openLesson(visitor, lesson);

@@ -1,7 +1,7 @@
 /** The journeys that matter, few and long: they run in every browser that people have (`npm run browsers`), and say what they do, not how. */
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from './support/test.ts';
-import { course } from '../src/scenarios/course.ts';
+import { courseLessons } from '../src/scenarios/course.ts';
 import { askAddress, askingOf } from '../src/session/experiments/asking.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { keys, predict } from './support/lessons.ts';
@@ -146,7 +146,7 @@ test.describe('with motion', () => {
   test('what comes with the page: a lesson’s question, a story, a comparison', { tag: '@full' }, async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);
-    const [lesson] = course;
+    const [lesson] = courseLessons;
     const at = lesson?.steps.findIndex(({ kind }) => kind === 'predict') ?? -1;
     const step = lesson?.steps[at];
     if (lesson === undefined || step?.kind !== 'predict') throw new Error('The first lesson asks nothing.');

@@ -1,7 +1,7 @@
 /** Lessons ask before they show. One is played by right answers, others by what people believe, and tasks by hand. */
 import { FrameClock } from './support/frameClock.ts';
 import { expect, type Page, showEverything, test } from './support/test.ts';
-import { challenges, course } from '../src/scenarios/course.ts';
+import { challenges, courseLessons } from '../src/scenarios/course.ts';
 import { complaints } from './support/axe.ts';
 import { keys, readOn } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
@@ -172,7 +172,7 @@ test('every kind of task is done by mouse, with what its step shows', { tag: '@f
   const acts = page.getByRole('group', { name: 'What you can do' });
   const form = page.getByRole('form', { name: 'Client request' });
   const task = async (id: string, solve: () => Promise<void>): Promise<void> => {
-    const steps = [...course, ...challenges].find((lesson) => lesson.id === id)?.steps ?? [];
+    const steps = [...courseLessons, ...challenges].find((lesson) => lesson.id === id)?.steps ?? [];
     const step = steps.find((each) => each.kind === 'do');
     if (step === undefined) throw new Error(`${id} has no task`);
     await playground.goTo(`lesson=${id}&at=${steps.indexOf(step) + 1}`);

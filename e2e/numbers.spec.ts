@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
 import { runTrials } from '../src/experiments/askDots.ts';
-import { course } from '../src/scenarios/course.ts';
+import { courseLessons } from '../src/scenarios/course.ts';
 import { runIn } from '../src/session/links/runInPicture.ts';
 import { askAddress, askingOf, planOf } from '../src/session/experiments/asking.ts';
 import { complaints, complaintsInBothThemes } from './support/axe.ts';
@@ -144,7 +144,7 @@ test('lesson 3 ends at the paper’s figure, and Esc leads back to its card', { 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await Playground.openCalm(page, './#lesson=random-timeouts&at=5');
   const lesson = page.getByRole('region', { name: 'Lesson' });
-  const last = course[2]?.steps.at(-1);
+  const last = courseLessons[2]?.steps.at(-1);
   if (last?.kind !== 'predict') throw new Error('lesson 3 ends with a question');
   await predict(lesson, last, true, keys);
   await readOn(lesson, keys);

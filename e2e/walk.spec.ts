@@ -3,7 +3,7 @@
  * inspector and the invariants' pill say what is so (support/truth.ts), and so they say the same.
  */
 import { expect, type Page, test } from './support/test.ts';
-import { library } from '../src/scenarios/library.ts';
+import { libraryScenarios } from '../src/scenarios/library.ts';
 import { zooScenarios } from '../src/scenarios/scenarioZoo.ts';
 import { Playground } from './support/playground.ts';
 import { kindOf, type Moment, momentsOf, type NodeTruth } from './support/truth.ts';
@@ -13,7 +13,7 @@ test.use({ everything: true });
 /** Runs that share a page. */
 const TOGETHER = 24;
 
-const offered = [...library.map((run) => ({ ...run, kind: 'scenario' })), ...zooScenarios.map((run) => ({ ...run, kind: 'bug' }))];
+const offered = [...libraryScenarios.map((run) => ({ ...run, kind: 'scenario' })), ...zooScenarios.map((run) => ({ ...run, kind: 'bug' }))];
 const parts = Array.from({ length: Math.ceil(offered.length / TOGETHER) }, (_, i) => offered.slice(i * TOGETHER, (i + 1) * TOGETHER));
 
 for (const [i, part] of parts.entries()) {

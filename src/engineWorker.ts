@@ -8,7 +8,7 @@
 import './session/page/channel/ownScripts.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
-import type { Wording } from './scenarios/decodedScenario.ts';
+import type { ReasonFormatter } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
 import { createHandler, fetchLateCode } from './session/engine/handle.ts';
 
@@ -23,7 +23,7 @@ const engine = new Engine(
   () => performance.now(),
   () => new Promise((resolve) => setTimeout(resolve)),
 );
-const loadWording = async (): Promise<Wording> => (await import('./i18n/en/steps.ts')).englishReasonFormatter;
+const loadWording = async (): Promise<ReasonFormatter> => (await import('./i18n/en/steps.ts')).englishReasonFormatter;
 const handleCall = createHandler(engine, postToPage, loadWording);
 
 // Turn unhandled rejections into worker errors, so that the page learns about them too.

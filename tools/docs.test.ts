@@ -4,9 +4,9 @@ import { basename, dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { bugZoo } from '../src/bugs/zoo.ts';
 import { invariants } from '../src/checking/invariants.ts';
-import { challenges, course } from '../src/scenarios/course.ts';
-import { comparisons } from '../src/scenarios/comparisons.ts';
-import { library } from '../src/scenarios/library.ts';
+import { challenges, courseLessons } from '../src/scenarios/course.ts';
+import { comparisonPresets } from '../src/scenarios/comparisons.ts';
+import { libraryScenarios } from '../src/scenarios/library.ts';
 import { root } from './bootstrap.mjs';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -86,10 +86,10 @@ it('every command that installs from git has the option that npm 12 needs', () =
 
 it('README.md and docs/page.md count what there is', () => {
   const textOf = (path: string): string => read(path).replace(/\s+/g, ' ');
-  const runs = library.length + bugZoo.length + comparisons.length;
+  const runs = libraryScenarios.length + bugZoo.length + comparisonPresets.length;
   const readme = textOf('README.md');
   for (const count of [
-    `${course.length} short lessons`,
+    `${courseLessons.length} short lessons`,
     `${runs} recorded runs`,
     `${bugZoo.length} bugs`,
     `${invariants.length} invariants`,
@@ -97,11 +97,11 @@ it('README.md and docs/page.md count what there is', () => {
     expect(readme).toContain(count);
   const page = textOf('docs/page.md');
   for (const count of [
-    `${course.length} lessons`,
+    `${courseLessons.length} lessons`,
     `${runs} runs`,
     `${bugZoo.length} bugs`,
     `${challenges.length} challenges`,
-    `${comparisons.length} comparisons`,
+    `${comparisonPresets.length} comparisons`,
     `${invariants.length} invariants`,
   ]) {
     expect(page).toContain(count);

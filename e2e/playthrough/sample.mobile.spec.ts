@@ -1,5 +1,5 @@
 /** One of each kind of content, played to its ending on a phone, with motion. */
-import { challenges, course, findTheBug } from '../../src/scenarios/course.ts';
+import { challenges, courseLessons, findTheBugLessons } from '../../src/scenarios/course.ts';
 import { finger, openLesson, playLesson } from '../support/lessons.ts';
 import { playStory, shippedStory } from '../support/stories.ts';
 import { type Page, test } from '../support/test.ts';
@@ -13,7 +13,7 @@ for (const key of ['scenario/raftos-lab', 'scenario/figure-8-overwritten', 'bug/
   test(key, { tag: '@full' }, async ({ page }) => playStory(await Visitor.arrive(page, finger), shippedStory(key)));
 }
 
-for (const lesson of [course, challenges, findTheBug].flatMap((list) => list.slice(0, 1))) {
+for (const lesson of [courseLessons, challenges, findTheBugLessons].flatMap((list) => list.slice(0, 1))) {
   test(lesson.id, { tag: '@full' }, async ({ page }) => {
     const visitor = await Visitor.arrive(page, finger);
     await openLesson(visitor, lesson);

@@ -3,8 +3,8 @@
  * Who plays has a hand: keys, or a finger.
  */
 import { expect, type Locator, type Page } from 'playwright/test';
-import { challenges, course, type CourseLesson, findTheBug } from '../../src/scenarios/course.ts';
-import type { DoStep, PredictStep, RevealStep } from '../../src/scenarios/lesson/lessonDocument.ts';
+import { challenges, courseLessons, type CourseLesson, findTheBugLessons } from '../../src/scenarios/course.ts';
+import type { TaskStep, PredictStep, RevealStep } from '../../src/scenarios/lesson/lessonDocument.ts';
 import { answerOf, heardBy, type LessonAnswer, rightOf, sameAnswer } from '../../src/session/lessons/lessonAnswers.ts';
 import { lessonSegment } from '../../src/session/lessons/lessonRun.ts';
 import { CONCLUSION } from '../../src/testing/conclusions.ts';
@@ -31,7 +31,9 @@ export const finger: Hand = {
   choose: (radio) => radio.locator('..').tap(),
 };
 
-const questions = [...course, ...challenges, ...findTheBug].flatMap(({ steps }) => steps.filter((step) => step.kind === 'predict'));
+const questions = [...courseLessons, ...challenges, ...findTheBugLessons].flatMap(({ steps }) =>
+  steps.filter((step) => step.kind === 'predict'),
+);
 
 /** Of every kind of question each other one is; the rest by what people believe who haven't understood yet. */
 function isAnsweredRightly(step: PredictStep): boolean {
@@ -174,7 +176,7 @@ async function look(panel: Locator, step: RevealStep, hand: Hand): Promise<void>
 }
 
 /** Who doesn't find it is helped, from a question to the whole way. */
-async function doIt(panel: Locator, step: DoStep, hand: Hand): Promise<void> {
+async function doIt(panel: Locator, step: TaskStep, hand: Hand): Promise<void> {
   await expect(panel.getByRole('list', { name: 'Goals' }).getByRole('checkbox')).toHaveCount(step.goals.length);
   await press(panel, 'Hint', hand);
   await expect(panel).toContainText(step.hint);

@@ -1,7 +1,7 @@
 /** Plays a story or a comparison from its card in the library to its ending. */
-import { comparisons } from '../../src/scenarios/comparisons.ts';
+import { comparisonPresets } from '../../src/scenarios/comparisons.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
-import { library } from '../../src/scenarios/library.ts';
+import { libraryScenarios } from '../../src/scenarios/library.ts';
 import { zooScenarios } from '../../src/scenarios/scenarioZoo.ts';
 import { readOn } from './lessons.ts';
 import { expect, type Locator } from './test.ts';
@@ -16,9 +16,9 @@ export interface ShippedStory {
 
 /** Every story that the library offers. */
 export const shippedStories: readonly ShippedStory[] = Object.entries({
-  scenario: library,
+  scenario: libraryScenarios,
   bug: zooScenarios,
-  comparison: comparisons,
+  comparison: comparisonPresets,
 }).flatMap(([kind, documents]) => documents.map(({ id, text }) => ({ key: `${kind}/${id}`, text })));
 
 export function shippedStory(key: string): ShippedStory {

@@ -1,7 +1,7 @@
 /** What is so in a run that comes with the page, worked out without the page: the same document, played here. */
 import { runToCompletion } from '../../src/base/pieces.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
-import { scenarioPieces } from '../../src/scenarios/runner.ts';
+import { runScenarioResumable } from '../../src/scenarios/runner.ts';
 import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
 import { ledNow } from '../../src/session/engine/figureCounter.ts';
 import { leadershipOf } from '../../src/session/facts/whoLeads.ts';
@@ -51,7 +51,7 @@ export function kindOf({ nodes, leaders, hindered, broken }: Moment): string {
 function placesIn(text: string): Moment[] {
   const scenario = decodeScenario(text);
   const told = createInlineWorld(scenario.setup);
-  const { run } = runToCompletion(scenarioPieces(scenario, told, englishReasonFormatter));
+  const { run } = runToCompletion(runScenarioResumable(scenario, told, englishReasonFormatter));
   const last = told.simulation.eventCount;
   const events = new Set(Array.from({ length: PLACES }, (_, i) => Math.max(1, Math.round((last * (i + 1)) / PLACES))));
 

@@ -4,10 +4,10 @@
  */
 import { runToCompletion } from '../base/pieces.ts';
 import type { RaftOptions } from '../raft/types.ts';
-import { comparisons } from '../scenarios/comparisons.ts';
+import { comparisonPresets } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { library } from '../scenarios/library.ts';
-import { scenarioPieces } from '../scenarios/runner.ts';
+import { libraryScenarios } from '../scenarios/library.ts';
+import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { ScenarioWorld } from '../scenarios/world.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEnds } from '../session/engine/scenarioRun.ts';
@@ -54,7 +54,7 @@ function sketched(text: string, options: Partial<RaftOptions> | null): SketchedR
   const { setup, story } = scenario;
   const { world, sketch } = watched(setup);
   const ends = new ChapterEnds(world.simulation, story.chapters);
-  const { run } = runToCompletion(scenarioPieces(scenario, world, englishReasonFormatter, ends.afterStep));
+  const { run } = runToCompletion(runScenarioResumable(scenario, world, englishReasonFormatter, ends.afterStep));
   const minutes = minutesOf(setup, story, ends.now());
   if (options === null) return { minutes, paths: sketch(whole) };
   const { cluster } = setup;
@@ -64,8 +64,8 @@ function sketched(text: string, options: Partial<RaftOptions> | null): SketchedR
 }
 
 const runs = [
-  ...library.map(({ id, text }) => [`scenario/${id}`, sketched(text, null)] as const),
+  ...libraryScenarios.map(({ id, text }) => [`scenario/${id}`, sketched(text, null)] as const),
   ...zooScenarios.map(({ id, text }) => [`bug/${id}`, sketched(text, null)] as const),
-  ...comparisons.map(({ id, text, options }) => [`comparison/${id}`, sketched(text, options)] as const),
+  ...comparisonPresets.map(({ id, text, options }) => [`comparison/${id}`, sketched(text, options)] as const),
 ];
 process.stdout.write(JSON.stringify(Object.fromEntries(runs)));

@@ -4,7 +4,7 @@
  * thread can run it at any time and get the same result.
  */
 import { assertDefined } from '../base/assert.ts';
-import { type ExportedRun, exportedRun } from '../scenarios/export/exportedRun.ts';
+import { type ExportedRun, captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { toMicros } from '../simulation/clock.ts';
 import { advisesTimeout, type ExperimentColumn, type ExperimentDefinition } from './askQuestion.ts';
 import {
@@ -165,7 +165,7 @@ export function runTrial({ question, columns }: ExperimentPlan, column: number, 
   const { spans, ended, reason, elections, tally = null } = measure(question, trialRun);
   const ms = ended ? toMicros(spans.reduce((sum, [from, to]) => sum + to - from, 0)) : null;
   const trial = { column, number, ms, cause: causeOf(reason, ended), elections, tally };
-  return { ...exportedRun(trialRun.simulation, null), dot: trial, spans, reason };
+  return { ...captureRunForExport(trialRun.simulation, null), dot: trial, spans, reason };
 }
 
 function measure(question: ExperimentDefinition, trialRun: TrialRun): Measurement {

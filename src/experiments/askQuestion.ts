@@ -4,21 +4,21 @@
  */
 import { quoteList } from '../base/quote.ts';
 import {
-  COUNT_MAX,
+  MAX_DOCUMENT_NUMBER,
   type DocumentFields,
   type DocumentValue,
-  onlyKey,
-  optional,
+  requireOneKey,
+  readOptional,
   readBoolean,
   readFields,
-  readFilled,
+  readNonBlankText,
   readInteger,
   readList,
   readNumber,
-  readWord,
-  refuse,
-  ROOT,
-  ScenarioDefect,
+  readEnum,
+  rejectValue,
+  ROOT_PATH,
+  ScenarioError,
 } from '../scenarios/decode/reader.ts';
 import { parseJson } from '../scenarios/decode/json.ts';
 import type { Json } from '../trace/scenario.ts';
@@ -173,44 +173,46 @@ export function parseExperimentJson(text: string): Json {
  * @throws `ScenarioDefect` if the value is not a valid experiment
  */
 export function readExperiment(value: Json): ExperimentDefinition {
-  const place = { path: ROOT, value };
+  const place = { path: ROOT_PATH, value };
   const loose = readFields(place, null, 'a question (an object)');
-  if (loose.at('version').value !== 1) refuse(loose.at('version'), 'the version 1');
-  if (loose.has('cluster')) refuse(place, 'a question', 'a scenario');
+  if (loose.at('version').value !== 1) rejectValue(loose.at('version'), 'the version 1');
+  if (loose.has('cluster')) rejectValue(place, 'a question', 'a scenario');
   const document = readFields(place, KEYS);
-  const measure = readWord(document.at('measure'), Object.keys(MEASURES) as MeasureName[]);
+  const measure = readEnum(document.at('measure'), Object.keys(MEASURES) as MeasureName[]);
   const names = new SettingUsage(measure);
-  const fields = optional(document.at('fields'), [], (at) => readExperimentFields(at, names));
-  const given = optional(document.at('given'), {}, (at) => readValues(names.claim(at)));
+  const fields = readOptional(document.at('fields'), [], (at) => readExperimentFields(at, names));
+  const given = readOptional(document.at('given'), {}, (at) => readValues(names.claim(at)));
   const { varies, columns } =
-    onlyKey(document, ['vary', 'columns']) === 'vary' ? readVary(document.at('vary'), names) : readColumns(document.at('columns'), names);
-  const advice = optional(document.at('advice'), 'compare', (at) =>
-    readWord<AdviceRule>(at, ['compare', 'best', ...MEASURES[measure].advice]),
+    requireOneKey(document, ['vary', 'columns']) === 'vary'
+      ? readVary(document.at('vary'), names)
+      : readColumns(document.at('columns'), names);
+  const advice = readOptional(document.at('advice'), 'compare', (at) =>
+    readEnum<AdviceRule>(at, ['compare', 'best', ...MEASURES[measure].advice]),
   );
   const advised = VARIED_SETTING_FOR_ADVICE[advice];
   if (advised !== undefined && varies.join() !== advised)
-    refuse(document.at('advice'), `"vary" to have "${advised}" and nothing else for this advice`, quoteList(varies) || '"columns"');
+    rejectValue(document.at('advice'), `"vary" to have "${advised}" and nothing else for this advice`, quoteList(varies) || '"columns"');
   if (document.has('atMost') && varies.join() !== 'timeoutMs')
-    refuse(document.at('atMost'), '"vary" to have "timeoutMs" and nothing else', quoteList(varies) || '"columns"');
+    rejectValue(document.at('atMost'), '"vary" to have "timeoutMs" and nothing else', quoteList(varies) || '"columns"');
   return {
-    name: readFilled(document.at('name'), 'a name', 200),
-    description: optional<string | null>(document.at('description'), null, (at) => readFilled(at, 'a description', 1000)),
+    name: readNonBlankText(document.at('name'), 'a name', 200),
+    description: readOptional<string | null>(document.at('description'), null, (at) => readNonBlankText(at, 'a description', 1000)),
     measure,
     fields,
     given,
     varies,
     columns,
-    atMost: optional(document.at('atMost'), MAX_COLUMNS, (at) => readInteger(at, 'a count', { low: 5, high: MAX_COLUMNS })),
-    usual: optional<ExperimentDefinition['usual']>(document.at('usual'), null, (at) => {
+    atMost: readOptional(document.at('atMost'), MAX_COLUMNS, (at) => readInteger(at, 'a count', { low: 5, high: MAX_COLUMNS })),
+    usual: readOptional<ExperimentDefinition['usual']>(document.at('usual'), null, (at) => {
       const usual = readFields(at, ['label', 'isDefault', ...new Set(columns.flatMap(({ values }) => Object.keys(values)))]);
-      return { label: readLabel(usual), values: readValues(usual), isDefault: optional(usual.at('isDefault'), false, readBoolean) };
+      return { label: readLabel(usual), values: readValues(usual), isDefault: readOptional(usual.at('isDefault'), false, readBoolean) };
     }),
-    times: optional(document.at('times'), 1000, (at) => readInteger(at, 'a count', TRIAL_COUNT_RANGE)),
-    seed: optional(document.at('seed'), 1, (at) => readInteger(at, 'a seed', { low: 0, high: COUNT_MAX })),
+    times: readOptional(document.at('times'), 1000, (at) => readInteger(at, 'a count', TRIAL_COUNT_RANGE)),
+    seed: readOptional(document.at('seed'), 1, (at) => readInteger(at, 'a seed', { low: 0, high: MAX_DOCUMENT_NUMBER })),
     advice,
-    scale: optional(document.at('scale'), 'linear', (at) => readWord(at, ['linear', 'log'])),
-    leavesOut: optional(document.at('leavesOut'), [], (at) =>
-      readList(at, 'a list of sentences', 8).map((each) => readFilled(each, 'a sentence', 300)),
+    scale: readOptional(document.at('scale'), 'linear', (at) => readEnum(at, ['linear', 'log'])),
+    leavesOut: readOptional(document.at('leavesOut'), [], (at) =>
+      readList(at, 'a list of sentences', 8).map((each) => readNonBlankText(each, 'a sentence', 300)),
     ),
   };
 }
@@ -233,8 +235,8 @@ class SettingUsage {
     const known: readonly string[] = [...others, ...CLUSTER_SETTINGS, ...MEASURES[this.#measure].settings];
     for (const key of fields.keys) {
       const before = this.#claimed.get(key);
-      if (!known.includes(key)) refuse(fields.at(key), `a setting that the measure "${this.#measure}" looks at`, `"${key}"`);
-      if (before !== undefined) refuse(fields.at(key), 'each setting in one place', `"${key}" in "${before}" too`);
+      if (!known.includes(key)) rejectValue(fields.at(key), `a setting that the measure "${this.#measure}" looks at`, `"${key}"`);
+      if (before !== undefined) rejectValue(fields.at(key), 'each setting in one place', `"${key}" in "${before}" too`);
     }
     return fields;
   }
@@ -255,12 +257,12 @@ function readValues(fields: DocumentFields): SettingValues {
 }
 
 function readLabel(fields: DocumentFields): string {
-  return readFilled(fields.at('label'), 'a label', 60);
+  return readNonBlankText(fields.at('label'), 'a label', 60);
 }
 
 function readExperimentFields(place: DocumentValue, names: SettingUsage): ExperimentField[] {
   const fields = names.claim(place);
-  if (fields.keys.length > MAX_FIELDS) refuse(place, `at most ${MAX_FIELDS} fields`, String(fields.keys.length));
+  if (fields.keys.length > MAX_FIELDS) rejectValue(place, `at most ${MAX_FIELDS} fields`, String(fields.keys.length));
   return settingsIn(fields).map((name) => {
     const [fullKind] = settingDefinitions[name];
     const field = readFields(fields.at(name), ['label', 'value', ...('range' in fullKind ? ['range'] : [])], 'a field as {label, value}');
@@ -271,7 +273,7 @@ function readExperimentFields(place: DocumentValue, names: SettingUsage): Experi
 
 function readNarrowedRange(place: DocumentValue, fullKind: Extract<SettingValueKind, { readonly range: unknown }>): SettingValueKind {
   const [low, high, more] = readList(place, 'a range as [least, most]').map((end) => readNumber(end, 'an end', fullKind.range));
-  if (low === undefined || high === undefined || more !== undefined || low > high) return refuse(place, 'a range as [least, most]');
+  if (low === undefined || high === undefined || more !== undefined || low > high) return rejectValue(place, 'a range as [least, most]');
   return { ...fullKind, range: { low, high } };
 }
 
@@ -280,24 +282,26 @@ type ParsedColumns = Pick<ExperimentDefinition, 'varies' | 'columns'>;
 function readVary(place: DocumentValue, names: SettingUsage): ParsedColumns {
   const fields = names.claim(place);
   const varies = settingsIn(fields);
-  if (varies.length < 1 || varies.length > 2) refuse(place, 'one or two settings, each with a list of values');
+  if (varies.length < 1 || varies.length > 2) rejectValue(place, 'one or two settings, each with a list of values');
   let all: SettingValues[] = [{}];
   for (const name of varies) {
     const values = readNonEmptyList(fields.at(name), 'a list of values').map((at) => readSettingValue(at, settingDefinitions[name][0]));
     const sizes = values.flatMap((value) => (typeof value === 'number' ? [value] : []));
-    if (sizes.some((size, i) => size <= (sizes[i - 1] ?? -1))) refuse(fields.at(name), 'numbers that rise');
+    if (sizes.some((size, i) => size <= (sizes[i - 1] ?? -1))) rejectValue(fields.at(name), 'numbers that rise');
     all = all.flatMap((before) => values.map((value) => ({ ...before, [name]: value })));
   }
-  if (all.length > MAX_COLUMNS) refuse(place, `at most ${MAX_COLUMNS} columns`, String(all.length));
+  if (all.length > MAX_COLUMNS) rejectValue(place, `at most ${MAX_COLUMNS} columns`, String(all.length));
   return { varies, columns: all.map((values) => ({ label: null, values, printed: {} })) };
 }
 
 function readColumns(place: DocumentValue, names: SettingUsage): ParsedColumns {
   const columns = readNonEmptyList(place, 'a list of columns').map((at): ExperimentColumn => {
     const column = names.check(at, ['label', 'printed']);
-    const printed = optional(column.at('printed'), {}, (figures) => {
+    const printed = readOptional(column.at('printed'), {}, (figures) => {
       const entries = readFields(figures, PUBLISHED_STATISTICS);
-      return Object.fromEntries(entries.keys.map((key) => [key, readNumber(entries.at(key), 'a time in ms', { low: 0, high: COUNT_MAX })]));
+      return Object.fromEntries(
+        entries.keys.map((key) => [key, readNumber(entries.at(key), 'a time in ms', { low: 0, high: MAX_DOCUMENT_NUMBER })]),
+      );
     });
     return { label: readLabel(column), values: readValues(column), printed };
   });
@@ -306,7 +310,7 @@ function readColumns(place: DocumentValue, names: SettingUsage): ParsedColumns {
 
 function readNonEmptyList(place: DocumentValue, what: string): DocumentValue[] {
   const list = readList(place, what, MAX_COLUMNS);
-  return list.length > 0 ? list : refuse(place, `${what} that is not empty`);
+  return list.length > 0 ? list : rejectValue(place, `${what} that is not empty`);
 }
 
 const UP_TO = /^\s*(?:up to|at most|under|below|max\.?|<=?|≤)\s*/i;
@@ -325,7 +329,7 @@ export function validateFieldValue(field: ExperimentField, value: Json): Setting
   try {
     return readSettingValue({ path: field.name, value }, field);
   } catch (error) {
-    if (error instanceof ScenarioDefect) return null;
+    if (error instanceof ScenarioError) return null;
     throw error;
   }
 }

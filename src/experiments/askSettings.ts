@@ -10,7 +10,7 @@ import {
   readInteger,
   readMsRange,
   readNumber,
-  readWord,
+  readEnum,
 } from '../scenarios/decode/reader.ts';
 import type { Json } from '../trace/scenario.ts';
 
@@ -121,7 +121,7 @@ export const defaultExperimentSettings = Object.fromEntries(
  */
 export function readSettingValue(place: DocumentValue, of: SettingValueKind): SettingValue {
   if (of.kind === 'switch') return readBoolean(place);
-  if (of.kind === 'choice') return readWord(place, of.choices) as SettingValue;
+  if (of.kind === 'choice') return readEnum(place, of.choices) as SettingValue;
   if (of.kind === 'count') return readInteger(place, 'a count', of.range);
   if (of.kind === 'span' && Array.isArray(place.value)) return readMsRange(place, of.range);
   return readNumber(place, { ms: 'a time in ms', '%': 'a percentage', '': 'a value' }[of.unit], of.range);

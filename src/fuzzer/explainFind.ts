@@ -8,8 +8,8 @@ import { bugZoo } from '../bugs/zoo.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import { exportScenario } from '../scenarios/export/export.ts';
-import { exportedRun } from '../scenarios/export/exportedRun.ts';
-import { setupDocument } from '../scenarios/export/writeRun.ts';
+import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
+import { setupToDocument } from '../scenarios/export/writeRun.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
 import {
@@ -76,7 +76,9 @@ export function* explainCounterexample(
   const moments = keyMomentsOf(upTo, harm, mistake).map((moment) => ({ ...moment, line: lineIn(moment) }));
   const similarBug = code && blameContext && mistake && steps.wait === null ? yield* findSimilarBug(setup, saved, harm, mistake) : null;
   const scenario =
-    steps.wait === null ? { ...steps.scenario, cluster: setupDocument(setup).cluster } : exportScenario(exportedRun(simulation, null));
+    steps.wait === null
+      ? { ...steps.scenario, cluster: setupToDocument(setup).cluster }
+      : exportScenario(captureRunForExport(simulation, null));
   return { property, harm, run, event, time, scenario, kept: saved, moments, blame: blameOf(changed, moments, harm), similarBug };
 }
 

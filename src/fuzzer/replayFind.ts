@@ -2,10 +2,10 @@
 import type { Resumable } from '../base/pieces.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario } from '../scenarios/export/export.ts';
-import { exportedRun } from '../scenarios/export/exportedRun.ts';
-import { scenarioPieces } from '../scenarios/runner.ts';
-import { kindsOnly, type Scenario } from '../scenarios/decodedScenario.ts';
-import { scheduleOf } from '../scenarios/schedule/schedule.ts';
+import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
+import { runScenarioResumable } from '../scenarios/runner.ts';
+import { kindOnlyFormatter, type Scenario } from '../scenarios/decodedScenario.ts';
+import { buildSchedule } from '../scenarios/schedule/schedule.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
@@ -78,7 +78,7 @@ const MAX_REPLAY_EVENTS = 60_000;
  * counterexample's liveness goal. Returns `run`.
  */
 export function playSavedSteps({ scenario, wait }: Omit<SavedCounterexample, 'property'>, run: CheckedRun): CheckedRun {
-  const steps = scenarioPieces(scenarioOf(scenario), run.world, kindsOnly);
+  const steps = runScenarioResumable(scenarioOf(scenario), run.world, kindOnlyFormatter);
   while (steps.next().done !== true && run.finding === null && run.simulation.eventCount < MAX_REPLAY_EVENTS);
   const events = run.simulation.eventCount;
   if (events >= MAX_REPLAY_EVENTS) run.report({ kind: 'overlong', events });
@@ -98,7 +98,7 @@ export function* toSavedSteps(
   const { wait, setup } = candidate;
   const run = createReproductionRun(target, setup, expected);
   playCandidate(run, { ...candidate, wait: null });
-  const exported = exportedRun(run.simulation, null);
+  const exported = captureRunForExport(run.simulation, null);
   /** Returns the event at which a scenario shows the expected failure, or Infinity if it doesn't. */
   const failureEventOf = (scenario: ScenarioDocument): number => {
     const { finding } = playSavedSteps({ scenario, wait }, createReproductionRun(target, setup, expected));
@@ -106,7 +106,7 @@ export function* toSavedSteps(
   };
   const makeWorld = (start: RunSetup, commands: Run['commands']): CheckedRun['world'] =>
     new CheckedRun(start, target.rules, commands, { compareSteps: null }).world;
-  const manualDocuments = setup.network.mode === 'manual' ? [scheduleOf(exported, makeWorld).document] : [];
+  const manualDocuments = setup.network.mode === 'manual' ? [buildSchedule(exported, makeWorld).document] : [];
   const scenario = [...manualDocuments, exportScenario(exported)].map(withoutCode).find((document) => failureEventOf(document) < Infinity);
   if (scenario === undefined) return null;
   return { scenario: manualDocuments.length === 0 ? scenario : yield* condenseSteps(scenario, failureEventOf), wait };

@@ -8,9 +8,9 @@
  */
 import type { Message } from '../raft/messages.ts';
 import type { Rules } from '../raft/rules.ts';
-import { coneOf } from '../scenarios/schedule/schedule.ts';
-import { type Happening, originsOf, record } from '../scenarios/schedule/record.ts';
-import { isCarriedOver } from '../scenarios/schedule/write.ts';
+import { causalConeOf } from '../scenarios/schedule/schedule.ts';
+import { type RecordedEvent, messageOriginsOf, recordEvents } from '../scenarios/schedule/record.ts';
+import { belongsInSchedule } from '../scenarios/schedule/write.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
@@ -58,17 +58,17 @@ export function timedCandidate({ run: { commands: all, version: _version, ...set
  */
 export function manualCandidates({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkCandidate[] {
   const { commands, version: _version, ...setup } = run;
-  const happenings = record(new CheckedRun(setup, rules, commands, { compareSteps: null }).world, event);
+  const happenings = recordEvents(new CheckedRun(setup, rules, commands, { compareSteps: null }).world, event);
   const named = harm.kind === 'violated' ? harm.violation.nodes : [];
   const latest = named.flatMap((id) => happenings.findLast((each) => each.event.node === id)?.event.id ?? []);
-  const origins = originsOf(happenings);
+  const origins = messageOriginsOf(happenings);
   const manualSetup = {
     ...setup,
     network: { ...defaultNetwork, mode: 'manual' as const },
     disk: { ...defaultDisk, mode: 'manual' as const },
   };
-  return [coneOf(happenings, [event, ...latest]), happenings].map((part) => {
-    const lastOf = new Map<number, Happening>();
+  return [causalConeOf(happenings, [event, ...latest]), happenings].map((part) => {
+    const lastOf = new Map<number, RecordedEvent>();
     const originOf = ({ id }: Envelope): number => origins.get(id) ?? id;
     for (const each of part)
       if (each.event.kind === 'deliver' && each.event.message !== null) lastOf.set(originOf(each.event.message), each);
@@ -89,7 +89,7 @@ const WITH_CLOCKS = { led: null, timed: true, fromManual: false, gathers: false 
  */
 const UNNEEDED_COMMANDS: ReadonlySet<RunCommand['type']> = new Set(['partition', 'cut', 'heal', 'drop', 'pause', 'resume', 'slow']);
 
-function commandFor(happening: Happening): RunCommand | null {
+function commandFor(happening: RecordedEvent): RunCommand | null {
   const { event, before, completesWrite, clockDue } = happening;
   const { kind, command, node } = event;
   if (node === null) return null;
@@ -99,7 +99,8 @@ function commandFor(happening: Happening): RunCommand | null {
     if (before?.leads === true) return { type: 'heartbeat', node };
     return before?.mayCampaign === true ? { type: 'campaign', node } : { type: 'timer', node, which: 'election' };
   }
-  if (kind !== 'command' || command === null || UNNEEDED_COMMANDS.has(command.type) || !isCarriedOver(happening, WITH_CLOCKS)) return null;
+  if (kind !== 'command' || command === null || UNNEEDED_COMMANDS.has(command.type) || !belongsInSchedule(happening, WITH_CLOCKS))
+    return null;
   // A request to a frozen node waits in its inbox, and appears again as a later event when it is handled.
   if (before?.status === 'paused' && happening.opensRequest !== null) return null;
   return command.type === 'advance' ? { ...command, look: false } : command;

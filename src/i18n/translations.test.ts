@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { challenges, course, findTheBug } from '../scenarios/course.ts';
-import { comparisons } from '../scenarios/comparisons.ts';
+import { challenges, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
+import { comparisonPresets } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { library } from '../scenarios/library.ts';
-import { translatedLesson, translatedStory } from '../scenarios/translation.ts';
+import { libraryScenarios } from '../scenarios/library.ts';
+import { translateLesson, translateStory } from '../scenarios/translation.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { languages } from './languages.ts';
 import { pseudoLocale } from './pseudo/pseudo.ts';
 
-const stories = [...library, ...zooScenarios, ...comparisons];
-const lessons = [...course, ...challenges, ...findTheBug];
+const stories = [...libraryScenarios, ...zooScenarios, ...comparisonPresets];
+const lessons = [...courseLessons, ...challenges, ...findTheBugLessons];
 
 /** Texts of several words that have no brackets, except under `dataKeys`. */
 function unbracketed(value: unknown, dataKeys: readonly string[]): string[] {
@@ -23,13 +23,13 @@ describe('lessons and stories in another language', () => {
     const translation = await pseudoLocale.documents();
     expect(
       unbracketed(
-        lessons.map((lesson) => translatedLesson(lesson, translation)),
+        lessons.map((lesson) => translateLesson(lesson, translation)),
         ['run', 'solve', 'bug'],
       ),
     ).toEqual([]);
     expect(
       unbracketed(
-        stories.map(({ text }): unknown => JSON.parse(translatedStory(text, translation))),
+        stories.map(({ text }): unknown => JSON.parse(translateStory(text, translation))),
         ['steps', 'cluster'],
       ),
     ).toEqual([]);
@@ -38,15 +38,15 @@ describe('lessons and stories in another language', () => {
   it('keep the English of each text that has no translation', () => {
     const translation = (english: string) => (english === 'Reads' ? 'Lectures' : undefined);
     for (const lesson of lessons) {
-      expect(translatedLesson(lesson, translation)).toEqual(lesson.id === 'reads' ? { ...lesson, name: 'Lectures' } : lesson);
+      expect(translateLesson(lesson, translation)).toEqual(lesson.id === 'reads' ? { ...lesson, name: 'Lectures' } : lesson);
     }
-    for (const { text } of stories) expect(translatedStory(text, translation)).toBe(text);
+    for (const { text } of stories) expect(translateStory(text, translation)).toBe(text);
   });
 
   it.each(Object.entries(languages))('open as the same runs in %s', async (_tag, load) => {
     const translation = await (await load()).documents();
     for (const { id, text } of stories) {
-      const [english, translated] = [decodeScenario(text), decodeScenario(translatedStory(text, translation))];
+      const [english, translated] = [decodeScenario(text), decodeScenario(translateStory(text, translation))];
       expect([translated.setup, translated.steps], id).toEqual([english.setup, english.steps]);
     }
   });

@@ -11,7 +11,7 @@ import pipelining from './comparisons/pipelining.json' with { type: 'json' };
 import preVote from './comparisons/pre-vote.json' with { type: 'json' };
 
 /** A built-in comparison: a scenario, and the Raft option that is changed for the second cluster. */
-export interface ReadyComparison {
+export interface ComparisonPreset {
   /** The name of the scenario's file, without the extension. */
   readonly id: string;
   readonly name: string;
@@ -23,19 +23,19 @@ export interface ReadyComparison {
 }
 
 /** All built-in comparisons, in the order in which they are offered to the user. */
-export const comparisons: readonly ReadyComparison[] = [
-  ready('pre-vote', preVote, { preVote: true }),
-  ready('check-quorum', checkQuorum, { checkQuorum: true }),
-  ready('no-op', noOp, { noOpOnElection: true }),
-  ready('backtracking', backtracking, { fastBacktracking: true }),
-  ready('pipelining', pipelining, { maxInflightAppends: null }),
-  ready('membership', membership, { membership: 'joint' }),
+export const comparisonPresets: readonly ComparisonPreset[] = [
+  preset('pre-vote', preVote, { preVote: true }),
+  preset('check-quorum', checkQuorum, { checkQuorum: true }),
+  preset('no-op', noOp, { noOpOnElection: true }),
+  preset('backtracking', backtracking, { fastBacktracking: true }),
+  preset('pipelining', pipelining, { maxInflightAppends: null }),
+  preset('membership', membership, { membership: 'joint' }),
 ];
 
-function ready(
+function preset(
   id: string,
   document: { readonly name: string; readonly description: string },
   options: Partial<RaftOptions>,
-): ReadyComparison {
+): ComparisonPreset {
   return { id, name: document.name, description: document.description, text: JSON.stringify(document), options };
 }

@@ -13,7 +13,7 @@ import nobodyLasts from './challenges/nobody-lasts.json' with { type: 'json' };
 import staleLease from './challenges/stale-lease.json' with { type: 'json' };
 import threeLeaders from './challenges/three-leaders.json' with { type: 'json' };
 import document from './find-the-bug.json' with { type: 'json' };
-import { type BugHunt, type NamedLesson, readBugHunts, readLessons } from './lesson/readLesson.ts';
+import { type FindTheBugLesson, type LessonWithId, readFindTheBugLessons, readLessons } from './lesson/readLesson.ts';
 import whyAgree from './lessons/01-why-agree-at-all.json' with { type: 'json' };
 import firstElection from './lessons/02-first-election.json' with { type: 'json' };
 import randomTimeouts from './lessons/03-random-timeouts.json' with { type: 'json' };
@@ -52,19 +52,19 @@ const lessonDocuments = {
   'figure-8': figure8,
   'late-and-twice': lateAndTwice,
   'the-disk': theDisk,
-  snapshots: snapshots,
+  snapshots,
   'new-members': newMembers,
   'keeping-a-leader': keepingALeader,
-  reads: reads,
+  reads,
   'far-apart': farApart,
   'handing-over': handingOver,
   'the-limits': theLimits,
 } satisfies Readonly<Record<string, Json>>;
 
-export type CourseLesson = NamedLesson;
+export type CourseLesson = LessonWithId;
 
 /** All lessons of the course, sorted by number. */
-export const course: readonly CourseLesson[] = readLessons(lessonDocuments);
+export const courseLessons: readonly CourseLesson[] = readLessons(lessonDocuments);
 
 // Challenges: each sets a goal that the user reaches by operating the cluster, after at most two questions. They use the lesson
 // format. To add one, put a file in `challenges/`, import it and list it here.
@@ -83,30 +83,30 @@ const challengeDocuments = {
 } satisfies Readonly<Record<string, Json>>;
 
 /** All challenges, sorted by number. They are numbered separately from the lessons. */
-export const challenges: readonly NamedLesson[] = readLessons(challengeDocuments);
+export const challenges: readonly LessonWithId[] = readLessons(challengeDocuments);
 
 // Lecture plans: sequences of lessons, with the minutes that each takes in front of a class. `docs/teaching.md` describes the
 // rest of each lecture.
 
-export interface TalkPart {
+export interface LecturePart {
   /** The id of a lesson of the course. */
   readonly lesson: string;
   readonly minutes: number;
 }
 
 /** A plan for one lecture: the lessons to present, in order, and the time that each takes. */
-export interface Talk {
+export interface LecturePlan {
   /** The length of the whole lecture, including its introduction and conclusion. */
   readonly minutes: number;
   /** The minutes before the first lesson. */
-  readonly before: number;
-  readonly parts: readonly TalkPart[];
+  readonly introMinutes: number;
+  readonly parts: readonly LecturePart[];
 }
 
-export const talks: readonly Talk[] = [
+export const lecturePlans: readonly LecturePlan[] = [
   {
     minutes: 50,
-    before: 3,
+    introMinutes: 3,
     parts: [
       { lesson: 'first-election', minutes: 9 },
       { lesson: 'a-write', minutes: 7 },
@@ -117,7 +117,7 @@ export const talks: readonly Talk[] = [
   },
   {
     minutes: 90,
-    before: 10,
+    introMinutes: 10,
     parts: [
       { lesson: 'why-agree-at-all', minutes: 8 },
       { lesson: 'first-election', minutes: 9 },
@@ -133,4 +133,4 @@ export const talks: readonly Talk[] = [
 
 // The "Find the bug" exercises, one for each known bug, in the order of the bug zoo. `lessons/README.md` explains how to write them.
 
-export const findTheBug: readonly BugHunt[] = readBugHunts(document);
+export const findTheBugLessons: readonly FindTheBugLesson[] = readFindTheBugLessons(document);

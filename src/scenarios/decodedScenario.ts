@@ -68,10 +68,10 @@ export interface Scenario {
 // Why a step failed or had no effect, as data, and the interface that turns such reasons into text.
 
 /** The reason why a scenario step had no effect: its command was refused, or no message matched its filter. */
-export type IdleReason = CommandRefusal | { readonly kind: 'noMessageMatches' };
+export type IdleStepReason = CommandRefusal | { readonly kind: 'noMessageMatches' };
 
 /** The reason why a scenario step failed. */
-export type StepFault =
+export type StepFailureReason =
   /** The nodes' code lacks the feature. The run continues without the step; every other failure ends it. */
   | { readonly kind: 'unsupported'; readonly refusal: CommandRefusal }
   | { readonly kind: 'fewerEvents'; readonly done: number; readonly count: number }
@@ -90,15 +90,15 @@ export type StepFault =
  * Turns reasons into the English text that appears in a scenario's state, where `expect` steps compare it. This folder may not
  * import `i18n`, so whoever runs a scenario passes an implementation in.
  */
-export interface Wording {
+export interface ReasonFormatter {
   reply(reason: RequestFailureReason): string;
-  idle(reason: IdleReason): string;
-  breach(breach: Breach): string;
+  idle(reason: IdleStepReason): string;
+  violation(detail: Breach): string;
 }
 
 /** A `ReasonFormatter` that returns only each reason's `kind`, for callers that don't need the text. */
-export const kindsOnly: Wording = {
+export const kindOnlyFormatter: ReasonFormatter = {
   reply: ({ kind }) => kind,
   idle: ({ kind }) => kind,
-  breach: ({ kind }) => kind,
+  violation: ({ kind }) => kind,
 };

@@ -10,9 +10,9 @@ import type { RaftOptions } from '../raft/types.ts';
 import type { ClientSettings } from '../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../trace/command.ts';
 
-export const seed1 = 1;
+export const defaultSeedV1 = 1;
 
-export const options1: RaftOptions = {
+export const defaultOptionsV1: RaftOptions = {
   electionTimeoutMs: [150, 300],
   heartbeatMs: 50,
   noOpOnElection: true,
@@ -30,11 +30,11 @@ export const options1: RaftOptions = {
   hashicorpTimers: false,
 };
 
-export const network1: NetworkSettings = { mode: 'timed', latencyMs: [10, 15], loss: 0, duplicate: 0, reorder: true };
+export const defaultNetworkV1: NetworkSettings = { mode: 'timed', latencyMs: [10, 15], loss: 0, duplicate: 0, reorder: true };
 
-export const disk1: DiskSettings = { fsyncMs: [0, 0] };
+export const defaultDiskV1: DiskSettings = { fsyncMs: [0, 0] };
 
-export const client1: ClientSettings = {
+export const defaultClientV1: ClientSettings = {
   does: 'append',
   key: 'list',
   reads: null,

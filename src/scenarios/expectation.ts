@@ -11,7 +11,7 @@ const PATH_MAX = 120;
 const DIFFERENCES_MAX = 100;
 
 /** One mismatch found by an `expect` step: its path in the state, and the expected and actual values as JSON. */
-export interface Difference {
+export interface StateDifference {
   readonly path: string;
   readonly expected: string;
   readonly got: string;
@@ -23,44 +23,46 @@ export interface Difference {
  * Objects are compared only on the keys that `expected` has. Lists must match in length and element by element. A number matches
  * a log entry with that term. Everything else must be equal, except that reason texts may use either kind of apostrophe.
  */
-export function differences(expected: Json, actual: unknown, path = ''): Difference[] {
+export function findDifferences(expected: Json, actual: unknown, path = ''): StateDifference[] {
   if (Array.isArray(expected)) return listDifferences(expected as readonly Json[], actual, path);
   if (isObject(expected)) return objectDifferences(expected, actual, path);
-  if (typeof expected === 'number' && isLogEntry(actual)) return differences(expected, actual.term, path);
-  return expected === actual || (REASONS.test(path) && spelled(expected) === spelled(actual)) ? [] : [difference(path, expected, actual)];
+  if (typeof expected === 'number' && isLogEntry(actual)) return findDifferences(expected, actual.term, path);
+  return expected === actual || (REASON_PATH.test(path) && normalizeApostrophes(expected) === normalizeApostrophes(actual))
+    ? []
+    : [difference(path, expected, actual)];
 }
 
 /** Matches the paths in the state that hold generated English text. */
-const REASONS = /^(requests|refusals|violations)\[\d+\]\.(reason|detail)$/;
+const REASON_PATH = /^(requests|refusals|violations)\[\d+\]\.(reason|detail)$/;
 
 /** Replaces straight apostrophes with typographic ones, because older documents use the straight kind. */
-function spelled(value: unknown): unknown {
+function normalizeApostrophes(value: unknown): unknown {
   return typeof value === 'string' ? value.replaceAll("'", '’') : value;
 }
 
-function listDifferences(expected: readonly Json[], actual: unknown, path: string): Difference[] {
+function listDifferences(expected: readonly Json[], actual: unknown, path: string): StateDifference[] {
   if (!Array.isArray(actual)) return [difference(path, expected, actual)];
   const elements = actual as readonly unknown[];
   const isShortLog = expected.every((each) => typeof each === 'number') && elements.every(isLogEntry);
   const got = isShortLog ? elements.map((entry) => (isLogEntry(entry) ? entry.term : entry)) : elements;
   if (expected.length !== got.length) return [difference(path, expected, got)];
-  const found = expected.flatMap((each, i) => differences(each, got[i], `${path}[${i}]`));
+  const found = expected.flatMap((each, i) => findDifferences(each, got[i], `${path}[${i}]`));
   // For a list of primitives, showing both lists whole is clearer than listing single elements.
-  return found.length > 0 && expected.every(isPlain) ? [difference(path, expected, got)] : found;
+  return found.length > 0 && expected.every(isPrimitive) ? [difference(path, expected, got)] : found;
 }
 
-function objectDifferences(expected: Readonly<Record<string, Json>>, actual: unknown, path: string): Difference[] {
+function objectDifferences(expected: Readonly<Record<string, Json>>, actual: unknown, path: string): StateDifference[] {
   if (!isObject(actual)) return [difference(path, expected, actual)];
-  const found: Difference[] = [];
+  const found: StateDifference[] = [];
   for (const key of Object.keys(expected)) {
     if (found.length >= DIFFERENCES_MAX) break;
     const value = Object.hasOwn(actual, key) ? actual[key] : undefined;
-    found.push(...differences(expected[key] as Json, value, childPath(path, key)));
+    found.push(...findDifferences(expected[key] as Json, value, childPath(path, key)));
   }
   return found;
 }
 
-function difference(path: string, expected: Json, got: unknown): Difference {
+function difference(path: string, expected: Json, got: unknown): StateDifference {
   const sides = [JSON.stringify(expected), got === undefined ? 'nothing' : JSON.stringify(got)] as const;
   return { path: escapeAndTruncate(path, PATH_MAX), expected: excerpt(sides[0], sides[1]), got: excerpt(sides[1], sides[0]) };
 }
@@ -74,7 +76,7 @@ function excerpt(text: string, other: string): string {
   return `${from === 0 ? '' : '…'}${escapeAndTruncate(text.slice(from, from + SIDE_MAX), SIDE_MAX)}${from + SIDE_MAX < text.length ? '…' : ''}`;
 }
 
-function isPlain(value: Json): boolean {
+function isPrimitive(value: Json): boolean {
   return typeof value !== 'object' || value === null;
 }
 
@@ -83,7 +85,7 @@ function isLogEntry(value: unknown): value is { readonly term: number } {
 }
 
 /** Returns true if an `expect` step checks this top-level field of the state. */
-export function namesField(expected: Json, field: keyof ScenarioState): boolean {
+export function expectsField(expected: Json, field: keyof ScenarioState): boolean {
   return isObject(expected) && Object.hasOwn(expected, field);
 }
 
@@ -94,9 +96,9 @@ export function namesField(expected: Json, field: keyof ScenarioState): boolean 
  * Returns the path of each `{}` whose actual value has keys, or `['']` if the whole step checks no value. A `{}` inside a list
  * isn't reported: it is a placeholder, and the list's length is still checked.
  */
-export function uncheckedPaths(expected: Json, actual: unknown): string[] {
+export function findUncheckedPaths(expected: Json, actual: unknown): string[] {
   const paths = emptyObjects(expected, actual, '');
-  return paths.length > 0 && !namesValue(expected) ? [''] : paths;
+  return paths.length > 0 && !checksAnyValue(expected) ? [''] : paths;
 }
 
 function emptyObjects(expected: Json, actual: unknown, path: string): string[] {
@@ -106,8 +108,8 @@ function emptyObjects(expected: Json, actual: unknown, path: string): string[] {
   return entries.flatMap(([key, value]) => emptyObjects(value, Object.hasOwn(actual, key) ? actual[key] : null, childPath(path, key)));
 }
 
-function namesValue(expected: Json): boolean {
-  return !isObject(expected) || Object.values(expected).some(namesValue);
+function checksAnyValue(expected: Json): boolean {
+  return !isObject(expected) || Object.values(expected).some(checksAnyValue);
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, Json>> {

@@ -219,7 +219,7 @@ export const libraryGroups: readonly LibraryGroup[] = [
 ];
 
 /** All example scenarios as one flat list. */
-export const library: readonly LibraryScenario[] = libraryGroups.flatMap(({ scenarios }) => scenarios);
+export const libraryScenarios: readonly LibraryScenario[] = libraryGroups.flatMap(({ scenarios }) => scenarios);
 
 function entry(
   id: string,

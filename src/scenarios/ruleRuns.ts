@@ -5,9 +5,9 @@
 import type { RuleId } from '../raft/ruleBook.ts';
 
 /** Identifies the example run for a rule: a library scenario by its id, or a known bug's scenario by the bug's name. */
-export type RuleRun = { readonly scenario: string } | { readonly bug: string };
+export type RuleExample = { readonly scenario: string } | { readonly bug: string };
 
-export const ruleRuns: Readonly<Partial<Record<RuleId, RuleRun>>> = {
+export const ruleExamples: Readonly<Partial<Record<RuleId, RuleExample>>> = {
   stepsDown: { scenario: 'old-leader-returns' },
   isStale: { scenario: 'old-leader-returns' },
   voteAfterTermChange: { scenario: 'split-vote' },

@@ -12,34 +12,34 @@ import { EVENTS_MAX } from '../trace/inputLimits.ts';
 import type { Run } from '../trace/run.ts';
 import type { Json, ScenarioState } from '../trace/scenario.ts';
 import type { WorkProgress } from '../trace/workProgress.ts';
-import type { IdleReason, Scenario, ScenarioAction, ScenarioStep, StepFault, Wording } from './decodedScenario.ts';
-import { type Difference, differences, namesField, uncheckedPaths } from './expectation.ts';
+import type { IdleStepReason, Scenario, ScenarioAction, ScenarioStep, StepFailureReason, ReasonFormatter } from './decodedScenario.ts';
+import { type StateDifference, findDifferences, expectsField, findUncheckedPaths } from './expectation.ts';
 import {
-  apply,
-  Budget,
-  matching,
-  type Moves,
-  runDue,
+  applyCommand,
+  EventBudget,
+  filterMessages,
+  type ResumableStep,
+  runDueEvents,
   runUntil,
   type ScenarioWorld,
-  stateOf,
+  scenarioStateOf,
   StepFailure,
-  type SteppedWorld,
+  type SteppableWorld,
 } from './world.ts';
 
 /** Reports a scenario step that failed or had no effect. `step` is its number, counting from 1. */
 export type StepReport =
   /** An `expect` step didn't match the state. */
-  | { readonly kind: 'mismatch'; readonly step: number; readonly differences: readonly Difference[] }
+  | { readonly kind: 'mismatch'; readonly step: number; readonly differences: readonly StateDifference[] }
   /** The step couldn't be carried out. The run ended there, unless the reason is `unsupported`. */
-  | { readonly kind: 'failed'; readonly step: number; readonly reason: StepFault }
+  | { readonly kind: 'failed'; readonly step: number; readonly reason: StepFailureReason }
   /** A node threw its first exception during this step. */
-  | ({ readonly kind: 'broken'; readonly step: number } & NodeStop)
+  | ({ readonly kind: 'broken'; readonly step: number } & NodeException)
   /** The step had no effect, such as crashing a node that is already down. This isn't a failure. */
-  | { readonly kind: 'idle'; readonly step: number; readonly reason: IdleReason };
+  | { readonly kind: 'idle'; readonly step: number; readonly reason: IdleStepReason };
 
 /** An exception that took a node down. `slip` holds the diagnostic if it was an error in user code. */
-export interface NodeStop {
+export interface NodeException {
   readonly node: NodeId;
   readonly reason: string;
   readonly slip?: CodeSlip;
@@ -69,53 +69,55 @@ export interface ScenarioOutcome {
 }
 
 /** Runs a scenario to its end, synchronously. A failed `expect` step is reported but doesn't stop the run. */
-export function runScenario(scenario: Scenario, world: ScenarioWorld, wording: Wording): ScenarioOutcome {
-  return runToCompletion(scenarioPieces(scenario, world, wording));
+export function runScenario(scenario: Scenario, world: ScenarioWorld, formatter: ReasonFormatter): ScenarioOutcome {
+  return runToCompletion(runScenarioResumable(scenario, world, formatter));
 }
 
 /**
  * Runs a scenario like `runScenario`, but as a generator that regularly yields its progress, so that the caller can pause or
  * cancel it. `afterStep` is called with the number of each finished step.
  */
-export function* scenarioPieces(
+export function* runScenarioResumable(
   scenario: Scenario,
   world: ScenarioWorld,
-  wording: Wording,
+  formatter: ReasonFormatter,
   afterStep: (step: number) => void = () => undefined,
 ): Resumable<WorkProgress, ScenarioOutcome> {
   const { steps } = scenario;
   const reports: StepReport[] = [];
-  const budget = new Budget();
+  const budget = new EventBudget();
   const unchecked: UncheckedPath[] = [];
-  const stateNow = (): ScenarioState => stateOf(world, refusalsIn(reports, wording), wording);
-  const check = (partial: Json): Difference[] => {
+  const stateNow = (): ScenarioState => scenarioStateOf(world, refusalsIn(reports, formatter), formatter);
+  const check = (partial: Json): StateDifference[] => {
     const state = stateNow();
-    unchecked.push(...uncheckedPaths(partial, state).map((path) => ({ step: number, path })));
-    return differences(partial, state);
+    unchecked.push(...findUncheckedPaths(partial, state).map((path) => ({ step: number, path })));
+    return findDifferences(partial, state);
   };
   let number = 0;
-  const stops: StepReport[] = [];
-  onFirstStop(world.simulation, (stop) => stops.push({ kind: 'broken', step: number, ...stop }));
+  const exceptions: StepReport[] = [];
+  onFirstNodeException(world.simulation, (exception) => exceptions.push({ kind: 'broken', step: number, ...exception }));
   for (const step of steps) {
     number += 1;
     const { now, eventCount } = world.simulation;
     const from = { time: now, events: eventCount, byMs: step.kind === 'run' ? step.byMs : Infinity };
-    const moves = runStep(scenario.exact, step, number, world, check, budget);
-    let next = moves.next();
-    for (; next.done !== true; next = moves.next()) yield progressAt(world, number, steps.length, from);
+    const stepRun = runStep(scenario.exact, step, number, world, check, budget);
+    let next = stepRun.next();
+    for (; next.done !== true; next = stepRun.next()) yield progressAt(world, number, steps.length, from);
     const report = next.value;
     if (report !== null) reports.push(report);
     if (report?.kind === 'failed') break;
     afterStep(number);
     // Steps without events take time too, so yield after them now and then.
-    if (number % STEPS_OF_PIECE === 0 || step.kind === 'expect') yield progressAt(world, number, steps.length, from);
+    if (number % STEPS_PER_YIELD === 0 || step.kind === 'expect') yield progressAt(world, number, steps.length, from);
   }
   const state = stateNow();
   // An unsupported step isn't a failure if a later `expect` checks `refusals`, since that lists every step skipped before it.
-  const expectedUpTo = steps.findLastIndex((step) => step.kind === 'expect' && namesField(step.partial, 'refusals'));
-  const all = [...reports.map((report) => (report.step > expectedUpTo ? failIfUnsupported(report) : report)), ...stops];
+  const expectedUpTo = steps.findLastIndex((step) => step.kind === 'expect' && expectsField(step.partial, 'refusals'));
+  const all = [...reports.map((report) => (report.step > expectedUpTo ? failIfUnsupported(report) : report)), ...exceptions];
   const ok = all.every(({ kind }) => kind === 'idle') && state.violations.length === 0;
-  const expectsUndecided = steps.some((step) => step.kind === 'expect' && differences({ linearizable: null }, step.partial).length === 0);
+  const expectsUndecided = steps.some(
+    (step) => step.kind === 'expect' && findDifferences({ linearizable: null }, step.partial).length === 0,
+  );
   return { reports: all, state, run: world.simulation.run(), ok, undecided: state.linearizable === null && !expectsUndecided, unchecked };
 }
 
@@ -123,7 +125,7 @@ export function* scenarioPieces(
  * Calls `listener` the first time that each node throws an exception. It watches events, because a restart clears the error from
  * the node's state.
  */
-export function onFirstStop(simulation: Simulation, listener: (stop: NodeStop) => void): void {
+export function onFirstNodeException(simulation: Simulation, listener: (exception: NodeException) => void): void {
   const stopped = new Set<NodeId>();
   simulation.onEvent(({ node, error, slip }) => {
     if (error === null || node === null || stopped.has(node)) return;
@@ -139,7 +141,7 @@ function failIfUnsupported(report: StepReport): StepReport {
 }
 
 /** This many steps without events take about as long as the events between two yields. */
-const STEPS_OF_PIECE = 64;
+const STEPS_PER_YIELD = 64;
 
 /**
  * Estimates the scenario's progress. `from` says where the current step began and how long it should run; the step ends then, or
@@ -154,23 +156,26 @@ function progressAt(
   const { now, eventCount } = simulation;
   const byTime = from.byMs === 0 ? 0 : (now - from.time) / from.byMs;
   const byEvents = (eventCount - from.events) / (EVENTS_MAX - from.events);
-  const within = Math.min(1, Math.max(byTime, byEvents));
-  return { share: (number - 1 + within) / of, step: { number, of }, events: eventCount, time: now };
+  const stepShare = Math.min(1, Math.max(byTime, byEvents));
+  return { share: (number - 1 + stepShare) / of, step: { number, of }, events: eventCount, time: now };
 }
 
 /** Runs a single step outside a scenario, followed by the events that are then due. Returns a report if it failed or had no effect. */
-export function stepPieces(step: Exclude<ScenarioAction, { kind: 'expect' }>, world: SteppedWorld): Moves<StepReport | null> {
-  return runStep(false, step, 1, world, () => [], new Budget());
+export function runStepResumable(
+  step: Exclude<ScenarioAction, { kind: 'expect' }>,
+  world: SteppableWorld,
+): ResumableStep<StepReport | null> {
+  return runStep(false, step, 1, world, () => [], new EventBudget());
 }
 
 function* runStep(
   exact: boolean,
   step: ScenarioStep,
   number: number,
-  world: SteppedWorld,
-  check: (partial: Json) => Difference[],
-  budget: Budget,
-): Moves<StepReport | null> {
+  world: SteppableWorld,
+  check: (partial: Json) => StateDifference[],
+  budget: EventBudget,
+): ResumableStep<StepReport | null> {
   try {
     if (step.at !== undefined) world.simulation.passTo(step.at);
     if (step.kind === 'expect') {
@@ -178,7 +183,7 @@ function* runStep(
       return found.length === 0 ? null : { kind: 'mismatch', step: number, differences: found };
     }
     const reason = yield* perform(step, exact, world, budget);
-    if (!exact) yield* runDue(world, budget);
+    if (!exact) yield* runDueEvents(world, budget);
     return reason === null ? null : { kind: 'idle', step: number, reason };
   } catch (error) {
     if (error instanceof StepFailure) return { kind: 'failed', step: number, reason: error.fault };
@@ -191,14 +196,14 @@ function* runStep(
 function* perform(
   step: Exclude<ScenarioStep, { kind: 'expect' }>,
   exact: boolean,
-  world: SteppedWorld,
-  budget: Budget,
-): Moves<IdleReason | null> {
+  world: SteppableWorld,
+  budget: EventBudget,
+): ResumableStep<IdleStepReason | null> {
   switch (step.kind) {
     case 'command':
-      return yield* apply(world, step.command, budget);
+      return yield* applyCommand(world, step.command, budget);
     case 'messages':
-      return yield* touchMessages(step, exact, world, budget);
+      return yield* actOnMessages(step, exact, world, budget);
     case 'settle':
       yield* settle(world, budget);
       return null;
@@ -216,25 +221,29 @@ function* perform(
   }
 }
 
-function* touchMessages(
+function* actOnMessages(
   { action, filter, byMs }: Extract<ScenarioStep, { kind: 'messages' }>,
   exact: boolean,
-  world: SteppedWorld,
-  budget: Budget,
-): Moves<IdleReason | null> {
+  world: SteppableWorld,
+  budget: EventBudget,
+): ResumableStep<IdleStepReason | null> {
   const { simulation } = world;
-  const found = matching(simulation.inFlight(filter.id), filter);
+  const found = filterMessages(simulation.inFlight(filter.id), filter);
   for (const { id } of found) {
     const full = action === 'duplicate' ? simulation.whyNoMoreInFlight() : null;
     if (full !== null) throw new LimitReached(full);
     const command = action === 'delay' ? ({ type: action, message: id, byMs } as const) : ({ type: action, message: id } as const);
-    yield* apply(world, command, budget);
-    if (!exact) yield* runDue(world, budget);
+    yield* applyCommand(world, command, budget);
+    if (!exact) yield* runDueEvents(world, budget);
   }
   return found.length > 0 ? null : { kind: 'noMessageMatches' };
 }
 
-function* runEvents({ count, until }: Extract<ScenarioStep, { kind: 'runEvents' }>, world: SteppedWorld, budget: Budget): Moves {
+function* runEvents(
+  { count, until }: Extract<ScenarioStep, { kind: 'runEvents' }>,
+  world: SteppableWorld,
+  budget: EventBudget,
+): ResumableStep {
   const { simulation } = world;
   for (let done = 0; done < count; done += 1) {
     if (!world.runOne(Infinity)) throw new StepFailure({ kind: 'fewerEvents', done, count });
@@ -248,8 +257,8 @@ function* runEvents({ count, until }: Extract<ScenarioStep, { kind: 'runEvents' 
   world.runOne(until);
 }
 
-function refusalsIn(reports: readonly StepReport[], wording: Wording): ScenarioState['refusals'] {
-  return reports.flatMap((report) => (report.kind === 'idle' ? [{ step: report.step, reason: wording.idle(report.reason) }] : []));
+function refusalsIn(reports: readonly StepReport[], formatter: ReasonFormatter): ScenarioState['refusals'] {
+  return reports.flatMap((report) => (report.kind === 'idle' ? [{ step: report.step, reason: formatter.idle(report.reason) }] : []));
 }
 
 // The steps `quiesce` and `settle`, which deliver messages until none is in flight.
@@ -261,14 +270,14 @@ const HEARTBEAT_ROUNDS = 2;
  * Delivers messages, oldest first, until none is in flight. Virtual time advances only in timed mode, to wait for disk writes
  * that are holding messages back.
  */
-function* quiesce(world: SteppedWorld, budget: Budget): Moves {
+function* quiesce(world: SteppableWorld, budget: EventBudget): ResumableStep {
   const { simulation } = world;
   for (;;) {
-    yield* runDue(world, budget);
+    yield* runDueEvents(world, budget);
     const inFlight = simulation.inFlight();
     for (const { id } of inFlight) {
-      yield* apply(world, { type: 'deliver', message: id }, budget);
-      yield* runDue(world, budget);
+      yield* applyCommand(world, { type: 'deliver', message: id }, budget);
+      yield* runDueEvents(world, budget);
     }
     if (inFlight.length > 0) continue;
     if (!isWriting(world) || !world.runOne(Infinity)) return;
@@ -277,13 +286,13 @@ function* quiesce(world: SteppedWorld, budget: Budget): Moves {
 }
 
 /** Runs `quiesce`. Then, twice, makes each leader send a heartbeat and runs `quiesce` again. */
-function* settle(world: SteppedWorld, budget: Budget): Moves {
+function* settle(world: SteppableWorld, budget: EventBudget): ResumableStep {
   yield* quiesce(world, budget);
   for (let round = 0; round < HEARTBEAT_ROUNDS; round += 1) {
     const leaders = world.simulation.observed.filter(({ status, node }) => status === 'up' && node?.role === 'leader');
     for (const { id } of leaders) {
-      yield* apply(world, { type: 'heartbeat', node: id }, budget);
-      yield* runDue(world, budget);
+      yield* applyCommand(world, { type: 'heartbeat', node: id }, budget);
+      yield* runDueEvents(world, budget);
     }
     yield* quiesce(world, budget);
   }
@@ -293,6 +302,6 @@ function* settle(world: SteppedWorld, budget: Budget): Moves {
  * Returns true if a running node has a write that will complete by itself. Ignores frozen nodes, which notice a completed write
  * only when they resume, and writes that a step must complete.
  */
-function isWriting({ simulation }: SteppedWorld): boolean {
+function isWriting({ simulation }: SteppableWorld): boolean {
   return simulation.observed.some(({ id, status }) => status === 'up' && simulation.waitingAt(id).writesByItself);
 }

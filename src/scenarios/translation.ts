@@ -3,13 +3,13 @@
  * themselves don't change.
  */
 import type { ScenarioDocument } from '../trace/scenario.ts';
-import type { Lesson, LessonQuestion, LessonStep, Option } from './lesson/lessonDocument.ts';
+import type { Lesson, LessonQuestion, LessonStep, AnswerOption } from './lesson/lessonDocument.ts';
 
 /** Looks up the translation of an English text. Returns undefined if there is none, in which case the text stays in English. */
-export type Translation = (english: string) => string | undefined;
+export type TranslationLookup = (english: string) => string | undefined;
 
 /** Returns a copy of `part` with the strings, or lists of strings, under `keys` translated. */
-function withTexts<T extends object>(part: T, translation: Translation, ...keys: (keyof T)[]): T {
+function translateFields<T extends object>(part: T, translation: TranslationLookup, ...keys: (keyof T)[]): T {
   const translated = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(translated);
     return typeof value === 'string' && value !== '' ? (translation(value) ?? value) : value;
@@ -21,62 +21,68 @@ function withTexts<T extends object>(part: T, translation: Translation, ...keys:
  * Returns a scenario document with its name, description, chapters and ending translated. Input and output are JSON text, so the
  * format's length limits apply in every language when the result is decoded.
  */
-export function translatedStory(document: string, translation: Translation): string {
+export function translateStory(document: string, translation: TranslationLookup): string {
   const story = JSON.parse(document) as ScenarioDocument;
-  const link = <T extends { readonly text: string }>(each: T): T => withTexts(each, translation, 'text');
+  const link = <T extends { readonly text: string }>(each: T): T => translateFields(each, translation, 'text');
   return JSON.stringify({
-    ...withTexts(story, translation, 'name', 'description'),
-    chapters: story.chapters?.map((chapter) => ({ ...withTexts(chapter, translation, 'name', 'text'), look: chapter.look?.map(link) })),
-    ending: story.ending && { ...withTexts(story.ending, translation, 'saw'), try: story.ending.try?.map(link) },
+    ...translateFields(story, translation, 'name', 'description'),
+    chapters: story.chapters?.map((chapter) => ({
+      ...translateFields(chapter, translation, 'name', 'text'),
+      look: chapter.look?.map(link),
+    })),
+    ending: story.ending && { ...translateFields(story.ending, translation, 'saw'), try: story.ending.try?.map(link) },
   });
 }
 
 /** Returns a copy of a lesson with all its texts translated. */
-export function translatedLesson<L extends Lesson>(lesson: L, translation: Translation): L {
+export function translateLesson<L extends Lesson>(lesson: L, translation: TranslationLookup): L {
   const { steps, card } = lesson;
   return {
-    ...withTexts(lesson, translation, 'name', 'question'),
-    steps: steps.map((step) => translatedStep(withTexts(step, translation, 'words'), translation)),
+    ...translateFields(lesson, translation, 'name', 'question'),
+    steps: steps.map((step) => translateStep(translateFields(step, translation, 'words'), translation)),
     card: {
-      ...withTexts(card, translation, 'title', 'start', 'end', 'rule'),
-      without: card.without.map((bug) => withTexts(bug, translation, 'text')),
-      ask: card.ask && withTexts(card.ask, translation, 'text'),
+      ...translateFields(card, translation, 'title', 'start', 'end', 'rule'),
+      without: card.without.map((bug) => translateFields(bug, translation, 'text')),
+      ask: card.ask && translateFields(card.ask, translation, 'text'),
     },
   };
 }
 
-function translatedStep(step: LessonStep, translation: Translation): LessonStep {
+function translateStep(step: LessonStep, translation: TranslationLookup): LessonStep {
   switch (step.kind) {
     case 'show':
     case 'play':
       return step;
     case 'predict':
-      return { ...withTexts(step, translation, 'question', 'after'), asks: translatedQuestion(step.asks, translation) };
+      return { ...translateFields(step, translation, 'question', 'after'), asks: translateQuestion(step.asks, translation) };
     case 'reveal':
       return {
-        ...withTexts(step, translation, 'title'),
-        rules: step.rules.map((rule) => withTexts(rule, translation, 'names', 'so')),
-        saw: translatedOptions(step.saw, translation),
+        ...translateFields(step, translation, 'title'),
+        rules: step.rules.map((rule) => translateFields(rule, translation, 'names', 'so')),
+        saw: translateOptions(step.saw, translation),
       };
     case 'do':
       return {
-        ...withTexts(step, translation, 'title', 'hint', 'after'),
-        goals: step.goals.map((goal) => withTexts(goal, translation, 'text')),
-        show: { ...withTexts(step.show, translation, 'text'), look: step.show.look && withTexts(step.show.look, translation, 'text') },
+        ...translateFields(step, translation, 'title', 'hint', 'after'),
+        goals: step.goals.map((goal) => translateFields(goal, translation, 'text')),
+        show: {
+          ...translateFields(step.show, translation, 'text'),
+          look: step.show.look && translateFields(step.show.look, translation, 'text'),
+        },
       };
   }
 }
 
-function translatedQuestion(asks: LessonQuestion, translation: Translation): LessonQuestion {
-  if (asks.by === 'choice') return { ...asks, options: translatedOptions(asks.options, translation) };
-  if (asks.by === 'node') return { ...asks, reasons: withTexts(asks.reasons, translation, ...Object.keys(asks.reasons)) };
+function translateQuestion(asks: LessonQuestion, translation: TranslationLookup): LessonQuestion {
+  if (asks.by === 'choice') return { ...asks, options: translateOptions(asks.options, translation) };
+  if (asks.by === 'node') return { ...asks, reasons: translateFields(asks.reasons, translation, ...Object.keys(asks.reasons)) };
   return {
-    ...withTexts(asks, translation, 'right', 'otherwise'),
-    slips: asks.slips.map((slip) => withTexts(slip, translation, 'because')),
-    ...(asks.by === 'numbers' && { numbers: asks.numbers.map((number) => withTexts(number, translation, 'label')) }),
+    ...translateFields(asks, translation, 'right', 'otherwise'),
+    slips: asks.slips.map((mistake) => translateFields(mistake, translation, 'because')),
+    ...(asks.by === 'numbers' && { numbers: asks.numbers.map((number) => translateFields(number, translation, 'label')) }),
   };
 }
 
-function translatedOptions(options: readonly Option[], translation: Translation): Option[] {
-  return options.map((option) => withTexts(option, translation, 'text', 'because'));
+function translateOptions(options: readonly AnswerOption[], translation: TranslationLookup): AnswerOption[] {
+  return options.map((option) => translateFields(option, translation, 'text', 'because'));
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope } from '../trace/event.ts';
-import { matching } from './world.ts';
+import { filterMessages } from './world.ts';
 import type { MessageFilter } from './decodedScenario.ts';
 
 const all: MessageFilter = {
@@ -39,7 +39,7 @@ const vote: Envelope = {
   message: { type: 'RequestVote', from: 'S2', to: 'S1', term: 2, lastLogIndex: 0, lastLogTerm: 0, transfer: false },
 };
 const inFlight = [append(1, 'S1', 'S2', 1, 0), append(2, 'S1', 'S3', 1, 2), append(3, 'S1', 'S2', 1, 1), vote];
-const ids = (filter: Partial<MessageFilter>) => matching(inFlight, { ...all, ...filter }).map(({ id }) => id);
+const ids = (filter: Partial<MessageFilter>) => filterMessages(inFlight, { ...all, ...filter }).map(({ id }) => id);
 
 describe('matching', () => {
   it('takes all, oldest first, without a condition', () => {

@@ -16,17 +16,17 @@ import type { VirtualMs } from '../trace/names.ts';
 import { type ClusterSetup, RUN_VERSION } from '../trace/run.ts';
 import type { NodeState, ScenarioState, SessionState } from '../trace/scenario.ts';
 import type { Violation } from '../trace/verdict.ts';
-import type { MessageFilter, StepFault, Wording } from './decodedScenario.ts';
+import type { MessageFilter, StepFailureReason, ReasonFormatter } from './decodedScenario.ts';
 
 /** A simulation and a way to advance it. This is all that steps other than `expect` need. */
-export interface SteppedWorld {
+export interface SteppableWorld {
   readonly simulation: Simulation;
   /** Runs the next event if it is due by virtual time `until`. Returns false if none is due. */
   runOne(until: VirtualMs): boolean;
 }
 
 /** The environment that a scenario runs in: a simulation, a way to advance it, and the results of the invariant checks. */
-export interface ScenarioWorld extends SteppedWorld {
+export interface ScenarioWorld extends SteppableWorld {
   /** Returns the violations found so far. */
   violations(): readonly Violation[];
   /** Returns whether the clients' history so far is linearizable, or null if the check reached a cost limit. */
@@ -38,19 +38,19 @@ export interface ScenarioWorld extends SteppedWorld {
 /** Thrown when a scenario step can't be completed. The runner turns it into a `StepReport`. */
 export class StepFailure extends Error {
   override readonly name = 'StepFailure';
-  readonly fault: StepFault;
+  readonly fault: StepFailureReason;
 
-  constructor(fault: StepFault) {
+  constructor(fault: StepFailureReason) {
     super(fault.kind);
     this.fault = fault;
   }
 }
 
 /** The number of events between two yields, where the caller can check the time. An event takes a few microseconds. */
-const EVENTS_OF_PIECE = 64;
+const EVENTS_PER_YIELD = 64;
 
 /** Counts the events of a scenario, enforces the limit on their total, and signals when a long step should yield. */
-export class Budget {
+export class EventBudget {
   #spent = 0;
 
   /**
@@ -60,15 +60,15 @@ export class Budget {
   spend(): boolean {
     this.#spent += 1;
     if (this.#spent > EVENTS_MAX) throw new StepFailure({ kind: 'tooManyEvents', most: EVENTS_MAX });
-    return this.#spent % EVENTS_OF_PIECE === 0;
+    return this.#spent % EVENTS_PER_YIELD === 0;
   }
 }
 
 /** Part of a scenario step, written as a generator that yields wherever the caller may pause or cancel it. */
-export type Moves<T = void> = Resumable<undefined, T>;
+export type ResumableStep<T = void> = Resumable<undefined, T>;
 
 /** Executes `command` without running the events that follow from it. Returns the reason if the command is refused, otherwise null. */
-export function* apply(world: SteppedWorld, command: RunCommand, budget: Budget): Moves<CommandRefusal | null> {
+export function* applyCommand(world: SteppableWorld, command: RunCommand, budget: EventBudget): ResumableStep<CommandRefusal | null> {
   const { simulation } = world;
   const reason = simulation.whyNot(command);
   if (reason !== null) return reason;
@@ -79,27 +79,27 @@ export function* apply(world: SteppedWorld, command: RunCommand, budget: Budget)
 }
 
 /** Runs all events that are due by virtual time `until`. */
-export function* runUntil(world: SteppedWorld, until: VirtualMs, budget: Budget): Moves {
+export function* runUntil(world: SteppableWorld, until: VirtualMs, budget: EventBudget): ResumableStep {
   while (world.runOne(until)) if (budget.spend()) yield;
 }
 
 /** Runs all events that are due at the current virtual time. In manual mode these are mainly completed disk writes. */
-export function runDue(world: SteppedWorld, budget: Budget): Moves {
+export function runDueEvents(world: SteppableWorld, budget: EventBudget): ResumableStep {
   return runUntil(world, world.simulation.now, budget);
 }
 
 // Selecting the messages in flight that a step acts on.
 
 /** Returns the messages that `filter` selects, in the order in which a step handles them. `inFlight` must be in sending order. */
-export function matching<T extends Pick<Envelope, 'id' | 'message'>>(inFlight: readonly T[], filter: MessageFilter): T[] {
-  const matches = inFlight.filter((envelope) => isMeant(envelope, filter));
+export function filterMessages<T extends Pick<Envelope, 'id' | 'message'>>(inFlight: readonly T[], filter: MessageFilter): T[] {
+  const matches = inFlight.filter((envelope) => matchesFilter(envelope, filter));
   if (filter.newest) matches.reverse();
   if (filter.nth !== null) return matches.slice(filter.nth - 1, filter.nth);
   return filter.count === null ? matches : matches.slice(0, filter.count);
 }
 
 /** Returns true if a message satisfies the filter's conditions. Ignores `nth`, `count` and `newest`, which apply to the list of matches. */
-export function isMeant({ id, message }: Pick<Envelope, 'id' | 'message'>, filter: MessageFilter): boolean {
+export function matchesFilter({ id, message }: Pick<Envelope, 'id' | 'message'>, filter: MessageFilter): boolean {
   const carriesEntries = message.type === 'AppendEntries' && message.entries.length > 0;
   return (
     (filter.id === null || filter.id === id) &&
@@ -108,29 +108,31 @@ export function isMeant({ id, message }: Pick<Envelope, 'id' | 'message'>, filte
     (filter.types === null || filter.types.includes(message.type)) &&
     (filter.term === null || filter.term === message.term) &&
     (filter.entries === null || filter.entries === carriesEntries) &&
-    carries(message, 'prevLogIndex', filter.prevLogIndex) &&
-    carries(message, 'round', filter.round) &&
-    carries(message, 'offset', filter.offset)
+    fieldMatches(message, 'prevLogIndex', filter.prevLogIndex) &&
+    fieldMatches(message, 'round', filter.round) &&
+    fieldMatches(message, 'offset', filter.offset)
   );
 }
 
 /** Returns true if `wanted` is null or equals the message's `field`. A message without that field doesn't match. */
-function carries(message: Message, field: 'prevLogIndex' | 'round' | 'offset', wanted: number | null): boolean {
+function fieldMatches(message: Message, field: 'prevLogIndex' | 'round' | 'offset', wanted: number | null): boolean {
   return wanted === null || (message as Partial<Record<typeof field, number>>)[field] === wanted;
 }
 
 // The state of a simulation, in the form that the command line prints and `expect` steps compare.
 
 /** Returns the simulation's current state in the form that `expect` steps compare. `refusals` lists the steps so far that had no effect. */
-export function stateOf(world: ScenarioWorld, refusals: ScenarioState['refusals'], wording: Wording): ScenarioState {
+export function scenarioStateOf(world: ScenarioWorld, refusals: ScenarioState['refusals'], formatter: ReasonFormatter): ScenarioState {
   const { simulation } = world;
   return {
     time: simulation.now,
-    nodes: nodeStates(simulation.setup.cluster, simulation.observed),
+    nodes: nodeStatesOf(simulation.setup.cluster, simulation.observed),
     inFlight: simulation.inFlight().map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
-    requests: requestStates(simulation, wording),
+    requests: requestStates(simulation, formatter),
     refusals,
-    violations: world.violations().map(({ property, time, event, detail }) => ({ property, time, event, detail: wording.breach(detail) })),
+    violations: world
+      .violations()
+      .map(({ property, time, event, detail }) => ({ property, time, event, detail: formatter.violation(detail) })),
     linearizable: world.linearizable(),
     core: RUN_VERSION,
     traceHash: world.traceHash(),
@@ -138,18 +140,18 @@ export function stateOf(world: ScenarioWorld, refusals: ScenarioState['refusals'
 }
 
 /** Returns each node's state in the scenario format, keyed by node id, in cluster order. */
-export function nodeStates(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, NodeState> {
+export function nodeStatesOf(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, NodeState> {
   const ids = observed.map(({ id }) => id);
   return Object.fromEntries(observed.map((each) => [each.id, nodeState(cluster, each, ids)]));
 }
 
-function requestStates({ requests }: Simulation, wording: Wording): ScenarioState['requests'] {
+function requestStates({ requests }: Simulation, formatter: ReasonFormatter): ScenarioState['requests'] {
   return requests.map(({ op, to, status, result, reason }) => ({
     op,
     to,
     status,
     result,
-    reason: reason === null ? null : wording.reply(reason),
+    reason: reason === null ? null : formatter.reply(reason),
   }));
 }
 

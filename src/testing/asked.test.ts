@@ -3,7 +3,7 @@
  * question. Held here for every question, over all that is worked out from a moment; on the page itself by e2e/support/lessons.ts.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { challenges, course } from '../scenarios/course.ts';
+import { challenges, courseLessons } from '../scenarios/course.ts';
 import { answerAhead } from '../session/facts/requestAttempts.ts';
 import { believersOf, documentTitle } from '../session/facts/clusterFacts.ts';
 import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
@@ -43,7 +43,7 @@ function saidOn({ first, store }: Page): string[] {
   ];
 }
 
-const questions = [...course, ...challenges].flatMap((lesson) =>
+const questions = [...courseLessons, ...challenges].flatMap((lesson) =>
   lesson.steps.flatMap((step, at) => (step.kind === 'predict' ? [[`${lesson.name}: ${step.question}`, lesson, step, at] as const] : [])),
 );
 
@@ -62,7 +62,7 @@ describe.each(sampleOf(questions, 8))('%s', (_question, lesson, step, at) => {
 });
 
 it('the same moment in a run of one’s own is judged', async () => {
-  const [lesson] = course;
+  const [lesson] = courseLessons;
   const step = lesson?.steps[4];
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('lesson 1 ends with a question');
   await page.openKept({ ...keptStep({ lesson, at: 4, segment: lessonSegment(step.run, step.at, step.at), shown: 'plain' }), story: null });

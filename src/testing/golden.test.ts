@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ruleDescriptions } from '../raft/ruleBook.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { library } from '../scenarios/library.ts';
+import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -50,7 +50,7 @@ function line(event: TraceEvent): string {
 }
 
 function transcript(id: string): string {
-  const entry = library.find((each) => each.id === id);
+  const entry = libraryScenarios.find((each) => each.id === id);
   const scenario = decodeScenario(entry?.text ?? '');
   const lines: string[] = [];
   const world = createInlineWorld(scenario.setup, { listener: (event) => lines.push(line(event)) });

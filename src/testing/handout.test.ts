@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '../base/pieces.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { library } from '../scenarios/library.ts';
-import { scenarioPieces } from '../scenarios/runner.ts';
+import { libraryScenarios } from '../scenarios/library.ts';
+import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { englishReasonFormatter } from '../i18n/en/steps.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
@@ -10,7 +10,7 @@ import { logsAt } from '../session/facts/handout.ts';
 
 it('the logs on paper are those on the disks, all along a run', () => {
   for (const id of ['figure-8-overwritten', 'crash-before-fsync', 'partition-minority', 'add-node']) {
-    const scenario = decodeScenario(library.find((each) => each.id === id)?.text ?? '');
+    const scenario = decodeScenario(libraryScenarios.find((each) => each.id === id)?.text ?? '');
     const world = createInlineWorld(scenario.setup);
     const events: TraceEvent[] = [];
     const disks: string[] = [];
@@ -18,7 +18,7 @@ it('the logs on paper are those on the disks, all along a run', () => {
       events.push(event);
       disks.push(observed.map((node) => `${node.id}: ${node.disk.log.entries.map(({ term }) => term).join()}`).join(' | '));
     });
-    runToCompletion(scenarioPieces(scenario, world, englishReasonFormatter));
+    runToCompletion(runScenarioResumable(scenario, world, englishReasonFormatter));
     for (let until = 1; until <= events.length; until += 7) {
       const made = logsAt({ events, changes: [], setup: scenario.setup }, until);
       expect(
@@ -30,7 +30,7 @@ it('the logs on paper are those on the disks, all along a run', () => {
 });
 
 it('an entry that another one replaced is not committed, though its index is (Figure 8 (e))', () => {
-  const scenario = decodeScenario(library.find(({ id }) => id === 'crash-before-fsync')?.text ?? '');
+  const scenario = decodeScenario(libraryScenarios.find(({ id }) => id === 'crash-before-fsync')?.text ?? '');
   const prepared = (id: string, ...terms: number[]) => ({
     id,
     term: 5,

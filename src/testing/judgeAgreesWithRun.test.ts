@@ -6,7 +6,7 @@ import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
 import type { LogCheckId } from '../importers/checks/checkVerdict.ts';
 import { type LogCheckOutcome, overallLogOutcome } from '../importers/checks/coverage.ts';
 import { importTexts } from '../importers/read.testkit.ts';
-import { library } from '../scenarios/library.ts';
+import { libraryScenarios } from '../scenarios/library.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { sampleOf, sweep } from './sweep.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
@@ -101,7 +101,7 @@ describe('a correct run raises no alarm', () => {
   });
 
   // The whole library takes long, so a share of it grows with the random runs.
-  it.each(library.filter((_, i) => i % Math.ceil(60 / RUNS) === 0))('$id of the library', ({ text }) => {
+  it.each(libraryScenarios.filter((_, i) => i % Math.ceil(60 / RUNS) === 0))('$id of the library', ({ text }) => {
     const trace = scenarioTrace(text);
     expect(judged(unrecorded(trace)).outcome === 'violated').toBe(trace.includes('"violations":[{'));
   });

@@ -5,9 +5,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { bugNames } from '../bugs/registry.ts';
-import { challenges, course, findTheBug } from '../scenarios/course.ts';
+import { challenges, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
-import type { DoStep, Option, PredictStep, RevealStep } from '../scenarios/lesson/lessonDocument.ts';
+import type { TaskStep, AnswerOption, PredictStep, RevealStep } from '../scenarios/lesson/lessonDocument.ts';
 import { answerOf, decidedRules, heardBy, rightOf } from '../session/lessons/lessonAnswers.ts';
 import { holds, type SeenMoment } from '../session/lessons/holds.ts';
 import { acted, type LessonSegment, lessonSegment } from '../session/lessons/lessonRun.ts';
@@ -15,7 +15,7 @@ import { isDone } from '../session/lessons/practice.ts';
 import { sampleOf } from './sweep.ts';
 
 /** The texts of those that hold. */
-const right = (options: readonly Option[], seen: SeenMoment): string[] => rightOf(options, seen).map((i) => options[i]?.text ?? '');
+const right = (options: readonly AnswerOption[], seen: SeenMoment): string[] => rightOf(options, seen).map((i) => options[i]?.text ?? '');
 
 function checkPrediction(step: PredictStep): void {
   const { run, at, until, asks } = step;
@@ -35,9 +35,9 @@ function checkReveal(step: RevealStep): void {
   if (step.saw.length > 0) expect(right(step.saw, lessonSegment(step.run, step.at, step.until)), step.title).toHaveLength(1);
 }
 
-function checkGoals(step: DoStep): void {
+function checkGoals(step: TaskStep): void {
   const { run, at, goals, title, solve, ways, misses } = step;
-  const after = (steps: DoStep['solve']): LessonSegment => {
+  const after = (steps: TaskStep['solve']): LessonSegment => {
     const seen = acted(run, at, steps);
     expect(seen.idle, `${title}: steps that had nothing to do`).toBe(0);
     return seen;
@@ -53,40 +53,39 @@ function checkGoals(step: DoStep): void {
 }
 
 it.each([
-  ['lesson', course],
+  ['lesson', courseLessons],
   ['challenge', challenges],
 ] as const)('has every %s once', (_kind, all) => {
   expect(new Set(all.map(({ number }) => number)).size).toBe(all.length);
 });
 
 it('the right drawing is the log of the node that is asked about', () => {
-  const steps = course.find(({ id }) => id === 'old-leader-returns')?.steps ?? [];
+  const steps = courseLessons.find(({ id }) => id === 'old-leader-returns')?.steps ?? [];
   const drawings = steps.flatMap((step) => (step.kind === 'predict' && step.asks.by === 'drawing' ? [answerOf(step)] : []));
   // Heartbeats alone delete nothing, so the old leader keeps both entries that nobody else has.
   expect(drawings[0]).toEqual({ by: 'drawing', numbers: [1, 1, 1] });
 });
 
-describe.each([...sampleOf(course, 5), ...sampleOf(challenges, 2)].map((lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const))(
-  '%s',
-  (_name, { id, steps }) => {
-    it.each(steps.map((step, i) => [i + 1, step.kind, step] as const))('step %d (%s)', (_number, _kind, step) => {
-      if (step.kind === 'predict') checkPrediction(step);
-      if (step.kind === 'reveal') checkReveal(step);
-      if (step.kind === 'do') checkGoals(step);
-    });
+describe.each(
+  [...sampleOf(courseLessons, 5), ...sampleOf(challenges, 2)].map((lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const),
+)('%s', (_name, { id, steps }) => {
+  it.each(steps.map((step, i) => [i + 1, step.kind, step] as const))('step %d (%s)', (_number, _kind, step) => {
+    if (step.kind === 'predict') checkPrediction(step);
+    if (step.kind === 'reveal') checkReveal(step);
+    if (step.kind === 'do') checkGoals(step);
+  });
 
-    it('asks, and lets something be done', () => {
-      const wanted = course.some((lesson) => lesson.id === id) ? ['predict', 'do'] : ['do'];
-      expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(wanted));
-    });
-  },
-);
-
-it('lets every bug of the zoo be found', () => {
-  expect(findTheBug.map(({ bug }) => bug.name)).toEqual(bugNames);
+  it('asks, and lets something be done', () => {
+    const wanted = courseLessons.some((lesson) => lesson.id === id) ? ['predict', 'do'] : ['do'];
+    expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(wanted));
+  });
 });
 
-describe.each(sampleOf(findTheBug, 6).map((hunt) => [hunt.bug.name, hunt] as const))(
+it('lets every bug of the zoo be found', () => {
+  expect(findTheBugLessons.map(({ bug }) => bug.name)).toEqual(bugNames);
+});
+
+describe.each(sampleOf(findTheBugLessons, 6).map((hunt) => [hunt.bug.name, hunt] as const))(
   'find %s',
   (_name, { bug, steps: [show, question] }) => {
     const broken = (run: Scenario): readonly string[] => lessonSegment(run, show.at, show.until).broken;

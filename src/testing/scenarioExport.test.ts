@@ -6,8 +6,8 @@ import { runUntil } from '../hosts/inline/inlineHost.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/runCode.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { exportScenario, printScenario } from '../scenarios/export/export.ts';
-import { exportedRun, type ExportedRun } from '../scenarios/export/exportedRun.ts';
+import { exportScenario, formatScenario } from '../scenarios/export/export.ts';
+import { captureRunForExport, type ExportedRun } from '../scenarios/export/exportedRun.ts';
 import { commandTypes } from '../scenarios/lesson/readCondition.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
@@ -30,7 +30,7 @@ function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
     advance();
     if (nextIntBelow(prng, 40) === 0) runUntil(simulation, host, simulation.now + nextIntBelow(prng, 30_000) / 1000);
   }
-  return { ...exportedRun(simulation, null), hash: traceDigest(hash) };
+  return { ...captureRunForExport(simulation, null), hash: traceDigest(hash) };
 }
 
 /** A run of the fuzzer, in which everything happens that Raft and this playground know. */
@@ -38,11 +38,11 @@ function fuzzedRun(seed: number): ExportedRun & { readonly hash: string } {
   const hash = createTraceHash();
   const watch = (simulation: Simulation): void => simulation.onEvent((event) => hashEvent(hash, event));
   const { simulation } = runBroadFaults(seed, { events: 600, watch });
-  return { ...exportedRun(simulation, null), hash: traceDigest(hash) };
+  return { ...captureRunForExport(simulation, null), hash: traceDigest(hash) };
 }
 
 function replayed(document: ScenarioDocument) {
-  const scenario = decodeScenario(printScenario(document));
+  const scenario = decodeScenario(formatScenario(document));
   return runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter);
 }
 
@@ -67,7 +67,7 @@ describe('an exported run', () => {
     const hash = createTraceHash();
     const run = byHand.run();
     replayRun(run, byHand.eventCount, (event) => hashEvent(hash, event));
-    const { state, reports } = replayed(exportScenario(exportedRun(byHand, null)));
+    const { state, reports } = replayed(exportScenario(captureRunForExport(byHand, null)));
     expect([reports, state.traceHash, state.time]).toEqual([[], traceDigest(hash), byHand.now]);
   });
 
@@ -163,7 +163,7 @@ describe('an exported run', () => {
     }
     expect([...new Set(commands.map(({ type }) => type))].sort()).toEqual([...commandTypes].sort());
     const { simulation } = world;
-    const again = replayed(exportScenario(exportedRun(simulation, 'all')));
+    const again = replayed(exportScenario(captureRunForExport(simulation, 'all')));
     expect(again.run.commands.map(({ command }) => command)).toEqual(commands);
     expect(again.state.traceHash).toBe(world.traceHash());
   });
@@ -174,7 +174,7 @@ describe('an exported run', () => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
     runScenario(scenario, world, englishReasonFormatter);
-    expect(printScenario(exportScenario(exportedRun(world.simulation, 'mine')))).toBe(
+    expect(formatScenario(exportScenario(captureRunForExport(world.simulation, 'mine')))).toBe(
       [
         '{',
         '  "version": 1,',

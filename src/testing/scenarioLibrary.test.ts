@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { exportScenario, printScenario } from '../scenarios/export/export.ts';
-import { exportedRun } from '../scenarios/export/exportedRun.ts';
-import { library } from '../scenarios/library.ts';
+import { exportScenario, formatScenario } from '../scenarios/export/export.ts';
+import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
+import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { englishReasonFormatter } from '../i18n/en/steps.ts';
@@ -14,11 +14,11 @@ function play(text: string): ScenarioOutcome {
 }
 
 it('has every scenario once', () => {
-  expect(new Set(library.map(({ id }) => id)).size).toBe(library.length);
-  expect(new Set(library.map(({ name }) => name)).size).toBe(library.length);
+  expect(new Set(libraryScenarios.map(({ id }) => id)).size).toBe(libraryScenarios.length);
+  expect(new Set(libraryScenarios.map(({ name }) => name)).size).toBe(libraryScenarios.length);
 });
 
-describe.each(sampleOf(library, 12).map((each) => [each.id, each] as const))('%s', (_id, { text, name, description, breaks }) => {
+describe.each(sampleOf(libraryScenarios, 12).map((each) => [each.id, each] as const))('%s', (_id, { text, name, description, breaks }) => {
   it('keeps what it promises, and violates nothing but what it means to', () => {
     const violations = breaks.map((property) => ({ property }));
     expect(play(text)).toMatchObject({ reports: [], ok: breaks.length === 0, state: { violations } });
@@ -34,7 +34,7 @@ describe.each(sampleOf(library, 12).map((each) => [each.id, each] as const))('%s
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
     const { state } = runScenario(scenario, world, englishReasonFormatter);
-    const again = play(printScenario(exportScenario(exportedRun(world.simulation, name))));
+    const again = play(formatScenario(exportScenario(captureRunForExport(world.simulation, name))));
     expect(again).toMatchObject({ reports: [], ok: breaks.length === 0 });
     expect(again.state).toEqual(state);
   });

@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createGenerator } from 'ts-json-schema-generator';
 import { expect, it } from 'vitest';
 import { mutatedDocument } from '../cli/formatFuzz/mutate.ts';
-import { ScenarioDefect } from '../scenarios/decode/reader.ts';
+import { ScenarioError } from '../scenarios/decode/reader.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { fullOnly, sweep } from './sweep.ts';
 
@@ -47,7 +47,7 @@ function isRead(text: string): boolean {
     decodeScenario(text);
     return true;
   } catch (error) {
-    if (error instanceof ScenarioDefect) return false;
+    if (error instanceof ScenarioError) return false;
     throw error;
   }
 }

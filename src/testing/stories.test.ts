@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/pieces.ts';
-import { comparisons } from '../scenarios/comparisons.ts';
+import { comparisonPresets } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { library } from '../scenarios/library.ts';
-import { scenarioPieces } from '../scenarios/runner.ts';
+import { libraryScenarios } from '../scenarios/library.ts';
+import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
-import { nodeStates } from '../scenarios/world.ts';
+import { nodeStatesOf } from '../scenarios/world.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEnds } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
@@ -17,25 +17,25 @@ import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { englishReasonFormatter } from '../i18n/en/steps.ts';
 import { sampleOf } from './sweep.ts';
 
-type Nodes = ReturnType<typeof nodeStates>;
+type Nodes = ReturnType<typeof nodeStatesOf>;
 
 /** The chapters as the page has them, each with the nodes where it ends. */
 function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: Nodes }[] {
   const { setup, story } = scenario;
   const told = createInlineWorld(setup);
   const ends = new ChapterEnds(told.simulation, story.chapters);
-  const { run } = runToCompletion(scenarioPieces(scenario, told, englishReasonFormatter, ends.afterStep));
+  const { run } = runToCompletion(runScenarioResumable(scenario, told, englishReasonFormatter, ends.afterStep));
   const shown = createInlineWorld(setup, { commands: run.commands });
   return ends.chapters().map((chapter) => {
     while (shown.simulation.eventCount < chapter.until.event && shown.runOne(Infinity));
-    return { chapter, nodes: nodeStates(setup.cluster, shown.simulation.observed) };
+    return { chapter, nodes: nodeStatesOf(setup.cluster, shown.simulation.observed) };
   });
 }
 
 /** Each `campaign` step of a timed story: its node, the node whose timer would have fired first, and the text of its chapter. */
 function forcedElections(scenario: Scenario): { readonly node: string; readonly first: string | undefined; readonly text: string }[] {
   if (scenario.setup.network.mode === 'manual') return [];
-  const { commands } = runToCompletion(scenarioPieces(scenario, createInlineWorld(scenario.setup), englishReasonFormatter)).run;
+  const { commands } = runToCompletion(runScenarioResumable(scenario, createInlineWorld(scenario.setup), englishReasonFormatter)).run;
   const chapters = play(scenario).map(({ chapter }) => chapter);
   const { simulation, runOne } = createInlineWorld(scenario.setup, { commands });
   const timeoutOf = (id: string): number => simulation.timersOf(id).electionAt ?? Infinity;
@@ -54,8 +54,8 @@ function isThere(look: StoryPointer, nodes: Nodes): boolean {
   return nodes[node]?.log.some((entry) => entry.index === index) ?? false;
 }
 
-const offered = Object.entries({ library, zoo: zooScenarios, comparisons }).flatMap(([where, documents]) =>
-  documents.map(({ id, text }) => [`${where}: ${id}`, decodeScenario(text)] as const),
+const offered = Object.entries({ library: libraryScenarios, zoo: zooScenarios, comparisons: comparisonPresets }).flatMap(
+  ([where, documents]) => documents.map(({ id, text }) => [`${where}: ${id}`, decodeScenario(text)] as const),
 );
 
 describe.each(sampleOf(offered, 20))('%s', (_id, scenario) => {
@@ -79,8 +79,8 @@ describe.each(sampleOf(offered, 20))('%s', (_id, scenario) => {
     const { ending } = scenario.story;
     expect(ending?.saw).toMatch(/\.$/);
     for (const next of ending?.try ?? []) {
-      if ('scenario' in next) expect(library.map(({ id }) => id)).toContain(next.scenario);
-      if ('comparison' in next) expect(comparisons.map(({ id }) => id)).toContain(next.comparison);
+      if ('scenario' in next) expect(libraryScenarios.map(({ id }) => id)).toContain(next.scenario);
+      if ('comparison' in next) expect(comparisonPresets.map(({ id }) => id)).toContain(next.comparison);
     }
   });
 });

@@ -16,8 +16,8 @@ import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
 import { MODELLED_SYSTEMS } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/askWords.ts';
 import { plainText } from '../../i18n/text.ts';
-import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
-import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
+import { ScenarioError } from '../../scenarios/decode/reader.ts';
+import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { tableText } from '../../session/homework/batch.ts';
 import { runTrialsOnThreads } from '../experiments/trialThreads.ts';
 import { readFileOrName } from '../io/bundled.ts';
@@ -111,7 +111,7 @@ function parseExperimentFile(name: string, text: string): ExperimentDefinition {
   try {
     return decodeExperiment(text);
   } catch (error) {
-    throw error instanceof ScenarioDefect ? new UsageError(`${escapeAndTruncate(name, 100)}: ${error.message}`) : error;
+    throw error instanceof ScenarioError ? new UsageError(`${escapeAndTruncate(name, 100)}: ${error.message}`) : error;
   }
 }
 
@@ -141,5 +141,5 @@ function trialAsScenario(plan: ExperimentPlan, which: string): string {
     integer(1, TRIAL_COUNT_RANGE.high)(number, 'The trial of --play'),
   );
   const title = `${words.whichDot(plan, played.dot)}: ${words.time(played.dot.ms)}`;
-  return printScenario({ description: plainText(words.why(played)), ...exportScenario({ ...played, title }) });
+  return formatScenario({ description: plainText(words.why(played)), ...exportScenario({ ...played, title }) });
 }

@@ -17,7 +17,7 @@ import { formatDiagnostic } from '../../i18n/en/slips.ts';
 import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { printScenario } from '../../scenarios/export/export.ts';
+import { formatScenario } from '../../scenarios/export/export.ts';
 import { playwrightTestOfFind } from '../../session/driving/testText.ts';
 import { linkOfFind } from '../../session/links/findExports.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
@@ -39,7 +39,7 @@ import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const FORMATS = {
   scenario: (find: FuzzCounterexample, name: string) =>
-    printScenario({ ...find.scenario, name, description: plainText(fuzzWords.harm(find)) }),
+    formatScenario({ ...find.scenario, name, description: plainText(fuzzWords.harm(find)) }),
   link: (find: FuzzCounterexample, title: string) => `${linkOfFind(find, title)}\n`,
   test: playwrightTestOfFind,
 };

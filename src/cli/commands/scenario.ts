@@ -6,9 +6,9 @@ import { formatProgress } from '../../i18n/en/appWords.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
-import { printScenario } from '../../scenarios/export/export.ts';
-import { scenarioPieces } from '../../scenarios/runner.ts';
-import { coneScheduleOf, type MakeWorld, type SchedulableRun, scheduleOf } from '../../scenarios/schedule/schedule.ts';
+import { formatScenario } from '../../scenarios/export/export.ts';
+import { runScenarioResumable } from '../../scenarios/runner.ts';
+import { buildCausalSchedule, type WorldFactory, type SchedulableRun, buildSchedule } from '../../scenarios/schedule/schedule.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -72,7 +72,7 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   const world = createInlineWorld(scenario.setup, { listener: (event) => traceFile?.add(event) });
   traceFile?.begin(world.simulation, () => world.violations());
   // The trace ends with a whole line, also after Ctrl+C.
-  const outcome = await runInterruptibly(scenarioPieces(scenario, world, englishReasonFormatter), terminal).finally(() =>
+  const outcome = await runInterruptibly(runScenarioResumable(scenario, world, englishReasonFormatter), terminal).finally(() =>
     traceFile?.close(),
   );
   if (outcome === null) return EXIT.interrupted;
@@ -124,8 +124,8 @@ function holdsCode({ setup, steps }: Scenario): boolean {
 /** Returns the number of steps written. */
 function writeSchedule(run: SchedulableRun, event: EventId | undefined, file: string): number {
   if (event !== undefined && event > run.endEvents) throw new UsageError(`There is no event ${event}: the run has ${run.endEvents}.`);
-  const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
-  const { document } = event === undefined ? scheduleOf(run, makeWorld) : coneScheduleOf(run, event, makeWorld);
-  withFile(file, 'write', (path) => writeFileSync(path, printScenario(document)));
+  const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
+  const { document } = event === undefined ? buildSchedule(run, makeWorld) : buildCausalSchedule(run, event, makeWorld);
+  withFile(file, 'write', (path) => writeFileSync(path, formatScenario(document)));
   return document.steps?.length ?? 0;
 }

@@ -6,7 +6,7 @@ import { TESTED_NODE } from '../../grader/specTests/smallCluster.ts';
 import { courseParts } from '../../grader/testList.ts';
 import type { RegressionTest } from '../../grader/testVerdict.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
+import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { plainCode } from '../../session/importedLogs/decodeBytes.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
@@ -136,7 +136,7 @@ function readRegressionTest(name: string): RegressionTest {
     decodeScenario(text);
     return { name: basename(name), find: { property: '', scenario: JSON.parse(text) as ScenarioDocument, wait: null } };
   } catch (error) {
-    if (!(error instanceof ScenarioDefect || error instanceof SyntaxError)) throw error;
+    if (!(error instanceof ScenarioError || error instanceof SyntaxError)) throw error;
     throw new UsageError(`${displayName(name)} isn’t a scenario: ${errorMessage(error)}`);
   }
 }

@@ -1,14 +1,14 @@
 // Hostile scenario documents: those of the library, mutated. The same number always gives the same document.
 
 import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.ts';
-import { comparisons } from '../../scenarios/comparisons.ts';
-import { library } from '../../scenarios/library.ts';
+import { comparisonPresets } from '../../scenarios/comparisons.ts';
+import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 
 /** A number of its own, so that other programs' seeds draw other numbers. */
 const STREAM = 0x646f63;
 
-const originals: readonly string[] = [...library, ...zooScenarios, ...comparisons].map(({ text }) => text);
+const originals: readonly string[] = [...libraryScenarios, ...zooScenarios, ...comparisonPresets].map(({ text }) => text);
 
 /** A place of a document that can be written to. */
 interface MutablePlace {

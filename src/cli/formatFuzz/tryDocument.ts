@@ -1,9 +1,9 @@
 /** Reads one hostile document and, if it is a scenario, runs it for a while. Whatever goes wrong with that is a finding. */
 import { formatErrorWithStack } from '../../base/assert.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
+import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
-import { type ScenarioOutcome, scenarioPieces } from '../../scenarios/runner.ts';
+import { type ScenarioOutcome, runScenarioResumable } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { scenarioProblems } from '../reports/scenarioReport.ts';
@@ -53,7 +53,7 @@ export function tryDocument(text: string, { events, clock }: TrialBounds): Docum
   if (events === 0) return done('read');
   try {
     const world = createInlineWorld(scenario.setup);
-    const pieces = scenarioPieces(scenario, world, englishReasonFormatter);
+    const pieces = runScenarioResumable(scenario, world, englishReasonFormatter);
     for (;;) {
       const next = pieces.next();
       since = heard(since);
@@ -73,7 +73,7 @@ function readIt(text: string, findings: string[]): Scenario | null {
   try {
     return decodeScenario(text);
   } catch (error) {
-    if (!(error instanceof ScenarioDefect)) findings.push(`reading it threw ${formatErrorWithStack(error)}`);
+    if (!(error instanceof ScenarioError)) findings.push(`reading it threw ${formatErrorWithStack(error)}`);
     else {
       const { message } = error;
       if (message.length > REFUSAL_MAX) findings.push(`a refusal of ${message.length} characters: ${message}`);

@@ -5,8 +5,8 @@ import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/quarry.ts';
 import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';
 import { playCandidate } from '../../fuzzer/shrinkTrial.ts';
-import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
-import { exportedRun } from '../../scenarios/export/exportedRun.ts';
+import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
+import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
 import { describeFailure } from '../../i18n/en/huntWords.ts';
@@ -38,5 +38,5 @@ export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): R
 export function scenarioText({ run, event, detail }: ReducedFuzzRun, name: string): string {
   const { simulation, host } = startInlineRun(run, run.commands);
   runToEventCount(simulation, host, event);
-  return printScenario({ ...exportScenario(exportedRun(simulation, name)), description: detail });
+  return formatScenario({ ...exportScenario(captureRunForExport(simulation, name)), description: detail });
 }

@@ -1,10 +1,10 @@
 /** Is a run's schedule the same as the run, and does a cone come to its event? docs/scenario-format.md, "Schedules" */
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { printScenario } from '../../scenarios/export/export.ts';
+import { formatScenario } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { comparableNode, comparableState, differencesIn } from '../../scenarios/schedule/record.ts';
-import { coneScheduleOf, type MakeWorld, type Schedule, scheduleOf } from '../../scenarios/schedule/schedule.ts';
+import { comparableNodeStateOf, comparableStateOf, differingStateKeys } from '../../scenarios/schedule/record.ts';
+import { buildCausalSchedule, type WorldFactory, type Schedule, buildSchedule } from '../../scenarios/schedule/schedule.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -17,7 +17,7 @@ import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { plainText } from '../../i18n/text.ts';
 import { runManualFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runBroadFaults } from '../../fuzzer/fuzzRun.ts';
 
-const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
+const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
 
 /** A fuzz result whose finding is already worded. */
 export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'waiting'> {
@@ -61,19 +61,19 @@ export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: numb
 
 /** Events 1 to `endEvents` of `run` against their schedule: every state, request and message at the end, and every violation on the way. */
 export function compareSchedule(run: Run, endEvents: EventId): ScheduleComparison {
-  const schedule = scheduleOf({ run, title: null, endEvents }, makeWorld);
+  const schedule = buildSchedule({ run, title: null, endEvents }, makeWorld);
   const [original, wrong] = watched(run);
   while (original.simulation.eventCount < endEvents && original.runOne(Infinity));
   const { world, idle, wrong: wrongAgain } = carriedOut(schedule);
-  const before = comparableState(original.simulation, schedule.timed);
-  const states = differencesIn(before, comparableState(world.simulation, schedule.timed)).map((name) => `${name} differs`);
+  const before = comparableStateOf(original.simulation, schedule.timed);
+  const states = differingStateKeys(before, comparableStateOf(world.simulation, schedule.timed)).map((name) => `${name} differs`);
   const violations = wrong.join('; ') === wrongAgain.join('; ') ? [] : [`violations: ${wrong.join('; ')} and ${wrongAgain.join('; ')}`];
   return { schedule, simulation: world.simulation, differences: [...idle, ...states, ...violations] };
 }
 
 /** The cone of event `id`: each node as it was after one of its events, that of `id` after `id`, and what is violated at `id` is violated. */
 export function compareCone(run: Run, id: EventId): ScheduleComparison {
-  const schedule = coneScheduleOf({ run, title: null, endEvents: id }, id, makeWorld);
+  const schedule = buildCausalSchedule({ run, title: null, endEvents: id }, id, makeWorld);
   const seen = new Set<string>();
   let last: TraceEvent | null = null;
   const original = createInlineWorld(run, {
@@ -84,7 +84,7 @@ export function compareCone(run: Run, id: EventId): ScheduleComparison {
     },
   });
   const nodeIn = (simulation: Simulation, each: ObservedNode, requests: Schedule['requests'] | null = null): string =>
-    `${each.id} ${comparableNode(simulation, each, schedule.timed, requests)}`;
+    `${each.id} ${comparableNodeStateOf(simulation, each, schedule.timed, requests)}`;
   for (const each of original.simulation.observed) seen.add(nodeIn(original.simulation, each));
   while (original.simulation.eventCount < id && original.runOne(Infinity));
   const violated = original.violations().filter(({ event }) => event === id);
@@ -130,7 +130,7 @@ function carriedOut({ document }: Schedule): {
   readonly events: readonly TraceEvent[];
   readonly wrong: readonly string[];
 } {
-  const scenario = decodeScenario(printScenario(document));
+  const scenario = decodeScenario(formatScenario(document));
   const events: TraceEvent[] = [];
   const wrong: string[] = [];
   const world = createInlineWorld(scenario.setup, {

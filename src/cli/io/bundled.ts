@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { didYouMean } from '../../base/nearest.ts';
 import { quote } from '../../base/quote.ts';
-import type { NamedLesson } from '../../scenarios/lesson/readLesson.ts';
+import type { LessonWithId } from '../../scenarios/lesson/readLesson.ts';
 import { UsageError } from '../parser/usageError.ts';
 import { isFile, readTextFile } from './files.ts';
 import { PROGRAM, userPath } from './invocation.ts';
@@ -17,16 +17,16 @@ export interface BundledItem {
 
 /** `kind` is the key in the page's address, as in `#bug=ID`. Loaded on demand, since all of them together take time. */
 export async function bundledScenarios(): Promise<(BundledItem & { readonly text: string; readonly kind: string })[]> {
-  const { library } = await import('../../scenarios/library.ts');
+  const { libraryScenarios: library } = await import('../../scenarios/library.ts');
   const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
-  const { comparisons } = await import('../../scenarios/comparisons.ts');
+  const { comparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
   return Object.entries({ scenario: library, bug: zooScenarios, comparison: comparisons }).flatMap(([kind, items]) =>
     items.map(({ id, name, text }) => ({ id, name, text, kind })),
   );
 }
 
-export async function bundledLessons(): Promise<NamedLesson[]> {
-  const { course, challenges, findTheBug } = await import('../../scenarios/course.ts');
+export async function bundledLessons(): Promise<LessonWithId[]> {
+  const { courseLessons: course, challenges, findTheBugLessons: findTheBug } = await import('../../scenarios/course.ts');
   return [...course, ...challenges, ...findTheBug];
 }
 

@@ -3,7 +3,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import { nodeStates } from '../../scenarios/world.ts';
+import { nodeStatesOf } from '../../scenarios/world.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/names.ts';
@@ -161,7 +161,7 @@ export class TraceLines {
     const { observed } = simulation;
     this.#processes = Object.fromEntries(observed.map((each) => [each.id, processOf(each, simulation)]));
     return {
-      nodes: nodeStates(simulation.setup.cluster, observed),
+      nodes: nodeStatesOf(simulation.setup.cluster, observed),
       processes: this.#processes,
       inFlight: simulation.inFlight().map(flat),
     };

@@ -1,6 +1,6 @@
 /** The declaration of a command, and the function that runs one: it parses the arguments, prints help and reports usage errors. */
 import { quote } from '../../base/quote.ts';
-import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
+import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { PROGRAM } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { CommandSpec } from './commandSpec.ts';
@@ -65,7 +65,7 @@ export async function runCommand<Context extends Terminal>(
   try {
     return await command.run(args, context);
   } catch (error) {
-    if (!(error instanceof UsageError || error instanceof ScenarioDefect)) throw error;
+    if (!(error instanceof UsageError || error instanceof ScenarioError)) throw error;
     context.printError(error.message);
     if (error instanceof ArgumentError) context.printError(`For usage and examples: ${PROGRAM} ${command.name} --help`);
     return EXIT.usage;

@@ -1,7 +1,7 @@
 /** Formats a lesson for its author: the events of each step with their times, the right answers, and the goals. */
 import { describeEvent } from '../../i18n/en/happened/happened.ts';
 import { plainText } from '../../i18n/text.ts';
-import type { DoStep, Lesson, LessonStep, Option, PredictStep, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
+import type { TaskStep, Lesson, LessonStep, AnswerOption, PredictStep, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
 import type { SeenMoment } from '../../session/lessons/holds.ts';
 import { answerOf, decidedRules, heardBy, rightOf } from '../../session/lessons/lessonAnswers.ts';
 import { acted, lessonSegment } from '../../session/lessons/lessonRun.ts';
@@ -46,8 +46,8 @@ function reveal(step: RevealStep): string[] {
   return [...rules, ...marked(step.saw, lessonSegment(step.run, step.at, step.until))];
 }
 
-function practice(step: DoStep): string[] {
-  const tried = (what: string, steps: DoStep['solve']): string[] => {
+function practice(step: TaskStep): string[] {
+  const tried = (what: string, steps: TaskStep['solve']): string[] => {
     const seen = acted(step.run, step.at, steps);
     const goals = step.goals.map((goal) => goalNow(goal, seen));
     return [
@@ -68,7 +68,7 @@ function practice(step: DoStep): string[] {
   ];
 }
 
-function marked(options: readonly Option[], seen: SeenMoment): string[] {
+function marked(options: readonly AnswerOption[], seen: SeenMoment): string[] {
   const right = rightOf(options, seen);
   return options.map(({ text }, i) => `  ${right.includes(i) ? 'x' : ' '} ${text}`);
 }

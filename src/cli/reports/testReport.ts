@@ -3,8 +3,8 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, tallyVerdicts, type TestFinding, type TestVerdict } from '../../grader/testVerdict.ts';
-import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
-import { type ExportedRun, exportedRun } from '../../scenarios/export/exportedRun.ts';
+import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
+import { type ExportedRun, captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import { writeLink } from '../../session/links/link.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { graderWords } from '../../i18n/en/ownTests.ts';
@@ -29,11 +29,11 @@ export interface ReportOptions {
 function runUpTo({ run, event }: TestFinding, title: string): ExportedRun {
   const { simulation, host } = startInlineRun(run, run.commands);
   runToEventCount(simulation, host, event);
-  return exportedRun(simulation, title);
+  return captureRunForExport(simulation, title);
 }
 
 export function scenarioOfFinding(verdict: TestVerdict, finding: TestFinding): string {
-  return printScenario(exportScenario(runUpTo(finding, graderWords.titleOf(verdict))));
+  return formatScenario(exportScenario(runUpTo(finding, graderWords.titleOf(verdict))));
 }
 
 /** Windows takes no longer command line. */

@@ -1,7 +1,7 @@
 /** `fuzz --actions`: gives the page's engine random user actions. Each run is then exported, opened again and compared. */
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import { Refusal } from '../../session/engine/longWork.ts';
 import { openScenario, scenarioText } from '../../session/engine/scenarioRun.ts';
@@ -159,7 +159,7 @@ async function perform(page: TestPage, act: UserAction): Promise<string | null> 
 /** Goes on in the exported run, at its end. */
 async function reopenHere(page: TestPage): Promise<string | null> {
   const { eventCount, time } = page.state.frame;
-  page.take(await openScenario(page.engine, scenarioText(page.engine), kindsOnly));
+  page.take(await openScenario(page.engine, scenarioText(page.engine), kindOnlyFormatter));
   page.take(await page.engine.seekEvent(Infinity, Infinity));
   const { frame } = page.state;
   if (frame.eventCount === eventCount && frame.time === time) return null;

@@ -9,7 +9,7 @@ import { paperRules } from '../../raft/rules.ts';
 import type { NodeId, RequestOp } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { StepFailure } from '../../scenarios/world.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ObservedNode } from '../../trace/event.ts';
@@ -147,7 +147,7 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
       linearizable: () => null,
       traceHash: () => '',
     },
-    kindsOnly,
+    kindOnlyFormatter,
   );
   return {
     name,

@@ -1,5 +1,5 @@
 /** Splits the English catalogue into parts that the page loads separately, each when it is first needed. */
-import type { Translation } from '../../scenarios/translation.ts';
+import type { TranslationLookup } from '../../scenarios/translation.ts';
 
 /** The English catalogue, as one loader for each part. Its type is the `Language` that every translation has to match. */
 export const english = {
@@ -15,7 +15,7 @@ export const english = {
   /** Controls for lessons, presentations and homework. A lesson's own text is in its file. */
   teaching: async () => (await import('./teachingWords.ts')).teachingWords,
   /** Translates the texts of lessons, stories, rules, invariants and bugs. They are written in English, so this returns them unchanged. */
-  documents: () => Promise.resolve<Translation>((text) => text),
+  documents: () => Promise.resolve<TranslationLookup>((text) => text),
   /** The views of logs imported from other systems. */
   foreign: async () => (await import('./foreignWords.ts')).importedWords,
   /** The code editor. */

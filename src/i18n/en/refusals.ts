@@ -2,7 +2,7 @@
 
 import { formatWithCommas } from '../../base/numberText.ts';
 import type { RequestFailureReason } from '../../raft/notes.ts';
-import type { StepFault } from '../../scenarios/decodedScenario.ts';
+import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { Failure, Refused, RequestRefusal } from '../../session/contract/refused.ts';
 import type { Setting } from '../../trace/command.ts';
 import type { Grain } from '../../trace/grain.ts';
@@ -128,7 +128,7 @@ export function formatFailureReason(why: Failure): string {
 }
 
 /** Reasons why a scenario step failed. Each continues a sentence that begins with the step, such as `Step 3`. */
-const stepFailures: SentenceTable<StepFault> = {
+const stepFailures: SentenceTable<StepFailureReason> = {
   unsupported: (of) => say`was left out. ${describeRefusal(of.refusal)}`,
   fewerEvents: (of) => say`finds only ${of.done} of ${of.count} events: nothing else is due`,
   cannotWait: (of) =>
@@ -138,7 +138,7 @@ const stepFailures: SentenceTable<StepFault> = {
 };
 
 /** Explains why a scenario step failed. The caller puts the subject, such as `Step 3`, in front. */
-export function describeStepFailure(fault: StepFault): RichText {
+export function describeStepFailure(fault: StepFailureReason): RichText {
   return sentenceFor(stepFailures, fault);
 }
 

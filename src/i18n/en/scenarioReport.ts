@@ -1,6 +1,6 @@
 /** Formats the problems found while running a scenario as lines of text, for the terminal and for the errors of a Playwright test. */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { NodeStop, StepReport, UncheckedPath } from '../../scenarios/runner.ts';
+import type { NodeException, StepReport, UncheckedPath } from '../../scenarios/runner.ts';
 import type { ScenarioState } from '../../trace/scenario.ts';
 import { plainText } from '../text.ts';
 import { describeStepFailure } from './refusals.ts';
@@ -42,7 +42,7 @@ export function formatEmptyExpectation({ step, path }: UncheckedPath, steps: num
 }
 
 /** Formats the line for a node that stopped with an error. */
-export function formatNodeError({ node, reason, slip }: NodeStop): string {
+export function formatNodeError({ node, reason, slip }: NodeException): string {
   return escapeAndTruncate(
     `${node} stopped by itself: ${reason}${slip === undefined ? '' : `. ${formatDiagnostic(slip)}`}`,
     MAX_REPORT_LINE_LENGTH,

@@ -2,13 +2,13 @@
  * Provides the English reasons that scenario results contain: why a step did nothing, why a request failed, and how a property
  * was violated.
  */
-import type { IdleReason, Wording } from '../../scenarios/decodedScenario.ts';
+import type { IdleStepReason, ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { plainText, say, type RichText } from '../text.ts';
 import { describeRefusal, describeRequestFailure } from './refusals.ts';
 import { describeViolation } from './violations.ts';
 
 /** Explains why a scenario step had no effect. */
-export function describeIdleStep(reason: IdleReason): RichText {
+export function describeIdleStep(reason: IdleStepReason): RichText {
   return reason.kind === 'noMessageMatches' ? say`No message in flight matches.` : describeRefusal(reason);
 }
 
@@ -16,8 +16,8 @@ export function describeIdleStep(reason: IdleReason): RichText {
  * Formats reasons for scenario results. They are always English, whatever the page's language, because a scenario's `expect`
  * compares them as text.
  */
-export const englishReasonFormatter: Wording = {
+export const englishReasonFormatter: ReasonFormatter = {
   reply: (reason) => plainText(describeRequestFailure(reason)),
   idle: (reason) => plainText(describeIdleStep(reason)),
-  breach: (breach) => plainText(describeViolation(breach)),
+  violation: (breach) => plainText(describeViolation(breach)),
 };

@@ -1,8 +1,8 @@
 import { expect, it, test } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { scenarioPieces } from '../../scenarios/runner.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { runScenarioResumable } from '../../scenarios/runner.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Breach } from '../../trace/verdict.ts';
@@ -67,7 +67,7 @@ it('tells no bug of the zoo as code', () => {
   const said = zooScenarios.flatMap(({ text }) => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
-    runToCompletion(scenarioPieces(scenario, world, kindsOnly));
+    runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter));
     return world.violations().map(({ detail }) => plainText(explainViolation(detail)));
   });
   expect(said.length).toBeGreaterThanOrEqual(zooScenarios.length - 4);

@@ -1,28 +1,37 @@
 import { describe, expect, it } from 'vitest';
-import { client1, disk1, network1, options1 } from '../defaults1.ts';
+import { defaultClientV1, defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaults1.ts';
 import { decodeScenario } from './decode.ts';
-import { cluster, manual, options, prepared, steps, three } from './documents.testkit.ts';
+import {
+  documentWithCluster,
+  manualDocumentWithSteps,
+  documentWithOptions,
+  documentWithPreparedNode,
+  documentWithSteps,
+  threeNodeIds,
+} from './documents.testkit.ts';
 
 describe('what a whole document means', () => {
   it('fills in every default', () => {
-    const { setup, steps: list, name, exact } = decodeScenario(JSON.stringify(cluster({})));
+    const { setup, steps: list, name, exact } = decodeScenario(JSON.stringify(documentWithCluster({})));
     expect(setup).toEqual({
       seed: 1,
       cluster: {
-        nodes: three.map((id) => ({ id, term: 0, votedFor: null, log: [], commitIndex: 0, up: true })),
-        voters: three,
+        nodes: threeNodeIds.map((id) => ({ id, term: 0, votedFor: null, log: [], commitIndex: 0, up: true })),
+        voters: threeNodeIds,
         learners: [],
-        options: options1,
+        options: defaultOptionsV1,
         bugs: [],
       },
-      network: network1,
-      disk: disk1,
+      network: defaultNetworkV1,
+      disk: defaultDiskV1,
     });
     expect([list, name, exact]).toEqual([[], null, false]);
   });
 
   it('reads a prepared node; its term defaults to that of its last entry', () => {
-    const text = JSON.stringify(prepared({ votedFor: 'S1', log: [1, 1, { term: 3, set: ['x', '7'] }], commitIndex: 2, up: false }));
+    const text = JSON.stringify(
+      documentWithPreparedNode({ votedFor: 'S1', log: [1, 1, { term: 3, set: ['x', '7'] }], commitIndex: 2, up: false }),
+    );
     expect(decodeScenario(text).setup.cluster.nodes[1]).toEqual({
       id: 'S2',
       term: 3,
@@ -42,11 +51,11 @@ describe('what a whole document means', () => {
       { index: 1, term: 2, command: { delete: 'x' } },
       { index: 2, term: 2, command: null },
     ];
-    expect(decodeScenario(JSON.stringify(prepared({ log }))).setup.cluster.nodes[1]?.log).toEqual(log);
+    expect(decodeScenario(JSON.stringify(documentWithPreparedNode({ log }))).setup.cluster.nodes[1]?.log).toEqual(log);
   });
 
   it('lets nodes that only learn be named alone', () => {
-    const { voters, learners } = decodeScenario(JSON.stringify(cluster({ learners: ['S3'] }))).setup.cluster;
+    const { voters, learners } = decodeScenario(JSON.stringify(documentWithCluster({ learners: ['S3'] }))).setup.cluster;
     expect([voters, learners]).toEqual([['S1', 'S2'], ['S3']]);
   });
 
@@ -68,14 +77,14 @@ describe('what a whole document means', () => {
       maxSessions: 5,
       hashicorpTimers: true,
     };
-    expect(Object.keys(all)).toEqual(Object.keys(options1));
-    expect(decodeScenario(JSON.stringify(options(all))).setup.cluster.options).toEqual(all);
+    expect(Object.keys(all)).toEqual(Object.keys(defaultOptionsV1));
+    expect(decodeScenario(JSON.stringify(documentWithOptions(all))).setup.cluster.options).toEqual(all);
     const none = { snapshotThreshold: null, snapshotChunkBytes: null, maxSessions: null };
-    expect(decodeScenario(JSON.stringify(options(none))).setup.cluster.options).toMatchObject(none);
+    expect(decodeScenario(JSON.stringify(documentWithOptions(none))).setup.cluster.options).toMatchObject(none);
   });
 
   it('takes bugs by name and by number', () => {
-    const { bugs } = decodeScenario(JSON.stringify(cluster({ bugs: ['forgets-its-vote', 21, '1'] }))).setup.cluster;
+    const { bugs } = decodeScenario(JSON.stringify(documentWithCluster({ bugs: ['forgets-its-vote', 21, '1'] }))).setup.cluster;
     expect(bugs).toEqual(['forgets-its-vote', 'half-is-enough', 'commits-old-term']);
   });
 
@@ -91,8 +100,8 @@ describe('what a whole document means', () => {
       { index: 2, term: 1, command: { read: 'x' } },
       { index: 3, term: 1, command: { set: ['x', '1'], client: 'c', seq: 4 } },
     ];
-    expect(decodeScenario(JSON.stringify(prepared({ log }))).setup.cluster.nodes[1]?.log).toEqual(printed);
-    expect(decodeScenario(JSON.stringify(prepared({ log: printed }))).setup.cluster.nodes[1]?.log).toEqual(printed);
+    expect(decodeScenario(JSON.stringify(documentWithPreparedNode({ log }))).setup.cluster.nodes[1]?.log).toEqual(printed);
+    expect(decodeScenario(JSON.stringify(documentWithPreparedNode({ log: printed }))).setup.cluster.nodes[1]?.log).toEqual(printed);
   });
 
   it('keeps keys such as __proto__ as they are', () => {
@@ -108,7 +117,7 @@ describe('what each step means', () => {
   it('makes a command of every action that is one', () => {
     expect(
       decode(
-        steps(
+        documentWithSteps(
           { campaign: 'S1', note: 'S1 grows impatient' },
           { propose: { to: 'S1', cas: ['x', null, '1'] } },
           { propose: { to: 'S1', noop: true } },
@@ -150,9 +159,9 @@ describe('what each step means', () => {
       { type: 'transfer', from: 'S1', to: 'S1' },
       { type: 'compact', node: 'S1', upTo: 7 },
       { type: 'compact', node: 'S4', upTo: null },
-      { type: 'startClient', client: 'c1', settings: { ...client1, reads: 'lease', loss: 0.5 } },
-      { type: 'startClient', client: 'c2', settings: { ...client1, remembers: true } },
-      { type: 'startClient', client: 'c3', settings: client1 },
+      { type: 'startClient', client: 'c1', settings: { ...defaultClientV1, reads: 'lease', loss: 0.5 } },
+      { type: 'startClient', client: 'c2', settings: { ...defaultClientV1, remembers: true } },
+      { type: 'startClient', client: 'c3', settings: defaultClientV1 },
       { type: 'stopClient', client: 'c1' },
       { type: 'cut', links: [{ from: 'S1', to: 'S2' }] },
       { type: 'heal', links: null },
@@ -182,11 +191,16 @@ describe('what each step means', () => {
       count: null,
       newest: false,
     };
-    expect(decode(manual({ deliver: { prevLogIndex: 3, round: 2, nth: 1 } }))).toEqual([
+    expect(decode(manualDocumentWithSteps({ deliver: { prevLogIndex: 3, round: 2, nth: 1 } }))).toEqual([
       { kind: 'messages', action: 'deliver', filter: { ...all, prevLogIndex: 3, round: 2, nth: 1 }, byMs: 0 },
     ]);
     expect(
-      decode(manual({ deliver: {} }, { drop: { to: ['S1', 'S2'], type: 'AppendEntries', entries: false, count: 2, newest: true } })),
+      decode(
+        manualDocumentWithSteps(
+          { deliver: {} },
+          { drop: { to: ['S1', 'S2'], type: 'AppendEntries', entries: false, count: 2, newest: true } },
+        ),
+      ),
     ).toEqual([
       { kind: 'messages', action: 'deliver', filter: all, byMs: 0 },
       {
@@ -199,14 +213,14 @@ describe('what each step means', () => {
   });
 
   it('advances one clock or all', () => {
-    expect(decode(manual({ advance: 300, node: 'S1' }, { advance: 5 }))).toEqual([
+    expect(decode(manualDocumentWithSteps({ advance: 300, node: 'S1' }, { advance: 5 }))).toEqual([
       { kind: 'command', command: { type: 'advance', node: 'S1', byMs: 300 } },
       { kind: 'command', command: { type: 'advance', node: null, byMs: 5 } },
     ]);
   });
 
   it('takes timers, writes, inboxes and times by hand', () => {
-    const document = manual(
+    const document = manualDocumentWithSteps(
       { timer: 'S1' },
       { timer: 'S1', which: 'election' },
       { disk: { mode: 'manual' }, at: 12.5 },

@@ -17,33 +17,33 @@ import {
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 import { parseJson } from './json.ts';
 import {
-  COUNT_MAX,
-  describe,
+  MAX_DOCUMENT_NUMBER,
+  describeValue,
   type DocumentFields,
   type DocumentValue,
-  onlyKey,
-  optional,
+  requireOneKey,
+  readOptional,
   readBoolean,
   readFields,
-  readFilled,
+  readNonBlankText,
   readInteger,
-  readKnownId,
+  readKnownNodeId,
   readList,
   readNumber,
   readOneOrMore,
   readText,
   readTrue,
-  readWord,
-  readWords,
-  refuse,
-  ROOT,
-  ScenarioDefect,
+  readEnum,
+  readWordLimitedText,
+  rejectValue,
+  ROOT_PATH,
+  ScenarioError,
 } from './reader.ts';
 import { readSetup, SETUP_KEYS } from './readSetup.ts';
 import { readStep, type StepContext } from './readStep.ts';
 
 /** The maximum length of a scenario document, in characters. */
-export const DOCUMENT_MAX = 5_000_000;
+export const MAX_DOCUMENT_LENGTH = 5_000_000;
 const NAME_MAX = 200;
 const DESCRIPTION_MAX = 10_000;
 
@@ -52,28 +52,28 @@ const DESCRIPTION_MAX = 10_000;
  * @throws ScenarioError if the text is too long, isn't JSON, or isn't a valid scenario
  */
 export function decodeScenario(text: string): Scenario {
-  if (text.length > DOCUMENT_MAX) {
-    throw new ScenarioDefect(ROOT, `at most ${DOCUMENT_MAX} characters`, String(text.length));
+  if (text.length > MAX_DOCUMENT_LENGTH) {
+    throw new ScenarioError(ROOT_PATH, `at most ${MAX_DOCUMENT_LENGTH} characters`, String(text.length));
   }
-  return readScenario({ path: ROOT, value: parseJson(text) });
+  return readScenario({ path: ROOT_PATH, value: parseJson(text) });
 }
 
 /**
  * Validates already parsed JSON as a scenario, and fills in the defaults.
  * @throws ScenarioError
  */
-export function readScenario(place: DocumentValue): Scenario {
-  const version = readFields(place, null, 'a scenario (an object)').at('version');
-  if (version.value !== SCENARIO_VERSION) refuse(version, `the version ${SCENARIO_VERSION}`);
-  const fields = readFields(place, ['version', 'name', 'description', ...SETUP_KEYS, 'exact', 'steps', ...STORY_KEYS, '$schema']);
+export function readScenario(input: DocumentValue): Scenario {
+  const version = readFields(input, null, 'a scenario (an object)').at('version');
+  if (version.value !== SCENARIO_VERSION) rejectValue(version, `the version ${SCENARIO_VERSION}`);
+  const fields = readFields(input, ['version', 'name', 'description', ...SETUP_KEYS, 'exact', 'steps', ...STORY_KEYS, '$schema']);
   const text = (key: string, max: number): string | null =>
-    optional<string | null>(fields.at(key), null, (at) => readText(at, `a ${key}`, max));
+    readOptional<string | null>(fields.at(key), null, (at) => readText(at, `a ${key}`, max));
   const name = text('name', NAME_MAX);
   const description = text('description', DESCRIPTION_MAX);
   const setup = readSetup(fields);
   const { cluster, network } = setup;
   const context = { ids: cluster.nodes.map(({ id }) => id), mode: network.mode, time: 0 };
-  const exact = optional(fields.at('exact'), false, readBoolean);
+  const exact = readOptional(fields.at('exact'), false, readBoolean);
   const steps = readSteps(fields.at('steps'), context);
   return {
     name,
@@ -87,12 +87,12 @@ export function readScenario(place: DocumentValue): Scenario {
 }
 
 /** Reads the list of steps. A stopped client still counts towards the limit on clients, as it does in the simulation. */
-function readSteps(place: DocumentValue, context: StepContext): ScenarioStep[] {
+function readSteps(input: DocumentValue, context: StepContext): ScenarioStep[] {
   const clients = new Set<ClientId>();
-  return optional(place, [], (at) => readList(at, 'a list of steps')).map((at) => {
+  return readOptional(input, [], (at) => readList(at, 'a list of steps')).map((at) => {
     const step = readStep(at, context);
     if (step.kind === 'command' && step.command.type === 'startClient' && clients.add(step.command.client).size > CLIENTS_MAX) {
-      refuse(at, `at most ${CLIENTS_MAX} automatic clients`, `${describe(step.command.client)}, which would be one more`);
+      rejectValue(at, `at most ${CLIENTS_MAX} automatic clients`, `${describeValue(step.command.client)}, which would be one more`);
     }
     return step;
   });
@@ -101,8 +101,13 @@ function readSteps(place: DocumentValue, context: StepContext): ScenarioStep[] {
 // The story, which narrates the run: `cites`, `level`, `speed`, `chapters` and `ending`.
 
 const STORY_KEYS = listUnionMembers<keyof StoryDocument>({ cites: true, level: true, speed: true, chapters: true, ending: true });
-const LOOKS = listUnionMembers<Exclude<KeysOfUnion<StoryPointer>, 'text'>>({ node: true, entry: true, link: true });
-const TRIES = listUnionMembers<Exclude<KeysOfUnion<NextRun>, 'text'>>({ scenario: true, bug: true, comparison: true, withoutBug: true });
+const POINTER_KEYS = listUnionMembers<Exclude<KeysOfUnion<StoryPointer>, 'text'>>({ node: true, entry: true, link: true });
+const NEXT_RUN_KEYS = listUnionMembers<Exclude<KeysOfUnion<NextRun>, 'text'>>({
+  scenario: true,
+  bug: true,
+  comparison: true,
+  withoutBug: true,
+});
 
 /** The facts about a run that its story's references are validated against. */
 interface StoryContext {
@@ -125,13 +130,13 @@ const CHAPTERS_MAX = 26;
 const SPEED = { low: 0.001, high: 100 };
 
 function readStory(fields: DocumentFields, context: StoryContext): StoryText {
-  const chapters = optional(fields.at('chapters'), [], (at) => readList(at, 'a list of chapters', CHAPTERS_MAX));
+  const chapters = readOptional(fields.at('chapters'), [], (at) => readList(at, 'a list of chapters', CHAPTERS_MAX));
   return {
-    cites: optional(fields.at('cites'), [], (at) => readList(at, 'a list of sections')).map(readCited),
-    level: optional<StoryLevel | null>(fields.at('level'), null, readLevel),
-    speed: optional<number | null>(fields.at('speed'), null, (at) => readNumber(at, 'virtual seconds a second', SPEED)),
+    cites: readOptional(fields.at('cites'), [], (at) => readList(at, 'a list of sections')).map(readCitation),
+    level: readOptional<StoryLevel | null>(fields.at('level'), null, readLevel),
+    speed: readOptional<number | null>(fields.at('speed'), null, (at) => readNumber(at, 'virtual seconds a second', SPEED)),
     chapters: readChapters(chapters, context),
-    ending: optional<StoryText['ending']>(fields.at('ending'), null, (at) => readEnding(at, context)),
+    ending: readOptional<StoryText['ending']>(fields.at('ending'), null, (at) => readEnding(at, context)),
   };
 }
 
@@ -139,83 +144,83 @@ function readStory(fields: DocumentFields, context: StoryContext): StoryText {
  * Reads a citation: a section of the Raft paper (`P5.4.2`) or dissertation (`T6.4`), a figure (`Figure 8`), the correction to the
  * dissertation (`raft-dev 2015`), or an issue (`etcd #8243`).
  */
-export function readCited(place: DocumentValue): string {
-  const text = readText(place, 'a section', LINK_TEXT_MAX);
+export function readCitation(input: DocumentValue): string {
+  const text = readText(input, 'a section', LINK_TEXT_MAX);
   return /^([PT]\d+(\.\d+)*|Figure \d+|raft-dev \d{4}|\w+ #\d+)$/.test(text)
     ? text
-    : refuse(place, 'a section such as "P5.4.2" or "T6.4", or "Figure 8"');
+    : rejectValue(input, 'a section such as "P5.4.2" or "T6.4", or "Figure 8"');
 }
 
-function readLevel(place: DocumentValue): StoryLevel {
-  return readInteger(place, 'a level', { low: 1, high: 3 }) as StoryLevel;
+function readLevel(input: DocumentValue): StoryLevel {
+  return readInteger(input, 'a level', { low: 1, high: 3 }) as StoryLevel;
 }
 
-function readChapters(places: readonly DocumentValue[], context: StoryContext): ChapterText[] {
+function readChapters(inputs: readonly DocumentValue[], context: StoryContext): ChapterText[] {
   const chapters: ChapterText[] = [];
-  for (const [i, place] of places.entries()) {
-    const fields = readFields(place, ['name', 'until', 'text', 'look'], 'a chapter (an object)');
-    const until = readUntil(fields.at('until'), context, i === places.length - 1);
+  for (const [i, input] of inputs.entries()) {
+    const fields = readFields(input, ['name', 'until', 'text', 'look'], 'a chapter (an object)');
+    const until = readUntil(fields.at('until'), context, i === inputs.length - 1);
     checkOrder(fields.at('until'), until, chapters);
     chapters.push({
-      name: readFilled(fields.at('name'), 'a name', CHAPTER_NAME_MAX),
+      name: readNonBlankText(fields.at('name'), 'a name', CHAPTER_NAME_MAX),
       until,
       text: readParagraphs(fields.at('text')),
-      look: readLinks(fields.at('look'), (at) => readLook(at, context)),
+      look: readLinks(fields.at('look'), (at) => readStoryPointer(at, context)),
     });
   }
   return chapters;
 }
 
-function readUntil(place: DocumentValue, { steps }: StoryContext, last: boolean): Until | null {
-  if (place.value === undefined) return last ? null : refuse(place, 'where the chapter ends (only the last may leave it out)');
-  const fields = readFields(place, ['step', 'time'], 'a step or a time, such as {"step": 3}');
-  const key = onlyKey(fields, ['step', 'time']);
-  if (key === 'time') return { time: readNumber(fields.at('time'), 'a virtual time', { low: 0, high: COUNT_MAX }) };
-  const step = readInteger(fields.at('step'), 'the number of a step', { low: 1, high: COUNT_MAX });
-  return step <= steps ? { step } : refuse(fields.at('step'), `one of the ${steps} steps, which count from 1`);
+function readUntil(input: DocumentValue, { steps }: StoryContext, last: boolean): Until | null {
+  if (input.value === undefined) return last ? null : rejectValue(input, 'where the chapter ends (only the last may leave it out)');
+  const fields = readFields(input, ['step', 'time'], 'a step or a time, such as {"step": 3}');
+  const key = requireOneKey(fields, ['step', 'time']);
+  if (key === 'time') return { time: readNumber(fields.at('time'), 'a virtual time', { low: 0, high: MAX_DOCUMENT_NUMBER }) };
+  const step = readInteger(fields.at('step'), 'the number of a step', { low: 1, high: MAX_DOCUMENT_NUMBER });
+  return step <= steps ? { step } : rejectValue(fields.at('step'), `one of the ${steps} steps, which count from 1`);
 }
 
 /** Checks that a chapter ends after all earlier ones. An end given as a step can't be compared with one given as a time. */
-function checkOrder(place: DocumentValue, until: Until | null, before: readonly ChapterText[]): void {
+function checkOrder(input: DocumentValue, until: Until | null, before: readonly ChapterText[]): void {
   for (const { until: earlier } of before) {
     if (until === null || earlier === null) continue;
     if ('step' in until && 'step' in earlier && until.step <= earlier.step)
-      refuse(place, `a step after ${earlier.step}, where an earlier chapter ends`);
+      rejectValue(input, `a step after ${earlier.step}, where an earlier chapter ends`);
     if ('time' in until && 'time' in earlier && until.time <= earlier.time)
-      refuse(place, `a time after ${earlier.time}, where an earlier chapter ends`);
+      rejectValue(input, `a time after ${earlier.time}, where an earlier chapter ends`);
   }
 }
 
-function readParagraphs(place: DocumentValue): string[] {
-  if (Array.isArray(place.value) && place.value.length === 0) refuse(place, 'one paragraph or two');
-  if (Array.isArray(place.value) && place.value.length > PARAGRAPHS_MAX)
-    refuse(place, `at most ${PARAGRAPHS_MAX} paragraphs`, String(place.value.length));
-  return readOneOrMore(place, (at) => readWords(at, 'a paragraph', PARAGRAPH_WORDS_MAX));
+function readParagraphs(input: DocumentValue): string[] {
+  if (Array.isArray(input.value) && input.value.length === 0) rejectValue(input, 'one paragraph or two');
+  if (Array.isArray(input.value) && input.value.length > PARAGRAPHS_MAX)
+    rejectValue(input, `at most ${PARAGRAPHS_MAX} paragraphs`, String(input.value.length));
+  return readOneOrMore(input, (at) => readWordLimitedText(at, 'a paragraph', PARAGRAPH_WORDS_MAX));
 }
 
 /** Reads a story's link to a node, a log entry or a network link that the user should look at. */
-export function readLook(place: DocumentValue, { ids }: Pick<StoryContext, 'ids'>): StoryPointer {
-  const fields = readFields(place, ['text', ...LOOKS], 'something to look at (an object)');
-  const text = readFilled(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
-  const key = onlyKey(fields, LOOKS);
+export function readStoryPointer(input: DocumentValue, { ids }: Pick<StoryContext, 'ids'>): StoryPointer {
+  const fields = readFields(input, ['text', ...POINTER_KEYS], 'something to look at (an object)');
+  const text = readNonBlankText(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
+  const key = requireOneKey(fields, POINTER_KEYS);
   const at = fields.at(key);
-  if (key === 'node') return { text, node: readKnownId(at, ids) };
+  if (key === 'node') return { text, node: readKnownNodeId(at, ids) };
   if (key === 'entry') {
     const entry = readFields(at, ['node', 'index'], 'an entry, such as {"node": "S1", "index": 2}');
-    const index = readInteger(entry.at('index'), 'an index', { low: 1, high: COUNT_MAX });
-    return { text, entry: { node: readKnownId(entry.at('node'), ids), index } };
+    const index = readInteger(entry.at('index'), 'an index', { low: 1, high: MAX_DOCUMENT_NUMBER });
+    return { text, entry: { node: readKnownNodeId(entry.at('node'), ids), index } };
   }
   const [from, to, ...more] = readList(at, 'two nodes, such as ["S1", "S2"]');
-  if (from === undefined || to === undefined || more.length > 0) return refuse(at, 'two nodes, such as ["S1", "S2"]');
-  const link = [readKnownId(from, ids), readKnownId(to, ids)] as const;
-  return link[0] === link[1] ? refuse(to, 'another node than the first') : { text, link };
+  if (from === undefined || to === undefined || more.length > 0) return rejectValue(at, 'two nodes, such as ["S1", "S2"]');
+  const link = [readKnownNodeId(from, ids), readKnownNodeId(to, ids)] as const;
+  return link[0] === link[1] ? rejectValue(to, 'another node than the first') : { text, link };
 }
 
-function readEnding(place: DocumentValue, { bugs }: StoryContext): StoryText['ending'] {
-  const fields = readFields(place, ['saw', 'try'], 'an ending (an object)');
+function readEnding(input: DocumentValue, { bugs }: StoryContext): StoryText['ending'] {
+  const fields = readFields(input, ['saw', 'try'], 'an ending (an object)');
   return {
-    saw: optional<string | null>(fields.at('saw'), null, (at) => readFilled(at, 'a sentence', SENTENCE_MAX)),
-    try: readLinks(fields.at('try'), (at) => readTry(at, bugs)),
+    saw: readOptional<string | null>(fields.at('saw'), null, (at) => readNonBlankText(at, 'a sentence', SENTENCE_MAX)),
+    try: readLinks(fields.at('try'), (at) => readNextRun(at, bugs)),
   };
 }
 
@@ -223,17 +228,19 @@ function readEnding(place: DocumentValue, { bugs }: StoryContext): StoryText['en
  * Reads a suggestion for what to run next. Scenario and comparison names aren't checked against the library, because the document
  * may come from elsewhere.
  */
-function readTry(place: DocumentValue, hasBug: boolean): NextRun {
-  const fields = readFields(place, ['text', ...TRIES], 'something to try (an object)');
-  const text = readFilled(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
-  const key = onlyKey(fields, TRIES);
+function readNextRun(input: DocumentValue, hasBug: boolean): NextRun {
+  const fields = readFields(input, ['text', ...NEXT_RUN_KEYS], 'something to try (an object)');
+  const text = readNonBlankText(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
+  const key = requireOneKey(fields, NEXT_RUN_KEYS);
   const at = fields.at(key);
-  if (key === 'bug') return { text, bug: readWord(at, bugNames) };
-  if (key === 'scenario') return { text, scenario: readFilled(at, 'the name of a scenario', LINK_TEXT_MAX) };
-  if (key === 'comparison') return { text, comparison: readFilled(at, 'the name of a comparison', LINK_TEXT_MAX) };
-  return hasBug ? { text, withoutBug: readTrue(at) } : refuse(place, 'a run with a bug, as this says to take it out', describe(at.value));
+  if (key === 'bug') return { text, bug: readEnum(at, bugNames) };
+  if (key === 'scenario') return { text, scenario: readNonBlankText(at, 'the name of a scenario', LINK_TEXT_MAX) };
+  if (key === 'comparison') return { text, comparison: readNonBlankText(at, 'the name of a comparison', LINK_TEXT_MAX) };
+  return hasBug
+    ? { text, withoutBug: readTrue(at) }
+    : rejectValue(input, 'a run with a bug, as this says to take it out', describeValue(at.value));
 }
 
-function readLinks<T>(place: DocumentValue, read: (place: DocumentValue) => T): T[] {
-  return optional(place, [], (at) => readList(at, 'a list', LINKS_MAX)).map(read);
+function readLinks<T>(input: DocumentValue, read: (input: DocumentValue) => T): T[] {
+  return readOptional(input, [], (at) => readList(at, 'a list', LINKS_MAX)).map(read);
 }

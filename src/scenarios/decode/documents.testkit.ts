@@ -2,10 +2,10 @@
  * Builders for the scenario documents used in the decoder's tests. Each returns a minimal document with three nodes and one part
  * changed.
  */
-export const three = ['S1', 'S2', 'S3'];
-export const cluster = (change: object) => ({ version: 1, cluster: { nodes: three, ...change } });
-export const prepared = (node: object) => cluster({ nodes: ['S1', { id: 'S2', ...node }, 'S3'] });
-export const options = (change: object) => cluster({ options: change });
-export const network = (change: object) => ({ ...cluster({}), network: change });
-export const steps = (...list: unknown[]) => ({ ...cluster({}), steps: list });
-export const manual = (...list: unknown[]) => ({ ...steps(...list), network: { mode: 'manual' } });
+export const threeNodeIds = ['S1', 'S2', 'S3'];
+export const documentWithCluster = (change: object) => ({ version: 1, cluster: { nodes: threeNodeIds, ...change } });
+export const documentWithPreparedNode = (node: object) => documentWithCluster({ nodes: ['S1', { id: 'S2', ...node }, 'S3'] });
+export const documentWithOptions = (change: object) => documentWithCluster({ options: change });
+export const documentWithNetwork = (change: object) => ({ ...documentWithCluster({}), network: change });
+export const documentWithSteps = (...list: unknown[]) => ({ ...documentWithCluster({}), steps: list });
+export const manualDocumentWithSteps = (...list: unknown[]) => ({ ...documentWithSteps(...list), network: { mode: 'manual' } });

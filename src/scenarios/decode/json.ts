@@ -4,7 +4,7 @@
  */
 import { escapeAndTruncate, quote } from '../../base/quote.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { describe, ScenarioDefect } from './reader.ts';
+import { describeValue, ScenarioError } from './reader.ts';
 
 const DEPTH_MAX = 64;
 const NUMBER_SHOWN = 40;
@@ -34,7 +34,7 @@ interface Cursor {
  * @throws ScenarioError with the line and column of the error, both counted from 1
  */
 export function parseJson(text: string): Json {
-  if (UTF16.test(text)) throw new ScenarioDefect('document', 'a document in UTF-8', 'UTF-16; save it as UTF-8');
+  if (UTF16.test(text)) throw new ScenarioError('document', 'a document in UTF-8', 'UTF-16; save it as UTF-8');
   const cursor: Cursor = { text, at: text.startsWith('\uFEFF') ? 1 : 0 };
   const value = readValue(cursor, 0);
   skipSpace(cursor);
@@ -53,11 +53,11 @@ function readValue(cursor: Cursor, depth: number): Json {
     case '"':
       return readString(cursor);
     case 't':
-      return readWord(cursor, 'true', true);
+      return readLiteral(cursor, 'true', true);
     case 'f':
-      return readWord(cursor, 'false', false);
+      return readLiteral(cursor, 'false', false);
     case 'n':
-      return readWord(cursor, 'null', null);
+      return readLiteral(cursor, 'null', null);
     default:
       return readNumber(cursor);
   }
@@ -67,27 +67,27 @@ function readObject(cursor: Cursor, depth: number): Json {
   // Without a prototype, "__proto__" is an ordinary key.
   const value = Object.create(null) as Record<string, Json>;
   cursor.at += 1;
-  if (take(cursor, '}')) return value;
+  if (consume(cursor, '}')) return value;
   do {
     skipSpace(cursor);
     const start = cursor.at;
     if (cursor.text[start] !== '"') fail(cursor, 'a key in double quotes');
     const key = readString(cursor);
-    if (key in value) fail({ ...cursor, at: start }, 'each key once', `${describe(key)} a second time`);
-    if (!take(cursor, ':')) fail(cursor, '":"');
+    if (key in value) fail({ ...cursor, at: start }, 'each key once', `${describeValue(key)} a second time`);
+    if (!consume(cursor, ':')) fail(cursor, '":"');
     value[key] = readValue(cursor, depth + 1);
-  } while (take(cursor, ','));
-  if (!take(cursor, '}')) fail(cursor, '"," or "}"');
+  } while (consume(cursor, ','));
+  if (!consume(cursor, '}')) fail(cursor, '"," or "}"');
   return value;
 }
 
 function readList(cursor: Cursor, depth: number): Json {
   const value: Json[] = [];
   cursor.at += 1;
-  if (take(cursor, ']')) return value;
+  if (consume(cursor, ']')) return value;
   do value.push(readValue(cursor, depth + 1));
-  while (take(cursor, ','));
-  if (!take(cursor, ']')) fail(cursor, '"," or "]"');
+  while (consume(cursor, ','));
+  if (!consume(cursor, ']')) fail(cursor, '"," or "]"');
   return value;
 }
 
@@ -132,16 +132,16 @@ function readNumber(cursor: Cursor): number {
   return value;
 }
 
-function readWord<T extends Json>(cursor: Cursor, word: string, value: T): T {
+function readLiteral<T extends Json>(cursor: Cursor, word: string, value: T): T {
   if (!cursor.text.startsWith(word, cursor.at)) fail(cursor, 'a value');
   cursor.at += word.length;
   return value;
 }
 
 /** Skips white space, then consumes `token` if it comes next. Returns whether it did. */
-function take(cursor: Cursor, mark: string): boolean {
+function consume(cursor: Cursor, token: string): boolean {
   skipSpace(cursor);
-  if (cursor.text[cursor.at] !== mark) return false;
+  if (cursor.text[cursor.at] !== token) return false;
   cursor.at += 1;
   return true;
 }
@@ -163,7 +163,7 @@ function fail(cursor: Cursor, expected: string, found?: string): never {
   const before = cursor.text.slice(0, cursor.at).split('\n');
   const column = (before.at(-1)?.length ?? 0) + 1;
   const here = cursor.at >= cursor.text.length ? 'the end of the document' : nextWord(cursor);
-  throw new ScenarioDefect(`line ${before.length}, column ${column} (not valid JSON)`, expected, found ?? here);
+  throw new ScenarioError(`line ${before.length}, column ${column} (not valid JSON)`, expected, found ?? here);
 }
 
 function nextWord(cursor: Cursor): string {

@@ -4,15 +4,15 @@ import type { MessageType } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
 import {
-  COUNT_MAX,
+  MAX_DOCUMENT_NUMBER,
   type DocumentFields,
   type DocumentValue,
-  optional,
+  readOptional,
   readBoolean,
   readInteger,
-  readKnownId,
+  readKnownNodeId,
   readOneOrMore,
-  readWord,
+  readEnum,
 } from './reader.ts';
 import type { MessageFilter } from '../decodedScenario.ts';
 
@@ -44,23 +44,23 @@ export const FILTER_KEYS = listUnionMembers<keyof FilterDocument>({
 });
 
 /** Reads a message filter from `fields`. The caller must already have rejected unknown keys. `known` lists the valid node ids. */
-export function readFilter(fields: DocumentFields, known: readonly NodeId[]): MessageFilter {
-  const oneOrMore = <T>(key: string, read: (place: DocumentValue) => T): T[] | null =>
-    optional<T[] | null>(fields.at(key), null, (at) => readOneOrMore(at, read));
+export function readMessageFilter(fields: DocumentFields, known: readonly NodeId[]): MessageFilter {
+  const oneOrMore = <T>(key: string, read: (input: DocumentValue) => T): T[] | null =>
+    readOptional<T[] | null>(fields.at(key), null, (at) => readOneOrMore(at, read));
   const integer = (key: string, what: string, low = 0): number | null =>
-    optional<number | null>(fields.at(key), null, (at) => readInteger(at, what, { low, high: COUNT_MAX }));
+    readOptional<number | null>(fields.at(key), null, (at) => readInteger(at, what, { low, high: MAX_DOCUMENT_NUMBER }));
   return {
     id: integer('id', 'the number of a message'),
-    from: oneOrMore('from', (at) => readKnownId(at, known)),
-    to: oneOrMore('to', (at) => readKnownId(at, known)),
-    types: oneOrMore('type', (at) => readWord(at, MESSAGE_TYPES)),
+    from: oneOrMore('from', (at) => readKnownNodeId(at, known)),
+    to: oneOrMore('to', (at) => readKnownNodeId(at, known)),
+    types: oneOrMore('type', (at) => readEnum(at, MESSAGE_TYPES)),
     term: integer('term', 'a term'),
-    entries: optional<boolean | null>(fields.at('entries'), null, readBoolean),
+    entries: readOptional<boolean | null>(fields.at('entries'), null, readBoolean),
     prevLogIndex: integer('prevLogIndex', 'the index of an entry'),
     round: integer('round', 'a heartbeat round'),
     offset: integer('offset', 'an offset'),
     nth: integer('nth', 'a place among the matches', 1),
     count: integer('count', 'a number of messages'),
-    newest: optional(fields.at('newest'), false, readBoolean),
+    newest: readOptional(fields.at('newest'), false, readBoolean),
   };
 }

@@ -34,11 +34,11 @@ export interface NumberRange {
  * The upper limit for counts, indexes, terms and times in a document. It is large enough for any run, and small enough that sums
  * stay exact.
  */
-export const COUNT_MAX = 1_000_000_000;
+export const MAX_DOCUMENT_NUMBER = 1_000_000_000;
 
 /** Throws a `ScenarioError` that says what was expected at the value's path and what was found there. */
-export function refuse(place: DocumentValue, expected: string, found = describe(place.value)): never {
-  throw new ScenarioDefect(place.path, expected, found);
+export function rejectValue(input: DocumentValue, expected: string, found = describeValue(input.value)): never {
+  throw new ScenarioError(input.path, expected, found);
 }
 
 /** The maximum number of characters of a key shown in a path. */
@@ -47,22 +47,22 @@ const KEY_SHOWN = 40;
 /** Returns the path of `key` inside the object at `path`: `a.b`, `a["b c"]` for an unusual key, or just `b` at the top level. */
 export function childPath(path: string, key: string): string {
   if (key.length > KEY_SHOWN || !/^[A-Za-z_$][\w$]*$/.test(key)) return `${path}[${quote(key, KEY_SHOWN)}]`;
-  return path === '' || path === ROOT ? key : `${path}.${key}`;
+  return path === '' || path === ROOT_PATH ? key : `${path}.${key}`;
 }
 
 /** The path that stands for the whole document in error messages. */
-export const ROOT = 'document';
+export const ROOT_PATH = 'document';
 
 /** Reads an object and rejects any key that isn't in `allowed`; null allows all keys. `what` describes the object in error messages. */
-export function readFields(place: DocumentValue, allowed: readonly string[] | null, what = 'an object'): DocumentFields {
-  const { path, value } = place;
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return refuse(place, what);
+export function readFields(input: DocumentValue, allowed: readonly string[] | null, what = 'an object'): DocumentFields {
+  const { path, value } = input;
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return rejectValue(input, what);
   const object = value as Readonly<Record<string, Json>>;
   const keys = Object.keys(object);
   for (const key of keys) {
     if (allowed !== null && !allowed.includes(key)) {
       const expected = allowed.length === 0 ? 'no keys' : `no other keys than ${quoteList(allowed)}`;
-      throw new ScenarioDefect(childPath(path, key), expected, quote(key) + didYouMean(key, allowed));
+      throw new ScenarioError(childPath(path, key), expected, quote(key) + didYouMean(key, allowed));
     }
   }
   const has = (key: string): boolean => Object.hasOwn(object, key);
@@ -76,100 +76,100 @@ export function inDocumentOrder<T extends object>({ keys }: DocumentFields, obje
 }
 
 /** Reads a list of at most `max` elements, and returns each element with its path. */
-export function readList(place: DocumentValue, what = 'a list', max = 100_000): DocumentValue[] {
-  const { path, value } = place;
-  if (!Array.isArray(value)) return refuse(place, what);
+export function readList(input: DocumentValue, what = 'a list', max = 100_000): DocumentValue[] {
+  const { path, value } = input;
+  if (!Array.isArray(value)) return rejectValue(input, what);
   const elements = value as readonly Json[];
-  if (elements.length > max) refuse(place, `at most ${max} elements`, String(elements.length));
+  if (elements.length > max) rejectValue(input, `at most ${max} elements`, String(elements.length));
   return elements.map((element, i) => ({ path: `${path}[${i}]`, value: element }));
 }
 
 /** Returns `read(input)`, or `fallback` if the value is missing. */
-export function optional<T>(place: DocumentValue, otherwise: T, read: (place: DocumentValue) => T): T {
-  return place.value === undefined ? otherwise : read(place);
+export function readOptional<T>(input: DocumentValue, fallback: T, read: (input: DocumentValue) => T): T {
+  return input.value === undefined ? fallback : read(input);
 }
 
 /** Returns `read(input)`, or null if the value is null. */
-export function nullable<T>(place: DocumentValue, read: (place: DocumentValue) => T): T | null {
-  return place.value === null ? null : read(place);
+export function readNullable<T>(input: DocumentValue, read: (input: DocumentValue) => T): T | null {
+  return input.value === null ? null : read(input);
 }
 
-export function readBoolean(place: DocumentValue): boolean {
-  return typeof place.value === 'boolean' ? place.value : refuse(place, 'true or false');
+export function readBoolean(input: DocumentValue): boolean {
+  return typeof input.value === 'boolean' ? input.value : rejectValue(input, 'true or false');
 }
 
 /** Reads a flag whose only valid value is `true`, as in `"settle": true`. */
-export function readTrue(place: DocumentValue): true {
-  return place.value === true ? true : refuse(place, 'true');
+export function readTrue(input: DocumentValue): true {
+  return input.value === true ? true : rejectValue(input, 'true');
 }
 
-export function readNumber(place: DocumentValue, what: string, { low, high }: NumberRange): number {
-  const { value } = place;
-  if (typeof value !== 'number' || Number.isNaN(value)) return refuse(place, `${what} (a number)`);
-  if (value < low) refuse(place, `${what} of at least ${low}`);
-  if (value > high) refuse(place, `${what} of at most ${high}`);
+export function readNumber(input: DocumentValue, what: string, { low, high }: NumberRange): number {
+  const { value } = input;
+  if (typeof value !== 'number' || Number.isNaN(value)) return rejectValue(input, `${what} (a number)`);
+  if (value < low) rejectValue(input, `${what} of at least ${low}`);
+  if (value > high) rejectValue(input, `${what} of at most ${high}`);
   // Turn −0 into 0. Some comparisons distinguish them, though they look the same when printed.
   return value === 0 ? 0 : value;
 }
 
-export function readInteger(place: DocumentValue, what: string, range: NumberRange): number {
-  if (typeof place.value === 'number' && !Number.isInteger(place.value)) refuse(place, `${what} (a whole number)`);
-  return readNumber(place, what, range);
+export function readInteger(input: DocumentValue, what: string, range: NumberRange): number {
+  if (typeof input.value === 'number' && !Number.isInteger(input.value)) rejectValue(input, `${what} (a whole number)`);
+  return readNumber(input, what, range);
 }
 
 /** Reads a range `[low, high]` of milliseconds. Both ends must lie within `range`, and `low` may not exceed `high`. */
-export function readMsRange(place: DocumentValue, range: NumberRange): readonly [low: number, high: number] {
+export function readMsRange(input: DocumentValue, range: NumberRange): readonly [low: number, high: number] {
   const shape = 'milliseconds as [low, high]';
-  const ends = readList(place, shape);
+  const ends = readList(input, shape);
   const [first, second] = ends;
-  if (ends.length !== 2 || first === undefined || second === undefined) return refuse(place, shape);
+  if (ends.length !== 2 || first === undefined || second === undefined) return rejectValue(input, shape);
   const low = readNumber(first, 'a number of milliseconds', range);
   const high = readNumber(second, 'a number of milliseconds', range);
-  return low <= high ? [low, high] : refuse(place, `${shape} with low not above high`);
+  return low <= high ? [low, high] : rejectValue(input, `${shape} with low not above high`);
 }
 
 /** Reads a string of at most `max` UTF-16 code units. */
-export function readText(place: DocumentValue, what: string, max: number): string {
-  const { value } = place;
-  if (typeof value !== 'string') return refuse(place, `${what} (text)`);
-  if (value.length > max) refuse(place, `${what} of at most ${max} characters`);
+export function readText(input: DocumentValue, what: string, max: number): string {
+  const { value } = input;
+  if (typeof value !== 'string') return rejectValue(input, `${what} (text)`);
+  if (value.length > max) rejectValue(input, `${what} of at most ${max} characters`);
   return value;
 }
 
 /** Reads a string that must be one of `words`. The error suggests the closest match. */
-export function readWord<W extends string>(place: DocumentValue, words: readonly W[]): W {
-  const word = words.find((each) => each === place.value);
-  const guess = typeof place.value === 'string' ? didYouMean(place.value, words) : '';
-  return word ?? refuse(place, `one of ${quoteList(words, 'or')}`, describe(place.value) + guess);
+export function readEnum<W extends string>(input: DocumentValue, words: readonly W[]): W {
+  const word = words.find((each) => each === input.value);
+  const guess = typeof input.value === 'string' ? didYouMean(input.value, words) : '';
+  return word ?? rejectValue(input, `one of ${quoteList(words, 'or')}`, describeValue(input.value) + guess);
 }
 
 /** Reads either a single value or a list of values, and always returns a list. */
-export function readOneOrMore<T>(place: DocumentValue, read: (place: DocumentValue) => T): T[] {
-  return Array.isArray(place.value) ? readList(place).map(read) : [read(place)];
+export function readOneOrMore<T>(input: DocumentValue, read: (input: DocumentValue) => T): T[] {
+  return Array.isArray(input.value) ? readList(input).map(read) : [read(input)];
 }
 
 /** Reads a string of at most `max` characters that isn't empty or only white space. */
-export function readFilled(place: DocumentValue, what: string, max: number): string {
-  const text = readText(place, what, max);
-  return text.trim() === '' ? refuse(place, `${what} that is not empty`) : text;
+export function readNonBlankText(input: DocumentValue, what: string, max: number): string {
+  const text = readText(input, what, max);
+  return text.trim() === '' ? rejectValue(input, `${what} that is not empty`) : text;
 }
 
 /** The characters allowed per word. This limits the length of text in languages that put no spaces between words. */
-const WORD_MAX = 10;
+const MAX_CHARS_PER_WORD = 10;
 
 /** Reads a non-blank text of at most `maxWords` words. */
-export function readWords(place: DocumentValue, what: string, most: number): string {
-  const text = readFilled(place, what, most * WORD_MAX);
+export function readWordLimitedText(input: DocumentValue, what: string, maxWords: number): string {
+  const text = readNonBlankText(input, what, maxWords * MAX_CHARS_PER_WORD);
   const words = text.trim().split(/\s+/).length;
-  return words <= most ? text : refuse(place, `${what} of at most ${most} words`, `${words} words`);
+  return words <= maxWords ? text : rejectValue(input, `${what} of at most ${maxWords} words`, `${words} words`);
 }
 
 /** Returns the one key among `keys` that the object has. Throws if it has none of them, or several. */
-export function onlyKey<K extends string>(fields: DocumentFields, keys: readonly K[]): K {
+export function requireOneKey<K extends string>(fields: DocumentFields, keys: readonly K[]): K {
   const given = keys.filter((key) => fields.has(key));
   const [key] = given;
   if (given.length === 1 && key !== undefined) return key;
-  return refuse({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, given.length === 0 ? 'none' : quoteList(given));
+  return rejectValue({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, given.length === 0 ? 'none' : quoteList(given));
 }
 
 /** The maximum length of each part of an error message, to keep it readable at a glance. */
@@ -178,7 +178,7 @@ const EXPECTED_MAX = 140;
 const FOUND_MAX = 100;
 
 /** Thrown for an invalid scenario or lesson document. Its message is one sentence: the path, what was expected, and what was found. */
-export class ScenarioDefect extends Error {
+export class ScenarioError extends Error {
   override readonly name = 'ScenarioDefect';
 
   constructor(
@@ -201,7 +201,7 @@ function shortPath(path: string): string {
 const TEXT_SHOWN = 60;
 
 /** Formats a value for an error message, briefly and on one line. */
-export function describe(value: unknown): string {
+export function describeValue(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (typeof value === 'string') {
     return quote(value, TEXT_SHOWN);
@@ -224,30 +224,30 @@ export function describe(value: unknown): string {
  * Reads the id of a new node. Names that every JavaScript object has, such as `constructor`, are rejected because nodes use ids
  * as object keys.
  */
-export function readNewId(place: DocumentValue): NodeId {
-  const id = readText(place, 'a node id', NODE_ID_MAX);
-  if (id.trim() === '' || id !== id.trim()) refuse(place, 'a node id without spaces at its ends');
-  if (/\p{C}/u.test(id)) refuse(place, 'a node id of printable characters');
-  if (id in {}) refuse(place, 'a node id that is no reserved word');
+export function readNewNodeId(input: DocumentValue): NodeId {
+  const id = readText(input, 'a node id', NODE_ID_MAX);
+  if (id.trim() === '' || id !== id.trim()) rejectValue(input, 'a node id without spaces at its ends');
+  if (/\p{C}/u.test(id)) rejectValue(input, 'a node id of printable characters');
+  if (id in {}) rejectValue(input, 'a node id that is no reserved word');
   return id;
 }
 
 /** Reads a reference to a node, which must be one of `known`. */
-export function readKnownId(place: DocumentValue, known: readonly NodeId[]): NodeId {
-  const { value } = place;
+export function readKnownNodeId(input: DocumentValue, known: readonly NodeId[]): NodeId {
+  const { value } = input;
   if (typeof value === 'string' && known.includes(value)) return value;
   const guess = typeof value === 'string' ? didYouMean(value, known) : '';
-  return refuse(place, `one of the nodes ${quoteList(known, 'or')}`, describe(value) + guess);
+  return rejectValue(input, `one of the nodes ${quoteList(known, 'or')}`, describeValue(value) + guess);
 }
 
 /**
  * Reads a list of references to nodes, without duplicates. The ids are added to `seen`; share it to rule out duplicates across
  * several lists.
  */
-export function readKnownIds(place: DocumentValue, known: readonly NodeId[], seen: NodeId[] = []): NodeId[] {
-  return readList(place, 'a list of node ids').map((each) => {
-    const id = readKnownId(each, known);
-    if (seen.includes(id)) refuse(each, 'each node once', `${describe(id)} a second time`);
+export function readKnownNodeIds(input: DocumentValue, known: readonly NodeId[], seen: NodeId[] = []): NodeId[] {
+  return readList(input, 'a list of node ids').map((each) => {
+    const id = readKnownNodeId(each, known);
+    if (seen.includes(id)) rejectValue(each, 'each node once', `${describeValue(id)} a second time`);
     seen.push(id);
     return id;
   });

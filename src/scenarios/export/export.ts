@@ -13,10 +13,10 @@ import {
   type ToldRun,
 } from '../../trace/scenario.ts';
 import type { ExportedRun } from './exportedRun.ts';
-import { setupDocument, stepOf } from './writeRun.ts';
+import { setupToDocument, commandToStep } from './writeRun.ts';
 
 /** The point in a run at which a command was given, or at which the run ended (then `command` is null). */
-interface ExportedStop {
+interface RunPoint {
   readonly command: RunCommand | null;
   /** The number of events since the previous point. `byMs` is the virtual time since then. */
   readonly events: number;
@@ -32,35 +32,35 @@ interface ExportedStop {
  * Returns a scenario document that reproduces a run, including its `story` if one is given. The run isn't simulated again: the
  * position of each command was recorded when it was given.
  */
-export function exportScenario(exported: ExportedRun, told: ToldRun | null = null): ScenarioDocument {
+export function exportScenario(exported: ExportedRun, story: ToldRun | null = null): ScenarioDocument {
   const { run, title } = exported;
-  const stops = stopsOf(exported);
-  const exact = stops.some(({ plain }) => !plain);
+  const points = pointsOf(exported);
+  const exact = points.some(({ plain }) => !plain);
   const timed = run.network.mode === 'timed';
   const steps: StepDocument[] = [];
   const ends: StepEnd[] = [];
   let event = 0;
-  for (const stop of stops) {
-    steps.push(...waitFor(stop, exact, timed));
-    event += stop.events;
-    if (steps.length > 0) ends.push({ step: steps.length, event, time: stop.at });
-    if (stop.command === null) continue;
-    steps.push(timed || stop.byMs === 0 ? stepOf(stop.command) : { ...stepOf(stop.command), at: stop.at });
+  for (const point of points) {
+    steps.push(...stepsToReach(point, exact, timed));
+    event += point.events;
+    if (steps.length > 0) ends.push({ step: steps.length, event, time: point.at });
+    if (point.command === null) continue;
+    steps.push(timed || point.byMs === 0 ? commandToStep(point.command) : { ...commandToStep(point.command), at: point.at });
     event += 1;
   }
   return {
     version: SCENARIO_VERSION,
     ...(title === null ? {} : { name: title }),
-    ...(told === null || told.description === null ? {} : { description: told.description }),
-    ...(told === null ? {} : storyDocument(told, ends)),
-    ...setupDocument(run),
+    ...(story === null || story.description === null ? {} : { description: story.description }),
+    ...(story === null ? {} : storyDocument(story, ends)),
+    ...setupToDocument(run),
     ...(exact ? { exact: true } : {}),
     steps,
   };
 }
 
 /** Returns the step that advances the run to this point, or none if it is already there. */
-function waitFor({ events, byMs, at, whole, plain }: ExportedStop, exact: boolean, timed: boolean): StepDocument[] {
+function stepsToReach({ events, byMs, at, whole, plain }: RunPoint, exact: boolean, timed: boolean): StepDocument[] {
   if (events === 0 && byMs === 0) return [];
   if (plain && byMs > 0 && timed) return [{ run: byMs }];
   // Without `exact`, the events that are due run automatically after every step.
@@ -71,25 +71,25 @@ function waitFor({ events, byMs, at, whole, plain }: ExportedStop, exact: boolea
 }
 
 /** Returns the point of every command, followed by the end of the run. */
-function stopsOf({ run, endTime, endEvents, amid }: ExportedRun): ExportedStop[] {
-  const inMidst = new Set(amid);
+function pointsOf({ run, endTime, endEvents, amid }: ExportedRun): RunPoint[] {
+  const midInstant = new Set(amid);
   let time = 0;
   let events = 0;
-  const stop = (command: RunCommand | null, at: VirtualMs, after: EventId, place: number): ExportedStop => {
+  const point = (command: RunCommand | null, at: VirtualMs, after: EventId, index: number): RunPoint => {
     const byMs = toMicros(at - time);
-    const whole = !inMidst.has(place);
+    const whole = !midInstant.has(index);
     const plain = whole && toMicros(time + byMs) === at;
     const made = { command, events: after - events, byMs, at, whole, plain };
     time = at;
     events = after + 1;
     return made;
   };
-  const stops = run.commands.map((recorded, i) => stop(recorded.command, recorded.time, recorded.afterEvents, i));
-  return [...stops, stop(null, endTime, endEvents, run.commands.length)];
+  const points = run.commands.map((recorded, i) => point(recorded.command, recorded.time, recorded.afterEvents, i));
+  return [...points, point(null, endTime, endEvents, run.commands.length)];
 }
 
 /** Formats a scenario document as readable JSON, with one step per line. */
-export function printScenario({ steps = [], ...head }: ScenarioDocument): string {
+export function formatScenario({ steps = [], ...head }: ScenarioDocument): string {
   const { nodes, ...cluster } = head.cluster;
   const lines = Object.entries({ ...head, cluster: { nodes: null, ...cluster } }).map(([key, value]) =>
     key === 'cluster'

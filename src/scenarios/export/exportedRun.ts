@@ -18,7 +18,7 @@ export interface ExportedRun {
 }
 
 /** Captures the run of `simulation` up to its current moment, leaving out commands that haven't taken effect yet. */
-export function exportedRun(simulation: Simulation, title: string | null): ExportedRun {
+export function captureRunForExport(simulation: Simulation, title: string | null): ExportedRun {
   const run = simulation.run();
   return {
     run: { ...run, commands: run.commands.slice(0, simulation.commandsDone) },

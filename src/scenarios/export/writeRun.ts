@@ -5,35 +5,35 @@ import type { Entry } from '../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
 import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
 import type { CodeDocument, LogDocument, NodeDocument, ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
-import { disk1, network1, options1 } from '../defaults1.ts';
+import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaults1.ts';
 
 // The setup: seed, cluster, network and disk. Values equal to the format's defaults are left out.
 
-export function setupDocument({ seed, cluster, ...rest }: RunSetup): Pick<ScenarioDocument, 'seed' | 'cluster' | 'network' | 'disk'> {
+export function setupToDocument({ seed, cluster, ...rest }: RunSetup): Pick<ScenarioDocument, 'seed' | 'cluster' | 'network' | 'disk'> {
   const { network, disk } = rest;
   return {
     seed,
     cluster: clusterDocument(cluster),
-    ...changes(
-      { ...rest, network: changes(network, network1), disk: changes(disk, { mode: undefined, ...disk1 }) },
+    ...omitDefaults(
+      { ...rest, network: omitDefaults(network, defaultNetworkV1), disk: omitDefaults(disk, { mode: undefined, ...defaultDiskV1 }) },
       { network: {}, disk: {} },
     ),
   };
 }
 
 function clusterDocument({ nodes, code, ...rest }: ClusterSetup): ScenarioDocument['cluster'] {
-  const options = changes(rest.options, options1);
-  const meant = { voters: nodes.map(({ id }) => id), learners: [], options: {}, bugs: [] };
-  return { nodes: nodes.map(nodeDocument), ...changes({ ...rest, options }, meant), ...(code && { code: codeDocument(code) }) };
+  const options = omitDefaults(rest.options, defaultOptionsV1);
+  const defaults = { voters: nodes.map(({ id }) => id), learners: [], options: {}, bugs: [] };
+  return { nodes: nodes.map(nodeDocument), ...omitDefaults({ ...rest, options }, defaults), ...(code && { code: codeDocument(code) }) };
 }
 
 function codeDocument({ text, ...rest }: ClusterCode): CodeDocument {
-  return { ...changes(rest, { nodes: undefined, rule: undefined }), text: text.split('\n') };
+  return { ...omitDefaults(rest, { nodes: undefined, rule: undefined }), text: text.split('\n') };
 }
 
-function nodeDocument({ id, ...stands }: PreparedNode): string | NodeDocument {
-  const meant = { term: stands.log.at(-1)?.term ?? 0, votedFor: null, log: [], commitIndex: 0, up: true };
-  const prepared = changes({ ...stands, log: stands.log.map(entryDocument) }, meant);
+function nodeDocument({ id, ...initialState }: PreparedNode): string | NodeDocument {
+  const defaults = { term: initialState.log.at(-1)?.term ?? 0, votedFor: null, log: [], commitIndex: 0, up: true };
+  const prepared = omitDefaults({ ...initialState, log: initialState.log.map(entryDocument) }, defaults);
   return isEmpty(prepared) ? id : { id, ...prepared };
 }
 
@@ -45,8 +45,11 @@ function entryDocument({ term, command }: Entry): LogDocument {
  * Returns the fields of `values` that differ from `defaults`. They come in the order of `defaults`, so that equal setups give
  * equal text. The type requires a default for every field.
  */
-function changes<T extends object>(values: T, meant: { readonly [K in keyof NoInfer<T>]-?: NoInfer<T>[K] | undefined }): Partial<T> {
-  const keys = (Object.keys(meant) as (keyof T)[]).filter((key) => JSON.stringify(values[key]) !== JSON.stringify(meant[key]));
+function omitDefaults<T extends object>(
+  values: T,
+  defaults: { readonly [K in keyof NoInfer<T>]-?: NoInfer<T>[K] | undefined },
+): Partial<T> {
+  const keys = (Object.keys(defaults) as (keyof T)[]).filter((key) => JSON.stringify(values[key]) !== JSON.stringify(defaults[key]));
   return Object.fromEntries(keys.map((key) => [key, values[key]])) as Partial<T>;
 }
 
@@ -57,7 +60,7 @@ function isEmpty(object: object): boolean {
 // Commands as scenario steps.
 
 /** Returns the scenario step that gives `command`. */
-export function stepOf(command: RunCommand): StepDocument {
+export function commandToStep(command: RunCommand): StepDocument {
   switch (command.type) {
     case 'campaign':
       return { campaign: command.node };

@@ -31,21 +31,21 @@ export interface LessonCard {
   /** The known bugs that break this rule: a description and the bug's name for each. */
   readonly without: readonly { readonly text: string; readonly bug: string }[];
   /** An experiment to try after the lesson, or null. */
-  readonly ask: CardQuestion | null;
+  readonly ask: CardExperimentLink | null;
 }
 
 /** A link from a lesson's summary to an experiment. `question` is the experiment's id, and `values` fills in its fields. */
-export interface CardQuestion {
+export interface CardExperimentLink {
   readonly text: string;
   readonly question: string;
   readonly values: Json;
 }
 
-export type LessonStep = ShowStep | PredictStep | RevealStep | DoStep | PlayStep;
+export type LessonStep = ShowStep | PredictStep | RevealStep | TaskStep | FreePlayStep;
 
 /** The panels that a lesson step can show next to the stage. */
-export const sidePanels = ['logs', 'events', 'console', 'clients'] as const;
-export type SidePanel = (typeof sidePanels)[number];
+export const lessonSidePanels = ['logs', 'events', 'console', 'clients'] as const;
+export type LessonSidePanel = (typeof lessonSidePanels)[number];
 
 interface StepBase {
   readonly run: Scenario;
@@ -54,11 +54,11 @@ interface StepBase {
   /** The step's text, at most 60 words. */
   readonly words: string;
   /** The panel shown on the right. */
-  readonly panel: SidePanel;
+  readonly panel: LessonSidePanel;
 }
 
 /** The fields of a step that plays a segment of its run. */
-interface PlayedStep {
+interface PlaybackFields {
   /** The virtual time at which playback stops. */
   readonly until: VirtualMs;
   /** The playback speed in virtual seconds per real second. Null chooses a speed at which the segment takes a few seconds. */
@@ -66,12 +66,12 @@ interface PlayedStep {
 }
 
 /** A lesson step that plays a segment of a run, without asking anything. */
-export interface ShowStep extends StepBase, PlayedStep {
+export interface ShowStep extends StepBase, PlaybackFields {
   readonly kind: 'show';
 }
 
 /** A lesson step that asks the user to predict the state of the run at the time `until`. */
-export interface PredictStep extends StepBase, PlayedStep {
+export interface PredictStep extends StepBase, PlaybackFields {
   readonly kind: 'predict';
   readonly question: string;
   readonly asks: LessonQuestion;
@@ -81,25 +81,25 @@ export interface PredictStep extends StepBase, PlayedStep {
 
 /** The way in which a prediction is answered: by choosing an option, picking a node, entering numbers, or drawing a log. */
 export type LessonQuestion =
-  | { readonly by: 'choice'; readonly options: readonly Option[] }
+  | { readonly by: 'choice'; readonly options: readonly AnswerOption[] }
   /** The answer is the one node that matches `facts`, or "nobody". `reasons` has the feedback for each node id and for `nobody`. */
   | { readonly by: 'node'; readonly facts: ExpectedValue; readonly reasons: Readonly<Record<string, string>> }
-  | ({ readonly by: 'numbers'; readonly numbers: readonly AskedNumber[] } & Slips)
+  | ({ readonly by: 'numbers'; readonly numbers: readonly NumberToPredict[] } & AnswerFeedback)
   /** The answer is the sequence of terms in a node's log. */
-  | ({ readonly by: 'drawing'; readonly node: NodeId } & Slips);
+  | ({ readonly by: 'drawing'; readonly node: NodeId } & AnswerFeedback);
 
 /**
  * One option of a multiple-choice question in a lesson. It is correct if the condition `when` holds; `because` is the feedback
  * for choosing it.
  */
-export interface Option {
+export interface AnswerOption {
   readonly text: string;
   readonly when: LessonCondition;
   readonly because: string;
 }
 
 /** A number that a lesson asks the user to predict, and how to measure its true value in the run. */
-export interface AskedNumber {
+export interface NumberToPredict {
   readonly label: string;
   readonly value: MeasuredNumber;
   /** The run and the segment to measure, if they aren't the step's own. Otherwise null. */
@@ -107,27 +107,27 @@ export interface AskedNumber {
 }
 
 /** The feedback on numbers or a drawn log: `slips` for anticipated mistakes, `right` for the correct answer, `otherwise` for all others. */
-interface Slips {
-  readonly slips: readonly Slip[];
+interface AnswerFeedback {
+  readonly slips: readonly AnticipatedMistake[];
   readonly right: string;
   readonly otherwise: string;
 }
 
 /** A wrong answer that the lesson's author expects, with the feedback for it (`because`). `said` matches exactly these numbers. */
-export type Slip = { readonly because: string } & (
+export type AnticipatedMistake = { readonly because: string } & (
   | { readonly said: readonly number[] }
   /** Matches any answer that contains this number. */
   | { readonly with: number }
 );
 
 /** A lesson step that plays the outcome of the preceding prediction and shows which rules decided it. */
-export interface RevealStep extends StepBase, PlayedStep {
+export interface RevealStep extends StepBase, PlaybackFields {
   readonly kind: 'reveal';
   /** The outcome, in one sentence. */
   readonly title: string;
   readonly rules: readonly DecidingRule[];
   /** The options for the follow-up question "What did you see?". If empty, the question isn't asked. */
-  readonly saw: readonly Option[];
+  readonly saw: readonly AnswerOption[];
 }
 
 /** A Raft rule that decided the outcome shown in a `reveal` step, with the two values that it compared. */
@@ -135,7 +135,7 @@ export interface DecidingRule {
   /** Selects the event at which the rule applied: the first one in the segment that matches. */
   readonly event: EventPattern;
   /** The comparison to display, which must be true. Each side is a field of the event, or a number measured at the end of the segment. */
-  readonly compares: readonly [ComparedValue, Sign, ComparedValue];
+  readonly compares: readonly [ComparedValue, ComparisonOperator, ComparedValue];
   /** Describes the two compared values, such as `the entry’s term, S1’s term`. */
   readonly names: string;
   /** The sentence that says what follows from the comparison. */
@@ -145,15 +145,15 @@ export interface DecidingRule {
 
 /** One side of a comparison in a lesson: the name of a field of the event, or a number measured in the run. */
 export type ComparedValue = string | MeasuredNumber;
-export const signs = ['=', '≠', '<', '>', '≤', '≥'] as const;
-export type Sign = (typeof signs)[number];
+export const comparisonOperators = ['=', '≠', '<', '>', '≤', '≥'] as const;
+export type ComparisonOperator = (typeof comparisonOperators)[number];
 
 /** A lesson step that sets a task: the user operates the cluster until its goals are reached. */
-export interface DoStep extends StepBase {
+export interface TaskStep extends StepBase {
   readonly kind: 'do';
   readonly title: string;
   /** The intermediate goals, shown as a checklist. */
-  readonly goals: readonly Goal[];
+  readonly goals: readonly LessonGoal[];
   /** The condition that completes the task, however it is reached. If null, all goals must hold at once. */
   readonly done: LessonCondition | null;
   readonly hint: string;
@@ -167,7 +167,7 @@ export interface DoStep extends StepBase {
 }
 
 /** One item in the checklist of a lesson's task. It is ticked while the condition `when` holds. */
-export interface Goal {
+export interface LessonGoal {
   readonly text: string;
   readonly when: LessonCondition;
   /** Two numbers shown next to the goal, either as a comparison (`0 < 2`) or as a count (`3 of 5`). */
@@ -175,7 +175,7 @@ export interface Goal {
 }
 
 /** A lesson step in which the user experiments freely with the cluster. */
-export interface PlayStep extends StepBase {
+export interface FreePlayStep extends StepBase {
   readonly kind: 'play';
 }
 
@@ -231,7 +231,7 @@ export type MeasuredNumber =
   | { readonly is: 'times'; readonly event: EventPattern };
 
 /** The facts about a node that a lesson's conditions can test. For a node that is down, they are taken from its disk. */
-export interface NodeSight {
+export interface LessonNodeFacts {
   readonly up: boolean;
   readonly paused: boolean;
   readonly role: Role;

@@ -7,58 +7,58 @@ import type { NodeId } from '../../raft/types.ts';
 import type { CommandType } from '../../trace/command.ts';
 import {
   type DocumentValue,
-  optional,
+  readOptional,
   readFields,
-  readKnownId,
+  readKnownNodeId,
   readList,
   readOneOrMore,
   readText,
-  readWord,
-  refuse,
+  readEnum,
+  rejectValue,
 } from '../decode/reader.ts';
 import { MESSAGE_TYPES } from '../decode/readFilter.ts';
-import type { ConditionClause, EventPattern, ExpectedValue, LessonCondition, MeasuredNumber, NodeSight } from './lessonDocument.ts';
+import type { ConditionClause, EventPattern, ExpectedValue, LessonCondition, MeasuredNumber, LessonNodeFacts } from './lessonDocument.ts';
 
-const WORDS = ['some', 'every', 'none', 'count', 'did', 'never', 'request', 'broken', 'any', 'not'] as const;
+const KEYWORDS = ['some', 'every', 'none', 'count', 'did', 'never', 'request', 'broken', 'any', 'not'] as const;
 const FACT_MAX = 60;
 
 /**
  * Reads a lesson's condition, such as `{"S1": {"role": "leader"}}`. Each key is a node id or a keyword like `some` or `did`, and
  * all of them must hold.
  */
-export function readCondition(place: DocumentValue, ids: readonly NodeId[]): LessonCondition {
-  const fields = readFields(place, [...WORDS, ...ids], 'a condition, such as {"S1": {"role": "leader"}}');
-  if (fields.keys.length === 0) refuse(place, 'a condition that asks for something');
+export function readCondition(input: DocumentValue, ids: readonly NodeId[]): LessonCondition {
+  const fields = readFields(input, [...KEYWORDS, ...ids], 'a condition, such as {"S1": {"role": "leader"}}');
+  if (fields.keys.length === 0) rejectValue(input, 'a condition that asks for something');
   return fields.keys.flatMap((key): ConditionClause[] => {
     const at = fields.at(key);
-    const word = WORDS.find((each) => each === key);
+    const word = KEYWORDS.find((each) => each === key);
     switch (word) {
       case undefined:
-        return [{ is: 'node', node: key, facts: readFacts(at) }];
+        return [{ is: 'node', node: key, facts: readNodePattern(at) }];
       case 'some':
-        return [{ is: 'count', facts: readFacts(at), nodes: { least: 1 } }];
+        return [{ is: 'count', facts: readNodePattern(at), nodes: { least: 1 } }];
       case 'none':
-        return [{ is: 'count', facts: readFacts(at), nodes: 0 }];
+        return [{ is: 'count', facts: readNodePattern(at), nodes: 0 }];
       case 'every':
-        return [{ is: 'every', facts: readFacts(at) }];
+        return [{ is: 'every', facts: readNodePattern(at) }];
       case 'count': {
         const { at: part } = readFields(at, ['nodes', 'of'], 'a count, such as {"nodes": 2, "of": {"role": "leader"}}');
-        return [{ is: 'count', facts: readFacts(part('of')), nodes: readWanted(part('nodes')) }];
+        return [{ is: 'count', facts: readNodePattern(part('of')), nodes: readExpectedValue(part('nodes')) }];
       }
       case 'did':
         return readOneOrMore(at, (each) => {
-          const { event, times } = readEvent(each, ids);
+          const { event, times } = readEventPattern(each, ids);
           return { is: 'did', event, times };
         });
       case 'never':
-        return readOneOrMore(at, (each) => ({ is: 'did', event: readEvent(each, ids).event, times: 0 }));
+        return readOneOrMore(at, (each) => ({ is: 'did', event: readEventPattern(each, ids).event, times: 0 }));
       case 'request':
-        return [{ is: 'request', facts: readRequest(at) }];
+        return [{ is: 'request', facts: readRequestPattern(at) }];
       case 'broken':
         return [
           {
             is: 'broken',
-            property: readWord(
+            property: readEnum(
               at,
               invariants.map(({ property }) => property),
             ),
@@ -73,64 +73,67 @@ export function readCondition(place: DocumentValue, ids: readonly NodeId[]): Les
 }
 
 /** Reads a pattern for a node's state, such as `{"role": "leader", "term": {"least": 2}}`. */
-export function readFacts(place: DocumentValue): ExpectedValue {
-  readFields(place, factNames, 'what a node is like, such as {"role": "leader"}');
-  return readWanted(place);
+export function readNodePattern(input: DocumentValue): ExpectedValue {
+  readFields(input, factNames, 'what a node is like, such as {"role": "leader"}');
+  return readExpectedValue(input);
 }
 
 /** Reads a pattern for a client request, such as `{"to": "S1", "status": "ok"}`. */
-function readRequest(place: DocumentValue): ExpectedValue {
-  readFields(place, requestFacts, 'what a request is like, such as {"status": "ok"}');
-  return readWanted(place);
+function readRequestPattern(input: DocumentValue): ExpectedValue {
+  readFields(input, requestFacts, 'what a request is like, such as {"status": "ok"}');
+  return readExpectedValue(input);
 }
 
 /**
  * Reads a pattern for an event, such as `{"note": "voteRefused", "node": "S2"}`, and how often it must occur (by default at least
  * once).
  */
-export function readEvent(place: DocumentValue, ids: readonly NodeId[]): { readonly event: EventPattern; readonly times: ExpectedValue } {
+export function readEventPattern(
+  input: DocumentValue,
+  ids: readonly NodeId[],
+): { readonly event: EventPattern; readonly times: ExpectedValue } {
   const fields = readFields(
-    place,
+    input,
     ['node', 'note', 'command', 'message', 'with', 'times'],
     'an event, such as {"note": "voteRefused", "node": "S2"}',
   );
-  if (!['note', 'command', 'message'].some((key) => fields.has(key))) refuse(place, 'an event with "note", "command" or "message"');
-  if (typeof fields.at('node').value === 'string') readKnownId(fields.at('node'), ids);
+  if (!['note', 'command', 'message'].some((key) => fields.has(key))) rejectValue(input, 'an event with "note", "command" or "message"');
+  if (typeof fields.at('node').value === 'string') readKnownNodeId(fields.at('node'), ids);
   const event = {
-    node: optional<ExpectedValue>(fields.at('node'), null, readWanted),
-    note: optional<EventPattern['note']>(fields.at('note'), null, (at) => readWord(at, noteKinds)),
-    command: optional<EventPattern['command']>(fields.at('command'), null, (at) => readWord(at, commandTypes)),
-    message: optional<EventPattern['message']>(fields.at('message'), null, (at) => readWord(at, MESSAGE_TYPES)),
-    with: optional<EventPattern['with']>(fields.at('with'), {}, readNamed),
+    node: readOptional<ExpectedValue>(fields.at('node'), null, readExpectedValue),
+    note: readOptional<EventPattern['note']>(fields.at('note'), null, (at) => readEnum(at, noteKinds)),
+    command: readOptional<EventPattern['command']>(fields.at('command'), null, (at) => readEnum(at, commandTypes)),
+    message: readOptional<EventPattern['message']>(fields.at('message'), null, (at) => readEnum(at, MESSAGE_TYPES)),
+    with: readOptional<EventPattern['with']>(fields.at('with'), {}, readExpectedFields),
   };
-  return { event, times: optional<ExpectedValue>(fields.at('times'), { least: 1 }, readWanted) };
+  return { event, times: readOptional<ExpectedValue>(fields.at('times'), { least: 1 }, readExpectedValue) };
 }
 
 /**
  * Reads a constant or a number to measure in the run, such as `{"S1": "commitIndex"}`, `{"S1": "nextIndex.S3"}`,
  * `{"nodes": {"role": "leader"}}` or `{"times": {"note": "appendRefused"}}`.
  */
-export function readReading(place: DocumentValue, ids: readonly NodeId[]): MeasuredNumber {
-  if (typeof place.value === 'number') return { is: 'number', number: place.value };
-  const fields = readFields(place, ['nodes', 'requests', 'times', ...ids], 'a number, or where it is read, such as {"S1": "commitIndex"}');
+export function readMeasuredNumber(input: DocumentValue, ids: readonly NodeId[]): MeasuredNumber {
+  if (typeof input.value === 'number') return { is: 'number', number: input.value };
+  const fields = readFields(input, ['nodes', 'requests', 'times', ...ids], 'a number, or where it is read, such as {"S1": "commitIndex"}');
   const [key, ...more] = fields.keys;
-  if (key === undefined || more.length > 0) return refuse(place, 'one thing to read', String(fields.keys.length));
+  if (key === undefined || more.length > 0) return rejectValue(input, 'one thing to read', String(fields.keys.length));
   const at = fields.at(key);
-  if (key === 'nodes') return { is: 'nodes', facts: readFacts(at) };
-  if (key === 'requests') return { is: 'requests', facts: readRequest(at) };
-  if (key === 'times') return { is: 'times', event: readEvent(at, ids).event };
+  if (key === 'nodes') return { is: 'nodes', facts: readNodePattern(at) };
+  if (key === 'requests') return { is: 'requests', facts: readRequestPattern(at) };
+  if (key === 'times') return { is: 'times', event: readEventPattern(at, ids).event };
   const path = readText(at, 'a fact, such as "commitIndex"', FACT_MAX).split('.');
-  readWord({ path: at.path, value: path[0] }, factNames);
+  readEnum({ path: at.path, value: path[0] }, factNames);
   return { is: 'field', node: key, path };
 }
 
-function readNamed(place: DocumentValue): Readonly<Record<string, ExpectedValue>> {
-  const fields = readFields(place, null, 'fields of the event, such as {"candidate": "S1"}');
-  return Object.fromEntries(fields.keys.map((key) => [key, readWanted(fields.at(key))]));
+function readExpectedFields(input: DocumentValue): Readonly<Record<string, ExpectedValue>> {
+  const fields = readFields(input, null, 'fields of the event, such as {"candidate": "S1"}');
+  return Object.fromEntries(fields.keys.map((key) => [key, readExpectedValue(fields.at(key))]));
 }
 
-function readWanted(place: DocumentValue): ExpectedValue {
-  return place.value === undefined ? refuse(place, 'what it has to be') : place.value;
+function readExpectedValue(input: DocumentValue): ExpectedValue {
+  return input.value === undefined ? rejectValue(input, 'what it has to be') : input.value;
 }
 
 // The names that a condition may use. They are validated so that a typo isn't mistaken for something that never happened.
@@ -243,7 +246,7 @@ export const commandTypes = listUnionMembers<CommandType>({
   advance: true,
 });
 
-const factNames = listUnionMembers<keyof NodeSight>({
+const factNames = listUnionMembers<keyof LessonNodeFacts>({
   up: true,
   paused: true,
   role: true,

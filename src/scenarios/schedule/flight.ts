@@ -8,10 +8,10 @@ import type { Envelope } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/names.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
 import type { MessageFilter } from '../decodedScenario.ts';
-import { isMeant, matching } from '../world.ts';
-import { copiesNeeded, type Happening, type Origins } from './record.ts';
+import { matchesFilter, filterMessages } from '../world.ts';
+import { countCopiesNeeded, type RecordedEvent, type MessageOrigins } from './record.ts';
 
-interface InFlight extends Flying {
+interface TrackedMessage extends FilterableMessage {
   origin: MessageId;
 }
 
@@ -20,31 +20,31 @@ interface InFlight extends Flying {
  * that selects the right ones. Messages are identified by their ids in the original run, and copies of one message are
  * interchangeable.
  */
-export class Flight {
-  readonly #flying: InFlight[] = [];
+export class InFlightTracker {
+  readonly #messages: TrackedMessage[] = [];
   #nextId = 1;
-  readonly #origins: Origins;
+  readonly #origins: MessageOrigins;
   readonly #needed: Map<MessageId, number>;
-  readonly #vanished = new Set<MessageId>();
+  readonly #dropped = new Set<MessageId>();
   /**
    * True for the schedule of a whole run. Its links are cut as in the run, so a cut loses messages by itself, and other losses
    * need a `drop` step.
    */
-  readonly #whole: boolean;
+  readonly #isWholeRun: boolean;
 
-  constructor(happenings: readonly Happening[], origins: Origins, whole: boolean) {
-    this.#whole = whole;
+  constructor(events: readonly RecordedEvent[], origins: MessageOrigins, isWholeRun: boolean) {
+    this.#isWholeRun = isWholeRun;
     this.#origins = origins;
-    this.#needed = copiesNeeded(happenings, origins, whole);
+    this.#needed = countCopiesNeeded(events, origins, isWholeRun);
   }
 
   /** Adds the messages that an event sent. Returns the ids of those that the network lost at random, which may need a `drop` step. */
-  post(sent: readonly Envelope[]): MessageId[] {
+  addSent(sent: readonly Envelope[]): MessageId[] {
     const lost: MessageId[] = [];
     for (const { id, message, lost: how } of sent) {
-      if (this.#originOf(id) !== id || (how === 'cut' && this.#whole)) continue;
+      if (this.#originOf(id) !== id || (how === 'cut' && this.#isWholeRun)) continue;
       this.#add(id, message);
-      if (how !== null && this.#whole) lost.push(id);
+      if (how !== null && this.#isWholeRun) lost.push(id);
     }
     return lost;
   }
@@ -53,10 +53,10 @@ export class Flight {
    * Records that the run lost message `id`, and returns true if that needs a `drop` step. It doesn't if another copy is still
    * needed, or if the message has already been dropped.
    */
-  isDropped(id: MessageId): boolean {
+  markLost(id: MessageId): boolean {
     const origin = this.#originOf(id);
-    if (this.#vanished.has(origin) || (this.#needed.get(origin) ?? 0) > 0) return false;
-    this.#vanished.add(origin);
+    if (this.#dropped.has(origin) || (this.#needed.get(origin) ?? 0) > 0) return false;
+    this.#dropped.add(origin);
     return this.#count(origin) > 0;
   }
 
@@ -65,9 +65,9 @@ export class Flight {
   }
 
   /** Returns `ids` sorted so that the message sent first comes first. */
-  inOrder(ids: readonly MessageId[]): MessageId[] {
-    const placeOf = (id: MessageId): number => this.#flying.indexOf(this.#first(id));
-    return [...ids].sort((a, b) => placeOf(a) - placeOf(b));
+  sortOldestFirst(ids: readonly MessageId[]): MessageId[] {
+    const indexOf = (id: MessageId): number => this.#messages.indexOf(this.#first(id));
+    return [...ids].sort((a, b) => indexOf(a) - indexOf(b));
   }
 
   /** Returns true if only one copy of the message is in flight and more are needed. */
@@ -77,7 +77,7 @@ export class Flight {
   }
 
   /** Returns the messages that need more copies in flight at the end of the schedule, each once per missing copy. */
-  lacking(): MessageId[] {
+  missingCopies(): MessageId[] {
     return [...this.#needed].flatMap(([origin, count]) => new Array<MessageId>(Math.max(0, count - this.#count(origin))).fill(origin));
   }
 
@@ -87,10 +87,10 @@ export class Flight {
    */
   take(ids: readonly MessageId[]): FilterDocument | null {
     const wanted = ids.map((id) => this.#first(id));
-    const meant = new Set(wanted).size < wanted.length ? null : meansExactly(this.#flying, wanted);
-    if (meant === null) return null;
-    const { filter, found } = meant;
-    for (const gone of found) this.#flying.splice(this.#flying.indexOf(gone), 1);
+    const match = new Set(wanted).size < wanted.length ? null : findExactFilter(this.#messages, wanted);
+    if (match === null) return null;
+    const { filter, found } = match;
+    for (const gone of found) this.#messages.splice(this.#messages.indexOf(gone), 1);
     // The filter may select other messages with identical content. The wanted ones then stay in flight and take over their identity.
     const others = found.filter((each) => !wanted.includes(each));
     for (const stays of wanted.filter((each) => !found.includes(each))) {
@@ -101,15 +101,15 @@ export class Flight {
   }
 
   /** Records that one copy of the message has reached its receiver. */
-  arrived(id: MessageId): void {
+  markArrived(id: MessageId): void {
     const origin = this.#originOf(id);
     this.#needed.set(origin, assertDefined(this.#needed.get(origin), `a need of message ${id}`) - 1);
   }
 
   /** Adds another copy of the message, and returns the filter for the `duplicate` step. */
-  copy(id: MessageId): FilterDocument {
+  duplicate(id: MessageId): FilterDocument {
     const original = this.#first(id);
-    const { filter } = assertDefined(meansExactly(this.#flying, [original]), 'a filter of one');
+    const { filter } = assertDefined(findExactFilter(this.#messages, [original]), 'a filter of one');
     this.#add(original.origin, original.message);
     return filter;
   }
@@ -119,26 +119,26 @@ export class Flight {
   }
 
   #count(origin: MessageId): number {
-    return this.#flying.reduce((count, each) => count + (each.origin === origin ? 1 : 0), 0);
+    return this.#messages.reduce((count, each) => count + (each.origin === origin ? 1 : 0), 0);
   }
 
-  #first(id: MessageId): InFlight {
+  #first(id: MessageId): TrackedMessage {
     const origin = this.#originOf(id);
     return assertDefined(
-      this.#flying.find((each) => each.origin === origin),
+      this.#messages.find((each) => each.origin === origin),
       `message ${origin} in flight`,
     );
   }
 
   #add(origin: MessageId, message: Message): void {
-    this.#flying.push({ id: this.#nextId, origin, message, text: JSON.stringify(message) });
+    this.#messages.push({ id: this.#nextId, origin, message, text: JSON.stringify(message) });
     this.#nextId += 1;
   }
 }
 
 // Finding the simplest filter that selects given messages and no others.
 
-export interface Flying {
+export interface FilterableMessage {
   readonly id: number;
   readonly message: Message;
   /** The message as JSON. Messages with the same text are interchangeable. */
@@ -146,18 +146,18 @@ export interface Flying {
 }
 
 /** A message filter and the messages that it selects: the wanted ones, or others with identical content. */
-export interface Meant<T extends Flying> {
+export interface FilterMatch<T extends FilterableMessage> {
   readonly filter: FilterDocument;
   readonly found: readonly T[];
 }
 
 /** Returns a filter that selects exactly `wanted`, in this order, or null if there is none. A single message always has one. */
-function meansExactly<T extends Flying>(inFlight: readonly T[], wanted: readonly T[]): Meant<T> | null {
+function findExactFilter<T extends FilterableMessage>(inFlight: readonly T[], wanted: readonly T[]): FilterMatch<T> | null {
   const [first, ...more] = wanted;
   if (first === undefined) return null;
-  const filters = more.length === 0 ? [filterOfOne(inFlight, first)] : filtersOfMany(wanted);
+  const filters = more.length === 0 ? [filterForOne(inFlight, first)] : candidateFilters(wanted);
   for (const filter of filters) {
-    const found = foundBy(filter, inFlight, wanted);
+    const found = selectIfExact(filter, inFlight, wanted);
     if (found !== null) return { filter, found };
   }
   return null;
@@ -167,28 +167,32 @@ function meansExactly<T extends Flying>(inFlight: readonly T[], wanted: readonly
  * Returns the messages that `filter` selects if they have the same content as `wanted`, otherwise null. Works like
  * `filterMessages`, but stops at the first mismatch.
  */
-function foundBy<T extends Flying>(filter: FilterDocument, inFlight: readonly T[], wanted: readonly T[]): readonly T[] | null {
-  const meant = filterOf(filter);
-  if (meant.newest || meant.nth !== null) {
-    const found = matching(inFlight, meant);
+function selectIfExact<T extends FilterableMessage>(
+  filter: FilterDocument,
+  inFlight: readonly T[],
+  wanted: readonly T[],
+): readonly T[] | null {
+  const match = toMessageFilter(filter);
+  if (match.newest || match.nth !== null) {
+    const found = filterMessages(inFlight, match);
     return found.length === wanted.length && found.every(({ text }, i) => text === wanted[i]?.text) ? found : null;
   }
   const found: T[] = [];
   for (const each of inFlight) {
-    if (!isMeant(each, meant)) continue;
+    if (!matchesFilter(each, match)) continue;
     if (each.text !== wanted[found.length]?.text) return null;
     found.push(each);
-    if (found.length === meant.count) break;
+    if (found.length === match.count) break;
   }
   return found.length === wanted.length ? found : null;
 }
 
 /** Returns a filter for one message: its sender, receiver and type, plus further fields only if those would be ambiguous. */
-function filterOfOne(inFlight: readonly Flying[], wanted: Flying): FilterDocument {
+function filterForOne(inFlight: readonly FilterableMessage[], wanted: FilterableMessage): FilterDocument {
   const { message } = wanted;
   const { from, to, type, term } = message;
   const base = { from, to, type };
-  const alike = matching(inFlight, filterOf(base));
+  const alike = filterMessages(inFlight, toMessageFilter(base));
   const details: FilterDocument[] = [
     {},
     { count: 1 },
@@ -202,13 +206,13 @@ function filterOfOne(inFlight: readonly Flying[], wanted: Flying): FilterDocumen
   for (const detail of details) {
     for (const count of [{}, { count: 1 }]) {
       const filter = { ...base, ...detail, ...count };
-      if (foundBy(filter, alike, [wanted]) !== null) return filter;
+      if (selectIfExact(filter, alike, [wanted]) !== null) return filter;
     }
   }
   return { ...base, nth: alike.indexOf(wanted) + 1 };
 }
 
-function filtersOfMany(wanted: readonly Flying[]): FilterDocument[] {
+function candidateFilters(wanted: readonly FilterableMessage[]): FilterDocument[] {
   const from = oneOrMore(wanted.map(({ message }) => message.from));
   const to = oneOrMore(wanted.map(({ message }) => message.to));
   const type = oneOrMore(wanted.map(({ message }) => message.type));
@@ -221,7 +225,7 @@ function oneOrMore<T>(values: readonly T[]): T | readonly T[] {
   return first !== undefined && more.length === 0 ? first : [...new Set(values)];
 }
 
-function filterOf({ from, to, type, ...rest }: FilterDocument): MessageFilter {
+function toMessageFilter({ from, to, type, ...rest }: FilterDocument): MessageFilter {
   return {
     id: null,
     from: from === undefined ? null : [from].flat(),
@@ -243,119 +247,119 @@ function filterOf({ from, to, type, ...rest }: FilterDocument): MessageFilter {
 // are moved next to each other, as are the replies to it.
 
 /** How many events ahead to look for a delivery that can join the current group. */
-const FAR = 200;
+const LOOKAHEAD_EVENTS = 200;
 
 /**
  * Returns the same events in an order that needs fewer schedule steps, keeping each node's own order. Must not be used if the run
  * depends on clock readings.
  */
-export function gathered(happenings: readonly Happening[]): Happening[] {
-  return new Gathering(happenings).all();
+export function reorderForFewerSteps(events: readonly RecordedEvent[]): RecordedEvent[] {
+  return new EventReorderer(events).all();
 }
 
-class Gathering {
-  readonly #happenings: readonly Happening[];
+class EventReorderer {
+  readonly #events: readonly RecordedEvent[];
   readonly #done: boolean[];
-  readonly #told: Happening[] = [];
+  readonly #output: RecordedEvent[] = [];
   /** The position of each emitted event in the output, by event id. */
-  readonly #toldAt = new Map<EventId, number>();
+  readonly #outputIndex = new Map<EventId, number>();
   /** For each node, the indexes of its events. */
-  readonly #ofNode = new Map<NodeId, EventQueue>();
+  readonly #queueByNode = new Map<NodeId, EventQueue>();
   /** The indexes of the events that cut or heal links. No event may be moved ahead of one of these. */
-  readonly #links: EventQueue;
+  readonly #linkChanges: EventQueue;
   readonly #inboxed = new Set<number>();
 
-  constructor(happenings: readonly Happening[]) {
-    this.#happenings = happenings;
-    this.#done = happenings.map(() => false);
+  constructor(events: readonly RecordedEvent[]) {
+    this.#events = events;
+    this.#done = events.map(() => false);
     const links: number[] = [];
-    happenings.forEach(({ event: { node, kind, command } }, at) => {
+    events.forEach(({ event: { node, kind, command } }, at) => {
       if (command?.type === 'cut' || command?.type === 'heal' || command?.type === 'partition') links.push(at);
       if (node === null || kind === 'lost') return;
-      const line = this.#ofNode.get(node) ?? { places: [], next: 0 };
-      line.places.push(at);
-      this.#ofNode.set(node, line);
+      const queue = this.#queueByNode.get(node) ?? { places: [], next: 0 };
+      queue.places.push(at);
+      this.#queueByNode.set(node, queue);
     });
-    this.#links = { places: links, next: 0 };
+    this.#linkChanges = { places: links, next: 0 };
   }
 
-  all(): Happening[] {
-    this.#happenings.forEach((_, at) => {
+  all(): RecordedEvent[] {
+    this.#events.forEach((_, at) => {
       if (this.#done[at] === true) return;
       const message = this.#arriving(at);
-      const start = this.#told.length;
-      this.#tell(at);
-      if (message !== null) this.#bringAlong(message, at, start);
+      const start = this.#output.length;
+      this.#emit(at);
+      if (message !== null) this.#emitRelatedDeliveries(message, at, start);
     });
-    return this.#told;
+    return this.#output;
   }
 
   /** Emits the event at index `at`, followed by the completions of its disk writes where possible. */
-  #tell(at: number): void {
-    const happening = assertDefined(this.#happenings[at], 'a happening');
-    const { node, message, kind, id } = happening.event;
+  #emit(at: number): void {
+    const recorded = assertDefined(this.#events[at], 'a happening');
+    const { node, message, kind, id } = recorded.event;
     this.#done[at] = true;
-    this.#toldAt.set(id, this.#told.length);
-    this.#told.push(happening);
+    this.#outputIndex.set(id, this.#output.length);
+    this.#output.push(recorded);
     if (kind === 'inbox' && message !== null) this.#inboxed.add(message.id);
     if (node === null) return;
-    for (let left = happening.event.persist.length; left > 0; left -= 1) {
-      const write = this.#first(this.#ofNode.get(node));
-      const next = write === null ? undefined : this.#happenings[write];
+    for (let left = recorded.event.persist.length; left > 0; left -= 1) {
+      const write = this.#first(this.#queueByNode.get(node));
+      const next = write === null ? undefined : this.#events[write];
       if (write === null || next === undefined) return;
       const completes = next.completesWrite && next.event.cause === id && next.before?.status === 'up';
-      if (!completes || !this.#mayComeNow(write)) return;
-      this.#tell(write);
+      if (!completes || !this.#precedesLinkChange(write)) return;
+      this.#emit(write);
     }
   }
 
   /** Emits later deliveries that can share a step with `message`: same type, same sender or same receiver, and already in flight. */
-  #bringAlong(message: Message, at: number, start: number): void {
+  #emitRelatedDeliveries(message: Message, at: number, start: number): void {
     let same: 'from' | 'to' | null = null;
     const starts = [start];
-    for (let next = at + 1; next < Math.min(this.#happenings.length, at + FAR); next += 1) {
+    for (let next = at + 1; next < Math.min(this.#events.length, at + LOOKAHEAD_EVENTS); next += 1) {
       const other = this.#done[next] === true ? null : this.#arriving(next);
-      const happening = this.#happenings[next];
-      if (other?.type !== message.type || happening === undefined) continue;
+      const recorded = this.#events[next];
+      if (other?.type !== message.type || recorded === undefined) continue;
       const shared: 'from' | 'to' = same ?? (other.from === message.from ? 'from' : 'to');
-      if (other[shared] !== message[shared] || !this.#isUnderWay(happening, start) || !this.#mayComeNow(next)) continue;
-      if (this.#first(this.#ofNode.get(other.to)) !== next) continue;
+      if (other[shared] !== message[shared] || !this.#wasSentBefore(recorded, start) || !this.#precedesLinkChange(next)) continue;
+      if (this.#first(this.#queueByNode.get(other.to)) !== next) continue;
       if (other.from !== message.from || other.to !== message.to) same = shared;
-      starts.push(this.#told.length);
-      this.#tell(next);
+      starts.push(this.#output.length);
+      this.#emit(next);
     }
-    if (same === 'from') this.#inSendingOrder(starts);
+    if (same === 'from') this.#sortBySendingOrder(starts);
   }
 
   /** Sorts a group of deliveries into sending order, provided that all their receivers differ. */
-  #inSendingOrder(starts: readonly number[]): void {
-    const parts = starts.map((start, i) => this.#told.slice(start, starts[i + 1]));
+  #sortBySendingOrder(starts: readonly number[]): void {
+    const parts = starts.map((start, i) => this.#output.slice(start, starts[i + 1]));
     if (new Set(parts.map(([first]) => first?.event.node)).size < parts.length) return;
     parts.sort(([a], [b]) => (a?.event.message?.id ?? 0) - (b?.event.message?.id ?? 0));
-    this.#told.splice(starts[0] ?? 0, Infinity, ...parts.flat());
+    this.#output.splice(starts[0] ?? 0, Infinity, ...parts.flat());
   }
 
   /** Returns true if the event's message was sent before the group's first delivery, at output position `start`. */
-  #isUnderWay({ event: { message } }: Happening, start: number): boolean {
-    return message !== null && (this.#toldAt.get(message.sentBy) ?? Infinity) < start;
+  #wasSentBefore({ event: { message } }: RecordedEvent, start: number): boolean {
+    return message !== null && (this.#outputIndex.get(message.sentBy) ?? Infinity) < start;
   }
 
-  #mayComeNow(at: number): boolean {
-    return (this.#first(this.#links) ?? Infinity) > at;
+  #precedesLinkChange(at: number): boolean {
+    return (this.#first(this.#linkChanges) ?? Infinity) > at;
   }
 
   /** Returns the message that leaves the network in the event at index `at`, or null. */
   #arriving(at: number): Message | null {
-    const { kind, message } = assertDefined(this.#happenings[at], 'a happening').event;
+    const { kind, message } = assertDefined(this.#events[at], 'a happening').event;
     if (message === null || (kind !== 'deliver' && kind !== 'inbox')) return null;
     return this.#inboxed.has(message.id) ? null : message.message;
   }
 
   /** Returns the first index in the queue whose event hasn't been emitted yet, or null. */
-  #first(line: EventQueue | undefined): number | null {
-    if (line === undefined) return null;
-    while (this.#done[line.places[line.next] ?? -1] === true) line.next += 1;
-    return line.places[line.next] ?? null;
+  #first(queue: EventQueue | undefined): number | null {
+    if (queue === undefined) return null;
+    while (this.#done[queue.places[queue.next] ?? -1] === true) queue.next += 1;
+    return queue.places[queue.next] ?? null;
   }
 }
 

@@ -27,14 +27,14 @@ import type { RunSetup } from '../../trace/run.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { decodeScenario } from '../decode/decode.ts';
-import { kindsOnly } from '../decodedScenario.ts';
-import { disk1, network1 } from '../defaults1.ts';
+import { kindOnlyFormatter } from '../decodedScenario.ts';
+import { defaultDiskV1, defaultNetworkV1 } from '../defaults1.ts';
 import type { ExportedRun } from '../export/exportedRun.ts';
-import { setupDocument } from '../export/writeRun.ts';
+import { setupToDocument } from '../export/writeRun.ts';
 import { runScenario } from '../runner.ts';
 import type { ScenarioWorld } from '../world.ts';
-import { type Happening, type Origins, originsOf, record } from './record.ts';
-import { writeSteps } from './write.ts';
+import { type RecordedEvent, type MessageOrigins, messageOriginsOf, recordEvents } from './record.ts';
+import { writeScheduleSteps } from './write.ts';
 
 // The causal cone of some events is everything that happened before them in Lamport's sense (1978): an event depends on all
 // earlier events of its node, and a delivery depends on the event that sent the message. Each node in a cone therefore replays
@@ -45,27 +45,27 @@ import { writeSteps } from './write.ts';
  * Returns the causal cone of the events `roots`: those events and all that they depend on, in their original order. `events` must
  * be the run's events from id 1 on, without gaps.
  */
-export function coneOf(happenings: readonly Happening[], roots: readonly EventId[]): Happening[] {
+export function causalConeOf(events: readonly RecordedEvent[], roots: readonly EventId[]): RecordedEvent[] {
   const chosen = new Set<number>(roots.map((id) => id - 1));
-  const before = predecessors(happenings);
+  const before = predecessors(events);
   for (let at = Math.max(...roots) - 1; at >= 0; at -= 1) {
     if (chosen.has(at)) before(at).forEach((earlier) => chosen.add(earlier));
   }
-  for (const at of [...chosen]) writesAtOnce(happenings, at).forEach((later) => chosen.add(later));
-  joinersBefore(happenings, chosen).forEach((at) => chosen.add(at));
+  for (const at of [...chosen]) immediateWrites(events, at).forEach((later) => chosen.add(later));
+  requiredNodeAdditions(events, chosen).forEach((at) => chosen.add(at));
   const last = Math.max(...chosen);
-  return happenings.filter(({ event: { node, command } }, at) => {
+  return events.filter(({ event: { node, command } }, at) => {
     // Events without a node, such as cuts, only keep messages from arriving. Keep just those that advance every clock.
     return node === null ? at < last && movesEveryClock(command) : chosen.has(at);
   });
 }
 
 /** Returns a function that maps an event's index to the indexes of the events that it directly depends on. */
-function predecessors(happenings: readonly Happening[]): (at: number) => number[] {
+function predecessors(events: readonly RecordedEvent[]): (at: number) => number[] {
   const latest = new Map<NodeId, number>();
   const waiting = new Map<unknown, number>();
-  const depends = happenings.map((happening, at): number[] => {
-    const { event, opensRequest } = happening;
+  const depends = events.map((recorded, at): number[] => {
+    const { event, opensRequest } = recorded;
     const { node, cause, message, command } = event;
     const found: (number | undefined)[] = [];
     if (cause !== null && event.kind !== 'command') found.push(cause - 1);
@@ -74,14 +74,14 @@ function predecessors(happenings: readonly Happening[]): (at: number) => number[
     if (event.kind === 'deliver' && message !== null) found.push(waiting.get(message.id));
     if (event.kind === 'command' && opensRequest === null) found.push(waiting.get(command));
     if (node !== null) found.push(latest.get(node));
-    if (node !== null && touches(happening)) latest.set(node, at);
-    return found.filter((place) => place !== undefined);
+    if (node !== null && changesNode(recorded)) latest.set(node, at);
+    return found.filter((index) => index !== undefined);
   });
   return (at) => depends[at] ?? [];
 }
 
 /** Returns true if the event changes its node's memory or disk. */
-function touches({ event: { kind, command, error }, before, opensRequest, stops }: Happening): boolean {
+function changesNode({ event: { kind, command, error }, before, opensRequest, stops }: RecordedEvent): boolean {
   if (kind === 'lost' || kind === 'inbox' || kind === 'client') return false;
   if (kind !== 'command') return true;
   if (command === null || command.type === 'write' || command.type === 'take') return false;
@@ -98,14 +98,14 @@ function movesEveryClock(command: RunCommand | null): boolean {
  * Returns the indexes of the completions of an event's writes, if they all came at the same instant and before any other event of
  * the node. Including them in the cone lets manual mode complete the writes without extra steps.
  */
-function writesAtOnce(happenings: readonly Happening[], at: number): number[] {
+function immediateWrites(events: readonly RecordedEvent[], at: number): number[] {
   const found: number[] = [];
-  const writer = happenings[at]?.event;
+  const writer = events[at]?.event;
   const count = writer?.persist.length ?? 0;
   for (let next = at + 1; found.length < count; next += 1) {
-    const later = happenings[next];
+    const later = events[next];
     if (later === undefined || later.event.time !== writer?.time) return [];
-    if (later.event.node !== writer.node || !touches(later)) continue;
+    if (later.event.node !== writer.node || !changesNode(later)) continue;
     if (!later.completesWrite || later.event.cause !== writer.id) return [];
     found.push(next);
   }
@@ -116,16 +116,16 @@ function writesAtOnce(happenings: readonly Happening[], at: number): number[] {
  * Returns the indexes of the `addNode` events that the cone needs. A node must exist before a command names it. All earlier
  * additions are needed too, because they determine its position in the cluster and so its random numbers.
  */
-function joinersBefore(happenings: readonly Happening[], chosen: ReadonlySet<number>): number[] {
-  const named = new Set(happenings.flatMap(({ event }, at) => (chosen.has(at) ? namesIn(event.command) : [])));
-  const joiners = happenings.flatMap(({ event: { command, error } }, at) =>
+function requiredNodeAdditions(events: readonly RecordedEvent[], chosen: ReadonlySet<number>): number[] {
+  const named = new Set(events.flatMap(({ event }, at) => (chosen.has(at) ? nodesNamedIn(event.command) : [])));
+  const additions = events.flatMap(({ event: { command, error } }, at) =>
     command?.type === 'addNode' && error === null ? [{ at, node: command.node }] : [],
   );
-  const last = joiners.findLastIndex(({ at, node }) => chosen.has(at) || named.has(node));
-  return joiners.slice(0, last + 1).map(({ at }) => at);
+  const last = additions.findLastIndex(({ at, node }) => chosen.has(at) || named.has(node));
+  return additions.slice(0, last + 1).map(({ at }) => at);
 }
 
-function namesIn(command: RunCommand | null): readonly NodeId[] {
+function nodesNamedIn(command: RunCommand | null): readonly NodeId[] {
   if (command?.type === 'change') return [...command.voters, ...command.learners];
   return command?.type === 'transfer' ? [command.to] : [];
 }
@@ -134,7 +134,7 @@ function namesIn(command: RunCommand | null): readonly NodeId[] {
 export type SchedulableRun = Pick<ExportedRun, 'run' | 'title' | 'endEvents'>;
 
 /** Creates a fresh `ScenarioWorld` with this setup, whose simulation replays the given commands as it advances. */
-export type MakeWorld = (setup: RunSetup, commands: readonly RecordedCommand[]) => ScenarioWorld;
+export type WorldFactory = (setup: RunSetup, commands: readonly RecordedCommand[]) => ScenarioWorld;
 
 /** A run rewritten as a manual-mode scenario in which every delivery, loss and timer is an explicit step. */
 export interface Schedule {
@@ -146,13 +146,13 @@ export interface Schedule {
 }
 
 /** How many events to record beyond the target event, to catch disk writes that complete at the same instant. */
-const WRITES_AFTER = 16;
+const WRITE_LOOKAHEAD_EVENTS = 16;
 
 /** Converts a whole run, up to `endEvents`, to a manual-mode scenario that ends in the same state. */
-export function scheduleOf(exported: SchedulableRun, makeWorld: MakeWorld): Schedule {
+export function buildSchedule(exported: SchedulableRun, makeWorld: WorldFactory): Schedule {
   const { run, endEvents } = exported;
-  const happenings = record(makeWorld(run, run.commands), endEvents);
-  return written(exported, happenings, originsOf(happenings), { led: null, gathers: isByThePaper(run) });
+  const events = recordEvents(makeWorld(run, run.commands), endEvents);
+  return writeSchedule(exported, events, messageOriginsOf(events), { led: null, reorders: hasNoBugs(run) });
 }
 
 /**
@@ -162,28 +162,28 @@ export function scheduleOf(exported: SchedulableRun, makeWorld: MakeWorld): Sche
  * because a violation may depend on something that didn't affect the event, such as another node being leader. Larger cones are
  * tried until the violation appears.
  */
-export function coneScheduleOf(exported: SchedulableRun, id: EventId, makeWorld: MakeWorld): Schedule {
+export function buildCausalSchedule(exported: SchedulableRun, id: EventId, makeWorld: WorldFactory): Schedule {
   const { run, endEvents } = exported;
   const world = makeWorld(run, run.commands);
-  const happenings = record(world, Math.min(endEvents, id + WRITES_AFTER));
-  const origins = originsOf(happenings);
+  const events = recordEvents(world, Math.min(endEvents, id + WRITE_LOOKAHEAD_EVENTS));
+  const origins = messageOriginsOf(events);
   const wanted = world.violations().filter(({ event }) => event === id);
   let schedule: Schedule | null = null;
-  for (const roots of rootsFor(id, wanted, happenings.slice(0, id))) {
-    const cone = coneOf(happenings, roots);
-    for (const gathers of wanted.length > 0 || isByThePaper(run) ? [true, false] : [false]) {
-      schedule = written(exported, cone, origins, { led: id, gathers });
-      if (wanted.length === 0 || shows(schedule.document, wanted, makeWorld)) return schedule;
+  for (const roots of candidateRoots(id, wanted, events.slice(0, id))) {
+    const cone = causalConeOf(events, roots);
+    for (const reorders of wanted.length > 0 || hasNoBugs(run) ? [true, false] : [false]) {
+      schedule = writeSchedule(exported, cone, origins, { led: id, reorders });
+      if (wanted.length === 0 || reproducesViolations(schedule.document, wanted, makeWorld)) return schedule;
     }
   }
-  return schedule ?? written(exported, happenings.slice(0, id), origins, { led: id, gathers: false });
+  return schedule ?? writeSchedule(exported, events.slice(0, id), origins, { led: id, reorders: false });
 }
 
 /**
  * Returns true if the cluster has no known bugs. Only then is reordering always safe: with a bug, the order of events can decide
  * whether a property is violated.
  */
-function isByThePaper({ cluster }: RunSetup): boolean {
+function hasNoBugs({ cluster }: RunSetup): boolean {
   return cluster.bugs.length === 0;
 }
 
@@ -191,47 +191,47 @@ function isByThePaper({ cluster }: RunSetup): boolean {
  * Returns the sets of root events to try, smallest first: the event alone; with the latest event of each node that a violation
  * names; with the latest event of every node.
  */
-function rootsFor(id: EventId, violations: readonly Violation[], happenings: readonly Happening[]): EventId[][] {
+function candidateRoots(id: EventId, violations: readonly Violation[], events: readonly RecordedEvent[]): EventId[][] {
   const named = new Set(violations.flatMap(({ nodes }) => nodes));
   const latest = new Map<string, EventId>();
-  for (const { event } of happenings) if (event.node !== null) latest.set(event.node, event.id);
+  for (const { event } of events) if (event.node !== null) latest.set(event.node, event.id);
   const ofNamed = [...latest].flatMap(([node, event]) => (named.has(node) ? [event] : []));
   const everything = [id, ...latest.values()];
   // An event without a node, such as a cut, has no causes of its own, so use every node's history.
-  return happenings[id - 1]?.event.node === null ? [everything] : [[id], [id, ...ofNamed], everything];
+  return events[id - 1]?.event.node === null ? [everything] : [[id], [id, ...ofNamed], everything];
 }
 
-function shows(document: ScenarioDocument, wanted: readonly Violation[], makeWorld: MakeWorld): boolean {
+function reproducesViolations(document: ScenarioDocument, wanted: readonly Violation[], makeWorld: WorldFactory): boolean {
   const scenario = decodeScenario(JSON.stringify(document));
-  const { state } = runScenario(scenario, makeWorld(scenario.setup, []), kindsOnly);
+  const { state } = runScenario(scenario, makeWorld(scenario.setup, []), kindOnlyFormatter);
   return wanted.every(({ property }) => state.violations.some((found) => found.property === property));
 }
 
 interface ScheduleScope {
   /** The id of the event whose causal cone is being written; null for a whole run. */
   readonly led: EventId | null;
-  readonly gathers: boolean;
+  readonly reorders: boolean;
 }
 
-function written(
+function writeSchedule(
   { run, title, endEvents }: SchedulableRun,
-  happenings: readonly Happening[],
-  origins: Origins,
-  { led, gathers }: ScheduleScope,
+  events: readonly RecordedEvent[],
+  origins: MessageOrigins,
+  { led, reorders }: ScheduleScope,
 ): Schedule {
-  const timed = looksAtClocks(run, happenings);
-  const manner = { led, timed, fromManual: run.network.mode === 'manual', gathers: !timed && gathers };
-  const steps = writeSteps(happenings, origins, manner);
-  const network = { ...network1, mode: 'manual' as const };
+  const timed = dependsOnClocks(run, events);
+  const options = { led, timed, fromManual: run.network.mode === 'manual', reorders: !timed && reorders };
+  const steps = writeScheduleSteps(events, origins, options);
+  const network = { ...defaultNetworkV1, mode: 'manual' as const };
   const which = led === null ? `Events 1 to ${endEvents} of a run` : `What led to event ${led} of a run`;
   const document: ScenarioDocument = {
     version: SCENARIO_VERSION,
     ...(title === null ? {} : { name: title }),
     description: `${which}, by hand: every delivery, loss, timer and write is a step.`,
-    ...setupDocument({ seed: run.seed, cluster: run.cluster, network, disk: disk1 }),
+    ...setupToDocument({ seed: run.seed, cluster: run.cluster, network, disk: defaultDiskV1 }),
     steps,
   };
-  const requests = happenings.flatMap(({ opensRequest }) => (opensRequest === null ? [] : [opensRequest]));
+  const requests = events.flatMap(({ opensRequest }) => (opensRequest === null ? [] : [opensRequest]));
   return { document, requests, timed };
 }
 
@@ -240,9 +240,9 @@ function written(
  * CheckQuorum, PreVote or HashiCorp's timers, and when a leader transfers leadership, changes the membership, resends entries
  * that a follower hasn't acknowledged in time, or delays its next snapshot while it is sending the previous one.
  */
-function looksAtClocks({ cluster: { options } }: RunSetup, happenings: readonly Happening[]): boolean {
+function dependsOnClocks({ cluster: { options } }: RunSetup, events: readonly RecordedEvent[]): boolean {
   if (options.checkQuorum || options.preVote || options.hashicorpTimers) return true;
-  return happenings.some(
+  return events.some(
     ({ event: { command, notes }, opensRequest }) =>
       (opensRequest !== null && (command?.type === 'change' || command?.type === 'transfer')) ||
       notes.some(({ what }) => what === 'sentAgain' || (what === 'snapshotSent' && options.snapshotThreshold !== null)),

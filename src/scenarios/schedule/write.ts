@@ -10,21 +10,21 @@ import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
-import { stepOf } from '../export/writeRun.ts';
-import { Flight, gathered } from './flight.ts';
-import type { Happening, Origins } from './record.ts';
+import { commandToStep } from '../export/writeRun.ts';
+import { InFlightTracker, reorderForFewerSteps } from './flight.ts';
+import type { RecordedEvent, MessageOrigins } from './record.ts';
 
 // The events that manual mode runs automatically after a step: completing writes, and draining a resumed node's inbox.
 
 /** An input that is waiting in a node's inbox because it arrived while the node was frozen. */
-export type UnhandledInput =
+export type QueuedInput =
   | { readonly kind: 'message'; readonly id: MessageId }
   /** The notification that a disk write has become durable. */
   | { readonly kind: 'disk'; readonly cause: EventId | null }
   | { readonly kind: 'request'; readonly command: RunCommand };
 
 /** Returns true if this is the event in which the node handles the inbox item `waiting`. */
-function isHandled(waiting: UnhandledInput, { event, opensRequest, completesWrite }: Happening): boolean {
+function isHandled(waiting: QueuedInput, { event, opensRequest, completesWrite }: RecordedEvent): boolean {
   switch (waiting.kind) {
     case 'message':
       return event.kind === 'deliver' && event.message?.id === waiting.id;
@@ -36,9 +36,9 @@ function isHandled(waiting: UnhandledInput, { event, opensRequest, completesWrit
 }
 
 /** Describes which events manual mode would run automatically after a schedule step. */
-export interface AtOnce {
+export interface AutomaticFollowUps {
   /** The inbox that the node drains, if the step resumes it. Empty otherwise. */
-  readonly inbox: readonly UnhandledInput[];
+  readonly inbox: readonly QueuedInput[];
   /** True if disk writes complete automatically. */
   readonly writes: boolean;
   /** True if the events must also have exactly the step's virtual time. */
@@ -49,26 +49,26 @@ export interface AtOnce {
  * Returns how many of the events after index `at` manual mode would run automatically. Null if the run differs from that, because
  * another event comes in between or an expected one is missing.
  */
-function countAtOnce(happenings: readonly Happening[], at: number, { inbox, writes, timed }: AtOnce): number | null {
-  const first = happenings[at];
+function countAutomaticEvents(events: readonly RecordedEvent[], at: number, { inbox, writes, timed }: AutomaticFollowUps): number | null {
+  const first = events[at];
   if (first === undefined) return null;
-  let queue: { readonly node: NodeId | null; readonly is: (happening: Happening) => boolean }[] = inbox.map((waiting) => ({
+  let queue: { readonly node: NodeId | null; readonly is: (recorded: RecordedEvent) => boolean }[] = inbox.map((waiting) => ({
     node: first.event.node,
-    is: (happening) => isHandled(waiting, happening),
+    is: (recorded) => isHandled(waiting, recorded),
   }));
-  const addWrites = ({ event: { id, node, persist } }: Happening): void => {
-    const is = ({ completesWrite, event: { cause } }: Happening): boolean => completesWrite && cause === id;
+  const addWrites = ({ event: { id, node, persist } }: RecordedEvent): void => {
+    const is = ({ completesWrite, event: { cause } }: RecordedEvent): boolean => completesWrite && cause === id;
     if (writes) persist.forEach(() => queue.push({ node, is }));
   };
   addWrites(first);
   let next = at;
   for (let due = queue.shift(); due !== undefined; due = queue.shift()) {
     next += 1;
-    const happening = happenings[next];
-    if (happening?.event.node !== due.node || !due.is(happening)) return null;
-    if (timed && happening.event.time !== first.event.time) return null;
-    if (happening.stops) queue = queue.filter(({ node }) => node !== due.node);
-    else addWrites(happening);
+    const recorded = events[next];
+    if (recorded?.event.node !== due.node || !due.is(recorded)) return null;
+    if (timed && recorded.event.time !== first.event.time) return null;
+    if (recorded.stops) queue = queue.filter(({ node }) => node !== due.node);
+    else addWrites(recorded);
   }
   return next - at;
 }
@@ -76,7 +76,7 @@ function countAtOnce(happenings: readonly Happening[], at: number, { inbox, writ
 // Converting single events to steps.
 
 /** Options that control how recorded events are written as the steps of a schedule. */
-export interface Manner {
+export interface ScheduleWriteOptions {
   /**
    * The id of the event whose causal cone is being written. Null for a whole run, whose cut links and final messages in flight
    * are reproduced too.
@@ -87,18 +87,18 @@ export interface Manner {
   /** True if the original run was already in manual mode. */
   readonly fromManual: boolean;
   /** True if independent events may be reordered to save steps. */
-  readonly gathers: boolean;
+  readonly reorders: boolean;
 }
 
 /** Returns true if a schedule has to reproduce this event. Commands without a lasting effect and clients' internal events are left out. */
-export function isCarriedOver({ event, before, stops }: Happening, { timed, led }: Manner): boolean {
+export function belongsInSchedule({ event, before, stops }: RecordedEvent, { timed, led }: ScheduleWriteOptions): boolean {
   const { kind, command, error, notes } = event;
   if (kind === 'client') return false;
   if (kind !== 'command') return true;
   // A command that couldn't be carried out also has an error, but it doesn't take the node down.
   if (command === null || (error !== null && !stops)) return false;
   // The event that the user asked about is kept even if it has no effect.
-  const asked = event.id === led;
+  const isTarget = event.id === led;
   switch (command.type) {
     // These control the automatic behaviour of messages, writes and clients, which a schedule doesn't have.
     case 'network':
@@ -116,11 +116,11 @@ export function isCarriedOver({ event, before, stops }: Happening, { timed, led 
       return false;
     case 'clockRate':
     case 'advance':
-      return timed || asked;
+      return timed || isTarget;
     case 'heartbeat':
-      return before?.leads === true || asked;
+      return before?.leads === true || isTarget;
     case 'campaign':
-      return asked || notes.every(({ what }) => what !== 'campaignIgnored');
+      return isTarget || notes.every(({ what }) => what !== 'campaignIgnored');
     case 'pause':
       // Skip a manual freeze of a process that had already stalled.
       return before?.status !== 'paused' || event.refused !== undefined;
@@ -146,17 +146,22 @@ export function isCarriedOver({ event, before, stops }: Happening, { timed, led 
 }
 
 /** Returns the step that repeats a user's command, or null if none is needed. */
-function commandStep(command: RunCommand, happening: Happening, manner: Manner, inboxWaits: boolean): StepDocument | null {
+function commandStep(
+  command: RunCommand,
+  recorded: RecordedEvent,
+  options: ScheduleWriteOptions,
+  inboxWaits: boolean,
+): StepDocument | null {
   switch (command.type) {
     case 'resume':
       return inboxWaits ? { resume: command.node, inbox: 'waits' } : { resume: command.node };
     case 'advance':
       // A timer that becomes due gets a step of its own.
-      return stepOf({ ...command, look: false });
+      return commandToStep({ ...command, look: false });
     case 'timer':
-      return command.which === 'due' && !manner.timed ? dueStep(command, happening, manner) : stepOf(command);
+      return command.which === 'due' && !options.timed ? dueTimerStep(command, recorded, options) : commandToStep(command);
     default:
-      return stepOf(command);
+      return commandToStep(command);
   }
 }
 
@@ -164,18 +169,22 @@ function commandStep(command: RunCommand, happening: Happening, manner: Manner, 
  * Returns the step for a "fire due timers" command in a schedule without times: the timer that actually fired. If none did, there
  * is no step, unless this is the event that the user asked about.
  */
-function dueStep({ node }: Extract<RunCommand, { type: 'timer' }>, happening: Happening, manner: Manner): StepDocument | null {
-  const { id, notes } = happening.event;
+function dueTimerStep(
+  { node }: Extract<RunCommand, { type: 'timer' }>,
+  recorded: RecordedEvent,
+  options: ScheduleWriteOptions,
+): StepDocument | null {
+  const { id, notes } = recorded.event;
   const fired = notes.some(({ what }) => what === 'heartbeatSent' || what === 'electionStarted' || what === 'campaignIgnored');
-  if (fired) return timerStep(happening, manner);
-  return id === manner.led ? { timer: node, which: 'clock' } : null;
+  if (fired) return timerStep(recorded, options);
+  return id === options.led ? { timer: node, which: 'clock' } : null;
 }
 
 /**
  * Returns the step for an expired timer. In a schedule without times, deadlines are meaningless, so the step names the timer. In
  * one with times, the node's clock reads as it did in the run, so timers that were due together fire together.
  */
-function timerStep({ event, before, clockDue }: Happening, { timed, fromManual }: Manner): StepDocument | null {
+function timerStep({ event, before, clockDue }: RecordedEvent, { timed, fromManual }: ScheduleWriteOptions): StepDocument | null {
   const { node } = event;
   if (node === null) return null;
   if (fromManual && event.kind === 'timer') return { timer: node, which: 'clock' };
@@ -191,18 +200,22 @@ function timerStep({ event, before, clockDue }: Happening, { timed, fromManual }
 // Converting the whole sequence of events to steps.
 
 /** The maximum number of messages that one step delivers or drops. */
-const MOST_AT_ONCE = 16;
+const MAX_MESSAGES_PER_STEP = 16;
 
 /** Returns the manual-mode scenario steps that reproduce `events`. */
-export function writeSteps(happenings: readonly Happening[], origins: Origins, manner: Manner): readonly StepDocument[] {
-  return new ScheduleWriter(happenings, origins, manner).write();
+export function writeScheduleSteps(
+  events: readonly RecordedEvent[],
+  origins: MessageOrigins,
+  options: ScheduleWriteOptions,
+): readonly StepDocument[] {
+  return new ScheduleWriter(events, origins, options).write();
 }
 
 class ScheduleWriter {
-  readonly #happenings: readonly Happening[];
-  readonly #manner: Manner;
-  readonly #flight: Flight;
-  readonly #inboxes = new Map<NodeId, UnhandledInput[]>();
+  readonly #events: readonly RecordedEvent[];
+  readonly #options: ScheduleWriteOptions;
+  readonly #inFlight: InFlightTracker;
+  readonly #inboxes = new Map<NodeId, QueuedInput[]>();
   /** The messages that have left the network for a frozen node's inbox. */
   readonly #arrived = new Set<MessageId>();
   /** The lost messages for which no `drop` step has been written yet. */
@@ -210,57 +223,57 @@ class ScheduleWriter {
   readonly #steps: StepDocument[] = [];
   #now: VirtualMs = 0;
   /** True once the disk is in manual mode, where every write has its own step. */
-  #byHand = false;
+  #isDiskManual = false;
 
-  constructor(happenings: readonly Happening[], origins: Origins, manner: Manner) {
-    this.#manner = manner;
-    this.#flight = new Flight(happenings, origins, manner.led === null);
-    const carried = happenings.filter((happening) => isCarriedOver(happening, manner));
-    this.#happenings = manner.gathers ? gathered(carried) : carried;
+  constructor(events: readonly RecordedEvent[], origins: MessageOrigins, options: ScheduleWriteOptions) {
+    this.#options = options;
+    this.#inFlight = new InFlightTracker(events, origins, options.led === null);
+    const included = events.filter((recorded) => belongsInSchedule(recorded, options));
+    this.#events = options.reorders ? reorderForFewerSteps(included) : included;
   }
 
   write(): readonly StepDocument[] {
-    for (let at = 0; at < this.#happenings.length;) at += this.#write(at);
-    this.#drop();
-    const last = this.#happenings.at(-1);
-    if (last !== undefined && this.#manner.led === null) for (const id of this.#flight.lacking()) this.#duplicate(last, id);
+    for (let at = 0; at < this.#events.length;) at += this.#writeNext(at);
+    this.#writeDrops();
+    const last = this.#events.at(-1);
+    if (last !== undefined && this.#options.led === null) for (const id of this.#inFlight.missingCopies()) this.#duplicate(last, id);
     return this.#steps;
   }
 
   /** Writes the step for the event at index `at`. Returns the number of events covered, including those that follow automatically. */
-  #write(at: number): number {
-    const happening = this.#happenings[at];
-    if (happening === undefined) return 1;
-    if (!isLoss(happening)) this.#drop();
-    let followers = this.#followers(at);
-    if (followers === null && !this.#byHand) {
+  #writeNext(at: number): number {
+    const recorded = this.#events[at];
+    if (recorded === undefined) return 1;
+    if (!isLoss(recorded)) this.#writeDrops();
+    let automaticCount = this.#countAutomatic(at);
+    if (automaticCount === null && !this.#isDiskManual) {
       // Switch the disk to manual mode at the first write that isn't durable immediately.
-      this.#byHand = true;
-      this.#put({ disk: { mode: 'manual' } }, happening);
-      followers = this.#followers(at);
+      this.#isDiskManual = true;
+      this.#addStep({ disk: { mode: 'manual' } }, recorded);
+      automaticCount = this.#countAutomatic(at);
     }
-    const end = at + 1 + (followers ?? 0);
-    if (this.#arrives(happening)) return this.#deliver(at, end);
-    this.#tell(happening, followers === null);
-    this.#follow(at, end);
+    const end = at + 1 + (automaticCount ?? 0);
+    if (this.#arrives(recorded)) return this.#deliver(at, end);
+    this.#writeEvent(recorded, automaticCount === null);
+    this.#applyEffects(at, end);
     return end - at;
   }
 
-  #followers(at: number): number | null {
-    const { event, before } = this.#happenings[at] as Happening;
-    const goesOn = event.command?.type === 'resume' && before?.status === 'paused';
-    const inbox = goesOn ? this.#inboxOf(event.node) : [];
-    return countAtOnce(this.#happenings, at, { inbox, writes: !this.#byHand, timed: this.#manner.timed });
+  #countAutomatic(at: number): number | null {
+    const { event, before } = this.#events[at] as RecordedEvent;
+    const resumes = event.command?.type === 'resume' && before?.status === 'paused';
+    const inbox = resumes ? this.#inboxOf(event.node) : [];
+    return countAutomaticEvents(this.#events, at, { inbox, writes: !this.#isDiskManual, timed: this.#options.timed });
   }
 
   /** Returns true if a message leaves the network in this event. */
-  #arrives({ event: { kind, message } }: Happening): boolean {
+  #arrives({ event: { kind, message } }: RecordedEvent): boolean {
     return (kind === 'deliver' || kind === 'inbox') && message !== null && !this.#arrived.has(message.id);
   }
 
   /** Writes the step for one event, if it needs one. */
-  #tell(happening: Happening, inboxWaits: boolean): void {
-    const { event, before, completesWrite } = happening;
+  #writeEvent(recorded: RecordedEvent, inboxWaits: boolean): void {
+    const { event, before, completesWrite } = recorded;
     const node = event.node ?? '';
     const paused = before?.status === 'paused';
     switch (event.kind) {
@@ -268,18 +281,18 @@ class ScheduleWriter {
         if (event.message !== null) this.#lose(event.message.id);
         return;
       case 'disk':
-        if (completesWrite) this.#put({ write: node }, happening);
+        if (completesWrite) this.#addStep({ write: node }, recorded);
         if (completesWrite && paused) this.#inboxOf(node).push({ kind: 'disk', cause: event.cause });
-        if (!completesWrite && !paused) this.#takeFromInbox(happening);
+        if (!completesWrite && !paused) this.#takeFromInbox(recorded);
         return;
       case 'deliver':
-        this.#takeFromInbox(happening);
+        this.#takeFromInbox(recorded);
         return;
       case 'timer':
-        this.#put(timerStep(happening, this.#manner), happening);
+        this.#addStep(timerStep(recorded, this.#options), recorded);
         return;
       case 'command':
-        this.#tellCommand(happening, inboxWaits);
+        this.#writeCommand(recorded, inboxWaits);
         return;
       case 'inbox':
       case 'client':
@@ -287,13 +300,13 @@ class ScheduleWriter {
     }
   }
 
-  #tellCommand(happening: Happening, inboxWaits: boolean): void {
-    const { event, before, opensRequest } = happening;
+  #writeCommand(recorded: RecordedEvent, inboxWaits: boolean): void {
+    const { event, before, opensRequest } = recorded;
     const { command, node } = event;
     if (command === null) return;
     if (command.type === 'drop') return this.#lose(command.message);
-    if (isRequest(command.type) && opensRequest === null) return this.#takeFromInbox(happening);
-    this.#put(commandStep(command, happening, this.#manner, inboxWaits), happening);
+    if (isRequest(command.type) && opensRequest === null) return this.#takeFromInbox(recorded);
+    this.#addStep(commandStep(command, recorded, this.#options, inboxWaits), recorded);
     if (opensRequest !== null && before?.status === 'paused') this.#inboxOf(node).push({ kind: 'request', command });
   }
 
@@ -302,26 +315,26 @@ class ScheduleWriter {
    * covered. `firstEnd` is the index after the first delivery and its automatic follow-up events.
    */
   #deliver(at: number, firstEnd: number): number {
-    const first = this.#happenings[at] as Happening;
-    const ids = [messageOf(first)];
+    const first = this.#events[at] as RecordedEvent;
+    const ids = [messageIdOf(first)];
     const ends = [firstEnd];
-    if (this.#flight.needsCopy(ids[0] as MessageId)) this.#duplicate(first, ids[0] as MessageId);
-    for (let next = firstEnd; ids.length < MOST_AT_ONCE; next = ends.at(-1) as number) {
-      const end = this.#joins(next, first);
+    if (this.#inFlight.needsCopy(ids[0] as MessageId)) this.#duplicate(first, ids[0] as MessageId);
+    for (let next = firstEnd; ids.length < MAX_MESSAGES_PER_STEP; next = ends.at(-1) as number) {
+      const end = this.#endIfJoinable(next, first);
       if (end === null) break;
-      ids.push(messageOf(this.#happenings[next] as Happening));
+      ids.push(messageIdOf(this.#events[next] as RecordedEvent));
       ends.push(end);
     }
-    let filter = this.#flight.take(ids);
+    let filter = this.#inFlight.take(ids);
     while (filter === null) {
       ids.pop();
       ends.pop();
-      filter = this.#flight.take(ids);
+      filter = this.#inFlight.take(ids);
     }
     const end = ends.at(-1) as number;
-    this.#put({ deliver: filter }, first);
-    for (const id of ids) this.#flight.arrived(id);
-    this.#follow(at, end);
+    this.#addStep({ deliver: filter }, first);
+    for (const id of ids) this.#inFlight.markArrived(id);
+    this.#applyEffects(at, end);
     return end - at;
   }
 
@@ -329,86 +342,86 @@ class ScheduleWriter {
    * Returns the index after the delivery at `at` and its automatic follow-up events, if it can share a step with `first`.
    * Otherwise null.
    */
-  #joins(at: number, first: Happening): number | null {
-    const happening = this.#happenings[at];
-    if (happening === undefined || !this.#arrives(happening)) return null;
+  #endIfJoinable(at: number, first: RecordedEvent): number | null {
+    const recorded = this.#events[at];
+    if (recorded === undefined || !this.#arrives(recorded)) return null;
     // For readability, a step delivers only one type of message.
-    if (happening.event.message?.message.type !== first.event.message?.message.type) return null;
-    if (this.#manner.timed && happening.event.time !== first.event.time) return null;
-    const id = messageOf(happening);
-    if (!this.#flight.has(id) || this.#flight.needsCopy(id)) return null;
-    const followers = this.#followers(at);
-    return followers === null ? null : at + 1 + followers;
+    if (recorded.event.message?.message.type !== first.event.message?.message.type) return null;
+    if (this.#options.timed && recorded.event.time !== first.event.time) return null;
+    const id = messageIdOf(recorded);
+    if (!this.#inFlight.has(id) || this.#inFlight.needsCopy(id)) return null;
+    const automaticCount = this.#countAutomatic(at);
+    return automaticCount === null ? null : at + 1 + automaticCount;
   }
 
   /** Updates the inboxes and the messages in flight with the effects of the events from index `from` up to `end`. */
-  #follow(from: number, end: number): void {
-    for (const happening of this.#happenings.slice(from, end)) {
-      const { event, before, stops } = happening;
+  #applyEffects(from: number, end: number): void {
+    for (const recorded of this.#events.slice(from, end)) {
+      const { event, before, stops } = recorded;
       const inbox = this.#inboxOf(event.node);
       // A node that is frozen again doesn't learn of the write, so the notification stays in its inbox.
-      const waitsOn = event.kind === 'disk' && before?.status === 'paused';
-      const handled = waitsOn ? -1 : inbox.findIndex((waiting) => isHandled(waiting, happening));
+      const staysInInbox = event.kind === 'disk' && before?.status === 'paused';
+      const handled = staysInInbox ? -1 : inbox.findIndex((waiting) => isHandled(waiting, recorded));
       if (handled >= 0) inbox.splice(handled, 1);
-      if (event.kind === 'inbox' && this.#arrives(happening)) {
-        inbox.push({ kind: 'message', id: messageOf(happening) });
-        this.#arrived.add(messageOf(happening));
+      if (event.kind === 'inbox' && this.#arrives(recorded)) {
+        inbox.push({ kind: 'message', id: messageIdOf(recorded) });
+        this.#arrived.add(messageIdOf(recorded));
       }
       if (stops) inbox.splice(0);
       // A command on a message sends only that same message or a copy of it, which the tracker accounts for separately.
       const sent = event.message !== null && event.kind === 'command' ? [] : event.sent;
-      for (const id of this.#flight.post(sent)) this.#lose(id);
+      for (const id of this.#inFlight.addSent(sent)) this.#lose(id);
     }
   }
 
   #lose(id: MessageId): void {
-    if (this.#flight.isDropped(id)) this.#lost.push(id);
+    if (this.#inFlight.markLost(id)) this.#lost.push(id);
   }
 
   /** Writes `drop` steps for the messages lost since the last step, with as many per step as one filter can select. */
-  #drop(): void {
-    let left = this.#flight.inOrder(this.#lost);
+  #writeDrops(): void {
+    let left = this.#inFlight.sortOldestFirst(this.#lost);
     this.#lost = [];
     while (left.length > 0) {
-      let count = Math.min(left.length, MOST_AT_ONCE);
-      let filter = this.#flight.take(left.slice(0, count));
-      while (filter === null) filter = this.#flight.take(left.slice(0, (count -= 1)));
+      let count = Math.min(left.length, MAX_MESSAGES_PER_STEP);
+      let filter = this.#inFlight.take(left.slice(0, count));
+      while (filter === null) filter = this.#inFlight.take(left.slice(0, (count -= 1)));
       this.#steps.push({ drop: filter });
       left = left.slice(count);
     }
   }
 
-  #duplicate(happening: Happening, id: MessageId): void {
-    this.#put({ duplicate: this.#flight.copy(id) }, happening);
+  #duplicate(recorded: RecordedEvent, id: MessageId): void {
+    this.#addStep({ duplicate: this.#inFlight.duplicate(id) }, recorded);
   }
 
-  #takeFromInbox(happening: Happening): void {
-    const { node } = happening.event;
-    const nth = 1 + this.#inboxOf(node).findIndex((waiting) => isHandled(waiting, happening));
+  #takeFromInbox(recorded: RecordedEvent): void {
+    const { node } = recorded.event;
+    const nth = 1 + this.#inboxOf(node).findIndex((waiting) => isHandled(waiting, recorded));
     if (node === null || nth === 0) return;
-    this.#put(nth === 1 ? { take: node } : { take: node, nth }, happening);
+    this.#addStep(nth === 1 ? { take: node } : { take: node, nth }, recorded);
   }
 
-  #inboxOf(node: NodeId | null): UnhandledInput[] {
+  #inboxOf(node: NodeId | null): QueuedInput[] {
     const inbox = this.#inboxes.get(node ?? '') ?? [];
     this.#inboxes.set(node ?? '', inbox);
     return inbox;
   }
 
-  #put(step: StepDocument | null, happening: Happening): void {
+  #addStep(step: StepDocument | null, recorded: RecordedEvent): void {
     if (step === null) return;
-    const { time } = happening.event;
-    const moves = this.#manner.timed && time > this.#now;
+    const { time } = recorded.event;
+    const moves = this.#options.timed && time > this.#now;
     if (moves) this.#now = time;
     this.#steps.push(moves ? { ...step, at: time } : step);
   }
 }
 
-function isLoss({ event: { kind, command } }: Happening): boolean {
+function isLoss({ event: { kind, command } }: RecordedEvent): boolean {
   return kind === 'lost' || command?.type === 'drop';
 }
 
-function messageOf({ event: { message } }: Happening): MessageId {
+function messageIdOf({ event: { message } }: RecordedEvent): MessageId {
   return message?.id ?? 0;
 }
 

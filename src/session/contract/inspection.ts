@@ -4,8 +4,8 @@
  */
 import type { RequestId } from '../../raft/types.ts';
 import type { ScenarioAction } from '../../scenarios/decodedScenario.ts';
-import type { Difference } from '../../scenarios/expectation.ts';
-import type { NodeStop, StepReport } from '../../scenarios/runner.ts';
+import type { StateDifference } from '../../scenarios/expectation.ts';
+import type { NodeException, StepReport } from '../../scenarios/runner.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
@@ -16,7 +16,10 @@ export interface Inspections {
   /** Computes what a scenario step would do at the displayed moment. */
   readonly plan: { readonly given: Exclude<ScenarioAction, { kind: 'expect' }>; readonly answer: StepPlan };
   /** Lists the differences between the current state and a scenario's `expect` step. */
-  readonly expect: { readonly given: { readonly partial: Json } & Pick<ScenarioState, 'refusals'>; readonly answer: readonly Difference[] };
+  readonly expect: {
+    readonly given: { readonly partial: Json } & Pick<ScenarioState, 'refusals'>;
+    readonly answer: readonly StateDifference[];
+  };
   /** Collects the evidence for a verdict on the run. The argument is the text of the scenario that the run was opened from, if any. */
   readonly audit: { readonly given: string | null; readonly answer: RunAudit };
   /** Looks up a client request by id or, given null, the oldest pending request. */
@@ -38,7 +41,7 @@ export interface StepPlan {
 
 /** The evidence needed to decide whether Raft's properties hold in a run up to the displayed moment. */
 export interface RunAudit extends Pick<ScenarioState, 'violations' | 'linearizable'> {
-  readonly stops: readonly NodeStop[];
+  readonly stops: readonly NodeException[];
   /** The number of recorded commands after the displayed moment. */
   readonly commandsAhead: number;
   /** The first recorded event after the displayed moment in which an invariant is violated or a node throws. */
@@ -56,6 +59,6 @@ export interface RunAudit extends Pick<ScenarioState, 'violations' | 'linearizab
 /** Conditions that can keep a cluster from making progress but are not visible in a `Frame`. */
 export interface HiddenFaults {
   /** Nodes that are currently down because they threw an error. */
-  readonly stops: readonly NodeStop[];
+  readonly stops: readonly NodeException[];
   readonly isDiskManual: boolean;
 }

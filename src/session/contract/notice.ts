@@ -2,7 +2,7 @@
 
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { StepFault } from '../../scenarios/decodedScenario.ts';
+import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Parting } from '../../trace/traceMarks.ts';
@@ -15,7 +15,7 @@ export type NoticeFact =
   | { readonly kind: 'opened'; readonly name: string | null; readonly events: EventId }
   /** An `expect` step of the scenario found a different value. */
   | { readonly kind: 'mismatch'; readonly step: number; readonly path: string; readonly expected: string; readonly got: string }
-  | { readonly kind: 'stepFailed'; readonly step: number; readonly reason: StepFault }
+  | { readonly kind: 'stepFailed'; readonly step: number; readonly reason: StepFailureReason }
   | { readonly kind: 'stepBroke'; readonly step: number; readonly node: NodeId; readonly reason: string }
   | { readonly kind: 'documentRefused'; readonly document: string; readonly reason: Refused }
   /** A command or request was refused. `refusedByA` means by the first cluster of a comparison. */

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { GivenCommand } from '../contract/engineProtocol.ts';
@@ -118,7 +118,7 @@ describe('the end and the beginning', () => {
     const { time, nextEventAt } = page.state.frame;
     expect(nextEventAt).toBe(time);
     const again = new TestPage();
-    again.take(await openScenario(again.engine, scenarioText(page.engine), kindsOnly));
+    again.take(await openScenario(again.engine, scenarioText(page.engine), kindOnlyFormatter));
     for (const one of [page, again]) {
       const { engine } = one;
       for (const seek of [
@@ -296,7 +296,7 @@ describe('what a run is', () => {
     const text = scenarioText(page.engine);
     const { nodes, eventCount, time } = page.state.frame;
     const again = new TestPage();
-    again.take(await openScenario(again.engine, text, kindsOnly));
+    again.take(await openScenario(again.engine, text, kindOnlyFormatter));
     expect(again.state.frame.eventCount).toBe(0);
     again.take(await again.engine.seekTime(Infinity));
     expect(again.state.frame).toMatchObject({ eventCount, time });
@@ -330,10 +330,10 @@ describe('what a run is', () => {
 
   it('stays as it is when a broken scenario is opened', async () => {
     await page.play(1000);
-    await expect(openScenario(page.engine, '{"version": 1, "cluster": {"nodes": []}}', kindsOnly)).rejects.toMatchObject({
+    await expect(openScenario(page.engine, '{"version": 1, "cluster": {"nodes": []}}', kindOnlyFormatter)).rejects.toMatchObject({
       reason: { kind: 'document', defect: expect.stringContaining('cluster.nodes') as string },
     });
-    await expect(openScenario(page.engine, '{', kindsOnly)).rejects.toThrow(Refusal);
+    await expect(openScenario(page.engine, '{', kindOnlyFormatter)).rejects.toThrow(Refusal);
     await page.play(1100);
     expect(page.state.frame.time).toBe(1100);
   });

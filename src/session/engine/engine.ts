@@ -16,7 +16,7 @@ import { driveOneEvent, EventLost } from '../../hosts/drive.ts';
 import type { NodeHost } from '../../hosts/host.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { exportedRun, type ExportedRun } from '../../scenarios/export/exportedRun.ts';
+import { captureRunForExport, type ExportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Grain } from '../../trace/grain.ts';
@@ -243,7 +243,7 @@ export class Engine {
 
   /** Returns everything needed to reproduce the run up to the cursor. */
   exported(): ExportedRun {
-    return exportedRun(this.#shown.simulation, this.#title);
+    return captureRunForExport(this.#shown.simulation, this.#title);
   }
 
   /**
@@ -350,7 +350,7 @@ function ahead(simulation: Simulation, time: VirtualMs, commands: readonly Recor
 async function whyImpossible(simulation: Simulation, command: RunCommand): Promise<Refused | null> {
   const refused = simulation.whyNot(command);
   if (refused !== null) return refused;
-  const { whyUntellable } = await import('../../scenarios/tellable.ts');
+  const { whyNotExportable: whyUntellable } = await import('../../scenarios/tellable.ts');
   const { setup, observed } = simulation;
   const ids = observed.map(({ id }) => id);
   const defect = whyUntellable(command, ids, setup.network.mode);

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type Grain, interestOf } from '../../trace/grain.ts';
 import { Refusal } from './longWork.ts';
@@ -54,7 +54,7 @@ it('what doesn’t come within reach is refused, and nothing was played for it',
 
 it('a violation is found ahead and behind', async () => {
   const zoo = zooScenarios.find(({ id }) => id === 'half-is-enough');
-  page.take(await openScenario(page.engine, zoo?.text ?? '', kindsOnly));
+  page.take(await openScenario(page.engine, zoo?.text ?? '', kindOnlyFormatter));
   const first = await on('violation');
   const broken = () => page.state.frame.invariants.filter(({ violation }) => violation?.event === at());
   expect(broken()).not.toEqual([]);

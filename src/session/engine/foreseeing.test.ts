@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { library } from '../../scenarios/library.ts';
+import { libraryScenarios } from '../../scenarios/library.ts';
 import { fires } from '../../trace/reasonRanks.ts';
 import { eventWith } from './foreseeing.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 
 describe('the same moment with a rule off', () => {
   it('commits what the rule holds back, and changes nothing of the run', async () => {
     const page = new TestPage();
-    const figure8 = library.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '';
-    page.take(await openScenario(page.engine, figure8, kindsOnly));
+    const figure8 = libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '';
+    page.take(await openScenario(page.engine, figure8, kindOnlyFormatter));
     page.take(await page.engine.seekEvent(Infinity));
     const { eventCount } = page.state.frame;
     const held = page.state.events.find(({ notes }) => notes.some(({ what }) => what === 'commitHeld'));

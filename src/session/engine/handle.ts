@@ -2,7 +2,7 @@
 // src/sandboxWorker.ts connect it to a worker's messages.
 
 import { assert, formatErrorWithStack, unreachable } from '../../base/assert.ts';
-import type { Wording } from '../../scenarios/decodedScenario.ts';
+import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import {
@@ -17,7 +17,7 @@ import type { Engine } from './engine.ts';
 import { Cancelled, Refusal } from './longWork.ts';
 
 /** Loads the messages for the scenario runner's reports. They are only needed once a scenario document is opened or checked. */
-export type FetchWording = () => Promise<Wording>;
+export type FetchWording = () => Promise<ReasonFormatter>;
 
 /**
  * Handles the requests that only a sandboxed engine supports, and returns null for all others. It is passed in so that the

@@ -5,10 +5,10 @@
 import type { Resumable } from '../../base/pieces.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import type { Wording } from '../../scenarios/decodedScenario.ts';
-import { type Difference, differences } from '../../scenarios/expectation.ts';
-import { type NodeStop, onFirstStop, scenarioPieces, stepPieces } from '../../scenarios/runner.ts';
-import { type ScenarioWorld, stateOf } from '../../scenarios/world.ts';
+import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
+import { type StateDifference, findDifferences } from '../../scenarios/expectation.ts';
+import { type NodeException, onFirstNodeException, runScenarioResumable, runStepResumable } from '../../scenarios/runner.ts';
+import { type ScenarioWorld, scenarioStateOf } from '../../scenarios/world.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { HiddenFaults, Inspection, InspectionAnswer, Inspections, RunAudit, StepPlan } from '../contract/inspection.ts';
@@ -19,7 +19,7 @@ import { progressOf } from './replay.ts';
 type Work<T> = Resumable<WorkProgress, T>;
 
 /** Answers one query about the engine's run, without changing the run. */
-export async function inspect(engine: Engine, { of, given }: Inspection, words: () => Promise<Wording>): Promise<InspectionAnswer> {
+export async function inspect(engine: Engine, { of, given }: Inspection, words: () => Promise<ReasonFormatter>): Promise<InspectionAnswer> {
   switch (of) {
     case 'plan':
       return engine.work.all(plan(engine, given));
@@ -50,25 +50,29 @@ function faultsOf({ simulation }: Engine): HiddenFaults {
 function* plan({ simulation: shown, history }: Engine, step: Inspections['plan']['given']): Work<StepPlan> {
   const host = InlineHost.of(shown.setup.cluster);
   const simulation = restoreInlineRun(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
-  const moves = stepPieces(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
+  const moves = runStepResumable(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
   let next = moves.next();
   for (; next.done !== true; next = moves.next()) yield progressOf(simulation);
   return { commands: simulation.run().commands.slice(shown.commandsDone), endEvent: simulation.eventCount, report: next.value };
 }
 
-function* compare(engine: Engine, { partial, refusals }: Inspections['expect']['given'], wording: Wording): Work<Difference[]> {
+function* compare(
+  engine: Engine,
+  { partial, refusals }: Inspections['expect']['given'],
+  wording: ReasonFormatter,
+): Work<StateDifference[]> {
   const world = replayOf(engine);
   yield* playTo(world, engine.simulation.eventCount);
-  return differences(partial, { ...stateOf(world, refusals, wording), time: engine.simulation.now });
+  return findDifferences(partial, { ...scenarioStateOf(world, refusals, wording), time: engine.simulation.now });
 }
 
-function* audit(engine: Engine, document: string | null, wording: Wording): Work<RunAudit> {
+function* audit(engine: Engine, document: string | null, wording: ReasonFormatter): Work<RunAudit> {
   const { simulation: shown, history } = engine;
   const world = replayOf(engine);
-  const stops: (NodeStop & { readonly event: EventId })[] = [];
-  onFirstStop(world.simulation, (stop) => stops.push({ ...stop, event: world.simulation.eventCount }));
+  const stops: (NodeException & { readonly event: EventId })[] = [];
+  onFirstNodeException(world.simulation, (stop) => stops.push({ ...stop, event: world.simulation.eventCount }));
   yield* playTo(world, shown.eventCount);
-  const { violations, linearizable } = stateOf(world, [], wording);
+  const { violations, linearizable } = scenarioStateOf(world, [], wording);
   const stopsSoFar = stops.slice();
   yield* playTo(world, history.endEvents);
   const later = [...world.violations(), ...stops].map(({ event }) => event).filter((event) => event > shown.eventCount);
@@ -86,11 +90,11 @@ function* audit(engine: Engine, document: string | null, wording: Wording): Work
  * Runs the scenario document with the current run's setup, whose user code may have changed since it was opened. Null if the
  * resulting trace differs from the current run's, since the reports then don't apply.
  */
-function* auditScenario(engine: Engine, document: string, wording: Wording): Work<RunAudit['scenario']> {
+function* auditScenario(engine: Engine, document: string, wording: ReasonFormatter): Work<RunAudit['scenario']> {
   const scenario = { ...decodeScenario(document), setup: engine.simulation.setup };
   const world = createInlineWorld(scenario.setup);
   const stepEnds: EventId[] = [];
-  const { reports, state } = yield* scenarioPieces(scenario, world, wording, () => stepEnds.push(world.simulation.eventCount));
+  const { reports, state } = yield* runScenarioResumable(scenario, world, wording, () => stepEnds.push(world.simulation.eventCount));
   const end = world.simulation.eventCount;
   const recorded = replayOf(engine);
   yield* playTo(recorded, Math.min(end, engine.history.endEvents));

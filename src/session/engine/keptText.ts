@@ -2,8 +2,8 @@
 import { runToCompletion } from '../../base/pieces.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { startInlineRun } from '../../hosts/inline/inlineHost.ts';
-import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
-import { exportedRun } from '../../scenarios/export/exportedRun.ts';
+import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
+import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
 import { replayPieces } from './replay.ts';
 
@@ -16,5 +16,5 @@ export function keptText({ setup, title, branches, branch, time, events }: KeptR
   const { simulation, host } = startInlineRun(setup, commands);
   runToCompletion(replayPieces(simulation, host, { events, time: Infinity }));
   runToCompletion(replayPieces(simulation, host, { events, time }));
-  return printScenario(exportScenario(exportedRun(simulation, title)));
+  return formatScenario(exportScenario(captureRunForExport(simulation, title)));
 }

@@ -5,7 +5,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
 import { keptText } from './keptText.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
@@ -29,7 +29,7 @@ async function expectSameAgain(): Promise<void> {
   const { frame } = page.state;
   expect(events).toBe(frame.endEvents);
   const again = new TestPage();
-  const { remarks } = again.take(await openScenario(again.engine, scenarioText(page.engine), kindsOnly));
+  const { remarks } = again.take(await openScenario(again.engine, scenarioText(page.engine), kindOnlyFormatter));
   expect(remarks?.map(({ tone }) => tone)).toEqual(['info']);
   again.take(await again.engine.seekEvent(frame.eventCount));
   expect(again.state.frame.nodes).toEqual(frame.nodes);
@@ -200,6 +200,6 @@ it('a run that the page has kept opens in another engine as it was, with its bra
   expect(again.state.frame).toEqual(page.state.frame);
   // Without any engine the same run is a document.
   const opened = new TestPage();
-  opened.take(await openScenario(opened.engine, keptText(kept), kindsOnly));
+  opened.take(await openScenario(opened.engine, keptText(kept), kindOnlyFormatter));
   expect(opened.state.frame.endEvents).toBe(kept.events);
 });

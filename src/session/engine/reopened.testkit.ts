@@ -1,6 +1,6 @@
 /** Test helper that checks that exporting a run as a scenario and opening it again gives exactly the same run. */
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
@@ -24,7 +24,7 @@ export async function differenceWhenReopened(page: TestPage): Promise<string | n
   const text = scenarioText(page.engine);
   const again = new TestPage();
   try {
-    const { remarks = [] } = again.take(await openScenario(again.engine, text, kindsOnly));
+    const { remarks = [] } = again.take(await openScenario(again.engine, text, kindOnlyFormatter));
     if (remarks.length !== 1) return `opened with remarks: ${remarks.map(({ fact }) => JSON.stringify(fact)).join(' ')}`;
   } catch (error) {
     if (error instanceof Refusal) return `it can't be opened: ${JSON.stringify(error.reason)}`;

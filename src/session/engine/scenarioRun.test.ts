@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { library } from '../../scenarios/library.ts';
+import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 
@@ -16,7 +16,7 @@ const timed = (steps: object[], chapters: object[]) =>
 
 async function opened(text: string): Promise<TestPage> {
   const page = new TestPage();
-  page.take(await openScenario(page.engine, text, kindsOnly));
+  page.take(await openScenario(page.engine, text, kindOnlyFormatter));
   return page;
 }
 
@@ -64,7 +64,7 @@ describe('a run tells', () => {
   });
 
   it('nothing when another run is opened', async () => {
-    const page = await opened(library[0]?.text ?? '');
+    const page = await opened(libraryScenarios[0]?.text ?? '');
     expect(page.state.story).not.toBeNull();
     await page.open();
     expect(page.state.story).toBeNull();

@@ -3,11 +3,11 @@
 import { unreachable } from '../../base/assert.ts';
 import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
-import type { Wording } from '../../scenarios/decodedScenario.ts';
-import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
-import { scenarioPieces, type StepReport } from '../../scenarios/runner.ts';
-import type { MakeWorld } from '../../scenarios/schedule/schedule.ts';
+import { ScenarioError } from '../../scenarios/decode/reader.ts';
+import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
+import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
+import { runScenarioResumable, type StepReport } from '../../scenarios/runner.ts';
+import type { WorldFactory } from '../../scenarios/schedule/schedule.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { toMicros } from '../../simulation/clock.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -31,12 +31,12 @@ const REMARK_LIMIT = 4;
  * @throws RequestRefusedError if the document is invalid, with the path, the expected value and the value found. The previous run
  * stays open.
  */
-export async function openScenario(engine: Engine, text: string, wording: Wording): Promise<EngineUpdate> {
+export async function openScenario(engine: Engine, text: string, wording: ReasonFormatter): Promise<EngineUpdate> {
   const scenario = decode(text);
   const prepared = prepare(scenario.setup, []);
   const { simulation } = prepared.world;
   const ends = new ChapterEnds(simulation, scenario.story.chapters);
-  const { reports, run } = await engine.work.all(scenarioPieces(scenario, scenarioWorld(prepared), wording, ends.afterStep));
+  const { reports, run } = await engine.work.all(runScenarioResumable(scenario, scenarioWorld(prepared), wording, ends.afterStep));
   const { name, description } = scenario;
   const told = { ...scenario.story, name, description, chapters: ends.chapters(), end: ends.now() };
   const story: RunStory = { ...told, violations: firstOfEach(prepared.world.checker.violations), document: text, changed: false };
@@ -71,7 +71,7 @@ function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): S
 
 /** Returns the run up to the cursor as the text of a scenario document that reproduces the same trace. */
 export function scenarioText(engine: Engine, told: ToldRun | null = null): string {
-  return printScenario(exportScenario(engine.exported(), told));
+  return formatScenario(exportScenario(engine.exported(), told));
 }
 
 /**
@@ -92,17 +92,17 @@ export async function scheduleText(engine: Engine, event: EventId | null): Promi
     throw new Refusal({ kind: 'longSchedule', events: endEvents, most: SCHEDULE_EVENTS_MAX });
   }
   if (event !== null && event > endEvents) throw new Refusal({ kind: 'notYet', event });
-  const { coneScheduleOf, scheduleOf } = await import('../../scenarios/schedule/schedule.ts');
-  const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
+  const { buildCausalSchedule: coneScheduleOf, buildSchedule: scheduleOf } = await import('../../scenarios/schedule/schedule.ts');
+  const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
   const { document } = event === null ? scheduleOf(exported, makeWorld) : coneScheduleOf(exported, event, makeWorld);
-  return printScenario(document);
+  return formatScenario(document);
 }
 
 function decode(text: string): ReturnType<typeof decodeScenario> {
   try {
     return decodeScenario(text);
   } catch (error) {
-    if (error instanceof ScenarioDefect) throw new Refusal({ kind: 'document', defect: error.message });
+    if (error instanceof ScenarioError) throw new Refusal({ kind: 'document', defect: error.message });
     throw error;
   }
 }

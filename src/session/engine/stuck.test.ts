@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { stuck } from '../facts/stuck.ts';
 import { openScenario } from './scenarioRun.ts';
@@ -12,7 +12,7 @@ async function atEnd(name: string, bugs: readonly string[]): Promise<{ page: Tes
   const document = JSON.parse(zooScenarios.find(({ id }) => id === name)?.text ?? '{}') as { cluster: object };
   // What to try at its end speaks of the bug, which may be off here.
   const text = JSON.stringify({ ...document, ending: undefined, cluster: { ...document.cluster, bugs } });
-  const update = page.take(await openScenario(page.engine, text, kindsOnly));
+  const update = page.take(await openScenario(page.engine, text, kindOnlyFormatter));
   page.take(await page.engine.seekEvent(Infinity, Infinity));
   return { page, told: (update.remarks ?? []).map(({ tone }) => tone) };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defaultHistoryLimits } from '../../checking/linearizability/objectModel.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 
@@ -20,7 +20,7 @@ it('marks Linearizability as undecided from the event at which its check gives u
   ];
   const page = new TestPage();
   const text = JSON.stringify({ version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps });
-  page.take(await openScenario(page.engine, text, kindsOnly));
+  page.take(await openScenario(page.engine, text, kindOnlyFormatter));
   const undecided = (): string[] => page.state.frame.invariants.filter((each) => each.undecided).map(({ property }) => property);
   expect(undecided()).toEqual([]);
   page.take(await page.engine.seekEvent(Infinity));

@@ -4,7 +4,7 @@ import { experimentDocuments } from '../../experiments/askLibrary.ts';
 import { importSamples } from '../../importers/read.testkit.ts';
 import { mostSevereReport } from '../../importers/why/leaderReport.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { course } from '../../scenarios/course.ts';
+import { courseLessons } from '../../scenarios/course.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { packLink } from '../links/link.ts';
 import { askAddress, type Asking, askingAfter, askingOf, askingOfCard, planOf, readAskAddress } from './asking.ts';
@@ -142,7 +142,7 @@ describe('a question from elsewhere', () => {
   });
 
   it('is one that the page has, with values for its fields, on every lesson’s card', () => {
-    const asked = course.flatMap(({ number, card: { ask } }) =>
+    const asked = courseLessons.flatMap(({ number, card: { ask } }) =>
       ask === null ? [] : [[number, askingOfCard(ask).source] as [number, Json]],
     );
     expect(asked.map(([number]) => number)).toEqual([3, 18]);

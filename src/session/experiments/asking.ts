@@ -14,8 +14,8 @@ import {
 import type { ExperimentSettingName, SettingValues } from '../../experiments/askSettings.ts';
 import { MODELLED_SYSTEMS, type ModelledSystem } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { type DocumentValue, nullable, readInteger, readList, readWord } from '../../scenarios/decode/reader.ts';
-import type { CardQuestion } from '../../scenarios/lesson/lessonDocument.ts';
+import { type DocumentValue, readNullable, readInteger, readList, readEnum } from '../../scenarios/decode/reader.ts';
+import type { CardExperimentLink } from '../../scenarios/lesson/lessonDocument.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { kindOf, packLink, unpackLink } from '../links/link.ts';
 import { elements, trimmed } from '../links/version1.ts';
@@ -54,7 +54,7 @@ export const FIRST_QUESTION = 'election-timeout';
 export function askingOf(source: Json): Asking {
   const question =
     typeof source === 'string'
-      ? assertDefined(builtInExperiment(readWord({ path: 'question', value: source }, Object.keys(experimentDocuments))), 'the question')
+      ? assertDefined(builtInExperiment(readEnum({ path: 'question', value: source }, Object.keys(experimentDocuments))), 'the question')
       : readExperiment(source);
   return { source, question, values: {}, origins: null, dot: null };
 }
@@ -82,7 +82,7 @@ export function askingAfter(before: Asking, id: string): Asking {
  * Returns the input for the experiment that a lesson card refers to, with the card's field values.
  * @throws `ScenarioDefect` for an unknown experiment or an invalid value
  */
-export function askingOfCard({ question, values }: CardQuestion): Asking {
+export function askingOfCard({ question, values }: CardExperimentLink): Asking {
   const asking = askingOf(question);
   return { ...asking, values: readFieldValues(asking.question, { path: 'values', value: values }) };
 }
@@ -142,11 +142,11 @@ export function readAskAddress(hash: string): Asking {
 
 function readAsking1(place: DocumentValue): Asking {
   const { at } = elements(place, 'a question', 6);
-  const system = nullable(at(5, 'system'), (name) => readWord(name, MODELLED_SYSTEMS));
+  const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_SYSTEMS));
   const asking = { ...askingOf(at(0, 'question').value ?? null), ...(system && { system }) };
   const values = readFieldValues(asking.question, at(1, 'fields'));
   const { columns, question } = planOf({ ...asking, values });
-  const dot = nullable(at(2, 'dot'), (given) => {
+  const dot = readNullable(at(2, 'dot'), (given) => {
     const parts = elements(given, 'a dot', 2);
     return {
       column: readInteger(parts.at(0, 'column'), 'a column', { low: 0, high: columns.length - 1 }),
@@ -155,7 +155,9 @@ function readAsking1(place: DocumentValue): Asking {
   });
   const names = question.fields.map(({ name }) => name);
   const lists = valueOrigins.map((origin, i) =>
-    nullable(at(3 + i, origin), (list) => readList(list, 'a list of fields', names.length).map((name) => [readWord(name, names), origin])),
+    readNullable(at(3 + i, origin), (list) =>
+      readList(list, 'a list of fields', names.length).map((name) => [readEnum(name, names), origin]),
+    ),
   );
   const origins = lists.every((list) => list === null)
     ? null

@@ -4,7 +4,7 @@
 import { type Bug, bugZoo } from '../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { ruleRuns } from '../../scenarios/ruleRuns.ts';
+import { ruleExamples } from '../../scenarios/ruleRuns.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { isOldLeader } from './clusterFacts.ts';
 import { bookId } from './why/askedRules.ts';
@@ -27,7 +27,7 @@ export type Figure2Rule = (typeof figure2)[number]['rules'][number];
 const inFigure2: ReadonlySet<RuleId> = new Set(figure2.flatMap(({ rules }) => rules));
 
 /** The documented Raft rules for which the page has a run that demonstrates them. */
-export const seeable = (Object.keys(ruleDescriptions) as RuleId[]).filter((rule) => rule in ruleRuns);
+export const seeable = (Object.keys(ruleDescriptions) as RuleId[]).filter((rule) => rule in ruleExamples);
 
 /** The rules with an example run that are not in Figure 2, but in the rest of the Raft paper or in the dissertation. */
 export const beyondFigure2: readonly RuleId[] = seeable.filter((rule) => !inFigure2.has(rule));

@@ -8,8 +8,8 @@
 import { declaresManualSave } from '../../grader/course/stepTexts.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import { type GradeRequest, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
-import { readCodeText } from '../../scenarios/decode/readSetup.ts';
-import { type DocumentValue, readFilled, readText, readWord } from '../../scenarios/decode/reader.ts';
+import { readSourceCode } from '../../scenarios/decode/readSetup.ts';
+import { type DocumentValue, readNonBlankText, readText, readEnum } from '../../scenarios/decode/reader.ts';
 import { packLink, unpackLink } from '../links/link.ts';
 import { elements } from '../links/version1.ts';
 import { NAME_MAX, TEXT_MAX, TITLE_MAX } from './task.ts';
@@ -33,9 +33,9 @@ const taskList = ({ title, text, stage }: CodeTask): readonly unknown[] => [titl
 function taskIn(place: DocumentValue): CodeTask {
   const { at } = elements(place, 'a task', 3);
   return {
-    title: readFilled(at(0, 'title'), 'a title', TITLE_MAX),
+    title: readNonBlankText(at(0, 'title'), 'a title', TITLE_MAX),
     text: readText(at(1, 'text'), 'what there is to do', TEXT_MAX),
-    stage: readWord(at(2, 'stage'), courseParts),
+    stage: readEnum(at(2, 'stage'), courseParts),
   };
 }
 
@@ -62,7 +62,7 @@ export function readCodeTask(hash: string): CodeTask {
 export function readCodeAnswer(hash: string): CodeAnswer {
   return unpackLink(hash, 'c', (place) => {
     const { at } = elements(place, 'an answer', 3);
-    return { task: taskIn(at(0, 'task')), name: readFilled(at(1, 'name'), 'a name', NAME_MAX), code: readCodeText(at(2, 'code')) };
+    return { task: taskIn(at(0, 'task')), name: readNonBlankText(at(1, 'name'), 'a name', NAME_MAX), code: readSourceCode(at(2, 'code')) };
   });
 }
 

@@ -2,7 +2,7 @@
 // and answers are exchanged as links, without a server.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ExpectedValue, Goal, LessonCondition, MeasuredNumber } from '../../scenarios/lesson/lessonDocument.ts';
+import type { ExpectedValue, LessonGoal, LessonCondition, MeasuredNumber } from '../../scenarios/lesson/lessonDocument.ts';
 import type { CommandType, RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { NodeFrame } from '../contract/frame.ts';
@@ -174,7 +174,7 @@ export function taskGoalNow(goal: TaskGoal, text: string, seen: SeenMoment): Goa
   return goalNow({ text, when: conditionOf(goal), figures: figuresOf(goal) }, seen);
 }
 
-function figuresOf(goal: TaskGoal): Goal['figures'] {
+function figuresOf(goal: TaskGoal): LessonGoal['figures'] {
   const number = (value: number): MeasuredNumber => ({ is: 'number', number: value });
   switch (goal.kind) {
     case 'committed':

@@ -2,16 +2,16 @@
 
 import { invariants } from '../../checking/invariants.ts';
 import {
-  COUNT_MAX,
+  MAX_DOCUMENT_NUMBER,
   type DocumentValue,
-  nullable,
-  readFilled,
+  readNullable,
+  readNonBlankText,
   readInteger,
-  readKnownId,
+  readKnownNodeId,
   readList,
   readText,
-  readWord,
-  refuse,
+  readEnum,
+  rejectValue,
 } from '../../scenarios/decode/reader.ts';
 import { KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
 import { packLink, unpackLink } from '../links/link.ts';
@@ -59,7 +59,7 @@ export function readAnswer(hash: string): HomeworkAnswer {
 //   task:   [title, text, start, allowed, goals, max actions, max microseconds, per-student seeds]
 //   answer: [task, name, run]
 
-const COUNT = { low: 1, high: COUNT_MAX };
+const COUNT = { low: 1, high: MAX_DOCUMENT_NUMBER };
 
 /** For each kind of goal, the fields that follow the kind in its encoded array. */
 const goalFields = {
@@ -88,16 +88,18 @@ function readTask1(place: DocumentValue): Task {
   const start = readRun(at(2, 'start'));
   const ids = idsAfter(start.run.setup, start.run.branches[0]?.commands ?? []);
   const goals = readList(at(4, 'goals'), 'a list of goals', GOALS_MAX);
-  if (goals.length === 0) refuse(at(4, 'goals'), 'at least one goal');
-  const micros = nullable(at(6, 'most time'), (most) => readInteger(most, 'microseconds', { low: 1, high: COUNT_MAX * 1000 }));
+  if (goals.length === 0) rejectValue(at(4, 'goals'), 'at least one goal');
+  const micros = readNullable(at(6, 'most time'), (most) =>
+    readInteger(most, 'microseconds', { low: 1, high: MAX_DOCUMENT_NUMBER * 1000 }),
+  );
   return {
-    title: readFilled(at(0, 'title'), 'a title', TITLE_MAX),
+    title: readNonBlankText(at(0, 'title'), 'a title', TITLE_MAX),
     text: readText(at(1, 'text'), 'what there is to do', TEXT_MAX),
     start,
-    allowed: readList(at(3, 'allowed'), 'a list of actions', actionKinds.length).map((kind) => readWord(kind, actionKinds)),
+    allowed: readList(at(3, 'allowed'), 'a list of actions', actionKinds.length).map((kind) => readEnum(kind, actionKinds)),
     goals: goals.map((goal, i) => readGoal({ ...goal, path: `goal ${i + 1}` }, ids)),
     most: {
-      actions: nullable(at(5, 'most actions'), (most) => readInteger(most, 'a number of actions', COUNT)),
+      actions: readNullable(at(5, 'most actions'), (most) => readInteger(most, 'a number of actions', COUNT)),
       ms: micros === null ? null : micros / 1000,
     },
     ownSeeds: readInteger(at(7, 'own seeds', 0), 'whether everybody has a seed', { low: 0, high: 1 }) === 1,
@@ -111,7 +113,7 @@ function writeAnswer1({ task, name, run }: HomeworkAnswer): readonly unknown[] {
 /** @throws `ScenarioDefect` with the path of the invalid part */
 function readAnswer1(place: DocumentValue): HomeworkAnswer {
   const { at } = elements(place, 'an answer', 3);
-  return { task: readTask1(at(0, 'task')), name: readFilled(at(1, 'name'), 'a name', NAME_MAX), run: readRun(at(2, 'run')) };
+  return { task: readTask1(at(0, 'task')), name: readNonBlankText(at(1, 'name'), 'a name', NAME_MAX), run: readRun(at(2, 'run')) };
 }
 
 function writeRun({ run, made }: HeldRun): readonly unknown[] {
@@ -122,7 +124,7 @@ function readRun(place: DocumentValue): HeldRun {
   const { run, made } = readVersion1(place);
   return run.branches.length === 1
     ? { run, made }
-    : refuse({ path: place.path, value: null }, 'a run with one branch', `${run.branches.length}`);
+    : rejectValue({ path: place.path, value: null }, 'a run with one branch', `${run.branches.length}`);
 }
 
 function writeGoal(goal: TaskGoal): readonly unknown[] {
@@ -132,9 +134,9 @@ function writeGoal(goal: TaskGoal): readonly unknown[] {
 
 function readGoal(place: DocumentValue, ids: readonly string[]): TaskGoal {
   const { at } = elements(place, 'a goal', 4);
-  const node = (): string => readKnownId(at(1, place.path), ids);
-  const number = (nth: number, low = 1): number => readInteger(at(nth, place.path), 'a number', { low, high: COUNT_MAX });
-  const kind = readWord(at(0, place.path), goalKinds);
+  const node = (): string => readKnownNodeId(at(1, place.path), ids);
+  const number = (nth: number, low = 1): number => readInteger(at(nth, place.path), 'a number', { low, high: MAX_DOCUMENT_NUMBER });
+  const kind = readEnum(at(0, place.path), goalKinds);
   switch (kind) {
     case 'leader':
     case 'down':
@@ -153,13 +155,13 @@ function readGoal(place: DocumentValue, ids: readonly string[]): TaskGoal {
       return { kind, index: number(1), term: number(2, 0) };
     case 'value': {
       const key = readText(at(2, place.path), 'a key', KEY_MAX);
-      if (OPERATORS.includes(key)) refuse(at(2, place.path), 'a key that is no word of conditions');
+      if (OPERATORS.includes(key)) rejectValue(at(2, place.path), 'a key that is no word of conditions');
       return { kind, node: node(), key, value: readText(at(3, place.path), 'a value', VALUE_MAX) };
     }
     case 'broken':
       return {
         kind,
-        property: readWord(
+        property: readEnum(
           at(1, place.path),
           invariants.map(({ property }) => property),
         ),

@@ -3,7 +3,7 @@
  * Figure 8 question in seven places.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { course } from '../../scenarios/course.ts';
+import { courseLessons } from '../../scenarios/course.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { headlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { Page } from '../contract/page.ts';
@@ -26,7 +26,7 @@ beforeEach(() => {
   page = createPageWith(bench);
 });
 
-const questions = course.flatMap((lesson) =>
+const questions = courseLessons.flatMap((lesson) =>
   lesson.steps.flatMap((step, at) => (step.kind === 'predict' ? [[`${lesson.name}: ${step.question}`, lesson, step, at] as const] : [])),
 );
 

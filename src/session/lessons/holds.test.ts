@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { course } from '../../scenarios/course.ts';
+import { courseLessons } from '../../scenarios/course.ts';
 import type { ExpectedValue } from '../../scenarios/lesson/lessonDocument.ts';
-import { readCondition, readReading } from '../../scenarios/lesson/readCondition.ts';
+import { readCondition, readMeasuredNumber } from '../../scenarios/lesson/readCondition.ts';
 import { fits, holds, read } from './holds.ts';
 import { lessonSegment } from './lessonRun.ts';
 
@@ -29,7 +29,7 @@ describe('what a value has to be', () => {
 
 describe('what is so of a moment', () => {
   // Two candidates: S2 votes for S3, refuses S1, and S3 leads.
-  const step = course.find(({ id }) => id === 'first-election')?.steps[1];
+  const step = courseLessons.find(({ id }) => id === 'first-election')?.steps[1];
   if (step?.kind !== 'predict') throw new Error('the lesson has changed');
   const seen = lessonSegment(step.run, step.at, step.until);
   const ids = seen.nodes.map(({ id }) => id);
@@ -67,7 +67,7 @@ describe('what is so of a moment', () => {
     [{ requests: { status: 'ok' } }, 0],
     [{ times: { note: 'voteRefused' } }, 3],
   ])('%j reads %d', (reading, expected) => {
-    expect(read(readReading(at(reading), ids), seen)).toBe(expected);
+    expect(read(readMeasuredNumber(at(reading), ids), seen)).toBe(expected);
   });
 
   it('leaves out what was before it, and what is done by hand at its end', () => {

@@ -7,7 +7,7 @@ import type {
   ExpectedValue,
   LessonCondition,
   MeasuredNumber,
-  NodeSight,
+  LessonNodeFacts,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { ClusterState } from '../contract/cluster.ts';
@@ -117,7 +117,7 @@ export function fits(wanted: ExpectedValue, actual: unknown): boolean {
   return Object.entries(others).every(([key, value]) => fits(value, fieldOf(actual, key)));
 }
 
-function sightIn({ nodes }: SeenMoment, id: string): NodeSight {
+function sightIn({ nodes }: SeenMoment, id: string): LessonNodeFacts {
   return sightOf(
     assertDefined(
       nodes.find((node) => node.id === id),
@@ -133,10 +133,10 @@ function fieldOf(value: unknown, key: string): unknown {
 }
 
 /** An unchanged node is the same object from frame to frame, so its fields can be cached by identity. */
-const sights = new WeakMap<NodeFrame, NodeSight>();
+const sights = new WeakMap<NodeFrame, LessonNodeFacts>();
 
 /** Returns a node's state under the field names that lesson conditions use. */
-export function sightOf(node: NodeFrame): NodeSight {
+export function sightOf(node: NodeFrame): LessonNodeFacts {
   const known = sights.get(node);
   if (known !== undefined) return known;
   const sight = make(node);
@@ -144,7 +144,7 @@ export function sightOf(node: NodeFrame): NodeSight {
   return sight;
 }
 
-function make(node: NodeFrame): NodeSight {
+function make(node: NodeFrame): LessonNodeFacts {
   const { status, role, votes, entries, snapshotIndex, snapshotTerm, progress } = node;
   const known = Object.entries(progress).flatMap(([peer, each]) => (each === undefined ? [] : [[peer, each] as const]));
   return {

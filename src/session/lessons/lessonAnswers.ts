@@ -3,14 +3,14 @@
 
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type {
-  AskedNumber,
+  NumberToPredict,
   DecidingRule,
   MeasuredNumber,
-  Option,
+  AnswerOption,
   PredictStep,
   RevealStep,
-  Sign,
-  Slip,
+  ComparisonOperator,
+  AnticipatedMistake,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -41,7 +41,7 @@ export function answerOf({ run, at, until, asks }: PredictStep): LessonAnswer {
 }
 
 /** Returns the indexes of the multiple-choice options whose condition holds. The lessons' tests ensure that there is exactly one. */
-export function rightOf(options: readonly Option[], seen: SeenMoment): number[] {
+export function rightOf(options: readonly AnswerOption[], seen: SeenMoment): number[] {
   return options.flatMap(({ when }, i) => (holds(when, seen) ? [i] : []));
 }
 
@@ -58,11 +58,11 @@ export function heardBy({ asks }: PredictStep, answer: LessonAnswer, right: Less
   return asks.slips.find((slip) => isMeant(slip, said))?.because ?? asks.otherwise;
 }
 
-function isMeant(slip: Slip, said: readonly number[]): boolean {
+function isMeant(slip: AnticipatedMistake, said: readonly number[]): boolean {
   return 'said' in slip ? slip.said.length === said.length && slip.said.every((each, i) => each === said[i]) : said.includes(slip.with);
 }
 
-function numberOf({ value, of }: AskedNumber, seen: SeenMoment): number {
+function numberOf({ value, of }: NumberToPredict, seen: SeenMoment): number {
   return read(value, of === null ? seen : lessonSegment(of.run, of.at, of.until));
 }
 
@@ -75,7 +75,7 @@ export interface DecidedRule extends Pick<DecidingRule, 'names' | 'so' | 'cites'
   readonly node: NodeId | null;
   /** The left operand. Null stands for no node or no value. */
   readonly left: Side;
-  readonly sign: Sign;
+  readonly sign: ComparisonOperator;
   readonly right: Side;
   /** Whether each operand is a Raft term. */
   readonly terms: readonly [left: boolean, right: boolean];
@@ -122,7 +122,7 @@ function isTerm(compared: string | MeasuredNumber): boolean {
   return /term$|^entries/i.test(typeof compared === 'string' ? compared : compared.is === 'field' ? compared.path.join('.') : '');
 }
 
-function isSo(a: Side, sign: Sign, b: Side): boolean {
+function isSo(a: Side, sign: ComparisonOperator, b: Side): boolean {
   if (sign === '=' || sign === '≠') return (a === b) === (sign === '=');
   const [left, right] = [Number(a), Number(b)];
   return { '<': left < right, '>': left > right, '≤': left <= right, '≥': left >= right }[sign];

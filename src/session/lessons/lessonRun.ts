@@ -3,8 +3,8 @@
 
 import { runToCompletion } from '../../base/pieces.ts';
 import type { CourseLesson } from '../../scenarios/course.ts';
-import { kindsOnly, type Scenario, type ScenarioStep } from '../../scenarios/decodedScenario.ts';
-import { scenarioPieces } from '../../scenarios/runner.ts';
+import { kindOnlyFormatter, type Scenario, type ScenarioStep } from '../../scenarios/decodedScenario.ts';
+import { runScenarioResumable } from '../../scenarios/runner.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -35,7 +35,7 @@ function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
   const known = runs.get(scenario);
   if (known !== undefined) return known;
   const world = createInlineWorld(scenario.setup);
-  const { commands } = runToCompletion(scenarioPieces(scenario, world, kindsOnly)).run;
+  const { commands } = runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter)).run;
   runs.set(scenario, commands);
   return commands;
 }
@@ -63,7 +63,7 @@ function play(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: read
   const begun = events.findIndex(({ kind, time }) => kind === 'command' && time >= from);
   const first = begun === -1 ? events.length : begun;
   runTo(world, until);
-  const { reports } = runToCompletion(scenarioPieces({ ...scenario, steps }, world, kindsOnly));
+  const { reports } = runToCompletion(runScenarioResumable({ ...scenario, steps }, world, kindOnlyFormatter));
   return {
     nodes: simulation.observed.map((observed) => nodeFrame(simulation, observed, null)),
     events: events.slice(first),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { challenges, course } from '../../scenarios/course.ts';
-import type { DoStep, ExpectedValue, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
+import { challenges, courseLessons } from '../../scenarios/course.ts';
+import type { TaskStep, ExpectedValue, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
 import { readCondition } from '../../scenarios/lesson/readCondition.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { holds } from './holds.ts';
@@ -8,8 +8,8 @@ import { decidedRules, momentsIn, removedEntries } from './lessonAnswers.ts';
 import { acted, lessonSegment } from './lessonRun.ts';
 import { ghostsOf, type GoalGhost, stepNeeds, type StepNeeds } from './practice.ts';
 
-const figure8 = course.find(({ id }) => id === 'figure-8')?.steps ?? [];
-const save = figure8.find((step): step is DoStep => step.kind === 'do');
+const figure8 = courseLessons.find(({ id }) => id === 'figure-8')?.steps ?? [];
+const save = figure8.find((step): step is TaskStep => step.kind === 'do');
 const reveal = figure8.find((step): step is RevealStep => step.kind === 'reveal');
 if (save === undefined || reveal === undefined) throw new Error('the lesson has changed');
 const goals = save.goals.map(({ when }) => when);
@@ -77,7 +77,7 @@ describe('a condition’s picture', () => {
 });
 
 it('has nothing left of any goal that is reached', () => {
-  for (const { steps } of [...course, ...challenges]) {
+  for (const { steps } of [...courseLessons, ...challenges]) {
     for (const step of steps) {
       if (step.kind !== 'do') continue;
       const solved = acted(step.run, step.at, step.solve);
@@ -125,7 +125,7 @@ const places: Partial<Record<CommandType, keyof StepNeeds>> = {
   change: 'tools',
 };
 
-describe.each(course)('$name', (lesson) => {
+describe.each(courseLessons)('$name', (lesson) => {
   const needs = lesson.steps.map((_, at) => stepNeeds(lesson, at));
 
   it('has on the page what solves its task, and no tools where it asks or tells', () => {
@@ -148,6 +148,8 @@ it.each([
   ['figure-8', 'logs'],
   ['the-lab', 'console'],
 ])('beside every step of %s: %s', (id, side) => {
-  const sides = course.filter((lesson) => lesson.id === id).flatMap((lesson) => lesson.steps.map((_, at) => stepNeeds(lesson, at).side));
+  const sides = courseLessons
+    .filter((lesson) => lesson.id === id)
+    .flatMap((lesson) => lesson.steps.map((_, at) => stepNeeds(lesson, at).side));
   expect(new Set(sides)).toEqual(new Set([side]));
 });

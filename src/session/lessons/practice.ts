@@ -4,15 +4,15 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ScenarioStep } from '../../scenarios/decodedScenario.ts';
 import type {
   ConditionClause,
-  DoStep,
+  TaskStep,
   ExpectedValue,
-  Goal,
+  LessonGoal,
   Lesson,
   LessonCondition,
   LessonQuestion,
   LessonStep,
-  SidePanel,
-  Sign,
+  LessonSidePanel,
+  ComparisonOperator,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { fits, holds, read, type SeenMoment, sightOf } from './holds.ts';
@@ -24,10 +24,10 @@ export interface GoalNow {
   readonly text: string;
   readonly reached: boolean;
   /** The current values that the goal compares, such as "2 of 3". Null if the goal shows no numbers. */
-  readonly figures: { readonly left: number; readonly sign: Sign | 'of'; readonly right: number } | null;
+  readonly figures: { readonly left: number; readonly sign: ComparisonOperator | 'of'; readonly right: number } | null;
 }
 
-export function goalNow({ text, when, figures }: Goal, seen: SeenMoment): GoalNow {
+export function goalNow({ text, when, figures }: LessonGoal, seen: SeenMoment): GoalNow {
   const [left, right] = figures?.of.map((each) => read(each, seen)) ?? [];
   const compared = figures !== null && left !== undefined && right !== undefined;
   return {
@@ -38,12 +38,12 @@ export function goalNow({ text, when, figures }: Goal, seen: SeenMoment): GoalNo
 }
 
 /** Returns whether a hands-on step is complete: its `done` condition holds or, if it has none, all its goals do. */
-export function isDone({ goals, done }: DoStep, seen: SeenMoment): boolean {
+export function isDone({ goals, done }: TaskStep, seen: SeenMoment): boolean {
   return done === null ? goals.every(({ when }) => holds(when, seen)) : holds(done, seen);
 }
 
 /** Returns the number of actions in the step's shortest known solution. Waiting does not count as an action. */
-export function fewestActions({ solve, ways }: DoStep): number {
+export function fewestActions({ solve, ways }: TaskStep): number {
   return Math.min(...[solve, ...ways].map(actionsIn));
 }
 
@@ -51,7 +51,7 @@ function actionsIn(steps: readonly ScenarioStep[]): number {
   return steps.filter(({ kind }) => kind !== 'run').length;
 }
 
-function signOf(left: number, right: number): Sign {
+function signOf(left: number, right: number): ComparisonOperator {
   if (left === right) return '=';
   return left < right ? '<' : '>';
 }
@@ -157,7 +157,7 @@ function leastOf(wanted: ExpectedValue | undefined): number | null {
 
 export interface StepNeeds {
   /** The panel to open beside the diagram, if any. */
-  readonly side: SidePanel | null;
+  readonly side: LessonSidePanel | null;
   /** Whether to show each node's key-value data under the logs. */
   readonly data: boolean;
   /** Whether the user can act on nodes and messages, and let time run. */
@@ -201,7 +201,7 @@ function sceneOf(steps: readonly LessonStep[], at: number): number {
   return step?.kind === 'show' && next?.kind === 'predict' && next.run === step.run ? at + 1 : at;
 }
 
-function commandsThatSolve({ run, at, solve }: DoStep): CommandType[] {
+function commandsThatSolve({ run, at, solve }: TaskStep): CommandType[] {
   const { commands, begun } = acted(run, at, solve);
   return commands.slice(begun).map(({ command }) => command.type);
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { createHash } from 'node:crypto';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { printScenario } from '../../scenarios/export/export.ts';
-import { setupDocument } from '../../scenarios/export/writeRun.ts';
+import { formatScenario } from '../../scenarios/export/export.ts';
+import { setupToDocument } from '../../scenarios/export/writeRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { fullOnly, sweep } from '../../testing/sweep.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import type { LinkContents } from './linkContents.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
-import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
+import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { LinkDefect, type LinkTrouble } from './linkContents.ts';
@@ -183,7 +183,7 @@ describe('whatever stands in an address', () => {
         readVersion1({ path: 'link', value: json });
         runs += 1;
       } catch (error) {
-        if (!(error instanceof ScenarioDefect)) throw new Error(`thrown for ${JSON.stringify(json)}`, { cause: error });
+        if (!(error instanceof ScenarioError)) throw new Error(`thrown for ${JSON.stringify(json)}`, { cause: error });
       }
     }
     expect(runs).toBeGreaterThan(TRIES / 20);
@@ -227,7 +227,7 @@ describe('a run with code', () => {
   it('keeps every character, its nodes and its rule, in a link and in an exported file', () => {
     const link = withCode(odd);
     expect(readLink(writeLink(link))).toEqual(link);
-    const file = printScenario({ version: 1, ...setupDocument(link.run.setup), steps: [] });
+    const file = formatScenario({ version: 1, ...setupToDocument(link.run.setup), steps: [] });
     expect(decodeScenario(file).setup.cluster.code).toEqual(odd);
     expect(file).toContain('\n      "\\t😀",\n');
   });

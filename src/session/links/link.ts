@@ -14,7 +14,7 @@ import { fromBase64Url, toBase64Url } from '../../base/base64url.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
-import { type DocumentValue, ScenarioDefect } from '../../scenarios/decode/reader.ts';
+import { type DocumentValue, ScenarioError } from '../../scenarios/decode/reader.ts';
 import { type LinkContents, LinkDefect } from './linkContents.ts';
 import { readVersion1, writeVersion1 } from './version1.ts';
 
@@ -70,7 +70,7 @@ export function unpackLink<T>(hash: string, wanted: LinkKind, contents: (place: 
   try {
     return contents({ path: 'link', value: parseJson(text) });
   } catch (error) {
-    if (error instanceof ScenarioDefect) throw new LinkDefect({ kind: 'impossible', defect: error.message });
+    if (error instanceof ScenarioError) throw new LinkDefect({ kind: 'impossible', defect: error.message });
     throw error;
   }
 }

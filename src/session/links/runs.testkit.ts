@@ -1,9 +1,9 @@
 // Fixtures for link tests: builds realistic runs on a real engine, and checks that a run survives being encoded as a link and reopened.
 
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
-import { comparisons } from '../../scenarios/comparisons.ts';
-import { kindsOnly } from '../../scenarios/decodedScenario.ts';
-import { library } from '../../scenarios/library.ts';
+import { comparisonPresets } from '../../scenarios/comparisons.ts';
+import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
@@ -16,7 +16,7 @@ import { readLink, writeLink } from './link.ts';
 import { type LinkContents, seenOf } from './linkContents.ts';
 
 /** Every built-in scenario: the library, the known bugs and the comparisons. */
-export const documents = [...library, ...zooScenarios, ...comparisons];
+export const documents = [...libraryScenarios, ...zooScenarios, ...comparisonPresets];
 
 /** A test page that records its run, so that it can produce a share link. */
 export class KeepingPage extends TestPage {
@@ -47,7 +47,7 @@ export class KeepingPage extends TestPage {
 /** Plays a scenario document to its end, and returns the contents of a link to that run. */
 export async function linkOf(text: string): Promise<LinkContents> {
   const page = new KeepingPage();
-  page.take(await openScenario(page.engine, text, kindsOnly));
+  page.take(await openScenario(page.engine, text, kindOnlyFormatter));
   page.take(await page.engine.seekEvent(Infinity, Infinity));
   return page.link;
 }

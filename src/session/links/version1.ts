@@ -9,21 +9,21 @@
 import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
-  COUNT_MAX,
+  MAX_DOCUMENT_NUMBER,
   type DocumentValue,
-  nullable,
+  readNullable,
   readFields,
   readInteger,
-  readKnownId,
+  readKnownNodeId,
   readList,
   readNumber,
   readText,
-  readWord,
-  refuse,
+  readEnum,
+  rejectValue,
 } from '../../scenarios/decode/reader.ts';
 import { readBugs, readOptionChanges, readSetup, SETUP_KEYS } from '../../scenarios/decode/readSetup.ts';
 import { readStep, type StepContext } from '../../scenarios/decode/readStep.ts';
-import { setupDocument, stepOf } from '../../scenarios/export/writeRun.ts';
+import { setupToDocument, commandToStep } from '../../scenarios/export/writeRun.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import { EVENTS_MAX } from '../../trace/inputLimits.ts';
 import type { EventId, MessageId } from '../../trace/names.ts';
@@ -42,7 +42,7 @@ export function writeVersion1({ run, made, view, told }: LinkContents): readonly
   const { mark = null, term = null, leader = null, commitIndex = null } = made.seen ?? {};
   const moment = trimmed([branch, events, Math.round(time * 1000), mark, term, commitIndex, leader], 0);
   return trimmed(
-    [made.core, title, setupDocument(setup), writeBranches(branches), moment, view === null ? null : writeView(view), told],
+    [made.core, title, setupToDocument(setup), writeBranches(branches), moment, view === null ? null : writeView(view), told],
     null,
   );
 }
@@ -58,7 +58,7 @@ export function readVersion1(place: DocumentValue): LinkContents {
   const moment = elements(at(4, 'moment'), 'a moment', 7);
   const branch = readInteger(moment.at(0, 'moment, branch', 0), 'a branch', { low: 0, high: branches.length - 1 });
   const shown = branches[branch];
-  if (shown === undefined) return refuse(at(3, 'branches'), 'at least one branch');
+  if (shown === undefined) return rejectValue(at(3, 'branches'), 'at least one branch');
   const ids = idsAfter(setup, shown.commands);
   const events = readInteger(moment.at(1, 'moment, events', 0), 'a number of events (where its branch ends)', {
     low: 0,
@@ -69,23 +69,23 @@ export function readVersion1(place: DocumentValue): LinkContents {
       low: 0,
       high: Math.round(shown.endTime * 1000),
     }) / 1000;
-  const title = nullable(at(1, 'title'), (text) => readText(text, 'a title', TEXT_MAX));
+  const title = readNullable(at(1, 'title'), (text) => readText(text, 'a title', TEXT_MAX));
   const run: KeptRun = { setup, title, story: null, branches, branch, time, events };
-  const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: COUNT_MAX });
+  const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: MAX_DOCUMENT_NUMBER });
   return {
     run,
     made: { core, seen: readSeen(moment, ids) },
-    view: nullable(at(5, 'view'), (view) => readView(view, ids)),
-    told: nullable(at(6, 'story'), (told) => readText(told, 'the name of a run', TEXT_MAX)),
+    view: readNullable(at(5, 'view'), (view) => readView(view, ids)),
+    told: readNullable(at(6, 'story'), (told) => readText(told, 'the name of a run', TEXT_MAX)),
   };
 }
 
 function readSeen({ at }: Elements, ids: readonly NodeId[]): AuthorView | null {
-  return nullable(at(3, 'moment, mark'), (mark) => ({
+  return readNullable(at(3, 'moment, mark'), (mark) => ({
     mark: readText(mark, 'the mark of a trace', TEXT_MAX),
-    term: readInteger(at(4, 'moment, term', 0), 'a term', { low: 0, high: COUNT_MAX }),
-    commitIndex: readInteger(at(5, 'moment, commit index', 0), 'an index', { low: 0, high: COUNT_MAX }),
-    leader: nullable(at(6, 'moment, leader'), (id) => readKnownId(id, ids)),
+    term: readInteger(at(4, 'moment, term', 0), 'a term', { low: 0, high: MAX_DOCUMENT_NUMBER }),
+    commitIndex: readInteger(at(5, 'moment, commit index', 0), 'an index', { low: 0, high: MAX_DOCUMENT_NUMBER }),
+    leader: readNullable(at(6, 'moment, leader'), (id) => readKnownNodeId(id, ids)),
   }));
 }
 
@@ -125,9 +125,9 @@ function readView(place: DocumentValue, ids: readonly NodeId[]): LinkView {
   const { at } = elements(place, 'a view', 4);
   return {
     speed: readSpeed(at(0, 'speed')),
-    panel: nullable(at(1, 'panel'), (panel) => readText(panel, 'a panel', PANEL_MAX)),
-    selection: nullable(at(2, 'selection'), (selection) => readSelection(selection, ids)),
-    compared: nullable(at(3, 'comparison'), readChange),
+    panel: readNullable(at(1, 'panel'), (panel) => readText(panel, 'a panel', PANEL_MAX)),
+    selection: readNullable(at(2, 'selection'), (selection) => readSelection(selection, ids)),
+    compared: readNullable(at(3, 'comparison'), readChange),
   };
 }
 
@@ -140,7 +140,7 @@ function writeSpeed(speed: number | null): number {
 function readSpeed(place: DocumentValue): number | null {
   const written = readNumber(place, 'a speed', { low: -1 / SPEED_MIN, high: SPEED_MAX });
   if (written === 0) return null;
-  if (Math.abs(written) < 1) refuse(place, 'a speed, or −n for one nth of it');
+  if (Math.abs(written) < 1) rejectValue(place, 'a speed, or −n for one nth of it');
   return written < 0 ? -1 / written : written;
 }
 
@@ -171,9 +171,9 @@ function writeSelection(selection: Selection): readonly unknown[] {
 
 function readSelection(place: DocumentValue, ids: readonly NodeId[]): Selection {
   const { at } = elements(place, 'what is selected', 3);
-  const node = (index: number): NodeId => readKnownId(at(index, 'selection'), ids);
-  const number = (index: number, high = COUNT_MAX): number => readInteger(at(index, 'selection'), 'a number', { low: 1, high });
-  const kind = readWord(at(0, 'selection'), SELECTIONS);
+  const node = (index: number): NodeId => readKnownNodeId(at(index, 'selection'), ids);
+  const number = (index: number, high = MAX_DOCUMENT_NUMBER): number => readInteger(at(index, 'selection'), 'a number', { low: 1, high });
+  const kind = readEnum(at(0, 'selection'), SELECTIONS);
   switch (kind) {
     case 'node':
       return { kind, node: node(1) };
@@ -195,7 +195,7 @@ function readCommand(place: DocumentValue, message: MessageId, context: StepCont
   const step = readStep({ ...place, value: countedFrom(message, place.value) }, context);
   if (step.kind === 'command') return step.command;
   const about = step.kind === 'messages' ? step.filter.id : null;
-  if (step.kind !== 'messages' || about === null) return refuse(place, 'a command');
+  if (step.kind !== 'messages' || about === null) return rejectValue(place, 'a command');
   const { action, byMs } = step;
   return action === 'delay' ? { type: action, message: about, byMs } : { type: action, message: about };
 }
@@ -223,7 +223,7 @@ function isObject(value: Json | undefined): value is { readonly [key: string]: J
 
 /** Far more branches than a user could tell apart. */
 const BRANCHES_MAX = 1000;
-const MICROS = { low: 0, high: COUNT_MAX * 1000 };
+const MICROS = { low: 0, high: MAX_DOCUMENT_NUMBER * 1000 };
 const EVENTS = { low: 0, high: EVENTS_MAX };
 
 /** The position after a command, relative to which the next command is encoded. */
@@ -264,7 +264,7 @@ function writeBranches(branches: readonly KeptBranch[]): readonly unknown[] {
 }
 
 function writeRow({ time, afterEvents, command }: RecordedCommand, { micros, events, message }: Stand): readonly unknown[] {
-  const step = stepOf('message' in command ? { ...command, message: command.message - message } : command);
+  const step = commandToStep('message' in command ? { ...command, message: command.message - message } : command);
   return [Math.round(time * 1000) - micros, afterEvents - events, step];
 }
 
@@ -283,13 +283,13 @@ function readBranch(place: DocumentValue, setup: RunSetup, others: readonly Kept
   const name = `branch ${id + 1}`;
   const [rows, micros, events, from, sharing] = readList(place, 'a branch', 5);
   if (rows === undefined || micros === undefined || events === undefined)
-    return refuse({ ...place, path: name }, 'its commands and its end');
+    return rejectValue({ ...place, path: name }, 'its commands and its end');
   const source = from === undefined ? -1 : readInteger({ ...from, path: name }, 'an earlier branch', { low: -1, high: id - 1 });
   const known = others[source]?.commands;
   const shared =
     sharing === undefined
       ? 0
-      : readInteger({ ...sharing, path: name }, 'a number of shared commands', { low: 0, high: known?.length ?? COUNT_MAX });
+      : readInteger({ ...sharing, path: name }, 'a number of shared commands', { low: 0, high: known?.length ?? MAX_DOCUMENT_NUMBER });
   const commands = known?.slice(0, shared) ?? [];
   const ids = idsAfter(setup, commands);
   let stand = standAfter(commands);
@@ -312,7 +312,7 @@ function readBranch(place: DocumentValue, setup: RunSetup, others: readonly Kept
 
 function readRow(place: DocumentValue, { micros, events, message }: Stand, context: Parameters<typeof readCommand>[2]): RecordedCommand {
   const [time, after, step] = readList(place, 'a command with its time', 3);
-  if (time === undefined || after === undefined || step === undefined) return refuse(place, 'a command with its time');
+  if (time === undefined || after === undefined || step === undefined) return rejectValue(place, 'a command with its time');
   const at = (part: DocumentValue): DocumentValue => ({ ...part, path: place.path });
   return {
     time: (micros + readInteger(at(time), 'microseconds', MICROS)) / 1000,

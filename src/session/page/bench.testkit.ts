@@ -1,5 +1,5 @@
 /** Test doubles for what a page needs from the browser (engine workers, animation frames and a timer), all running on one thread. */
-import { kindsOnly, type Wording } from '../../scenarios/decodedScenario.ts';
+import { kindOnlyFormatter, type ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EngineLine, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
 import { createHandler } from '../engine/handle.ts';
@@ -43,7 +43,7 @@ export class TestLine implements EngineLine {
   tickMs = 0.1;
   #ticks = 0;
   host = new MirrorHost();
-  wording: Wording = kindsOnly;
+  wording: ReasonFormatter = kindOnlyFormatter;
   /** Simulates an endless loop: neither calls nor pings are answered. */
   stuck = false;
   /** Simulates a busy worker: only pings are answered. */

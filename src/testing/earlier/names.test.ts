@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { findBug } from '../../bugs/zoo.ts';
 import { invariants } from '../../checking/invariants.ts';
-import { challenges, course, findTheBug, talks } from '../../scenarios/course.ts';
-import { comparisons } from '../../scenarios/comparisons.ts';
-import { library } from '../../scenarios/library.ts';
+import { challenges, courseLessons, findTheBugLessons, lecturePlans } from '../../scenarios/course.ts';
+import { comparisonPresets } from '../../scenarios/comparisons.ts';
+import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { actionKinds } from '../../session/homework/task.ts';
 import lessonSteps from './lessonSteps.json' with { type: 'json' };
@@ -13,11 +13,11 @@ import names from './names.json' with { type: 'json' };
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
 
 it.each<[where: string, earlier: readonly string[], now: readonly string[]]>([
-  ['#scenario=', names.scenario, idsOf(library)],
+  ['#scenario=', names.scenario, idsOf(libraryScenarios)],
   ['#bug=', names.bug, idsOf(zooScenarios)],
-  ['#comparison=', names.comparison, idsOf(comparisons)],
-  ['#lesson=', names.lesson, idsOf([...course, ...challenges, ...findTheBug])],
-  ['#talk=', names.talk.map(String), talks.map(({ minutes }) => String(minutes))],
+  ['#comparison=', names.comparison, idsOf(comparisonPresets)],
+  ['#lesson=', names.lesson, idsOf([...courseLessons, ...challenges, ...findTheBugLessons])],
+  ['#talk=', names.talk.map(String), lecturePlans.map(({ minutes }) => String(minutes))],
   ['properties that a task asks for', names.properties, invariants.map(({ property }) => property)],
   ['actions that a task allows', names.actions, actionKinds],
 ])('%s', (_where, earlier, now) => {
@@ -26,7 +26,7 @@ it.each<[where: string, earlier: readonly string[], now: readonly string[]]>([
 
 it('steps of lessons by number, in addresses and saved progress', () => {
   for (const [lesson, earlier] of Object.entries(lessonSteps)) {
-    const now = course.find(({ id }) => id === lesson)?.steps.map(({ kind, run }) => `${kind}: ${run.name}`);
+    const now = courseLessons.find(({ id }) => id === lesson)?.steps.map(({ kind, run }) => `${kind}: ${run.name}`);
     expect(now?.slice(0, earlier.length), lesson).toEqual(earlier);
   }
 });

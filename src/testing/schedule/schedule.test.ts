@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { runManualFaults, runBroadFaults } from '../../fuzzer/fuzzRun.ts';
 import { compareCone, compareSchedule, fuzzSchedules } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { printScenario } from '../../scenarios/export/export.ts';
+import { formatScenario } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
@@ -134,7 +134,7 @@ describe('a schedule', () => {
   it.each(sweep([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
     const { simulation } = runBroadFaults(seed, { events: 400 });
     const { document } = compareSchedule(simulation.run(), simulation.eventCount).schedule;
-    expect(checkTrace(scenarioTrace(printScenario(document)))).toEqual([]);
+    expect(checkTrace(scenarioTrace(formatScenario(document)))).toEqual([]);
   });
 
   fullOnly(it)('is explicit: no chance is left, and no step waits for time', () => {

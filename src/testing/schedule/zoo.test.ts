@@ -4,14 +4,14 @@ import { bugZoo } from '../../bugs/zoo.ts';
 import { compareSchedule } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { coneScheduleOf, type MakeWorld } from '../../scenarios/schedule/schedule.ts';
+import { buildCausalSchedule, type WorldFactory } from '../../scenarios/schedule/schedule.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { sampleOf } from '../sweep.ts';
 
-const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
+const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
 
 function violated(document: ScenarioDocument, bugs: readonly string[]): string[] {
   const scenario = decodeScenario(JSON.stringify({ ...document, cluster: { ...document.cluster, bugs } }));
@@ -47,7 +47,7 @@ describe.each(zoo.filter(([, { breaks }]) => breaks !== 'Liveness'))('the schedu
 
   it('shows it with only what led to it', () => {
     const found = state.violations.find(({ property }) => property === bug.breaks);
-    const { document } = coneScheduleOf({ run, title: null, endEvents: events }, found?.event ?? 0, makeWorld);
+    const { document } = buildCausalSchedule({ run, title: null, endEvents: events }, found?.event ?? 0, makeWorld);
     expect(violated(document, [name])).toContain(bug.breaks);
     expect(violated(document, [])).toEqual([]);
     expect(document.steps?.length).toBeLessThanOrEqual(events);

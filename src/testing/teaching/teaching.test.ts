@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { course, talks } from '../../scenarios/course.ts';
-import { differences } from '../../scenarios/expectation.ts';
+import { courseLessons, lecturePlans } from '../../scenarios/course.ts';
+import { findDifferences } from '../../scenarios/expectation.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
@@ -54,21 +54,23 @@ describe.each(questions.map((question, i) => [i + 1, question] as const))('quest
 
   it('has one right answer, which is the one that is given', () => {
     const state = stateAfter(question, [...question.before, ...question.then]);
-    const right = Object.entries(question.claims).flatMap(([letter, claim]) => (differences(claim, state).length === 0 ? [letter] : []));
+    const right = Object.entries(question.claims).flatMap(([letter, claim]) =>
+      findDifferences(claim, state).length === 0 ? [letter] : [],
+    );
     expect(text.match(/^- \*\*[A-D]\*\*/gm)?.map((line) => line[4])).toEqual(Object.keys(question.claims));
     expect(right).toEqual([/^\d+\. .*: ([A-D])$/m.exec(answers[number - 1] ?? '')?.[1]]);
   });
 });
 
-it.each(talks.map((talk) => [talk.minutes, talk] as const))(
+it.each(lecturePlans.map((talk) => [talk.minutes, talk] as const))(
   'tells the lecture of %d minutes as the page gives it',
-  (minutes, { before, parts }) => {
+  (minutes, { introMinutes, parts }) => {
     const [, plan = ''] = teaching.split(`## ${minutes} minutes`);
-    let from = before;
+    let from = introMinutes;
     const rows = parts.map(({ lesson, minutes: length }) => {
       const begins = from;
       from += length;
-      return `| ${begins} | ${course.find(({ id }) => id === lesson)?.name} |`;
+      return `| ${begins} | ${courseLessons.find(({ id }) => id === lesson)?.name} |`;
     });
     expect(from).toBeLessThanOrEqual(minutes);
     expect(
@@ -82,5 +84,5 @@ it.each(talks.map((talk) => [talk.minutes, talk] as const))(
 );
 
 it('lists every lesson by its address', () => {
-  expect(course.filter(({ id, name }) => !teaching.includes(`| ${name} | \`#lesson=${id}\` |`)).map(({ name }) => name)).toEqual([]);
+  expect(courseLessons.filter(({ id, name }) => !teaching.includes(`| ${name} | \`#lesson=${id}\` |`)).map(({ name }) => name)).toEqual([]);
 });

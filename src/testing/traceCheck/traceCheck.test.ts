@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { BugName } from '../../bugs/zoo.ts';
-import { library } from '../../scenarios/library.ts';
+import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from './checkTrace.ts';
@@ -12,7 +12,7 @@ import type { Line } from './format.ts';
 import { randomTrace, scenarioTrace } from './traces.testkit.ts';
 
 describe('the traces of the library', () => {
-  it.each(sampleOf(library, 4).map(({ id, text }) => [id, text] as const))('%s holds', (_id, document) => {
+  it.each(sampleOf(libraryScenarios, 4).map(({ id, text }) => [id, text] as const))('%s holds', (_id, document) => {
     const text = scenarioTrace(document);
     expect(text.split('\n').length).toBeGreaterThan(10);
     expect(checkTrace(text)).toEqual([]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { course } from '../../scenarios/course.ts';
+import { courseLessons } from '../../scenarios/course.ts';
 import { glossaryWords } from '../../i18n/en/glossary.ts';
 import { glossedParts } from './Glossed.tsx';
 
@@ -14,7 +14,7 @@ describe('the glossary’s words in a text', () => {
   });
 
   it('leave the text as it was', () => {
-    for (const { steps } of course) {
+    for (const { steps } of courseLessons) {
       for (const { words } of steps)
         expect(
           glossedParts(words, terms)

@@ -1,7 +1,7 @@
 // The runs that come with the page, by name: what a link, an ending or the library opens. Their documents come with the first that is
 // opened.
 
-import type { ReadyComparison } from '../../scenarios/comparisons.ts';
+import type { ComparisonPreset } from '../../scenarios/comparisons.ts';
 import type { Cluster } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords, Words } from '../../i18n/catalogue.ts';
@@ -27,7 +27,7 @@ export function offeredBy(key: string): OfferedName | null {
 
 /** Opens it paused at its beginning, or where it was left. Gives whether it is open; if not, the page says why. */
 export async function openOffered(page: Page, words: FirstWords, offered: OfferedName, resume = false): Promise<boolean> {
-  const [{ name, text: english, options }, { translatedStory }] = await Promise.all([
+  const [{ name, text: english, options }, { translateStory: translatedStory }] = await Promise.all([
     find(offered),
     import('../../scenarios/translation.ts'),
   ]);
@@ -46,19 +46,19 @@ export async function openOffered(page: Page, words: FirstWords, offered: Offere
 interface OfferedRun {
   readonly name: string;
   readonly text?: string;
-  readonly options?: ReadyComparison['options'];
+  readonly options?: ComparisonPreset['options'];
 }
 
 async function find(offered: OfferedName): Promise<OfferedRun> {
   if ('scenario' in offered) {
-    const { library } = await import('../../scenarios/library.ts');
+    const { libraryScenarios: library } = await import('../../scenarios/library.ts');
     return { name: offered.scenario, ...library.find(({ id }) => id === offered.scenario) };
   }
   if ('bug' in offered) {
     const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
     return { name: offered.bug, ...zooScenarios.find(({ id }) => id === offered.bug) };
   }
-  const { comparisons } = await import('../../scenarios/comparisons.ts');
+  const { comparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
   return { name: offered.comparison, ...comparisons.find(({ id }) => id === offered.comparison) };
 }
 

@@ -2,8 +2,8 @@
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { comparisons } from '../../scenarios/comparisons.ts';
-import { library } from '../../scenarios/library.ts';
+import { comparisonPresets } from '../../scenarios/comparisons.ts';
+import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { SetupChange } from '../../session/contract/comparing.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
@@ -16,9 +16,9 @@ import type { StoryMoment } from '../../trace/scenario.ts';
 import { goToMoment, isToldOut, nextInStory, previousInStory, storyRail } from './storyWalk.ts';
 
 const stories: readonly { id: string; text: string; options?: SetupChange['options'] }[] = [
-  ...library.map((each) => ({ ...each, id: `scenario=${each.id}` })),
+  ...libraryScenarios.map((each) => ({ ...each, id: `scenario=${each.id}` })),
   ...zooScenarios.map((each) => ({ ...each, id: `bug=${each.id}` })),
-  ...comparisons.map((each) => ({ ...each, id: `comparison=${each.id}` })),
+  ...comparisonPresets.map((each) => ({ ...each, id: `comparison=${each.id}` })),
 ];
 const lab = 'scenario=raftos-lab';
 /** The lab, a story on a manual network, a bug and a comparison. */

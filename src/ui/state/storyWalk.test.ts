@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { course } from '../../scenarios/course.ts';
+import { courseLessons } from '../../scenarios/course.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
 import { frameOf } from '../../session/facts/frame.testkit.ts';
 import { keptStep, lessonSegment } from '../../session/lessons/lessonRun.ts';
@@ -9,7 +9,7 @@ import { entriesIn } from './shared.ts';
 import { type Bookmark, bookmarkOf, hurry, isBookmark } from './storyWalk.ts';
 
 it('jumps to the end of an outcome right after Again, before the engine has gone back', async () => {
-  const lesson = course.find(({ id }) => id === 'first-election');
+  const lesson = courseLessons.find(({ id }) => id === 'first-election');
   const step = lesson?.steps[3];
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('this step asks nothing');
   const segment = lessonSegment(step.run, step.at, step.until);

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { library } from '../../../scenarios/library.ts';
+import { libraryScenarios } from '../../../scenarios/library.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createPageWith } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
@@ -51,7 +51,7 @@ beforeEach(async () => {
 
 describe('a run that tells a story', () => {
   it('opens paused at its beginning, at a speed that suits', async () => {
-    await open(library.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
+    await open(libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
     expect(state()).toMatchObject({ playing: false, speed: 1 / 10, frame: { eventCount: 0 } });
     expect(place()).toBe('begin');
     await open(JSON.stringify({ ...(JSON.parse(timed) as object), speed: 0.5 }));
@@ -79,7 +79,7 @@ describe('a run that tells a story', () => {
   });
 
   it('stops in a run by hand as well', async () => {
-    await open(library.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
+    await open(libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
     page.setSpeed(100);
     for (const [i, letter] of ['a', 'b', 'c', 'd'].entries()) {
       await playOn();
@@ -89,7 +89,7 @@ describe('a run that tells a story', () => {
 
   it('is exported with the run, as far as it was told', async () => {
     const chapters = () => state().story?.chapters ?? [];
-    for (const text of [timed, library.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '']) {
+    for (const text of [timed, libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '']) {
       await open(text);
       const [whole, { until: second }] = [state().story, chapters()[1] ?? { until: { event: 0, time: 0 } }];
       page.seekEnd();
@@ -107,7 +107,7 @@ describe('a run that tells a story', () => {
   });
 
   it('is left by acting, and found again where it was left', async () => {
-    await open(library.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
+    await open(libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
     const end = state().story?.chapters[2]?.until ?? { event: 0, time: 0 };
     page.first.seekEvent(end.event, end.time);
     await settled();

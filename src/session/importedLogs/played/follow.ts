@@ -11,8 +11,8 @@ import { lastIndex, lastTerm } from '../../../raft/log.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import { isLogUpToDate } from '../../../raft/upToDate.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
-import { scenarioPieces } from '../../../scenarios/runner.ts';
-import { kindsOnly } from '../../../scenarios/decodedScenario.ts';
+import { runScenarioResumable } from '../../../scenarios/runner.ts';
+import { kindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { ObservedNode } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
@@ -242,7 +242,7 @@ function firstDeviation(document: ScenarioDocument, story: ToldStory, checks: re
     const why = deviation(told, story.nodes, world.simulation.observed);
     if (why !== null) found = { election, why };
   };
-  runToCompletion(scenarioPieces(scenario, world, kindsOnly, look));
+  runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter, look));
   return found;
 }
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { comparisons } from '../../../scenarios/comparisons.ts';
+import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import { committedIndex, highestTerm, newestLeader } from '../../facts/clusterFacts.ts';
 import { createPageWith } from '../playgroundPage.ts';
 import { Bench, settled } from '../bench.testkit.ts';
 
 /** Both clusters at the end of a ready-made comparison. */
 async function ends(id: string) {
-  const found = comparisons.find((each) => each.id === id);
+  const found = comparisonPresets.find((each) => each.id === id);
   if (found === undefined) throw new Error(`no comparison ${id}`);
   const page = createPageWith(new Bench());
   expect(await page.openScenario(found.text, id)).toBe(true);
@@ -68,6 +68,13 @@ describe('a ready-made comparison shows what it says', () => {
   });
 
   it('covers every comparison there is', () => {
-    expect(comparisons.map(({ id }) => id)).toEqual(['pre-vote', 'check-quorum', 'no-op', 'backtracking', 'pipelining', 'membership']);
+    expect(comparisonPresets.map(({ id }) => id)).toEqual([
+      'pre-vote',
+      'check-quorum',
+      'no-op',
+      'backtracking',
+      'pipelining',
+      'membership',
+    ]);
   });
 });

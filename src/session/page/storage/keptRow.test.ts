@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { course } from '../../../scenarios/course.ts';
+import { courseLessons } from '../../../scenarios/course.ts';
 import type { KeptRun } from '../../contract/engineProtocol.ts';
 import { keptStep, lessonSegment } from '../../lessons/lessonRun.ts';
 import { contentsOf, type KeptRow, nextCopy, toLetGo } from './keptRow.ts';
@@ -42,7 +42,7 @@ it('a copy has the next number of its name', () => {
 });
 
 it('the steps of a lesson are one row until somebody does something in one', () => {
-  const [first, second] = course
+  const [first, second] = courseLessons
     .slice(0, 1)
     .flatMap((lesson) =>
       lesson.steps.map((step, at) => keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'plain' })),

@@ -3,20 +3,20 @@
  * the structure is validated here; the engine reports it if the run can't be replayed.
  */
 import {
-  COUNT_MAX,
+  MAX_DOCUMENT_NUMBER,
   type DocumentValue,
-  nullable,
-  optional,
+  readNullable,
+  readOptional,
   readBoolean,
   readFields,
   readInteger,
   readList,
   readNumber,
   readText,
-  refuse,
-  ScenarioDefect,
+  rejectValue,
+  ScenarioError,
 } from '../../../scenarios/decode/reader.ts';
-import { client1 } from '../../../scenarios/defaults1.ts';
+import { defaultClientV1 } from '../../../scenarios/defaults1.ts';
 import { readSetup, SETUP_KEYS } from '../../../scenarios/decode/readSetup.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/scenario.ts';
@@ -42,10 +42,10 @@ export function readKept(text: string): LeftRun | Refused {
   try {
     const whole = readFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
     // The first version wrote no version number.
-    if (optional(whole.at('version'), 1, count) > KEPT_VERSION) return { kind: 'keptByNewer' };
+    if (readOptional(whole.at('version'), 1, count) > KEPT_VERSION) return { kind: 'keptByNewer' };
     return { run: readRun(whole.at('run')), view: readView(whole.at('view')) };
   } catch (error) {
-    if (error instanceof ScenarioDefect || error instanceof SyntaxError) return { kind: 'document', defect: `${error.message}.` };
+    if (error instanceof ScenarioError || error instanceof SyntaxError) return { kind: 'document', defect: `${error.message}.` };
     throw error;
   }
 }
@@ -54,11 +54,11 @@ function readRun(place: DocumentValue): KeptRun {
   const { at } = readFields(place, null);
   const branches = readList(at('branches')).map(readBranch);
   const branch = count(at('branch'));
-  if (!branches.some(({ id }) => id === branch)) refuse(at('branch'), 'one of its branches');
+  if (!branches.some(({ id }) => id === branch)) rejectValue(at('branch'), 'one of its branches');
   return {
     setup: readSetup(readFields(at('setup'), SETUP_KEYS)),
-    title: nullable(at('title'), text),
-    story: nullable(at('story'), readStory),
+    title: readNullable(at('title'), text),
+    story: readNullable(at('story'), readStory),
     branches,
     branch,
     time: time(at('time')),
@@ -72,7 +72,7 @@ function readBranch(place: DocumentValue): KeptBranch {
     id: count(at('id')),
     partedAt: time(at('partedAt')),
     partedAfter: count(at('partedAfter')),
-    begunBy: nullable(at('begunBy'), readCommand),
+    begunBy: readNullable(at('begunBy'), readCommand),
     endTime: time(at('endTime')),
     endEvents: count(at('endEvents')),
     commands: list(at('commands'), readRecorded),
@@ -93,7 +93,7 @@ function readCommand(place: DocumentValue): RunCommand {
   // Fill in settings that didn't exist when the run was saved. Existing keys must keep their order, because the hash that finds
   // the run's row depends on it.
   const { settings } = command;
-  return { ...command, settings: { ...settings, ...client1, ...settings } };
+  return { ...command, settings: { ...settings, ...defaultClientV1, ...settings } };
 }
 
 function readMarks(place: DocumentValue): TraceMarks {
@@ -104,15 +104,15 @@ function readMarks(place: DocumentValue): TraceMarks {
 function readStory(place: DocumentValue): RunStory {
   const { at, has } = readFields(place, null);
   return {
-    name: nullable(at('name'), text),
-    description: nullable(at('description'), text),
+    name: readNullable(at('name'), text),
+    description: readNullable(at('description'), text),
     cites: list(at('cites'), text),
-    level: nullable(at('level'), (level) => readInteger(level, 'a level', { low: 1, high: 3 }) as StoryLevel),
-    speed: nullable(at('speed'), speed),
+    level: readNullable(at('level'), (level) => readInteger(level, 'a level', { low: 1, high: 3 }) as StoryLevel),
+    speed: readNullable(at('speed'), speed),
     chapters: list(at('chapters'), readChapter),
-    ending: nullable(at('ending'), (ending) => {
+    ending: readNullable(at('ending'), (ending) => {
       const { at: of } = readFields(ending, null);
-      return { saw: nullable(of('saw'), text), try: list(of('try'), withText<NextRun>) };
+      return { saw: readNullable(of('saw'), text), try: list(of('try'), withText<NextRun>) };
     }),
     violations: list(at('violations'), readViolation),
     end: moment(at('end')),
@@ -142,7 +142,7 @@ function readViolation(place: DocumentValue): Violation {
     event: count(at('event')),
     detail: at('detail').value as unknown as Violation['detail'],
     nodes: list(at('nodes'), text),
-    index: nullable(at('index'), count),
+    index: readNullable(at('index'), count),
   };
 }
 
@@ -162,8 +162,8 @@ function readTask(place: DocumentValue): TaskMark {
   const { at, has } = readFields(place, null);
   return {
     link: text(at('link')),
-    name: nullable(at('name'), text),
-    answer: nullable(at('answer'), text),
+    name: readNullable(at('name'), text),
+    answer: readNullable(at('answer'), text),
     ...(has('forbidden') ? { forbidden: readList(at('forbidden')).map(text) } : {}),
     begins: readBeginning(at('begins')),
   };
@@ -177,13 +177,13 @@ function readBeginning(place: DocumentValue): LessonMark['begins'] {
 function readView(place: DocumentValue): KeptView {
   const { at } = readFields(place, null);
   return {
-    selection: nullable(at('selection'), (selection) => {
+    selection: readNullable(at('selection'), (selection) => {
       const kind = text(readFields(selection, null).at('kind'));
       return SELECTIONS.includes(kind) ? (selection.value as unknown as Selection) : null;
     }),
-    speed: nullable(at('speed'), speed),
+    speed: readNullable(at('speed'), speed),
     // Not validated further: the second cluster refuses to start with unknown settings, and the page says why.
-    compared: nullable(at('compared'), (change) => (readFields(change, null), change.value as SetupChange)),
+    compared: readNullable(at('compared'), (change) => (readFields(change, null), change.value as SetupChange)),
   };
 }
 
@@ -199,11 +199,11 @@ function moment(place: DocumentValue): StoryMoment {
 }
 
 function list<T>(place: DocumentValue, read: (place: DocumentValue) => T): T[] {
-  return readList(place, 'a list', COUNT_MAX).map(read);
+  return readList(place, 'a list', MAX_DOCUMENT_NUMBER).map(read);
 }
 
 function text(place: DocumentValue): string {
-  return readText(place, 'text', COUNT_MAX);
+  return readText(place, 'text', MAX_DOCUMENT_NUMBER);
 }
 
 function count(place: DocumentValue): number {

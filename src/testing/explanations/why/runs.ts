@@ -2,12 +2,12 @@
 import { assertDefined } from '../../../base/assert.ts';
 import { runToCompletion } from '../../../base/pieces.ts';
 import { fuzzSeed } from '../../../fuzzer/fuzzRun.ts';
-import { challenges, course, findTheBug } from '../../../scenarios/course.ts';
-import { comparisons } from '../../../scenarios/comparisons.ts';
+import { challenges, courseLessons, findTheBugLessons } from '../../../scenarios/course.ts';
+import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
-import { library } from '../../../scenarios/library.ts';
-import { scenarioPieces } from '../../../scenarios/runner.ts';
-import { kindsOnly, type Scenario } from '../../../scenarios/decodedScenario.ts';
+import { libraryScenarios } from '../../../scenarios/library.ts';
+import { runScenarioResumable } from '../../../scenarios/runner.ts';
+import { kindOnlyFormatter, type Scenario } from '../../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
@@ -31,31 +31,36 @@ export interface NamedRun {
 /** The run that a scenario makes. */
 export function runOf(scenario: Scenario): MadeRun {
   const world = createInlineWorld(scenario.setup);
-  const { commands } = runToCompletion(scenarioPieces(scenario, world, kindsOnly)).run;
+  const { commands } = runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter)).run;
   return { setup: scenario.setup, commands, events: world.simulation.eventCount };
 }
 
 /** The runs of lessons are shared by their steps; each once. */
 function taught(): NamedRun[] {
   const seen = new Map<Scenario, string>();
-  for (const { name, steps } of [...course, ...challenges]) {
+  for (const { name, steps } of [...courseLessons, ...challenges]) {
     for (const [i, { run }] of steps.entries()) if (!seen.has(run)) seen.set(run, `${name}, step ${i + 1}`);
   }
-  for (const { bug, steps } of findTheBug) {
+  for (const { bug, steps } of findTheBugLessons) {
     for (const { run } of steps) if (!seen.has(run)) seen.set(run, `find ${bug.name}`);
   }
   return [...seen].map(([run, name]) => ({ name, make: () => runOf(run) }));
 }
 
 /** Stories of the library, each made when somebody wants it; by their ids, if any are given. */
-export function libraryRuns(ids: readonly string[] = library.map(({ id }) => id)): NamedRun[] {
-  return library.filter(({ id }) => ids.includes(id)).map(({ id, text }) => ({ name: id, make: () => runOf(decodeScenario(text)) }));
+export function libraryRuns(ids: readonly string[] = libraryScenarios.map(({ id }) => id)): NamedRun[] {
+  return libraryScenarios
+    .filter(({ id }) => ids.includes(id))
+    .map(({ id, text }) => ({ name: id, make: () => runOf(decodeScenario(text)) }));
 }
 
 /** Stories, the zoo, comparisons with both of their sides, lessons, challenges, bugs to find; each run once. */
 export function offeredRuns(): NamedRun[] {
-  const told = [...library, ...zooScenarios, ...comparisons].map(({ id, text }) => ({ name: id, make: () => runOf(decodeScenario(text)) }));
-  const others = comparisons.map(({ id, text, options }) => ({
+  const told = [...libraryScenarios, ...zooScenarios, ...comparisonPresets].map(({ id, text }) => ({
+    name: id,
+    make: () => runOf(decodeScenario(text)),
+  }));
+  const others = comparisonPresets.map(({ id, text, options }) => ({
     name: `${id}, the other side`,
     make: () => {
       const scenario = decodeScenario(text);

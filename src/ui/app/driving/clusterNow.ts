@@ -39,7 +39,7 @@ export function nowOf(frame: Frame): ClusterNow {
               property: violation.property,
               time: violation.time,
               event: violation.event,
-              detail: englishReasonFormatter.breach(violation.detail),
+              detail: englishReasonFormatter.violation(violation.detail),
             },
           ],
     ),

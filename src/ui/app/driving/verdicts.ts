@@ -1,7 +1,7 @@
 /** Playing a scenario to its end, and the verdict on a run. A run holds only if all of it was played and every check had an answer. */
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
-import { setupDocument } from '../../../scenarios/export/writeRun.ts';
+import { setupToDocument } from '../../../scenarios/export/writeRun.ts';
 import type { RunAudit } from '../../../session/contract/inspection.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { PropertyCheck } from '../../../session/driving/drivingContract.ts';
@@ -27,7 +27,7 @@ export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
   if (document !== null && scenario === null) {
     if (story?.changed === true) {
       // The page replays the old commands with the new code. But `settle` and `deliver` stand for other commands now.
-      const text = JSON.stringify({ ...(parseJson(document) as object), ...setupDocument(setup) });
+      const text = JSON.stringify({ ...(parseJson(document) as object), ...setupToDocument(setup) });
       await said(page, () => answering(page, true, () => page.openScenario(text, 'the run')));
       ({ scenario } = await inspect(page, 'audit', text));
     } else if (frame.branch !== 0 && frame.eventCount === frame.endEvents) {

@@ -2,7 +2,7 @@
 import { assertDefined } from '../../../base/assert.ts';
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
-import { describe, readKnownId } from '../../../scenarios/decode/reader.ts';
+import { describeValue, readKnownNodeId } from '../../../scenarios/decode/reader.ts';
 import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -46,7 +46,7 @@ export async function waitForLeader(page: Page, within?: VirtualMs): Promise<Nod
 
 export function waitForAgreement(page: Page, nodes: readonly NodeId[], within?: VirtualMs): Promise<void> {
   const ids = frameOf(page).nodes.map(({ id }) => id);
-  for (const node of nodes) readKnownId({ path: 'agreement', value: node }, ids);
+  for (const node of nodes) readKnownNodeId({ path: 'agreement', value: node }, ids);
   const goal: Goal = {
     name: `agreement of ${nodes.length === 0 ? 'all members that run' : nodes.join(', ')}`,
     isReached: (frame) => agree(frame, nodes),
@@ -131,5 +131,5 @@ async function playUntil(page: Page, { isReached }: Pick<Goal, 'isReached'>, dea
 /** Tests in JavaScript can pass anything, and a wait for NaN ms would never end. */
 function checked(within: unknown): VirtualMs {
   if (typeof within === 'number' && within >= 0) return within;
-  throw new Error(`within: expected a number of milliseconds of at least 0, found ${describe(within)}`);
+  throw new Error(`within: expected a number of milliseconds of at least 0, found ${describeValue(within)}`);
 }

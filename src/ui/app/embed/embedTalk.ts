@@ -1,15 +1,15 @@
 // An embedded page's talk with the one around it: does what that asks for, and tells what is on show.
 
 import {
-  COUNT_MAX,
+  MAX_DOCUMENT_NUMBER,
   type DocumentFields,
   type DocumentValue,
-  onlyKey,
+  requireOneKey,
   readFields,
   readInteger,
   readNumber,
-  readWord,
-  refuse,
+  readEnum,
+  rejectValue,
 } from '../../../scenarios/decode/reader.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -205,7 +205,7 @@ export function readOrder(message: unknown, letters: readonly string[]): Order {
   const place: DocumentValue = { path: 'message', value: message as Json };
   const all = readFields(place, null);
   readInteger(all.at(MARK), 'a version of these messages', { low: VERSION, high: VERSION });
-  const type = readWord(all.at('type'), types);
+  const type = readEnum(all.at('type'), types);
   const fields = readFields(place, [MARK, 'type', ...keys[type]]);
   switch (type) {
     case 'play':
@@ -221,14 +221,14 @@ export function readOrder(message: unknown, letters: readonly string[]): Order {
 }
 
 function readSeek(fields: DocumentFields): Order {
-  if (onlyKey(fields, keys.seek) === 'ms')
-    return { type: 'seek', ms: readNumber(fields.at('ms'), 'a virtual time in ms', { low: 0, high: COUNT_MAX }) };
+  if (requireOneKey(fields, keys.seek) === 'ms')
+    return { type: 'seek', ms: readNumber(fields.at('ms'), 'a virtual time in ms', { low: 0, high: MAX_DOCUMENT_NUMBER }) };
   return { type: 'seek', event: readInteger(fields.at('event'), 'the number of an event', { low: 0, high: EVENTS_MAX }) };
 }
 
 /** `c`, or 3. */
 function readChapter(place: DocumentValue, letters: readonly string[]): string {
-  if (letters.length === 0) return refuse(place, 'a run that has chapters', 'one without');
-  if (typeof place.value !== 'number') return readWord(place, letters);
+  if (letters.length === 0) return rejectValue(place, 'a run that has chapters', 'one without');
+  if (typeof place.value !== 'number') return readEnum(place, letters);
   return letters[readInteger(place, 'a chapter', { low: 1, high: letters.length }) - 1] ?? '';
 }

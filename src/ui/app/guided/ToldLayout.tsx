@@ -1,4 +1,4 @@
-import type { SidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import { showsLesson, showsTask } from '../../../session/facts/story/storyMoments.ts';
 import { lazyPart } from '../../components/lazyPart.tsx';
@@ -57,7 +57,7 @@ function ToldStory(place: ToldPlace) {
 }
 
 /** The view that a story's text speaks of; null: the stage says it all. */
-function sideOf({ name, description, chapters }: RunStory): SidePanel | null {
+function sideOf({ name, description, chapters }: RunStory): LessonSidePanel | null {
   const text = [description, ...chapters.flatMap((chapter) => chapter.text)].join(' ');
   if (/\braftos lab\b/i.test(name ?? '')) return 'console';
   return chapters.length === 0 || /\b(logs?|entry|entries|snapshots?|dictionar\w+)\b/i.test(text) ? 'logs' : null;

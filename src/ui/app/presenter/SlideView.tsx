@@ -2,7 +2,7 @@
 
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
-import type { DoStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { TaskStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { decidedRules, removedEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { type GoalNow, goalNow } from '../../../session/lessons/practice.ts';
@@ -150,7 +150,7 @@ function Rules({ step }: { step: RevealStep }) {
   );
 }
 
-function Goals({ step }: { step: DoStep }) {
+function Goals({ step }: { step: TaskStep }) {
   const words = usePresenterWords();
   // Compared as text: most frames say the same.
   const goals = JSON.parse(useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalNow(goal, seenOn(state)))))) as GoalNow[];

@@ -1,7 +1,7 @@
 // What a class sees under the stage, one thing at a time, and what its teacher is told meanwhile.
 
-import type { CourseLesson, Talk } from '../../../scenarios/course.ts';
-import type { DoStep, PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { CourseLesson, LecturePlan } from '../../../scenarios/course.ts';
+import type { TaskStep, PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { answerOf, heardBy, rightOf } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
 import type { LessonWords, PresenterWords, Words } from '../../../i18n/catalogue.ts';
@@ -25,7 +25,7 @@ export type Beside =
   | { readonly is: 'answers'; readonly answers: readonly string[]; readonly right: number | null }
   /** What decided; `right`: the answer to the question before. */
   | { readonly is: 'rules'; readonly step: RevealStep; readonly right: number }
-  | { readonly is: 'goals'; readonly step: DoStep };
+  | { readonly is: 'goals'; readonly step: TaskStep };
 
 export interface SlideWords {
   readonly lesson: LessonWords;
@@ -113,7 +113,7 @@ export type StepNotes = Pick<Notes, 'name' | 'say' | 'answers' | 'advice' | 'vot
 interface PresentedRoom extends SlideProgress {
   readonly votes: readonly ShowOfHands[];
   readonly began: number;
-  readonly plan: Talk | null;
+  readonly plan: LecturePlan | null;
 }
 
 export function lessonNotes({ lesson, at, step }: LessonView, room: PresentedRoom, words: SlideWords): StepNotes {
@@ -185,7 +185,7 @@ const MINUTE = 60_000;
 function planned(lesson: CourseLesson, { plan, began }: PresentedRoom, { presenter }: SlideWords): string | null {
   const at = plan?.parts.findIndex((part) => part.lesson === lesson.id) ?? -1;
   if (plan === null || at === -1) return null;
-  const minutes = plan.parts.slice(0, at + 1).reduce((sum, part) => sum + part.minutes, plan.before);
+  const minutes = plan.parts.slice(0, at + 1).reduce((sum, part) => sum + part.minutes, plan.introMinutes);
   const until = new Date(began + minutes * MINUTE).toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
   return presenter.teacher.plan(at + 1, plan.parts.length, until);
 }

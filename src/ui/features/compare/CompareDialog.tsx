@@ -1,7 +1,7 @@
 // Renders the dialog that starts a comparison of two clusters, either from options that the user changes or from a built-in comparison.
 
 import { useState } from 'react';
-import { comparisons } from '../../../scenarios/comparisons.ts';
+import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import type { SetupChange } from '../../../session/contract/comparing.ts';
 import { optionBook } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
@@ -23,7 +23,7 @@ function ReadyComparisons({ onChosen }: { onChosen: () => void }) {
   };
   return (
     <ul className={styles.comparisonsList}>
-      {comparisons.map((comparison) => (
+      {comparisonPresets.map((comparison) => (
         <li key={comparison.id}>
           <button type="button" className={styles.comparison} onClick={() => show(comparison.id)}>
             <span className={styles.name}>{pageTranslation(comparison.name)}</span>

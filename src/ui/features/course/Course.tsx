@@ -4,7 +4,7 @@
 import { Check } from 'lucide-react';
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
-import { type CourseLesson, talks } from '../../../scenarios/course.ts';
+import { type CourseLesson, lecturePlans } from '../../../scenarios/course.ts';
 import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
 import { beyondFigure2, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
 import { fewestActions } from '../../../session/lessons/practice.ts';
@@ -155,7 +155,7 @@ function Talks() {
         <h3>{words.title}</h3>
       </header>
       <ul className={styles.talks}>
-        {talks.map((talk) => (
+        {lecturePlans.map((talk) => (
           <li key={talk.minutes}>
             <Button title={words.detail(talk.parts.length)} onClick={() => void giveTalk(page, talk)}>
               {words.talk(talk.minutes)}

@@ -6,7 +6,7 @@ import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { formatMsAsSeconds } from '../../../base/numberText.ts';
 import type { Bug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
-import { ruleRuns } from '../../../scenarios/ruleRuns.ts';
+import { ruleExamples } from '../../../scenarios/ruleRuns.ts';
 import { beyondFigure2, bugsOf, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
@@ -48,7 +48,7 @@ function Never({ rule }: { rule: RuleId }) {
   const page = usePage();
   const words = useAllWords();
   const { figure2 } = useAskedWords();
-  const run = ruleRuns[rule];
+  const run = ruleExamples[rule];
   return (
     <>
       <p className={styles.label}>{figure2.neverYet}</p>

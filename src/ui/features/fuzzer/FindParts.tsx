@@ -6,7 +6,7 @@ import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
 import { findBug } from '../../../bugs/zoo.ts';
 import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/huntFind.ts';
-import { printScenario } from '../../../scenarios/export/export.ts';
+import { formatScenario } from '../../../scenarios/export/export.ts';
 import { playwrightTestOfFind } from '../../../session/driving/testText.ts';
 import { linkOfFind } from '../../../session/links/findExports.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -163,7 +163,7 @@ export function KeepMenu({ find, label }: { find: FuzzCounterexample; label: str
       () => page.notify('good', words.find.copied),
       () => page.notify('bad', words.find.notCopied),
     );
-  const scenario = (): string => printScenario({ ...find.scenario, name, description: plainText(words.harm(find)) });
+  const scenario = (): string => formatScenario({ ...find.scenario, name, description: plainText(words.harm(find)) });
   const entries: MenuAction[] = [
     { label: words.find.copyLink, run: () => copy(new URL(linkOfFind(find, name), location.href).href) },
     { label: words.find.download, run: () => saveScenario(scenario(), scenarioFileName(name, find.run.seed)) },

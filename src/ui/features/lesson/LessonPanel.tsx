@@ -3,7 +3,7 @@
 import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
-import type { DoStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { TaskStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { selectionOf } from '../../../session/facts/story/look.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { rightOf } from '../../../session/lessons/lessonAnswers.ts';
@@ -217,7 +217,7 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
 }
 
 /** Renders a hands-on step: goals that are ticked as the user reaches them, the number of actions taken, and buttons for help. */
-function Practice({ view: { lesson, at }, step }: { view: LessonView; step: DoStep }) {
+function Practice({ view: { lesson, at }, step }: { view: LessonView; step: TaskStep }) {
   const page = usePage();
   const words = useLessonWords();
   const { help } = useAttempt(lesson.id, at);

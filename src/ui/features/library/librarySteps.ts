@@ -2,10 +2,10 @@
 // should continue with.
 
 import { bugZoo } from '../../../bugs/zoo.ts';
-import { comparisons } from '../../../scenarios/comparisons.ts';
+import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import { libraryGroups } from '../../../scenarios/library.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
-import { translatedStory } from '../../../scenarios/translation.ts';
+import { translateStory } from '../../../scenarios/translation.ts';
 import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
 import type { LibraryWords } from '../../../i18n/catalogue.ts';
 import { pageTranslation } from '../../state/language.tsx';
@@ -55,7 +55,7 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
     level = 1,
     chapters = [],
     ending,
-  } = JSON.parse(translatedStory(text, pageTranslation)) as ScenarioDocument;
+  } = JSON.parse(translateStory(text, pageTranslation)) as ScenarioDocument;
   const called = number === null ? name : words.library.bugName(name);
   const sections = cites.flatMap((section) => [section, ...words.sections(section).map(({ label }) => label)]);
   const told = [...chapters.flatMap((chapter) => [chapter.name, ...[chapter.text].flat()]), ending?.saw ?? ''];
@@ -86,7 +86,7 @@ export function stepsOf(words: LibraryWords): LibraryStep[] {
       also,
     });
   });
-  const pairs = comparisons.map(({ id, text }) => itemOf(words, { offered: { comparison: id }, text }));
+  const pairs = comparisonPresets.map(({ id, text }) => itemOf(words, { offered: { comparison: id }, text }));
   return [
     ...course,
     { id: 'zoo', title: zoo, number: null, detail: zooDetail, items: bugs },

@@ -1,5 +1,5 @@
 /** What the address of an embedded page asks for besides its run; and that address. docs/embedding.md */
-import { readWord, ScenarioDefect } from '../../../scenarios/decode/reader.ts';
+import { readEnum, ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { ThemeChoice } from '../../../session/contract/pageState.ts';
 
 export const embedPanels = ['stage', 'logs', 'timeline'] as const;
@@ -20,13 +20,13 @@ export function wishesIn(search: string): { readonly wishes: Wishes; readonly de
   const said = new URLSearchParams(search);
   const word = <W extends string>(key: string, words: readonly W[]): W | null => {
     const value = said.get(key);
-    return value === null ? null : readWord({ path: key, value }, words);
+    return value === null ? null : readEnum({ path: key, value }, words);
   };
   try {
     const shown = said
       .get('show')
       ?.split(',')
-      .map((value) => readWord({ path: 'show', value }, embedPanels));
+      .map((value) => readEnum({ path: 'show', value }, embedPanels));
     return {
       wishes: {
         panels: shown === undefined ? usualWishes.panels : embedPanels.filter((panel) => shown.includes(panel)),
@@ -36,7 +36,7 @@ export function wishesIn(search: string): { readonly wishes: Wishes; readonly de
       defect: null,
     };
   } catch (error) {
-    if (error instanceof ScenarioDefect) return { wishes: usualWishes, defect: error.message };
+    if (error instanceof ScenarioError) return { wishes: usualWishes, defect: error.message };
     throw error;
   }
 }

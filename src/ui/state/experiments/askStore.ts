@@ -10,9 +10,9 @@ import { parseExperimentJson } from '../../../experiments/askQuestion.ts';
 import type { ExperimentSettingName, SettingValue } from '../../../experiments/askSettings.ts';
 import type { ModelledSystem } from '../../../experiments/systems.ts';
 import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
-import type { CardQuestion } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { CardExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';
 import { askOfLogs } from '../../../session/experiments/askOfLogs.ts';
-import { ScenarioDefect } from '../../../scenarios/decode/reader.ts';
+import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { untold } from '../../../session/facts/story/untold.ts';
@@ -285,7 +285,7 @@ async function askAt(page: Page, hash: string): Promise<boolean> {
     return true;
   } catch (error) {
     if (error instanceof LinkDefect) page.notify('bad', (await loadWords('asked')).share.trouble(error.trouble));
-    else if (error instanceof ScenarioDefect) page.notify('bad', (await loadWords('numbers')).noSuchQuestion);
+    else if (error instanceof ScenarioError) page.notify('bad', (await loadWords('numbers')).noSuchQuestion);
     else throw error;
     return false;
   }
@@ -310,7 +310,7 @@ export async function askAboutLogs(report: LeaderReport): Promise<void> {
   showQuestion(askOfLogs(report, (await loadWords('numbers')).ofLogs(report)));
 }
 
-export function askFromLesson(card: CardQuestion): void {
+export function askFromLesson(card: CardExperimentLink): void {
   showQuestion(askingOfCard(card));
 }
 
@@ -321,7 +321,7 @@ export async function openQuestionFile(page: Page, name: string, text: string): 
     // A file that holds only a JSON string would be taken for the name of a built-in experiment. Wrap it so that it is rejected.
     showQuestion(askingOf(typeof document === 'string' ? [document] : document));
   } catch (error) {
-    if (!(error instanceof ScenarioDefect)) throw error;
+    if (!(error instanceof ScenarioError)) throw error;
     page.notify('bad', (await loadWords('numbers')).noQuestion(name, error.message));
   }
 }

@@ -3,9 +3,9 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { challenges, course, type CourseLesson, findTheBug } from '../../../scenarios/course.ts';
+import { challenges, courseLessons, type CourseLesson, findTheBugLessons } from '../../../scenarios/course.ts';
 import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.ts';
-import { translatedLesson } from '../../../scenarios/translation.ts';
+import { translateLesson } from '../../../scenarios/translation.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
@@ -155,14 +155,14 @@ export function foldLesson(folded: boolean): void {
 
 /** What is a lesson in its form: the course, challenges, bugs to find. All in the page's language. */
 export const lessonsOfKind = {
-  lesson: course.map(inPageLanguage),
+  lesson: courseLessons.map(inPageLanguage),
   challenge: challenges.map(inPageLanguage),
-  bug: findTheBug.map(inPageLanguage),
+  bug: findTheBugLessons.map(inPageLanguage),
 } as const;
 export type LessonKind = keyof typeof lessonsOfKind;
 
 function inPageLanguage(lesson: CourseLesson): CourseLesson {
-  return translatedLesson(lesson, pageTranslation);
+  return translateLesson(lesson, pageTranslation);
 }
 
 export function lessonOf(id: string): CourseLesson | null {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { course } from '../../../scenarios/course.ts';
+import { courseLessons } from '../../../scenarios/course.ts';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { sampleOf } from '../../../testing/sweep.ts';
 import { choicesOf, rightChoice } from './hands.ts';
 
-const questions = course.flatMap(({ name, steps }) =>
+const questions = courseLessons.flatMap(({ name, steps }) =>
   steps.filter((step): step is PredictStep => step.kind === 'predict').map((step) => [`${name}: ${step.question}`, step] as const),
 );
 

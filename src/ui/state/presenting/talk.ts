@@ -2,7 +2,7 @@
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { type CourseLesson, type Talk, talks } from '../../../scenarios/course.ts';
+import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scenarios/course.ts';
 import type { LessonStep, PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { playsOutcome, tellsStory } from '../../../session/facts/story/storyMoments.ts';
@@ -95,7 +95,7 @@ interface TalkState {
   readonly blank: boolean;
   readonly spotlight: boolean;
   /** The lecture that the lessons are part of; null: they follow the course. */
-  readonly plan: Talk | null;
+  readonly plan: LecturePlan | null;
 }
 
 /** What a tab that is loaded again in the midst of a presentation knows of it. */
@@ -109,7 +109,7 @@ const storage = visitStorage('talk');
 let goesOn = entryAtFirst?.shows === 'room' ? keptTalk() : null;
 
 export const talkStore = createStore<TalkState>(() => {
-  const plan = talks.find(({ minutes }) => minutes === goesOn?.minutes) ?? null;
+  const plan = lecturePlans.find(({ minutes }) => minutes === goesOn?.minutes) ?? null;
   return { began: 0, asked: null, counting: null, blank: false, spotlight: false, plan };
 });
 talkStore.subscribe(({ began, plan }) => storage.write(JSON.stringify({ began, minutes: plan?.minutes ?? null } satisfies KeptTalk)));
@@ -158,7 +158,7 @@ export function beginTalk(page: Page): void {
 }
 
 /** Gives a lecture: its first lesson, and the others after it. */
-export async function giveTalk(page: Page, plan: Talk): Promise<void> {
+export async function giveTalk(page: Page, plan: LecturePlan): Promise<void> {
   await beginLesson(page, plan.parts[0]?.lesson ?? '');
   talkStore.setState({ plan });
   showOverRun(null);
@@ -171,7 +171,7 @@ export function endTalk(): void {
 }
 
 /** The lesson that follows this one; null: it was the last. */
-export function lessonAhead(id: string, plan: Talk | null): CourseLesson | null {
+export function lessonAhead(id: string, plan: LecturePlan | null): CourseLesson | null {
   const at = plan?.parts.findIndex(({ lesson }) => lesson === id) ?? -1;
   return plan === null || at === -1 ? lessonAfter(id) : lessonOf(plan.parts[at + 1]?.lesson ?? '');
 }
@@ -332,7 +332,7 @@ async function askAgain(page: Page, lesson: CourseLesson, at: number): Promise<v
 
 /** Gives whether it has begun; if not, the page says why. */
 export async function openTalk(page: Page, minutes: string): Promise<boolean> {
-  const talk = talks.find((each) => String(each.minutes) === minutes);
+  const talk = lecturePlans.find((each) => String(each.minutes) === minutes);
   if (talk === undefined) page.notify('bad', (await loadWords('first')).story.notFound(minutes));
   else await giveTalk(page, talk);
   return talk !== undefined;
