@@ -6,13 +6,13 @@
  * higher layer that the engine may not import.
  */
 import './session/page/channel/ownScripts.ts';
-import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
+import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import type { ReasonFormatter } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
 import { createHandler, fetchLateCode } from './session/engine/handle.ts';
 
-const postToPage = (answer: EngineAnswer): void => {
+const postToPage = (answer: EngineReply): void => {
   self.postMessage(answer);
 };
 const engine = new Engine(

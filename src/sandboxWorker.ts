@@ -12,7 +12,7 @@ import { WorkerHost } from './hosts/worker/workerHost.ts';
 import { createGradingHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
 import { createUserCodeProgram } from './userCode/runCode.ts';
-import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
+import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { Engine } from './session/engine/engine.ts';
 import { answerAboutCode } from './session/engine/handlerRun.ts';
 import { createHandler } from './session/engine/handle.ts';
@@ -72,7 +72,7 @@ function enableUserCode(port: MessagePort): () => void {
 
 function serveAsEngine(port: MessagePort): void {
   const signalAlive = enableUserCode(port);
-  const postToPage = (answer: EngineAnswer): void => port.postMessage(answer);
+  const postToPage = (answer: EngineReply): void => port.postMessage(answer);
   const start = (name: string): Worker => new NodeWorker(script, { name });
   // Reuse one host for all runs, so that the node workers are already running when the code changes.
   const host = new WorkerHost([], () => postToPage({ lost: true }), {

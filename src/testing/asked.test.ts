@@ -38,7 +38,7 @@ function saidOn({ first, store }: Page): string[] {
     logMatrixWords.committed(believersOf(frame)),
     ...(['leader', 'disks'] as const).map((view) => logMatrixWords.need(commitNeed(frame, view))),
     ...doomedRuns(frame).map((run) => logMatrixWords.doom(run)),
-    plainText(dictWords.summary(dictSummary(dictTable(frame.nodes, null, frame.asked)))),
+    plainText(dictWords.summary(dictSummary(dictTable(frame.nodes, null, frame.hidesConclusions)))),
     ...state.frame.requests.map((request) => JSON.stringify(answerAhead(request, state))),
   ];
 }
@@ -55,9 +55,9 @@ beforeEach(() => {
 
 describe.each(sampleOf(questions, 8))('%s', (_question, lesson, step, at) => {
   it('is asked by a page that concludes nothing', async () => {
-    await page.openKept(keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'asks' }));
+    await page.openSavedRun(keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'asks' }));
     expect(saidOn(page).filter((said) => CONCLUSION.test(said))).toEqual([]);
-    expect(page.first.store.getState().frame).toMatchObject({ asked: true, invariants: [], bugs: [] });
+    expect(page.first.store.getState().frame).toMatchObject({ hidesConclusions: true, invariants: [], bugs: [] });
   });
 });
 
@@ -65,6 +65,9 @@ it('the same moment in a run of one’s own is judged', async () => {
   const [lesson] = courseLessons;
   const step = lesson?.steps[4];
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('lesson 1 ends with a question');
-  await page.openKept({ ...keptStep({ lesson, at: 4, segment: lessonSegment(step.run, step.at, step.at), shown: 'plain' }), story: null });
+  await page.openSavedRun({
+    ...keptStep({ lesson, at: 4, segment: lessonSegment(step.run, step.at, step.at), shown: 'plain' }),
+    story: null,
+  });
   expect(saidOn(page).filter((said) => CONCLUSION.test(said))).not.toEqual([]);
 });

@@ -21,7 +21,7 @@ const englishLine = (): TestLine => Object.assign(new TestLine(), { wording: eng
 
 const sandboxThread: StartThread = (_role, { hear }) => {
   const line = englishLine();
-  line.onAnswer(hear);
+  line.onReply(hear);
   return { send: (message) => line.send(message as Parameters<TestLine['send']>[0]), end: () => line.close() };
 };
 

@@ -2,8 +2,8 @@
 
 import { formatWithCommas } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { WorkUnderWay } from '../../session/contract/pageState.ts';
-import type { Failure } from '../../session/contract/refused.ts';
+import type { LongWorkStatus } from '../../session/contract/pageState.ts';
+import type { FailureReason } from '../../session/contract/refused.ts';
 import type { DocumentTitle } from '../../session/facts/clusterFacts.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -226,7 +226,7 @@ export const engineWords = {
 
 // Titles of long-running engine operations, shown with their progress.
 
-const workTitles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
+const workTitles: Readonly<Partial<Record<LongWorkStatus['op'], string>>> = {
   scenario: 'Opening the scenario',
   seekTime: 'Going to that moment',
   seekEvent: 'Going to that moment',
@@ -245,7 +245,7 @@ export function formatProgress({ step, events, time }: WorkProgress): string {
 /** Labels of the progress indicator for long-running engine operations. */
 export const progressWords = {
   label: 'Under way',
-  title: (op: WorkUnderWay['op']) => workTitles[op] ?? 'Working',
+  title: (op: LongWorkStatus['op']) => workTitles[op] ?? 'Working',
   percent: (share: number) => `${Math.floor(share * 100)} %`,
   progress: formatProgress,
   /** The progress announcement for screen readers, repeated from time to time. */
@@ -309,9 +309,9 @@ export const formWords = {
 export const fileWords = {
   pasted: 'Pasted text',
   tooLarge: (name: string, bytes: number) => `${name}: expected a scenario of at most 5 MB, found ${Math.round(bytes / 1e6)} MB.`,
-  notOpened: (name: string, why: Failure) => `${name} couldn’t be opened: ${formatFailureReason(why)}`,
+  notOpened: (name: string, why: FailureReason) => `${name} couldn’t be opened: ${formatFailureReason(why)}`,
   notHanded: 'The files from the command line can’t be opened. Start raft-playground with them again.',
-  notExported: (why: Failure) => `The run couldn’t be exported: ${formatFailureReason(why)}`,
+  notExported: (why: FailureReason) => `The run couldn’t be exported: ${formatFailureReason(why)}`,
   cancelled: 'Cancelled. Nothing was written.',
   copied: {
     scenario: 'The scenario is on the clipboard.',
@@ -328,7 +328,7 @@ export const scheduleWords = {
   /** Returns the title from which the exported file's name is made. */
   fileTitle: (title: string | null, seed: number, event: EventId | null) =>
     `${title ?? `run seed ${seed}`} ${event === null ? 'by hand' : `event ${event}`}`,
-  failed: (why: Failure) => `The schedule couldn’t be written: ${formatFailureReason(why)}`,
+  failed: (why: FailureReason) => `The schedule couldn’t be written: ${formatFailureReason(why)}`,
 };
 
 // Labels of the calm layout, which shows only the stage and a short narration, with buttons that reveal the other panels.

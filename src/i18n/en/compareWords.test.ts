@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { comparedFigures, differencesOf } from '../../session/facts/comparedFigures.ts';
-import { noFigures } from '../../session/contract/comparing.ts';
+import { emptyRunMetrics } from '../../session/contract/comparing.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
 import { compareWords } from './compareWords.ts';
@@ -8,7 +8,7 @@ import { compareWords } from './compareWords.ts';
 const { figures } = compareWords;
 
 it('tells the figures that differ in one sentence', () => {
-  const busy = { ...emptyFrame, figures: { ...noFigures, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
+  const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
   expect(figures.spoken(comparedFigures(emptyFrame, emptyFrame))).toBe('No figure differs so far.');
   expect(figures.spoken(comparedFigures(emptyFrame, busy))).toBe(
     'Elections held: 0 and 2; Without a majority: 0 ms and 187 ms; Messages sent: 0 and 1,234.',

@@ -1,7 +1,7 @@
 /** Defines the messages for comparing two clusters side by side: the setup dialog, the panel, and the table of metrics. */
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
 import type { ComparedFigure, Differences, FigureId, FigureValue } from '../../session/facts/comparedFigures.ts';
-import type { Refused } from '../../session/contract/refused.ts';
+import type { RefusalReason } from '../../session/contract/refused.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { appWords } from './appWords.ts';
 import { describeRunCommand } from './commandWords.ts';
@@ -31,7 +31,7 @@ export const compareWords = {
     change: 'Change…',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),
-    refused: (time: number, reason: Refused) => `at ${formatMsAsSeconds(time)} s. ${plainText(describeRefusal(reason))}`,
+    refused: (time: number, reason: RefusalReason) => `at ${formatMsAsSeconds(time)} s. ${plainText(describeRefusal(reason))}`,
     before: (count: number) => `and ${count} before.`,
   },
   subject: listDifferences,

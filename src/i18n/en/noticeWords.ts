@@ -1,6 +1,6 @@
 /** Defines the text of notifications, the short messages that report the result of an action, and the labels of their buttons. */
 import type { NodeId } from '../../raft/types.ts';
-import type { KeptFact, NoticeFact, NoticeLabel, RunName, RunPlace } from '../../session/contract/notice.ts';
+import type { StorageNoticeFact, NoticeFact, NoticeButtonLabel, SavedRunName, CursorPosition } from '../../session/contract/notice.ts';
 import { plainText } from '../text.ts';
 import { describeRunCommand } from './commandWords.ts';
 import { memberActionWords } from './actionWords.ts';
@@ -113,7 +113,7 @@ function nonMemberNotice(ids: readonly NodeId[]): string {
   return `${plainText(nodes(ids))} ${several ? 'are' : 'is'} outside the configuration: make ${several ? 'them learners or voters' : 'it a learner or a voter'}.`;
 }
 
-function actionLabel(of: NoticeLabel): string {
+function actionLabel(of: NoticeButtonLabel): string {
   switch (of.kind) {
     case 'undo':
       return 'Undo';
@@ -137,16 +137,16 @@ function actionLabel(of: NoticeLabel): string {
 // Notifications about runs saved in this browser.
 
 /** Returns a saved run's display name: `Figure 7`, `Untitled run (2)`. */
-function runName({ name, title, copy }: RunName): string {
+function runName({ name, title, copy }: SavedRunName): string {
   const called = name ?? title ?? 'Untitled run';
   return copy === 1 ? called : `${called} (${copy})`;
 }
 
-function runPlace(at: RunPlace): string {
+function runPlace(at: CursorPosition): string {
   return 'time' in at ? formatTimelinePosition('time', at.time) : formatTimelinePosition('events', at.event);
 }
 
-function storageNotice(fact: KeptFact): string {
+function storageNotice(fact: StorageNoticeFact): string {
   switch (fact.kind) {
     case 'whereYouWere': {
       const futures = fact.branches === 1 ? '' : ` ${fact.branches === 2 ? 'Both' : `All ${fact.branches}`} futures are here.`;

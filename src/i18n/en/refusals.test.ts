@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { RequestFailureReason } from '../../raft/notes.ts';
-import type { Refused } from '../../session/contract/refused.ts';
+import type { RefusalReason } from '../../session/contract/refused.ts';
 import { plainText } from '../text.ts';
 import { describeRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
 
-test.each<[Refused, string]>([
+test.each<[RefusalReason, string]>([
   [{ kind: 'unknownNode', node: 'S9', known: ['S1', 'S2', 'S3'] }, 'There is no node S9 here; the nodes are S1, S2, S3.'],
   [{ kind: 'isAlready', node: 'S1', status: 'down' }, 'S1 is down already.'],
   [{ kind: 'isNot', node: 'S1', status: 'down' }, 'S1 is not down.'],

@@ -3,7 +3,7 @@
 import { formatWithCommas } from '../../base/numberText.ts';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
-import type { Failure, Refused, RequestRefusal } from '../../session/contract/refused.ts';
+import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refused.ts';
 import type { Setting } from '../../trace/command.ts';
 import type { Grain } from '../../trace/grain.ts';
 import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
@@ -45,7 +45,7 @@ const noneAhead: Record<Grain, string> = {
   violation: 'No property is violated',
 };
 
-const sentences: SentenceTable<Refused> = {
+const sentences: SentenceTable<RefusalReason> = {
   unknownNode: (of) => say`There is no node ${of.node} here; the nodes are ${nodeCommaList(of.known)}.`,
   isAlready: (of) => say`${node(of.node)} is ${of.status} already.`,
   isNot: (of) => say`${node(of.node)} is not ${of.status}.`,
@@ -118,12 +118,12 @@ export function describeRequestRefusal({ node: id, reason, section }: RequestRef
 }
 
 /** Explains in full sentences why a command or operation was refused. */
-export function describeRefusal(of: Refused): RichText {
+export function describeRefusal(of: RefusalReason): RichText {
   return sentenceFor(sentences, of);
 }
 
 /** Formats the reason for a failure, for use after a colon. A reason that is already a string is returned unchanged. */
-export function formatFailureReason(why: Failure): string {
+export function formatFailureReason(why: FailureReason): string {
   return typeof why === 'string' ? why : plainText(describeRefusal(why));
 }
 

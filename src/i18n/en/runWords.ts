@@ -1,7 +1,7 @@
 // Defines the messages of the dialogs that configure a cluster: a new run, its Raft options, and its members.
 
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
-import type { Failure } from '../../session/contract/refused.ts';
+import type { FailureReason } from '../../session/contract/refused.ts';
 import type { ActiveConfiguration, Consequences, Plan } from '../../session/facts/members/memberFacts.ts';
 import type { OptionEntry } from '../../session/facts/optionBook.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
@@ -26,7 +26,7 @@ export const newRunWords = {
   start: 'Start',
   notValid: 'Some fields aren’t valid yet.',
   broken: (fields: number) => (fields === 1 ? 'One field needs a look.' : `${fields} fields need a look.`),
-  notStarted: (why: Failure) => `The new run didn’t start: ${formatFailureReason(why)}`,
+  notStarted: (why: FailureReason) => `The new run didn’t start: ${formatFailureReason(why)}`,
   timing: 'Timing',
   timingPreset: 'Timing preset',
   network: 'Network',

@@ -11,9 +11,9 @@ import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from './engineProtocol.ts';
 import type { RefusedCommand, SetupChange } from './comparing.ts';
-import type { Foresight, NodeChange } from './foresight.ts';
+import type { DryRunResult, NodeChange } from './foresight.ts';
 import type { Frame, RunStory } from './frame.ts';
-import type { HandlerQuestion, HandlerRun } from './pageCode.ts';
+import type { HandlerRunQuery, HandlerRun } from './pageCode.ts';
 
 /** The item that the user has selected. All views of a cluster share one selection. */
 export type Selection =
@@ -24,7 +24,7 @@ export type Selection =
   | { readonly kind: 'link'; readonly a: NodeId; readonly b: NodeId };
 
 /** Describes how the second cluster of a comparison is derived from the first. */
-export interface Derived {
+export interface ClusterDerivation {
   readonly change: SetupChange;
   /** Commands of the first cluster that this cluster could not carry out, oldest first. */
   readonly refused: readonly RefusedCommand[];
@@ -48,7 +48,7 @@ export interface ClusterState {
   readonly changes: readonly NodeChange[];
   readonly selection: Selection | null;
   /** Null for the page's first cluster, which is not derived from another. */
-  readonly derived: Derived | null;
+  readonly derived: ClusterDerivation | null;
 }
 
 /** One simulated cluster as UI components use it: a store to read, and methods that act on its run or query its engine. */
@@ -67,14 +67,14 @@ export interface Cluster {
    * Reports what each input would do at the displayed moment, without changing the run. A result is null if its input cannot
    * happen now.
    */
-  foresee(what: readonly Supposition[]): Promise<readonly (Foresight | null)[]>;
+  dryRun(what: readonly Supposition[]): Promise<readonly (DryRunResult | null)[]>;
   /** Computes how `event` would have turned out with the known bug `bug` switched on. Null if the bug makes no difference. */
-  eventWith(event: EventId, bug: string): Promise<TraceEvent | null>;
+  eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null>;
   /**
    * Returns the lines of user code that ran in an event, or that created a message. Null if none ran. Rejects if the engine
    * cannot answer.
    */
-  handlerRun(of: HandlerQuestion): Promise<HandlerRun | null>;
+  handlerRun(of: HandlerRunQuery): Promise<HandlerRun | null>;
   /** Exports the run so far as a scenario document. Rejects with a user-facing message if that is impossible or was cancelled. */
   exportScenario(): Promise<string>;
   /**

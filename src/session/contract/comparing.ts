@@ -5,7 +5,7 @@ import type { RaftOptions } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { Refused } from './refused.ts';
+import type { RefusalReason } from './refused.ts';
 
 /** The settings in which the second cluster of a comparison differs from the first, usually a single Raft option. */
 export interface SetupChange {
@@ -16,7 +16,7 @@ export interface SetupChange {
 }
 
 /** Returns a copy of `setup` with `change` applied. The seed, nodes, network and disks stay the same. */
-export function changedSetup(setup: RunSetup, change: SetupChange): RunSetup {
+export function applySetupChange(setup: RunSetup, change: SetupChange): RunSetup {
   const { cluster } = setup;
   return {
     ...setup,
@@ -49,11 +49,11 @@ export interface RefusedCommand {
   readonly index: number;
   readonly time: VirtualMs;
   readonly command: RunCommand;
-  readonly reason: Refused;
+  readonly reason: RefusalReason;
 }
 
 /** Counters accumulated from the start of a run up to some moment. Times are in virtual ms. */
-export interface Figures {
+export interface RunMetrics {
   /** Elections started: a node incremented its term and requested votes. */
   readonly elections: number;
   /** Elections won. */
@@ -68,7 +68,7 @@ export interface Figures {
   readonly leaderlessMs: VirtualMs;
 }
 
-export const noFigures: Figures = {
+export const emptyRunMetrics: RunMetrics = {
   elections: 0,
   leaders: 0,
   messages: 0,
@@ -90,6 +90,6 @@ export interface Moment {
 
 export const startMoment: Moment = { time: 0, commands: 0, events: null };
 
-export function sameMoment(a: Moment, b: Moment): boolean {
+export function isSameMoment(a: Moment, b: Moment): boolean {
   return a.time === b.time && a.commands === b.commands && a.events === b.events;
 }

@@ -3,7 +3,7 @@ import { sweep } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { TestPage, trio } from '../engine/page.testkit.ts';
 import { Autopilot } from '../page/autopilot.ts';
-import { type EngineUpdate, KnownRun, type ToldUpdate } from './engineProtocol.ts';
+import { type EngineUpdate, EngineUpdateCodec, type EncodedUpdate } from './engineProtocol.ts';
 
 const LENGTH_MS = sweep(8000, 20_000);
 
@@ -22,16 +22,16 @@ async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]
   return all;
 }
 
-const entriesIn = ({ events }: EngineUpdate | ToldUpdate): number =>
+const entriesIn = ({ events }: EngineUpdate | EncodedUpdate): number =>
   JSON.stringify(events).match(/\{"index":\d+,"term":\d+,"command":/g)?.length ?? 0;
 
 it.each(sweep([20], [null, 20]))('what is told is heard, and each entry travels once (snapshots after %s entries)', async (threshold) => {
-  const [engine, page] = [new KnownRun(), new KnownRun()];
+  const [engine, page] = [new EngineUpdateCodec(), new EngineUpdateCodec()];
   let whole = 0;
   let sent = 0;
   for (const update of await updates(threshold)) {
-    const told = engine.tell(update);
-    expect(page.hear(structuredClone(told))).toEqual(update);
+    const told = engine.encode(update);
+    expect(page.decode(structuredClone(told))).toEqual(update);
     whole += entriesIn(update);
     sent += entriesIn(told);
   }

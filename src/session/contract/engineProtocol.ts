@@ -22,13 +22,13 @@ import type { ToldRun } from '../../trace/scenario.ts';
 import type { TraceMarks } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Moment, PlayedRun, RefusedCommand } from './comparing.ts';
-import type { Foresight } from './foresight.ts';
+import type { DryRunResult } from './foresight.ts';
 import type { BranchInfo, Frame, RunStory } from './frame.ts';
-import type { Inspection, InspectionAnswer } from './inspection.ts';
+import type { InspectionQuery, InspectionResult } from './inspection.ts';
 import type { NoticeFact } from './notice.ts';
 import type { OperationsDelta } from './operations.ts';
-import type { BranchPlan, HandlerQuestion, HandlerRun } from './pageCode.ts';
-import type { Refused } from './refused.ts';
+import type { BranchPlan, HandlerRunQuery, HandlerRun } from './pageCode.ts';
+import type { RefusalReason } from './refused.ts';
 import type { EventsDelta, NodeDelta } from './runUpdates.ts';
 
 /** A request from the page to the engine. The engine answers each request once, in order. */
@@ -50,7 +50,7 @@ export type EngineRequest =
    */
   | { readonly op: 'seekEvent'; readonly event: EventId; readonly time?: VirtualMs }
   /** Carries out commands in order. Those that cannot be carried out are listed in the update's `refusals`. */
-  | { readonly op: 'commands'; readonly given: readonly GivenCommand[] }
+  | { readonly op: 'commands'; readonly given: readonly IssuedCommand[] }
   /** Starts a branch at the displayed moment, without the recorded future. In manual mode, `time` then advances the clock to that time. */
   | { readonly op: 'part'; readonly time?: VirtualMs }
   | { readonly op: 'branch'; readonly branch: number }
@@ -59,14 +59,14 @@ export type EngineRequest =
   /** Moves the second run of a comparison to a moment of the first. */
   | { readonly op: 'follow'; readonly moment: Moment }
   /** Opens a run that the page has saved, for example after the previous engine died. */
-  | { readonly op: 'reopen'; readonly run: KeptRun }
+  | { readonly op: 'reopen'; readonly run: SavedRun }
   /**
    * Rebuilds `run` with the code in `setup` and moves to `moment`. `plans` has one plan per branch, or is null if the engine must
    * compute them. See `PlayedRun` for `endInInstant`.
    */
   | {
       readonly op: 'remake';
-      readonly run: KeptRun;
+      readonly run: SavedRun;
       readonly setup: RunSetup;
       readonly plans: readonly BranchPlan[] | null;
       readonly moment: Moment;
@@ -83,11 +83,11 @@ export type EngineRequest =
   /** Dry-runs each input against the displayed state, at virtual time `time`. */
   | { readonly op: 'foresee'; readonly what: readonly Supposition[]; readonly time: VirtualMs }
   /** Returns the trace of the user code that ran in an event, or that created a message. */
-  | { readonly op: 'handlerRun'; readonly of: HandlerQuestion }
+  | { readonly op: 'handlerRun'; readonly of: HandlerRunQuery }
   /** Computes how an event would have turned out with a known bug switched on. */
   | { readonly op: 'eventWith'; readonly event: EventId; readonly bug: string }
   /** A read-only query from a program that drives the page, such as a Playwright test. */
-  | { readonly op: 'inspect'; readonly question: Inspection };
+  | { readonly op: 'inspect'; readonly question: InspectionQuery };
 
 /** The engine requests that are answered with an `EngineUpdate`, as opposed to read-only queries. */
 export type UpdateRequest = Exclude<
@@ -95,7 +95,7 @@ export type UpdateRequest = Exclude<
   { op: 'export' | 'schedule' | 'played' | 'foresee' | 'eventWith' | 'handlerRun' | 'inspect' }
 >;
 
-export interface GivenCommand {
+export interface IssuedCommand {
   readonly command: RunCommand;
   /** The virtual time at which the command was issued. */
   readonly time: VirtualMs;
@@ -130,26 +130,26 @@ export interface EnginePing {
  * Everything needed to reopen a run in any engine: its setup, the commands of all branches, and the cursor position. This type is
  * stored as JSON, so its field names must not change.
  */
-export interface KeptRun {
+export interface SavedRun {
   readonly setup: RunSetup;
   readonly title: string | null;
   /** The run's narration. Null if the run has none, as in free play. */
   readonly story: RunStory | null;
-  readonly branches: readonly KeptBranch[];
+  readonly branches: readonly SavedBranch[];
   readonly branch: number;
   readonly time: VirtualMs;
   readonly events: EventId;
 }
 
-export interface KeptBranch extends BranchInfo {
+export interface SavedBranch extends BranchInfo {
   readonly commands: readonly RecordedCommand[];
   /** Hashes of the branch's events when it was saved, used to detect that a later version replays it differently. Absent if unknown. */
   readonly marks?: TraceMarks;
 }
 
 /** The commands and trace hashes of each branch of a saved run. */
-export interface KeptCommandsOfRun {
-  readonly branches: readonly Pick<KeptBranch, 'id' | 'commands' | 'marks'>[];
+export interface SavedRunCommands {
+  readonly branches: readonly Pick<SavedBranch, 'id' | 'commands' | 'marks'>[];
 }
 
 /** The changes to the displayed state since the engine's previous update. Absent fields are unchanged. */
@@ -168,11 +168,11 @@ export interface EngineUpdate {
   /** The narration of the newly opened run. Absent if that run has none. */
   readonly story?: RunStory;
   /** Notices for the user, such as a failed `expect` step of a scenario. */
-  readonly remarks?: readonly EngineRemark[];
+  readonly remarks?: readonly EngineNotice[];
   /** The result of each issued command, in order. Null for a command that did not become part of the run. */
   readonly results?: readonly (CommandResult | null)[];
   /** The issued commands that could not be carried out, with the reasons. */
-  readonly refusals?: readonly RefusedGiven[];
+  readonly refusals?: readonly IssuedCommandRefusal[];
   /** For the second run of a comparison: the first run's commands that could not be carried out in it. */
   readonly refused?: readonly RefusedCommand[];
   /** Changes to the recorded commands of the current branch. */
@@ -180,9 +180,9 @@ export interface EngineUpdate {
   /** Hashes of the current branch's events so far. */
   readonly marks?: TraceMarks;
   /** Node processes that died for a reason outside the simulation, such as the browser closing a worker. */
-  readonly lost?: readonly LostProcess[];
+  readonly lost?: readonly LostNodeProcess[];
   /** Present after a `remake` request: the plan and the resulting commands of each branch. */
-  readonly remade?: { readonly plans: readonly BranchPlan[] } & KeptCommandsOfRun;
+  readonly remade?: { readonly plans: readonly BranchPlan[] } & SavedRunCommands;
   /** Present if a command in the past started a new branch: the previous branch, and the point at which it was left. */
   readonly left?: { readonly branch: number; readonly afterEvents: EventId; readonly at: VirtualMs };
 }
@@ -191,27 +191,27 @@ export interface EngineUpdate {
  * An `Envelope` in the form in which it is sent to the page. Log entries that the page already has are not repeated; see
  * `EngineUpdateCodec`.
  */
-export type ToldEnvelope = Omit<Envelope, 'message'> & { readonly message: ToldMessage };
-export type ToldEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
-  readonly message: ToldEnvelope | null;
-  readonly sent: readonly ToldEnvelope[];
+export type EncodedEnvelope = Omit<Envelope, 'message'> & { readonly message: ToldMessage };
+export type EncodedEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
+  readonly message: EncodedEnvelope | null;
+  readonly sent: readonly EncodedEnvelope[];
   readonly persist: readonly ToldWrite[];
 };
-type ToldLog = Omit<NonNullable<NodeDelta['log']>, 'append'> & { readonly append: ToldEntries };
-export type ToldNode = Omit<NodeDelta, 'log'> & { readonly log: ToldLog | null };
+type EncodedLogDelta = Omit<NonNullable<NodeDelta['log']>, 'append'> & { readonly append: ToldEntries };
+export type EncodedNodeDelta = Omit<NodeDelta, 'log'> & { readonly log: EncodedLogDelta | null };
 
 /** An `EngineUpdate` in the form in which it is sent to the page, with known log entries left out. */
-export type ToldUpdate = Omit<EngineUpdate, 'frame' | 'nodes' | 'events'> & {
-  readonly frame: Omit<EngineUpdate['frame'], 'inFlight'> & { readonly inFlight?: readonly ToldEnvelope[] };
-  readonly nodes: readonly (ToldNode | null)[];
-  readonly events: (Omit<NonNullable<EngineUpdate['events']>, 'events'> & { readonly events: readonly ToldEvent[] }) | null;
+export type EncodedUpdate = Omit<EngineUpdate, 'frame' | 'nodes' | 'events'> & {
+  readonly frame: Omit<EngineUpdate['frame'], 'inFlight'> & { readonly inFlight?: readonly EncodedEnvelope[] };
+  readonly nodes: readonly (EncodedNodeDelta | null)[];
+  readonly events: (Omit<NonNullable<EngineUpdate['events']>, 'events'> & { readonly events: readonly EncodedEvent[] }) | null;
 };
 
 /** Identifies a command of a `commands` request that the engine refused, and gives the reason. */
-export interface RefusedGiven {
+export interface IssuedCommandRefusal {
   /** The command's position in the request. */
   readonly at: number;
-  readonly reason: Refused;
+  readonly reason: RefusalReason;
 }
 
 /** A change to a list of recorded commands: keep the first `kept` commands, then append `then`. */
@@ -221,21 +221,21 @@ export interface CommandsDelta {
 }
 
 /** A node's worker that died for a reason outside the simulation. */
-export interface LostProcess {
+export interface LostNodeProcess {
   readonly node: NodeId;
   readonly reason: string;
   /** True if the node was running, in which case the loss is recorded as a crash. False if it was about to start and never did. */
   readonly wasUp: boolean;
 }
 
-export interface EngineRemark {
+export interface EngineNotice {
   readonly tone: 'info' | 'good' | 'bad';
   readonly fact: NoticeFact;
 }
 
 /** A message from the engine to the page. Most are replies to the call numbered `call`. */
-export type EngineAnswer =
-  | { readonly call: number; readonly update: ToldUpdate }
+export type EngineReply =
+  | { readonly call: number; readonly update: EncodedUpdate }
   | { readonly call: number; readonly exported: string }
   | { readonly call: number; readonly played: PlayedRun }
   /** A progress report, sent periodically during a slow call. The final reply is still to come. */
@@ -243,14 +243,14 @@ export type EngineAnswer =
   /** The call was cancelled, and nothing has changed. */
   | { readonly call: number; readonly cancelled: true }
   /** Dry-run results in the order of the inputs. Null for an input that cannot happen at that moment. */
-  | { readonly call: number; readonly foreseen: readonly (Foresight | null)[] }
+  | { readonly call: number; readonly foreseen: readonly (DryRunResult | null)[] }
   /** The event as it would be with the bug. Null if the bug makes no difference. */
   | { readonly call: number; readonly other: TraceEvent | null }
   /** The trace of the user code. Null if none ran. */
   | { readonly call: number; readonly ran: HandlerRun | null }
-  | { readonly call: number; readonly inspected: InspectionAnswer }
+  | { readonly call: number; readonly inspected: InspectionResult }
   /** The request was refused, and nothing has changed. */
-  | { readonly call: number; readonly refused: Refused }
+  | { readonly call: number; readonly refused: RefusalReason }
   /** The engine hit an internal error. */
   | { readonly call: number; readonly failed: string }
   /** The reply to a ping. Any other reply also shows that the engine is alive. */
@@ -259,12 +259,14 @@ export type EngineAnswer =
   | { readonly lost: true };
 
 /** An `EngineReply` whose update, if it has one, has been decoded by `EngineUpdateCodec`. */
-export type HeardAnswer = Exclude<EngineAnswer, { readonly update: ToldUpdate }> | { readonly call: number; readonly update: EngineUpdate };
+export type DecodedEngineReply =
+  | Exclude<EngineReply, { readonly update: EncodedUpdate }>
+  | { readonly call: number; readonly update: EngineUpdate };
 
 /** The transport between page and engine: a Web Worker in the browser, or direct function calls in tests. */
-export interface EngineLine {
+export interface EngineChannel {
   send(message: EngineCall | EngineCancel | EnginePing): void;
-  onAnswer(listener: (answer: EngineAnswer) => void): void;
+  onReply(listener: (answer: EngineReply) => void): void;
   onDeath(listener: (reason: string) => void): void;
   /** Terminates the engine's worker and the workers that it started, even if they are busy. */
   close(): void;
@@ -278,66 +280,66 @@ export interface EngineLine {
  * because `encode` and `decode` visit an update's parts in the same order, and every update is decoded exactly once. As a side
  * effect, the page holds one object per entry, shared by all logs and messages.
  */
-export class KnownRun {
+export class EngineUpdateCodec {
   readonly #known = new KnownEntries();
   /** Each node's last known snapshot index, in cluster order. */
-  #compacted: LogIndex[] = [];
+  #snapshotIndexes: LogIndex[] = [];
 
   /** Encodes an update on the engine's side, for `decode` on the page's side. */
-  tell(update: EngineUpdate): ToldUpdate {
+  encode(update: EngineUpdate): EncodedUpdate {
     const known = this.#known;
-    const nodes = update.nodes.map((node): ToldNode | null =>
+    const nodes = update.nodes.map((node): EncodedNodeDelta | null =>
       node === null || node.log === null
-        ? (node as ToldNode | null)
+        ? (node as EncodedNodeDelta | null)
         : { ...node, log: { ...node.log, append: known.tell(node.log.append) } },
     );
-    const envelope = once((each: Envelope): ToldEnvelope => ({ ...each, message: known.tellMessage(each.message) }));
-    const events = update.events?.events.map((event): ToldEvent => ({
+    const envelope = memoize((each: Envelope): EncodedEnvelope => ({ ...each, message: known.tellMessage(each.message) }));
+    const events = update.events?.events.map((event): EncodedEvent => ({
       ...event,
       message: event.message === null ? null : envelope(event.message),
       sent: event.sent.map(envelope),
       persist: event.persist.map((write) => known.tellWrite(write)),
     }));
     const { inFlight, ...frame } = update.frame;
-    const told = {
+    const encoded = {
       ...update,
       nodes,
       events: update.events === null ? null : { ...update.events, events: events ?? [] },
       frame: inFlight === undefined ? frame : { ...frame, inFlight: inFlight.map(envelope) },
     };
-    this.#forget(update);
-    return told;
+    this.#forgetCompacted(update);
+    return encoded;
   }
 
-  hear(told: ToldUpdate): EngineUpdate {
+  decode(encoded: EncodedUpdate): EngineUpdate {
     const known = this.#known;
-    const nodes = told.nodes.map((node): NodeDelta | null =>
+    const nodes = encoded.nodes.map((node): NodeDelta | null =>
       node === null || node.log === null
         ? (node as NodeDelta | null)
         : { ...node, log: { ...node.log, append: known.hear(node.log.append) } },
     );
-    const envelope = once((each: ToldEnvelope): Envelope => ({ ...each, message: known.hearMessage(each.message) }));
-    const events = told.events?.events.map((event): TraceEvent => ({
+    const envelope = memoize((each: EncodedEnvelope): Envelope => ({ ...each, message: known.hearMessage(each.message) }));
+    const events = encoded.events?.events.map((event): TraceEvent => ({
       ...event,
       message: event.message === null ? null : envelope(event.message),
       sent: event.sent.map(envelope),
       persist: event.persist.map((write) => known.hearWrite(write)),
     }));
-    const { inFlight, ...frame } = told.frame;
+    const { inFlight, ...frame } = encoded.frame;
     const update = {
-      ...told,
+      ...encoded,
       nodes,
-      events: told.events === null ? null : { ...told.events, events: events ?? [] },
+      events: encoded.events === null ? null : { ...encoded.events, events: events ?? [] },
       frame: inFlight === undefined ? frame : { ...frame, inFlight: inFlight.map(envelope) },
     };
-    this.#forget(update);
+    this.#forgetCompacted(update);
     return update;
   }
 
   /** Forgets the entries that every node has compacted, because no message will carry them again. */
-  #forget({ nodes }: Pick<EngineUpdate, 'nodes'>): void {
-    this.#compacted = nodes.map((node, i) => node?.facts.snapshotIndex ?? this.#compacted[i] ?? 0);
-    this.#known.forget(Math.min(...this.#compacted));
+  #forgetCompacted({ nodes }: Pick<EngineUpdate, 'nodes'>): void {
+    this.#snapshotIndexes = nodes.map((node, i) => node?.facts.snapshotIndex ?? this.#snapshotIndexes[i] ?? 0);
+    this.#known.forget(Math.min(...this.#snapshotIndexes));
   }
 }
 
@@ -345,7 +347,7 @@ export class KnownRun {
  * Caches `make` by the identity of its argument. One envelope can appear as sent, delivered and in flight within an update, and
  * must remain one object after encoding or decoding.
  */
-function once<From extends object, To>(make: (from: From) => To): (from: From) => To {
+function memoize<From extends object, To>(make: (from: From) => To): (from: From) => To {
   const made = new Map<From, To>();
   return (from) => {
     const known = made.get(from);

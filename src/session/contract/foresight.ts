@@ -23,19 +23,19 @@ export interface NodeChange extends NodeSummary {
   readonly event: EventId;
 }
 
-export function nodeSummary({ id, status, node, disk }: ObservedNode): NodeSummary {
+export function summarizeNode({ id, status, node, disk }: ObservedNode): NodeSummary {
   return { node: id, status, role: node?.role ?? 'follower', term: node?.currentTerm ?? disk.currentTerm };
 }
 
 /** The node fields that a dry run reports before and after the step, so that the user can see what would change. */
-export interface Stood extends NodeSummary {
+export interface DryRunNodeState extends NodeSummary {
   readonly votedFor: NodeId | null;
   readonly lastIndex: LogIndex;
   readonly commitIndex: LogIndex;
 }
 
 /** The predicted result of an election, assuming that every message and disk write completes immediately. */
-export interface Poll {
+export interface DryRunElection {
   readonly candidate: NodeId;
   readonly wins: boolean;
   readonly yes: readonly NodeId[];
@@ -48,7 +48,7 @@ export interface Poll {
 }
 
 /** The predicted effect of crashing a node: what would be lost, what would survive on its disk, and whether the cluster could continue. */
-export interface Loss {
+export interface CrashImpact {
   /** Entries that exist only in memory and would be lost. */
   readonly entries: EntryRange | null;
   /** Entries that were overwritten only in memory, and would reappear from the disk. */
@@ -75,24 +75,24 @@ interface EntryRange {
 }
 
 /** The outcome of applying one hypothetical input to a copy of the simulation. */
-export interface Foresight {
+export interface DryRunResult {
   /** The event as it would appear in the trace. */
   readonly event: TraceEvent;
   /** The Raft rules that the node would evaluate, in order. */
-  readonly asked: readonly RuleCall[];
+  readonly ruleCalls: readonly RuleCall[];
   /**
    * The rule calls and notes that would follow if the rules that reject the input accepted it instead. Null if the input is not
    * rejected.
    */
-  readonly otherwise: { readonly asked: readonly RuleCall[]; readonly notes: readonly Note[] } | null;
+  readonly otherwise: { readonly ruleCalls: readonly RuleCall[]; readonly notes: readonly Note[] } | null;
   /** The same event under the paper's rules. Null if no bug is switched on, or none affects this event. */
   readonly paper: TraceEvent | null;
-  readonly before: Stood;
-  readonly after: Stood;
+  readonly before: DryRunNodeState;
+  readonly after: DryRunNodeState;
   /** True if the node is paused, so that the event would happen only when it resumes. */
   readonly waits: boolean;
   /** The impact of the crash. Null for any other input. */
-  readonly loss: Loss | null;
+  readonly loss: CrashImpact | null;
   /** For an election timeout, the election that it would start. For a leader's crash, the elections that could follow. */
-  readonly polls: readonly Poll[];
+  readonly elections: readonly DryRunElection[];
 }

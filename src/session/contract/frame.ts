@@ -10,7 +10,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Firings } from '../../trace/reasonRanks.ts';
 import type { StoryMoment, ToldRun } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import type { Figures, Moment } from './comparing.ts';
+import type { RunMetrics, Moment } from './comparing.ts';
 import type { OperationsFrame } from './operations.ts';
 
 /**
@@ -48,7 +48,7 @@ export interface NodeFrame {
   /** Whether the snapshot is on disk. Until it is, a crash restores the entries that it replaces. */
   readonly snapshotDurable: boolean;
   /** A snapshot that the node is receiving in chunks (paper §7). */
-  readonly incoming: IncomingFrame | null;
+  readonly incoming: IncomingSnapshotFrame | null;
   /** For candidates, the vote replies so far, including the node's own vote. */
   readonly votes: Readonly<Record<NodeId, boolean>>;
   /** The number of pre-vote rounds that the node has started (dissertation §9.6). */
@@ -62,9 +62,9 @@ export interface NodeFrame {
   /** The client sessions that result from the applied entries (dissertation §6.3). */
   readonly sessions: ReadonlyMap<ClientId, ClientSession>;
   /** The leadership transfer in progress, if any (dissertation §3.10). */
-  readonly transfer: TransferFrame | null;
+  readonly transfer: LeaderTransferFrame | null;
   /** A configuration change that this leader has accepted but not finished (paper §6, dissertation chapter 4). */
-  readonly change: ChangeFrame | null;
+  readonly change: ConfigChangeFrame | null;
   /** Reads that are waiting for leadership to be confirmed or for entries to be applied (dissertation §6.4). */
   readonly reads: readonly PendingRead[];
   /** For leaders, the number of the current heartbeat round (dissertation §6.4). */
@@ -154,9 +154,9 @@ export interface Frame {
   readonly operations: OperationsFrame;
   readonly invariants: readonly InvariantStatus[];
   /** The real invariant statuses, even while `hidesConclusions` empties `invariants`. For logic only; never display them. */
-  readonly judged?: readonly InvariantStatus[];
+  readonly unmaskedInvariants?: readonly InvariantStatus[];
   /** The properties that the run's bugs are expected to violate. */
-  readonly awaited: readonly string[];
+  readonly expectedViolations: readonly string[];
   /** The known bugs that are switched on in this run. Absent if there are none. */
   readonly bugs?: readonly string[];
   /** True if some nodes run user code. As with `bugs`, Raft's guarantees cannot then be assumed. */
@@ -165,9 +165,9 @@ export interface Frame {
    * True while a lesson's question is open or its answer has not been revealed. Views must then show plain state only, and no
    * conclusion that would give the answer away.
    */
-  readonly asked?: boolean;
+  readonly hidesConclusions?: boolean;
   /** Counters from the start of the run up to the cursor. */
-  readonly figures: Figures;
+  readonly metrics: RunMetrics;
   /** The rules that have decided something, counted from the start of the run up to the cursor. */
   readonly firings: Firings;
   /**
@@ -176,7 +176,7 @@ export interface Frame {
    */
   readonly ledTerm?: Term;
   /** For each colour, the term that has it at the cursor, or 0 if it is free. See facts/termColorSlots.ts. */
-  readonly colouredTerms?: readonly Term[];
+  readonly termsByColor?: readonly Term[];
   /** The quorum size that these nodes use, indexed by the number of voters. If absent, it is more than half, as in the paper. */
   readonly enough?: readonly number[];
   /** Since when no node has led a majority and no command has interfered with the cluster. Absent or null if there is a leader. */
@@ -201,7 +201,7 @@ export interface SnapshotFrame {
 }
 
 /** A snapshot that a node has partly received. `total` is its full size if some node holds the whole snapshot, and otherwise null. */
-export interface IncomingFrame {
+export interface IncomingSnapshotFrame {
   readonly leader: NodeId;
   readonly lastIncludedIndex: LogIndex;
   readonly lastIncludedTerm: Term;
@@ -213,12 +213,12 @@ export interface IncomingFrame {
  * A leadership transfer in progress. `told` is true once TimeoutNow has been sent. `until` is when the leader gives up, or null
  * in manual mode.
  */
-export interface TransferFrame extends Pick<PendingTransfer, 'request' | 'target' | 'told'> {
+export interface LeaderTransferFrame extends Pick<PendingTransfer, 'request' | 'target' | 'told'> {
   readonly until: VirtualMs | null;
 }
 
 /** A configuration change in progress. `catchUp` is null once the configuration entry is in the log. */
-export interface ChangeFrame extends Pick<PendingChange, 'request' | 'voters' | 'learners'> {
+export interface ConfigChangeFrame extends Pick<PendingChange, 'request' | 'voters' | 'learners'> {
   readonly catchUp: {
     readonly round: number;
     readonly target: LogIndex;
@@ -240,9 +240,9 @@ export interface RunStory extends ToldRun {
   /** True if the run was rebuilt with a different setup, so that the story's moments no longer apply. */
   readonly changed: boolean;
   /** Present if the run is a step of a lesson. */
-  readonly lesson?: LessonMark;
+  readonly lesson?: LessonRunInfo;
   /** Present if the run is a homework task or an answer to one. */
-  readonly task?: TaskMark;
+  readonly task?: HomeworkRunInfo;
   /**
    * Set for a temporary preview, such as a test run beside the code editor or one trial of an experiment. The page may soon
    * replace it, and does not treat it as the user's own run.
@@ -251,7 +251,7 @@ export interface RunStory extends ToldRun {
 }
 
 /** Marks a run as homework, and identifies the task and the student. */
-export interface TaskMark {
+export interface HomeworkRunInfo {
   /** The task's link, as a URL fragment starting with `#`. */
   readonly link: string;
   /** The student's name, or null if it has not been entered yet. */
@@ -261,11 +261,11 @@ export interface TaskMark {
   /** The command types that the task does not allow. Absent when an answer is being reviewed, and in runs saved by older versions. */
   readonly forbidden?: readonly string[];
   /** The point in the run at which the task begins. */
-  readonly begins: LessonMark['begins'];
+  readonly begins: LessonRunInfo['begins'];
 }
 
 /** Marks a run as a step of a lesson, and identifies the lesson and the step. */
-export interface LessonMark {
+export interface LessonRunInfo {
   readonly id: string;
   /** The zero-based index of the step. */
   readonly step: number;

@@ -12,9 +12,9 @@ import type { EventId } from '../../trace/names.ts';
 import type { Json, ScenarioState } from '../../trace/scenario.ts';
 
 /** Maps the name of each engine query to its argument (`given`) and its result (`answer`). */
-export interface Inspections {
+export interface InspectionTable {
   /** Computes what a scenario step would do at the displayed moment. */
-  readonly plan: { readonly given: Exclude<ScenarioAction, { kind: 'expect' }>; readonly answer: StepPlan };
+  readonly plan: { readonly given: Exclude<ScenarioAction, { kind: 'expect' }>; readonly answer: ScenarioStepPlan };
   /** Lists the differences between the current state and a scenario's `expect` step. */
   readonly expect: {
     readonly given: { readonly partial: Json } & Pick<ScenarioState, 'refusals'>;
@@ -24,14 +24,16 @@ export interface Inspections {
   readonly audit: { readonly given: string | null; readonly answer: RunAudit };
   /** Looks up a client request by id or, given null, the oldest pending request. */
   readonly request: { readonly given: RequestId | null; readonly answer: RequestRecord | null };
-  readonly faults: { readonly given: null; readonly answer: HiddenFaults };
+  readonly faults: { readonly given: null; readonly answer: FaultsOutsideFrame };
 }
 
-export type Inspection = { [Of in keyof Inspections]: { readonly of: Of; readonly given: Inspections[Of]['given'] } }[keyof Inspections];
-export type InspectionAnswer = Inspections[keyof Inspections]['answer'];
+export type InspectionQuery = {
+  [Of in keyof InspectionTable]: { readonly of: Of; readonly given: InspectionTable[Of]['given'] };
+}[keyof InspectionTable];
+export type InspectionResult = InspectionTable[keyof InspectionTable]['answer'];
 
 /** The commands that one scenario step would issue at the displayed moment. */
-export interface StepPlan {
+export interface ScenarioStepPlan {
   readonly commands: readonly RecordedCommand[];
   /** The run's event count after the step. */
   readonly endEvent: EventId;
@@ -57,7 +59,7 @@ export interface RunAudit extends Pick<ScenarioState, 'violations' | 'linearizab
 }
 
 /** Conditions that can keep a cluster from making progress but are not visible in a `Frame`. */
-export interface HiddenFaults {
+export interface FaultsOutsideFrame {
   /** Nodes that are currently down because they threw an error. */
   readonly stops: readonly NodeException[];
   readonly isDiskManual: boolean;

@@ -5,34 +5,42 @@
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/names.ts';
-import type { Refused } from './refused.ts';
+import type { RefusalReason } from './refused.ts';
 
 /** The command as the other run needs it, or the reason why it has no equivalent there. */
-export type Carried = { readonly command: RunCommand } | { readonly refused: Refused };
+export type TranslatedCommand = { readonly command: RunCommand } | { readonly refused: RefusalReason };
 
 /**
  * Translates `command` from a run with `sourceInFlight` on its network to a run with `targetInFlight`. Commands that target no
  * message are returned unchanged. If several messages are equivalent, the one at the same position among them is chosen, or else
  * the oldest.
  */
-export function carryOver(command: RunCommand, here: readonly Envelope[], there: readonly Envelope[]): Carried {
+export function translateCommand(
+  command: RunCommand,
+  sourceInFlight: readonly Envelope[],
+  targetInFlight: readonly Envelope[],
+): TranslatedCommand {
   if (!('message' in command)) return { command };
-  const meant = here.find(({ id }) => id === command.message);
-  if (meant === undefined) return { refused: { kind: 'messageGone', message: command.message } };
-  const found = counterpart(meant, here, there);
+  const original = sourceInFlight.find(({ id }) => id === command.message);
+  if (original === undefined) return { refused: { kind: 'messageGone', message: command.message } };
+  const found = findMatchingMessage(original, sourceInFlight, targetInFlight);
   if (found !== null) return { command: { ...command, message: found } };
-  const { type, from, to, term } = meant.message;
+  const { type, from, to, term } = original.message;
   return { refused: { kind: 'noSuchMessage', type, term, from, to } };
 }
 
 /** Returns the id of the message in `targetInFlight` that corresponds to `original`, or null if there is none. */
-function counterpart(meant: Envelope, here: readonly Envelope[], there: readonly Envelope[]): MessageId | null {
-  const alike = (all: readonly Envelope[]): Envelope[] => all.filter(({ message }) => isLike(message, meant.message));
-  const place = alike(here).findIndex(({ id }) => id === meant.id);
-  const candidates = alike(there);
+function findMatchingMessage(
+  original: Envelope,
+  sourceInFlight: readonly Envelope[],
+  targetInFlight: readonly Envelope[],
+): MessageId | null {
+  const alike = (all: readonly Envelope[]): Envelope[] => all.filter(({ message }) => isEquivalentMessage(message, original.message));
+  const place = alike(sourceInFlight).findIndex(({ id }) => id === original.id);
+  const candidates = alike(targetInFlight);
   return (candidates[place] ?? candidates[0])?.id ?? null;
 }
 
-function isLike(a: Envelope['message'], b: Envelope['message']): boolean {
+function isEquivalentMessage(a: Envelope['message'], b: Envelope['message']): boolean {
   return a.type === b.type && a.from === b.from && a.to === b.to && a.term === b.term;
 }

@@ -7,7 +7,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Parting } from '../../trace/traceMarks.ts';
 import type { BranchInfo } from './frame.ts';
-import type { Failure, MemberObstacle, Refused, RequestRefusal } from './refused.ts';
+import type { FailureReason, MemberActionBlocker, RefusalReason, RequestRefusal } from './refused.ts';
 
 /** The content of a notice, before it is put into words. A `reason` that is a string is an error message. */
 export type NoticeFact =
@@ -17,12 +17,12 @@ export type NoticeFact =
   | { readonly kind: 'mismatch'; readonly step: number; readonly path: string; readonly expected: string; readonly got: string }
   | { readonly kind: 'stepFailed'; readonly step: number; readonly reason: StepFailureReason }
   | { readonly kind: 'stepBroke'; readonly step: number; readonly node: NodeId; readonly reason: string }
-  | { readonly kind: 'documentRefused'; readonly document: string; readonly reason: Refused }
+  | { readonly kind: 'documentRefused'; readonly document: string; readonly reason: RefusalReason }
   /** A command or request was refused. `refusedByA` means by the first cluster of a comparison. */
-  | { readonly kind: 'refused' | 'refusedByA'; readonly reason: Refused }
-  | { readonly kind: 'onlyInA'; readonly command: RunCommand; readonly reason: Refused }
+  | { readonly kind: 'refused' | 'refusedByA'; readonly reason: RefusalReason }
+  | { readonly kind: 'onlyInA'; readonly command: RunCommand; readonly reason: RefusalReason }
   /** After a rebuild with different code, `count` commands could not be replayed. `command` is the first of them. */
-  | { readonly kind: 'leftOut'; readonly command: RunCommand; readonly reason: Refused; readonly count: number }
+  | { readonly kind: 'leftOut'; readonly command: RunCommand; readonly reason: RefusalReason; readonly count: number }
   | { readonly kind: 'noLeaderToCrash'; readonly inB: boolean }
   /** In a comparison, the crashed node is not the second cluster's leader. `leader` is that cluster's leader. */
   | { readonly kind: 'crashesFollowerInB'; readonly crashed: NodeId; readonly leader: NodeId | null }
@@ -30,18 +30,18 @@ export type NoticeFact =
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'undone' | 'redone'; readonly commands: readonly RunCommand[] }
   | { readonly kind: 'nothingToUndo' | 'nothingToRedo' }
-  | KeptFact
+  | StorageNoticeFact
   /** The autopilot cannot run because the run is in manual mode. */
   | { readonly kind: 'autopilotNeedsTime' }
   /** The open homework task does not allow the command. */
   | { readonly kind: 'forbiddenByTask' }
   | { readonly kind: 'freshEngine' }
   | { readonly kind: 'processLost' | 'processNotStarted'; readonly node: NodeId; readonly reason: string }
-  | { readonly kind: 'twinNotStarted' | 'twinLost'; readonly reason: Failure }
+  | { readonly kind: 'twinNotStarted' | 'twinLost'; readonly reason: FailureReason }
   | { readonly kind: 'twinSilent'; readonly seconds: number }
   /** These nodes are not part of any configuration. */
   | { readonly kind: 'outside'; readonly nodes: readonly NodeId[] }
-  | { readonly kind: 'notNow'; readonly node: NodeId; readonly reason: MemberObstacle }
+  | { readonly kind: 'notNow'; readonly node: NodeId; readonly reason: MemberActionBlocker }
   /** The page has switched to another branch. */
   | ({ readonly kind: 'onBranch' } & Pick<BranchInfo, 'id' | 'begunBy'>)
   | { readonly kind: 'outcomeUnknown'; readonly node: NodeId; readonly reason: RequestFailureReason | null }
@@ -52,13 +52,13 @@ export type NoticeFact =
   | { readonly kind: 'newerVersion' };
 
 /** Identifies the action offered by a notice's button, from which the i18n layer makes the label. */
-export type NoticeLabel =
+export type NoticeButtonLabel =
   | { readonly kind: 'undo' | 'share' | 'endComparison' | 'members' | 'startAfresh' | 'takeNewer' }
   | { readonly kind: 'restart' | 'makeLearner'; readonly node: NodeId };
 
 // The parts from which a saved run's display name is built.
 
-export interface RunName {
+export interface SavedRunName {
   /** The name that the user gave the run, or null to use `title`. */
   readonly name: string | null;
   /** The run's own title, if it has one. */
@@ -68,18 +68,18 @@ export interface RunName {
 }
 
 /** A position in a run for display: a virtual time, or an event number in manual mode. */
-export type RunPlace = { readonly time: VirtualMs } | { readonly event: EventId };
+export type CursorPosition = { readonly time: VirtualMs } | { readonly event: EventId };
 
 /** The notices about saving runs in the browser and restoring them. */
-export type KeptFact =
+export type StorageNoticeFact =
   /** The page has restored the run that was open on the last visit. */
-  | { readonly kind: 'whereYouWere'; readonly at: RunPlace; readonly branches: number }
+  | { readonly kind: 'whereYouWere'; readonly at: CursorPosition; readonly branches: number }
   /** Undo has reopened a run that another run had replaced. */
   | { readonly kind: 'backIn'; readonly title: string | null }
-  | { readonly kind: 'keptNotOpened'; readonly reason: Failure }
+  | { readonly kind: 'keptNotOpened'; readonly reason: FailureReason }
   /** The saved run replays differently from how it ran in the version that saved it. */
   | ({ readonly kind: 'playsDifferently' } & Parting)
   /** Runs cannot be saved, because browser storage is unavailable (`noPlace`) or full. */
   | { readonly kind: 'notKept'; readonly why: 'noPlace' | 'full' }
   /** These saved runs were dropped for lack of space. */
-  | { readonly kind: 'runsLetGo'; readonly runs: readonly RunName[] };
+  | { readonly kind: 'runsLetGo'; readonly runs: readonly SavedRunName[] };

@@ -6,7 +6,7 @@ import type { RequestId } from '../../raft/types.ts';
 import type { ClientActor, ClientOperation } from '../../trace/client.ts';
 
 /** The number of client operations that a frame holds: about a minute's worth with a few busy clients. */
-export const OPERATION_LIMIT = 400;
+export const MAX_FRAME_OPERATIONS = 400;
 
 /** The newest client operations up to the cursor, in the order in which they started. */
 export interface OperationsFrame {
@@ -15,7 +15,7 @@ export interface OperationsFrame {
   readonly list: readonly ClientOperation[];
 }
 
-export const noOperations: OperationsFrame = { first: 0, list: [] };
+export const emptyOperationsFrame: OperationsFrame = { first: 0, list: [] };
 
 /** The difference between two `OperationsFrame`s. `first` and `count` give the range of the new one. */
 export interface OperationsDelta {
@@ -26,19 +26,19 @@ export interface OperationsDelta {
 }
 
 /** Copies the fields of a client that the UI needs, leaving out the simulation's internal state. */
-export function clientFrame(client: ClientActor): ClientActor {
+export function toClientFrame(client: ClientActor): ClientActor {
   const { id, settings, phase, target, wakeAt, timeoutAt, operation, request } = client;
   return { id, settings, phase, target, wakeAt, timeoutAt, operation, request };
 }
 
 /** Returns the last `MAX_FRAME_OPERATIONS` operations. The objects are not copied, so unchanged ones keep their identity. */
 export function newestOperations(all: readonly ClientOperation[]): OperationsFrame {
-  const first = Math.max(0, all.length - OPERATION_LIMIT);
+  const first = Math.max(0, all.length - MAX_FRAME_OPERATIONS);
   return { first, list: all.slice(first) };
 }
 
 /** Computes the delta that turns `before` into `after`. Operations are compared by identity. */
-export function operationsDelta(before: OperationsFrame, after: OperationsFrame): OperationsDelta {
+export function diffOperations(before: OperationsFrame, after: OperationsFrame): OperationsDelta {
   const { first, list } = after;
   const changed = list.flatMap((operation, i) =>
     before.list[first + i - before.first] === operation ? [] : [[first + i, operation] as const],
@@ -50,10 +50,10 @@ export function operationsDelta(before: OperationsFrame, after: OperationsFrame)
  * Applies a delta from `diffOperations` to the operations that the page holds.
  * @throws if `held` lacks an operation that the delta treats as unchanged
  */
-export function applyOperations(held: OperationsFrame, { first, count, changed }: OperationsDelta): OperationsFrame {
-  const news = new Map(changed);
+export function applyOperationsDelta(held: OperationsFrame, { first, count, changed }: OperationsDelta): OperationsFrame {
+  const changedByPosition = new Map(changed);
   const list = Array.from({ length: count }, (_, i) => {
-    const operation = news.get(first + i) ?? held.list[first + i - held.first];
+    const operation = changedByPosition.get(first + i) ?? held.list[first + i - held.first];
     if (operation === undefined) throw new Error(`the engine says nothing of operation ${first + i}`);
     return operation;
   });
@@ -61,6 +61,6 @@ export function applyOperations(held: OperationsFrame, { first, count, changed }
 }
 
 /** Returns the ids of the requests that automatic clients sent for the operations in this frame. */
-export function requestsOfClients({ list }: OperationsFrame): ReadonlySet<RequestId> {
+export function automaticRequestIds({ list }: OperationsFrame): ReadonlySet<RequestId> {
   return new Set(list.flatMap(({ requests }) => requests));
 }

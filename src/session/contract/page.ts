@@ -7,11 +7,11 @@ import type { NodeId } from '../../raft/types.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Grain } from '../../trace/grain.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { KeptRun } from './engineProtocol.ts';
+import type { SavedRun } from './engineProtocol.ts';
 import type { Cluster } from './cluster.ts';
 import type { SetupChange } from './comparing.ts';
-import type { PageCode } from './pageCode.ts';
-import type { Failure } from './refused.ts';
+import type { UserCodeControls } from './pageCode.ts';
+import type { FailureReason } from './refused.ts';
 import type { AutopilotPace, Notice, NoticeAction, PageState, StageTool, ThemeChoice } from './pageState.ts';
 
 /** The displayed virtual time. It advances smoothly between the engine's updates, so that animations can follow it. */
@@ -29,9 +29,9 @@ export interface PlaybackClock {
 }
 
 /** A listener that is notified when another run replaces the displayed one. */
-export interface RunWatcher {
+export interface RunSwitchListener {
   /** Called just before the switch, while the page still has the old run. */
-  leaves(): void;
+  beforeSwitch(): void;
   /** Called once the new run is fully open. */
   opened?(): void;
 }
@@ -56,11 +56,11 @@ export interface Page {
    * Pauses and moves to the next event that matches the step unit, simulating further if necessary. Resolves to false and shows a
    * notice if there is none.
    */
-  stepTo(grain: Grain): Promise<boolean>;
+  stepTo(unit: Grain): Promise<boolean>;
   /** Pauses and simulates up to this virtual time as fast as possible. Resolves to whether it got there. */
   playTo(time: VirtualMs): Promise<boolean>;
   /** Pauses and moves back to the previous event that matches the step unit, or to the start of the run. */
-  stepBackTo(grain: Grain): void;
+  stepBackTo(unit: Grain): void;
   /** Jumps to the time of the next event. Playback, if running, continues from there. */
   skipWait(): void;
   /** Moves the cursor to `time`, after all events up to that time. It does not go beyond the part that has been simulated. */
@@ -83,27 +83,27 @@ export interface Page {
   /** Opens a scenario document. If it is invalid, the page shows the error with its location and keeps the current run. */
   openScenario(text: string, fileName: string): Promise<boolean>;
   /** Returns the displayed run with all its branches and the cursor position, or null if no run has been opened yet. */
-  kept(): KeptRun | null;
-  watchRuns(watcher: RunWatcher): void;
+  toSavedRun(): SavedRun | null;
+  watchRuns(watcher: RunSwitchListener): void;
   /**
    * Opens a saved run, paused at its saved position. Resolves to null on success, or to the reason for failure, in which case
    * nothing has changed.
    */
-  openKept(run: KeptRun): Promise<Failure | null>;
+  openSavedRun(run: SavedRun): Promise<FailureReason | null>;
   /**
    * Reopens the current run from its start with `change` applied. The new run has the same seed and the same commands at the same
    * moments, and is simulated as far as the old one was.
    */
   rerun(change: SetupChange, title: string | null): Promise<boolean>;
   /** Returns the controls for runs with user code. Their module is loaded on first use. */
-  code(): Promise<PageCode>;
+  code(): Promise<UserCodeControls>;
   /** Cancels the long-running request in `PageState.work`, leaving the previous state in place. */
   cancelWork(): void;
 
   /** Keeps waiting for an unresponsive engine, twice as long as before. */
   keepWaiting(): void;
   /** Discards the engine and reopens the run in a new one, with the same commands, branches and cursor position. */
-  goBack(): Promise<void>;
+  restartEngine(): Promise<void>;
 
   /**
    * Starts a comparison: a second cluster with the same seed and commands, but with `change` applied. Later commands go to both
@@ -117,7 +117,7 @@ export interface Page {
   setAutopilot(pace: AutopilotPace | null): void;
   setTool(tool: StageTool): void;
   setTheme(theme: ThemeChoice): void;
-  notify(tone: Notice['tone'], told: Notice['told'], action?: NoticeAction): void;
+  notify(tone: Notice['tone'], message: Notice['message'], action?: NoticeAction): void;
   dismissNotice(id: number): void;
-  noticeAction(id: number): void;
+  runNoticeAction(id: number): void;
 }

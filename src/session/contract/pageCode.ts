@@ -5,10 +5,10 @@ import type { Envelope } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import type { Moment } from './comparing.ts';
-import type { Refused } from './refused.ts';
+import type { RefusalReason } from './refused.ts';
 
 /** A run or a command that is on hold until the user allows the code in it to be executed. */
-export interface HeldCode {
+export interface CodeAwaitingConsent {
   /** The code that needs consent, to be shown to the user. Never empty. */
   readonly codes: readonly ClusterCode[];
   /** `foreign`: the code came from outside, such as a link. `stopped`: it ran before and had to be terminated, or crashed the page. */
@@ -26,10 +26,10 @@ export interface HeldCode {
  * - `stopped`: the code hung and was terminated. The caller must report this.
  * - `failed`: any other failure, which the page has already reported.
  */
-export type RemakeEnd = 'done' | 'overtaken' | 'stopped' | 'failed';
+export type RemakeOutcome = 'done' | 'overtaken' | 'stopped' | 'failed';
 
 /** Selects an execution of user code, either by its event or by a message that it created. */
-export type HandlerQuestion = { readonly event: EventId } | { readonly message: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'> };
+export type HandlerRunQuery = { readonly event: EventId } | { readonly message: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'> };
 
 /** One execution of a handler in the user's code, with the lines that ran. */
 export interface HandlerRun {
@@ -41,12 +41,12 @@ export interface HandlerRun {
 }
 
 /** Changes the user code of the displayed run. Code passed in here counts as the user's own, and is trusted from then on. */
-export interface PageCode {
+export interface UserCodeControls {
   /**
    * Rebuilds the displayed run with `code`, or with the built-in Raft if it is null. The seed, commands, cursor position,
    * selection and playback state are preserved. Undo, browser history and storage treat the result as the same run.
    */
-  remake(code: ClusterCode | null): Promise<RemakeEnd>;
+  remake(code: ClusterCode | null): Promise<RemakeOutcome>;
 }
 
 /** A recorded command with enough context to issue its equivalent when the run is rebuilt with different code. */
@@ -63,7 +63,7 @@ export interface PlannedCommand {
    * Why the latest rebuild omitted this command, or null if it was included. `ofOldCode` marks a code change or an error crash,
    * which applied only to the previous code.
    */
-  readonly leftOut: Refused | { readonly kind: 'ofOldCode' } | null;
+  readonly leftOut: RefusalReason | { readonly kind: 'ofOldCode' } | null;
 }
 
 /** The commands of one branch, prepared for replay with different code. */

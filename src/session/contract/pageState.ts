@@ -3,12 +3,12 @@
 import { defaultNetwork } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Cluster } from './cluster.ts';
-import { noFigures, startMoment } from './comparing.ts';
+import { emptyRunMetrics, startMoment } from './comparing.ts';
 import type { EngineRequest } from './engineProtocol.ts';
 import type { Frame } from './frame.ts';
-import type { NoticeFact, NoticeLabel } from './notice.ts';
-import { noOperations } from './operations.ts';
-import type { HeldCode } from './pageCode.ts';
+import type { NoticeFact, NoticeButtonLabel } from './notice.ts';
+import { emptyOperationsFrame } from './operations.ts';
+import type { CodeAwaitingConsent } from './pageCode.ts';
 
 /** The selected tool, which decides what clicking and dragging do on the cluster diagram (the stage). */
 export type StageTool = 'select' | 'slice' | 'client';
@@ -23,9 +23,9 @@ export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'good' | 'bad';
   /** The content: data for the i18n layer to put into words, or a finished sentence. */
-  readonly told: NoticeFact | string;
+  readonly message: NoticeFact | string;
   /** The label of the notice's button, which undoes or repairs something, or null for no button. See `Page.runNoticeAction`. */
-  readonly action: NoticeLabel | string | null;
+  readonly action: NoticeButtonLabel | string | null;
 }
 
 /** The label and the click handler of a notice's button. */
@@ -35,12 +35,12 @@ export interface NoticeAction {
 }
 
 /** Describes an engine that has died or stopped responding. The page keeps showing the last frame meanwhile. */
-export type EngineTrouble =
+export type EngineFault =
   /** `silent` means that a reply is outstanding and the engine has sent nothing for `seconds`. */
   { readonly is: 'silent'; readonly seconds: number } | { readonly is: 'died'; readonly reason: string };
 
 /** An engine request that is taking long enough for the page to show its progress and offer to cancel it. */
-export interface WorkUnderWay {
+export interface LongWorkStatus {
   /** The kind of request. */
   readonly op: EngineRequest['op'];
   readonly progress: WorkProgress;
@@ -53,7 +53,7 @@ export interface PageState {
   readonly phase: 'boot' | 'ready' | 'failed';
   readonly failure: string | null;
   /** The engine's fault, or null if the engine is healthy. */
-  readonly trouble: EngineTrouble | null;
+  readonly trouble: EngineFault | null;
   /** The second cluster of a comparison, or null if there is no comparison. */
   readonly second: Cluster | null;
   readonly playing: boolean;
@@ -67,23 +67,23 @@ export interface PageState {
   readonly theme: ThemeChoice;
   readonly notices: readonly Notice[];
   /** The long-running engine request, if any. `Page.cancelWork` cancels it. */
-  readonly work: WorkUnderWay | null;
+  readonly work: LongWorkStatus | null;
   /** The number of unanswered engine requests (seek, step, command, new run). The page is marked idle only when this is 0. */
   readonly pending: number;
   /** Code that is waiting for the user's permission to run. This can also be set in phase `boot`. */
-  readonly heldCode: HeldCode | null;
+  readonly codeAwaitingConsent: CodeAwaitingConsent | null;
 }
 
-const FIRST_SPEED = 1 / 20;
+const INITIAL_SPEED = 1 / 20;
 
 /** The page's state before the workers have started. */
-export const bootPage: PageState = {
+export const initialPageState: PageState = {
   phase: 'boot',
   failure: null,
   trouble: null,
   second: null,
   playing: false,
-  speed: FIRST_SPEED,
+  speed: INITIAL_SPEED,
   reachedSpeed: null,
   autopilot: null,
   tool: 'select',
@@ -91,11 +91,11 @@ export const bootPage: PageState = {
   notices: [],
   work: null,
   pending: 0,
-  heldCode: null,
+  codeAwaitingConsent: null,
 };
 
-export const SPEED_MIN = 1 / 1000;
-export const SPEED_MAX = 100;
+export const MIN_PLAYBACK_SPEED = 1 / 1000;
+export const MAX_PLAYBACK_SPEED = 100;
 
 /** A placeholder frame, used until the engine has sent the first real one. */
 export const emptyFrame: Frame = {
@@ -112,10 +112,10 @@ export const emptyFrame: Frame = {
   fsyncMs: [0, 0],
   requests: [],
   clients: [],
-  operations: noOperations,
+  operations: emptyOperationsFrame,
   invariants: [],
-  awaited: [],
-  figures: noFigures,
+  expectedViolations: [],
+  metrics: emptyRunMetrics,
   firings: {},
   moment: startMoment,
   branches: [],

@@ -7,7 +7,7 @@ import type { Grain } from '../../trace/grain.ts';
 import type { CommandRefusal, RunLimit } from '../../trace/command.ts';
 
 /** Why the engine or the page refused a request. A refused request changes nothing. */
-export type Refused =
+export type RefusalReason =
   | CommandRefusal
   | RunLimit
   /** A scenario document is invalid, or an exported one would be. `defect` is the parser's error message. */
@@ -33,10 +33,10 @@ export type Refused =
   | { readonly kind: 'messageGone'; readonly message: MessageId };
 
 /** Why an operation failed: a structured refusal, or the message of an error. */
-export type Failure = Refused | string;
+export type FailureReason = RefusalReason | string;
 
 /** Why a membership change, leadership transfer or snapshot is currently unavailable for a node. */
-export type MemberObstacle =
+export type MemberActionBlocker =
   | 'nobodyLeads'
   | 'isVoter'
   | 'isLearner'

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { ClientSession } from '../../raft/state.ts';
 import { entriesOf, nodeFrame } from '../facts/frame.testkit.ts';
 import type { NodeFrame } from './frame.ts';
-import { applyNodeDelta, nodeDelta } from './runUpdates.ts';
+import { applyNodeDelta, diffNodeFrames } from './runUpdates.ts';
 
 const session = (seq: number): ClientSession => ({ seq, result: null, usedAt: seq, expired: false });
 
 function passed(before: NodeFrame | null, after: NodeFrame): NodeFrame {
-  const delta = nodeDelta(before, after);
+  const delta = diffNodeFrames(before, after);
   return delta === null ? (before as NodeFrame) : applyNodeDelta(before, delta);
 }
 
@@ -16,14 +16,14 @@ describe('what is posted of a node', () => {
   const before = nodeFrame('S1', { entries, dict: new Map([['x', '1']]), sessions: new Map([['alice', session(1)]]) });
 
   it('is nothing when nothing changed', () => {
-    expect(nodeDelta(before, { ...before })).toBeNull();
+    expect(diffNodeFrames(before, { ...before })).toBeNull();
   });
 
   it('is only the entries that a compacted log had not', () => {
     const [, , third, fourth] = entries;
     const more = entriesOf([2], 4);
     const after = { ...before, snapshotIndex: 2, snapshotTerm: 1, entries: [third, fourth, ...more] as typeof entries };
-    expect(nodeDelta(before, after)?.log).toEqual({ drop: 2, keep: 2, append: more });
+    expect(diffNodeFrames(before, after)?.log).toEqual({ drop: 2, keep: 2, append: more });
     expect(passed(before, after)).toEqual(after);
   });
 
@@ -34,7 +34,7 @@ describe('what is posted of a node', () => {
 
   it('replaces a conflicting end', () => {
     const after = { ...before, entries: [...entries.slice(0, 2), ...entriesOf([3], 2)] };
-    expect(nodeDelta(before, after)?.log).toMatchObject({ drop: 0, keep: 2 });
+    expect(diffNodeFrames(before, after)?.log).toMatchObject({ drop: 0, keep: 2 });
     expect(passed(before, after)).toEqual(after);
   });
 
@@ -44,7 +44,7 @@ describe('what is posted of a node', () => {
       dict: new Map([['y', '2']]),
       sessions: new Map<string, ClientSession>([...before.sessions, ['bob', session(3)]]),
     };
-    const delta = nodeDelta(before, after);
+    const delta = diffNodeFrames(before, after);
     expect(delta?.dict?.changes).toEqual([
       ['y', '2'],
       ['x', null],

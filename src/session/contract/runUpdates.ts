@@ -12,7 +12,7 @@ import type { NodeFrame } from './frame.ts';
 
 /** The difference between two frames of a node. `facts` has all small fields in full; the log, dict and sessions are sent as changes. */
 export interface NodeDelta {
-  readonly facts: Facts;
+  readonly facts: SmallFields;
   /** Drop the first `drop` entries, keep the next `keep`, then add `append`. Null if the log is unchanged. */
   readonly log: { readonly drop: number; readonly keep: number; readonly append: readonly Entry[] } | null;
   readonly dict: MapDelta<string, DictValue> | null;
@@ -25,16 +25,16 @@ interface MapDelta<K, V> {
   readonly changes: readonly (readonly [K, V | null])[];
 }
 
-type Facts = Omit<NodeFrame, 'entries' | 'dict' | 'sessions'>;
+type SmallFields = Omit<NodeFrame, 'entries' | 'dict' | 'sessions'>;
 
 /** Computes the delta from `before` to `after`, or null if nothing changed. If `before` is null, the delta holds the whole node. */
-export function nodeDelta(before: NodeFrame | null, after: NodeFrame): NodeDelta | null {
-  const log = before?.entries === after.entries ? null : logChange(before?.entries ?? [], after.entries);
-  const dict = before?.dict === after.dict ? null : mapChange(before?.dict, after.dict);
-  const sessions = before?.sessions === after.sessions ? null : mapChange(before?.sessions, after.sessions);
+export function diffNodeFrames(before: NodeFrame | null, after: NodeFrame): NodeDelta | null {
+  const log = before?.entries === after.entries ? null : diffLog(before?.entries ?? [], after.entries);
+  const dict = before?.dict === after.dict ? null : diffMap(before?.dict, after.dict);
+  const sessions = before?.sessions === after.sessions ? null : diffMap(before?.sessions, after.sessions);
   const same = log === null && dict === null && sessions === null;
-  if (same && before !== null && textOf(before) === textOf(after)) return null;
-  return { facts: factsOf(after), log, dict, sessions };
+  if (same && before !== null && smallFieldsJson(before) === smallFieldsJson(after)) return null;
+  return { facts: smallFieldsOf(after), log, dict, sessions };
 }
 
 /** Applies a delta from `diffNodeFrames` to a node's previous frame, and returns the new frame. */
@@ -50,7 +50,7 @@ export function applyNodeDelta(before: NodeFrame | null, delta: NodeDelta): Node
 }
 
 /** Compares two logs by entry identity. Compaction removes entries from the front; truncation and appending change the end. */
-function logChange(had: readonly Entry[], now: readonly Entry[]): NodeDelta['log'] {
+function diffLog(had: readonly Entry[], now: readonly Entry[]): NodeDelta['log'] {
   const first = now[0];
   const at = first === undefined ? -1 : first.index - (had[0]?.index ?? 0);
   const drop = first !== undefined && had[at] === first ? at : had.length;
@@ -59,7 +59,7 @@ function logChange(had: readonly Entry[], now: readonly Entry[]): NodeDelta['log
   return { drop, keep, append: now.slice(keep) };
 }
 
-function mapChange<K, V>(before: ReadonlyMap<K, V> | undefined, now: ReadonlyMap<K, V>): MapDelta<K, V> {
+function diffMap<K, V>(before: ReadonlyMap<K, V> | undefined, now: ReadonlyMap<K, V>): MapDelta<K, V> {
   if (before === undefined || before.size === 0) return { fresh: true, changes: [...now] };
   const changes: [K, V | null][] = [];
   for (const [key, value] of now) if (before.get(key) !== value) changes.push([key, value]);
@@ -76,18 +76,18 @@ function applyMapDelta<K, V>(before: ReadonlyMap<K, V> | undefined, { fresh, cha
   return next;
 }
 
-function factsOf({ entries: _entries, dict: _dict, sessions: _sessions, ...facts }: NodeFrame): Facts {
+function smallFieldsOf({ entries: _entries, dict: _dict, sessions: _sessions, ...facts }: NodeFrame): SmallFields {
   return facts;
 }
 
-const texts = new WeakMap<NodeFrame, string>();
+const jsonCache = new WeakMap<NodeFrame, string>();
 
 /** Returns the small fields as JSON, cached per frame. Comparing JSON is cheap here, and cannot miss a newly added field. */
-function textOf(frame: NodeFrame): string {
-  const known = texts.get(frame);
+function smallFieldsJson(frame: NodeFrame): string {
+  const known = jsonCache.get(frame);
   if (known !== undefined) return known;
-  const text = JSON.stringify(factsOf(frame));
-  texts.set(frame, text);
+  const text = JSON.stringify(smallFieldsOf(frame));
+  jsonCache.set(frame, text);
   return text;
 }
 
@@ -100,22 +100,24 @@ export interface RunSegment {
 }
 
 /** The page drops its oldest events when their total `eventMemoryWeight` exceeds this limit. A typical event weighs 1. */
-export const WINDOW_LIMIT = 9000;
+export const MAX_EVENT_WINDOW_WEIGHT = 9000;
 /** The number of log entries, and of snapshot characters, that take as much memory as one typical event. */
-const LISTED = 400;
-const WRITTEN = 1600;
+const ENTRIES_PER_WEIGHT_UNIT = 400;
+const SNAPSHOT_CHARS_PER_WEIGHT_UNIT = 1600;
 
 /** Estimates an event's memory use as a multiple of a typical event's. Events that carry whole logs or snapshots weigh more. */
-export function weightOf({ message, sent, persist }: TraceEvent): number {
-  let listed = listedIn(message);
-  for (const envelope of sent) listed += listedIn(envelope);
-  for (const { append, snapshot } of persist) listed += append.length / LISTED + (snapshot === null ? 0 : snapshot.data.length / WRITTEN);
-  return 1 + Math.floor(listed);
+export function eventMemoryWeight({ message, sent, persist }: TraceEvent): number {
+  let extraWeight = payloadWeight(message);
+  for (const envelope of sent) extraWeight += payloadWeight(envelope);
+  for (const { append, snapshot } of persist)
+    extraWeight +=
+      append.length / ENTRIES_PER_WEIGHT_UNIT + (snapshot === null ? 0 : snapshot.data.length / SNAPSHOT_CHARS_PER_WEIGHT_UNIT);
+  return 1 + Math.floor(extraWeight);
 }
 
-function listedIn(envelope: Envelope | null): number {
-  if (envelope?.message.type === 'AppendEntries') return envelope.message.entries.length / LISTED;
-  return envelope?.message.type === 'InstallSnapshot' ? envelope.message.data.length / WRITTEN : 0;
+function payloadWeight(envelope: Envelope | null): number {
+  if (envelope?.message.type === 'AppendEntries') return envelope.message.entries.length / ENTRIES_PER_WEIGHT_UNIT;
+  return envelope?.message.type === 'InstallSnapshot' ? envelope.message.data.length / SNAPSHOT_CHARS_PER_WEIGHT_UNIT : 0;
 }
 
 /**
@@ -128,7 +130,7 @@ export interface EventsDelta extends RunSegment {
 }
 
 /** Applies a delta from the engine to the page's window of events, and returns the new window. */
-export function applyEvents(held: RunSegment, { keepFrom, keepTo, events, changes }: EventsDelta): RunSegment {
+export function applyEventsDelta(held: RunSegment, { keepFrom, keepTo, events, changes }: EventsDelta): RunSegment {
   if (keepTo === null) return { events, changes };
   const first = held.events[0]?.id ?? keepTo + 1;
   const kept = held.events.slice(Math.max(0, keepFrom - first), Math.max(0, keepTo - first + 1));
@@ -136,11 +138,11 @@ export function applyEvents(held: RunSegment, { keepFrom, keepTo, events, change
     changes.length === 0 && (held.changes.at(-1)?.event ?? 0) <= keepTo
       ? held.changes
       : [...held.changes.filter(({ event }) => event <= keepTo), ...changes];
-  return { events: [...kept, ...events], changes: keepFrom > first ? changesFrom(known, keepFrom) : known };
+  return { events: [...kept, ...events], changes: keepFrom > first ? trimNodeChanges(known, keepFrom) : known };
 }
 
 /** Trims `changes` for a window that starts at event `first`. Of the earlier changes, only the last one of each node remains. */
-export function changesFrom(changes: readonly NodeChange[], first: EventId): readonly NodeChange[] {
+export function trimNodeChanges(changes: readonly NodeChange[], first: EventId): readonly NodeChange[] {
   const before = new Map<string, NodeChange>();
   let at = 0;
   for (let change = changes[0]; change !== undefined && change.event < first; change = changes[(at += 1)]) before.set(change.node, change);

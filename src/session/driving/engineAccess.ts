@@ -4,7 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import type { Inspection, Inspections } from '../contract/inspection.ts';
+import type { InspectionQuery, InspectionTable } from '../contract/inspection.ts';
 import type { Page } from '../contract/page.ts';
 import { whileBusy } from '../page/busy.ts';
 import { FirstCluster } from '../page/firstCluster.ts';
@@ -13,12 +13,12 @@ import { FirstCluster } from '../page/firstCluster.ts';
  * Sends a read-only query to the first cluster's engine. The page counts as busy until the result arrives.
  * @throws `RefusedError`, `CancelledError` or `EngineFailure`
  */
-export function inspect<Of extends keyof Inspections>(
+export function inspect<Of extends keyof InspectionTable>(
   page: Page,
   of: Of,
-  given: Inspections[Of]['given'],
-): Promise<Inspections[Of]['answer']> {
-  return whileBusy(page.store, () => firstOf(page).engine.inspect({ of, given } as Inspection));
+  given: InspectionTable[Of]['given'],
+): Promise<InspectionTable[Of]['answer']> {
+  return whileBusy(page.store, () => firstOf(page).engine.inspect({ of, given } as InspectionQuery));
 }
 
 /**

@@ -6,7 +6,7 @@ import { TestPage } from './page.testkit.ts';
 it('through 30 elections, the newest seven terms with a leader have a colour each, and keep it', async () => {
   const page = new TestPage();
   await page.open();
-  const coloured = () => page.state.frame.colouredTerms ?? [];
+  const coloured = () => page.state.frame.termsByColor ?? [];
   const led: number[] = [];
   const seen: { event: number; terms: readonly number[] }[] = [];
   while (led.length < 30) {

@@ -5,7 +5,7 @@ import type { EventId } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
 import type { PlayedRun, RefusedCommand } from '../contract/comparing.ts';
-import { carryOver } from '../contract/likeMessage.ts';
+import { translateCommand } from '../contract/likeMessage.ts';
 import type { LongWork } from './longWork.ts';
 import { momentOf, resultOf, type Walker, walkTo } from './prepare.ts';
 import { progressOf } from './replay.ts';
@@ -36,7 +36,7 @@ export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: Lon
     if (first.simulation.now < time) await first.runOne(time);
     const moment = { ...momentOf(first), commands: second.simulation.commandsDone };
     await walkTo(second, moment, []);
-    const carried = carryOver(command, first.simulation.inFlight(), second.simulation.inFlight());
+    const carried = translateCommand(command, first.simulation.inFlight(), second.simulation.inFlight());
     const reason = 'refused' in carried ? carried.refused : second.simulation.whyNot(carried.command);
     results.push(reason === null ? resultOf(second.simulation, command) : null);
     if (reason !== null) refused.push({ index, time, command, reason });

@@ -3,8 +3,8 @@ import { assertDefined } from '../../base/assert.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { GivenCommand } from '../contract/engineProtocol.ts';
-import type { Refused } from '../contract/refused.ts';
+import type { IssuedCommand } from '../contract/engineProtocol.ts';
+import type { RefusalReason } from '../contract/refused.ts';
 import { Refusal } from './longWork.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
 import { TestPage, trio } from './page.testkit.ts';
@@ -170,7 +170,7 @@ describe('the end and the beginning', () => {
 });
 
 describe('commands that are given together', () => {
-  const all = (): readonly GivenCommand[] => [
+  const all = (): readonly IssuedCommand[] => [
     { command: set('x', '1'), time: 900 },
     { command: { type: 'restart', node: 'S1' }, time: 900 },
     { command: { type: 'crash', node: 'S2' }, time: 900 },
@@ -185,7 +185,7 @@ describe('commands that are given together', () => {
   ] as const) {
     it(`make the run that they make one by one, ${when}, and each has its own refusal`, async () => {
       const one = new TestPage();
-      const reasons: (Refused | undefined)[] = [];
+      const reasons: (RefusalReason | undefined)[] = [];
       for (const each of [one, page]) {
         await each.open();
         await each.play(900);

@@ -24,8 +24,15 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Moment, PlayedRun } from '../contract/comparing.ts';
-import type { CommandResult, EngineRemark, EngineUpdate, GivenCommand, KeptRun, RefusedGiven } from '../contract/engineProtocol.ts';
-import type { Refused } from '../contract/refused.ts';
+import type {
+  CommandResult,
+  EngineNotice,
+  EngineUpdate,
+  IssuedCommand,
+  SavedRun,
+  IssuedCommandRefusal,
+} from '../contract/engineProtocol.ts';
+import type { RefusalReason } from '../contract/refused.ts';
 import { firstAfter, lastBefore } from './eventSearch.ts';
 import type { History } from './history.ts';
 import { LongWork, Refusal } from './longWork.ts';
@@ -80,15 +87,15 @@ export class Engine {
    * Reopens a saved run with all its branches, at the moment that was shown when it was saved.
    * @throws RequestRefusedError if the run can't be reproduced
    */
-  async reopen(run: KeptRun): Promise<EngineUpdate> {
+  async reopen(run: SavedRun): Promise<EngineUpdate> {
     const { prepareKept } = await import('./prepareKept.ts');
     const { histories, shown, parting } = await prepareKept(run, this.work);
-    const remarks: EngineRemark[] = parting === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...parting } }];
+    const remarks: EngineNotice[] = parting === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...parting } }];
     return { ...this.showBranches(run, histories, shown), remarks };
   }
 
   /** Shows a run whose branches have already been replayed, at the cursor position stored in the saved run. */
-  showBranches({ setup, title, story, events, time }: KeptRun, histories: readonly History[], shown: History): EngineUpdate {
+  showBranches({ setup, title, story, events, time }: SavedRun, histories: readonly History[], shown: History): EngineUpdate {
     this.#begin(setup, title, histories, shown);
     this.#run.standAt(events, time);
     return { ...this.#update(), setup, title, ...(story === null ? null : { story }) };
@@ -177,9 +184,9 @@ export class Engine {
    * current time goes directly after the event at the cursor, before any other events of the same instant. The resulting run is
    * the same as if each command had been sent separately.
    */
-  async commands(given: readonly GivenCommand[]): Promise<EngineUpdate> {
+  async commands(given: readonly IssuedCommand[]): Promise<EngineUpdate> {
     const results: (CommandResult | null)[] = [];
-    const refusals: RefusedGiven[] = [];
+    const refusals: IssuedCommandRefusal[] = [];
     let left: EngineUpdate['left'];
     for (const [at, { command, time }] of given.entries()) {
       const before = this.#run.history;
@@ -202,7 +209,7 @@ export class Engine {
   }
 
   /** Applies one command at virtual time `time`. Returns its result, or the reason why it is refused. */
-  async #carryOut(command: RunCommand, time: VirtualMs): Promise<CommandResult | Refused> {
+  async #carryOut(command: RunCommand, time: VirtualMs): Promise<CommandResult | RefusalReason> {
     const { simulation: shown } = this.#shown;
     const later = time > shown.now;
     // Check a command for a later time on a copy, so that a refusal leaves the real run unchanged.
@@ -347,7 +354,7 @@ function ahead(simulation: Simulation, time: VirtualMs, commands: readonly Recor
  * Returns why `command` is refused: either the simulation can't apply it now, or a scenario document couldn't express it. Null if
  * it is acceptable.
  */
-async function whyImpossible(simulation: Simulation, command: RunCommand): Promise<Refused | null> {
+async function whyImpossible(simulation: Simulation, command: RunCommand): Promise<RefusalReason | null> {
   const refused = simulation.whyNot(command);
   if (refused !== null) return refused;
   const { whyNotExportable: whyUntellable } = await import('../../scenarios/tellable.ts');

@@ -4,7 +4,7 @@ import { fires } from '../../trace/reasonRanks.ts';
 import { TestPage, trio } from './page.testkit.ts';
 
 let page: TestPage;
-const figures = () => page.state.frame.figures;
+const figures = () => page.state.frame.metrics;
 
 beforeEach(async () => {
   page = new TestPage();

@@ -11,7 +11,7 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { firedBy, type Firing, type Firings } from '../../trace/reasonRanks.ts';
-import type { Figures } from '../contract/comparing.ts';
+import type { RunMetrics } from '../contract/comparing.ts';
 import { colouredAtStart, type ColouredTerms, withLeader } from '../facts/colouredTerms.ts';
 import { isMajority, leadershipOf, type LedCluster, type Ranked } from '../facts/whoLeads.ts';
 
@@ -106,7 +106,7 @@ export class FigureCounter {
   }
 
   /** Returns the metrics at virtual time `now`, assuming that no event has happened since the last one added. */
-  figures(now: VirtualMs): Figures {
+  figures(now: VirtualMs): RunMetrics {
     const open = this.#leaderlessSince === null ? 0 : Math.max(0, now - this.#leaderlessSince);
     return {
       elections: this.#elections,

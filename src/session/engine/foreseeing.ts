@@ -27,7 +27,7 @@ import type { Supposition } from '../../simulation/suppose.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import { type Foresight, type Loss, nodeSummary, type Poll, type Stood } from '../contract/foresight.ts';
+import { type DryRunResult, type CrashImpact, summarizeNode, type DryRunElection, type DryRunNodeState } from '../contract/foresight.ts';
 import { leadershipOf } from '../facts/whoLeads.ts';
 import { ledNow } from './figureCounter.ts';
 import type { History } from './history.ts';
@@ -36,7 +36,7 @@ import type { History } from './history.ts';
  * Predicts the effect of a hypothetical message delivery or command at virtual time `time`. Null if that input is impossible in
  * the current state.
  */
-export function foresee(simulation: Simulation, what: Supposition, time: VirtualMs): Foresight | null {
+export function foresee(simulation: Simulation, what: Supposition, time: VirtualMs): DryRunResult | null {
   const id = what.kind === 'command' ? what.command.node : what.envelope.message.to;
   if (!simulation.observed.some((each) => each.id === id)) return null;
   if (what.kind === 'command' && simulation.whyNot(what.command) !== null) return null;
@@ -52,34 +52,34 @@ export function foresee(simulation: Simulation, what: Supposition, time: Virtual
     code === undefined ? rules !== paperRules : code.rule !== undefined || told.event.notes.some(({ what }) => what === 'unlikePaper');
   return {
     event: told.event,
-    asked: told.ruleCalls,
+    ruleCalls: told.ruleCalls,
     otherwise: otherwise(simulation, heard, time, rules, told),
     paper: isOff ? differing(told, dryRunEvent(simulation, heard, time, paperRules, true)) : null,
     before: stoodOf(simulation, id),
     after: stoodOf(told.copy, id),
     waits,
     loss: lost?.loss ?? null,
-    polls:
+    elections:
       lost?.polls ??
       (what.kind === 'command' && what.command.type === 'campaign' ? [pollOf(simulation.checkpoint(), id, time, rules)] : []),
   };
 }
 
-function stoodOf(simulation: Simulation, id: NodeId): Stood {
+function stoodOf(simulation: Simulation, id: NodeId): DryRunNodeState {
   const place = assertDefined(
     simulation.observed.find((each) => each.id === id),
     id,
   );
   const { node, disk } = place;
   return {
-    ...nodeSummary(place),
+    ...summarizeNode(place),
     votedFor: node === null ? disk.votedFor : node.votedFor,
     lastIndex: lastIndex(node === null ? disk.log : node.log),
     commitIndex: node?.commitIndex ?? disk.log.snapshotIndex,
   };
 }
 
-function differing(told: EventDryRun, paper: EventDryRun): Foresight['paper'] {
+function differing(told: EventDryRun, paper: EventDryRun): DryRunResult['paper'] {
   return JSON.stringify(told.event.notes) === JSON.stringify(paper.event.notes) && told.event.error === paper.event.error
     ? null
     : paper.event;
@@ -99,7 +99,13 @@ const refusals: ReadonlySet<NoteKind> = new Set([
  * Finds out what would have happened without a refusal: repeats the dry run with each refusing rule inverted in turn, until
  * nothing refuses. Null if no rule refused.
  */
-function otherwise(simulation: Simulation, what: Supposition, time: VirtualMs, rules: Rules, first: EventDryRun): Foresight['otherwise'] {
+function otherwise(
+  simulation: Simulation,
+  what: Supposition,
+  time: VirtualMs,
+  rules: Rules,
+  first: EventDryRun,
+): DryRunResult['otherwise'] {
   let told = first;
   let turned = rules;
   for (const done = new Set<string>(); ;) {
@@ -111,11 +117,16 @@ function otherwise(simulation: Simulation, what: Supposition, time: VirtualMs, r
     turned = { ...turned, [asked.rule]: (...args: readonly unknown[]) => ruled(...args) !== true };
     told = dryRunEvent(simulation, what, time, turned);
   }
-  return told === first ? null : { asked: told.ruleCalls, notes: told.event.notes };
+  return told === first ? null : { ruleCalls: told.ruleCalls, notes: told.event.notes };
 }
 
 /** Works out what a crash of node `id` would lose, by comparing its memory with its simulated disk, and who could lead afterwards. */
-function lossOf(simulation: Simulation, id: NodeId, { copy }: EventDryRun, rules: Rules): { loss: Loss; polls: readonly Poll[] } {
+function lossOf(
+  simulation: Simulation,
+  id: NodeId,
+  { copy }: EventDryRun,
+  rules: Rules,
+): { loss: CrashImpact; polls: readonly DryRunElection[] } {
   const before = assertDefined(
     simulation.observed.find((each) => each.id === id),
     id,
@@ -130,7 +141,7 @@ function lossOf(simulation: Simulation, id: NodeId, { copy }: EventDryRun, rules
   // Compacted entries were committed, so memory and disk agree on them.
   const compacted = Math.max(memory.snapshotIndex, disk.log.snapshotIndex);
   while (kept < both && (kept < compacted || termAt(disk.log, kept + 1) === termAt(memory, kept + 1))) kept += 1;
-  const beyond = (to: number): Loss['entries'] => (to > kept ? { from: kept + 1, to } : null);
+  const beyond = (to: number): CrashImpact['entries'] => (to > kept ? { from: kept + 1, to } : null);
   const { leader, goesOn, polls } = future(copy, rules);
   return {
     loss: {
@@ -149,7 +160,7 @@ function lossOf(simulation: Simulation, id: NodeId, { copy }: EventDryRun, rules
 }
 
 /** Predicts who would lead the cluster in `copy`, and whether it could make progress. Holds trial elections if it has no working leader. */
-function future(copy: Simulation, rules: Rules): Pick<Loss, 'leader' | 'goesOn'> & { polls: readonly Poll[] } {
+function future(copy: Simulation, rules: Rules): Pick<CrashImpact, 'leader' | 'goesOn'> & { polls: readonly DryRunElection[] } {
   const { leader, hindrance } = leadershipOf(ledNow(copy));
   const deposed = leader === null ? null : afterLaterTerm(copy, leader.id, rules);
   if (deposed !== null) return future(deposed, rules);
@@ -230,14 +241,14 @@ const TRIES = 3;
  * Returns the final outcome if `candidate` is the only node that keeps starting elections. A later term or an earlier vote at
  * other nodes defeats it only once, whereas an outdated log defeats it every time. Mutates the nodes in `state`.
  */
-function lastPollOf(state: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): Poll {
+function lastPollOf(state: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
   let poll = pollOf(state, candidate, at, rules);
   for (let tries = 1; tries < TRIES && !poll.wins; tries += 1) poll = pollOf(state, candidate, at, rules);
   return poll;
 }
 
 /** Holds one trial election, in which `candidate`'s election timer fires at virtual time `at`. Mutates the nodes in `state`. */
-function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): Poll {
+function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
   const slotOf = (id: NodeId): Slot | undefined => slots.find((slot) => slot.id === id);
   const asked = new Set<NodeId>();
   const unreached = new Set<NodeId>();

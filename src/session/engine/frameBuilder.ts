@@ -11,14 +11,21 @@ import type { TraceMarks } from '../../trace/traceMarks.ts';
 import type { CommandsDelta, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { BranchInfo, Frame, InvariantStatus, NodeFrame } from '../contract/frame.ts';
 import {
-  clientFrame,
+  toClientFrame,
   newestOperations,
-  noOperations,
-  operationsDelta,
+  emptyOperationsFrame,
+  diffOperations,
   type OperationsDelta,
   type OperationsFrame,
 } from '../contract/operations.ts';
-import { changesFrom, type EventsDelta, nodeDelta, type NodeDelta, weightOf, WINDOW_LIMIT } from '../contract/runUpdates.ts';
+import {
+  trimNodeChanges,
+  type EventsDelta,
+  diffNodeFrames,
+  type NodeDelta,
+  eventMemoryWeight,
+  MAX_EVENT_WINDOW_WEIGHT,
+} from '../contract/runUpdates.ts';
 import { enoughFor } from './figureCounter.ts';
 import type { History } from './history.ts';
 import { nodeFrame } from './nodeFrame.ts';
@@ -95,7 +102,7 @@ class EventWindow {
 
   #covers(cursor: EventId, endEvents: EventId): boolean {
     const before = this.#first <= Math.max(1, cursor - this.#margin);
-    const joined = cursor <= this.#last + 1 || endEvents <= this.#last + WINDOW_LIMIT;
+    const joined = cursor <= this.#last + 1 || endEvents <= this.#last + MAX_EVENT_WINDOW_WEIGHT;
     return before && joined && cursor >= this.#first - 1;
   }
 
@@ -107,7 +114,7 @@ class EventWindow {
     this.#weight = 0;
     this.#add(events, cursor);
     this.#dropOldest(cursor);
-    return this.#delta({ keepTo: null, events, changes: changesFrom(changes, this.#first) });
+    return this.#delta({ keepTo: null, events, changes: trimNodeChanges(changes, this.#first) });
   }
 
   /** Appends all events up to `cursor`, and later ones until those fill a quarter of the weight limit. */
@@ -116,9 +123,9 @@ class EventWindow {
     let ahead = sum(weights.slice(cursor + 1 - this.#first));
     this.#endsEarly = false;
     for (const event of events) {
-      const weight = weightOf(event);
+      const weight = eventMemoryWeight(event);
       if (event.id > cursor) ahead += weight;
-      this.#endsEarly = event.id > cursor && ahead > WINDOW_LIMIT / 4;
+      this.#endsEarly = event.id > cursor && ahead > MAX_EVENT_WINDOW_WEIGHT / 4;
       if (this.#endsEarly) return;
       weights.push(weight);
       this.#weight += weight;
@@ -129,7 +136,7 @@ class EventWindow {
   #dropOldest(cursor: EventId): void {
     const weights = this.#weights ?? [];
     let gone = 0;
-    for (; this.#weight > WINDOW_LIMIT && this.#first + gone < cursor; gone += 1) this.#weight -= weights[gone] ?? 0;
+    for (; this.#weight > MAX_EVENT_WINDOW_WEIGHT && this.#first + gone < cursor; gone += 1) this.#weight -= weights[gone] ?? 0;
     weights.splice(0, gone);
     this.#first += gone;
   }
@@ -153,7 +160,7 @@ export class FrameBuilder {
   #conditionsChanged = true;
   #requestsChanged = true;
   #clientsChanged = true;
-  #operations: OperationsFrame = noOperations;
+  #operations: OperationsFrame = emptyOperationsFrame;
   /** The commands that the page already has. Null if it has none for this branch. */
   #commands: readonly RecordedCommand[] | null = null;
   #marks: TraceMarks | null = null;
@@ -171,7 +178,7 @@ export class FrameBuilder {
     if (keepEvents) return;
     this.#nodes = [];
     this.#window = new EventWindow();
-    this.#operations = noOperations;
+    this.#operations = emptyOperationsFrame;
     this.#commands = null;
     this.#marks = null;
   }
@@ -201,7 +208,7 @@ export class FrameBuilder {
       branches: branches.map(branchInfo),
       branch: history.id,
       committedEver: world.checker.committed,
-      figures: world.tally.figures(simulation.now),
+      metrics: world.tally.figures(simulation.now),
       ledTerm: world.tally.ledTerm,
       leaderlessSince: world.tally.leaderlessSince,
       moment: momentOf(world),
@@ -210,7 +217,7 @@ export class FrameBuilder {
       const inFlight = simulation.inFlight();
       frame.inFlightCount = inFlight.length;
       frame.inFlight = inFlight.slice(0, IN_FLIGHT_LIMIT);
-      frame.colouredTerms = world.tally.coloured(simulation).terms;
+      frame.termsByColor = world.tally.coloured(simulation).terms;
       frame.firings = world.tally.firings;
       this.#eventCount = simulation.eventCount;
     }
@@ -227,7 +234,7 @@ export class FrameBuilder {
     if (world.checker.violations.length !== this.#violations || undecided !== this.#undecided) {
       this.#undecided = undecided;
       frame.invariants = statuses(world);
-      frame.awaited = awaitedIn(simulation.setup.cluster.bugs);
+      frame.expectedViolations = awaitedIn(simulation.setup.cluster.bugs);
       const enough = enoughFor(simulation.setup.cluster.bugs);
       if (enough !== null) frame.enough = enough;
       this.#violations = world.checker.violations.length;
@@ -261,10 +268,10 @@ export class FrameBuilder {
   #operationsDelta({ simulation }: World, frame: Partial<Mutable<Pick<Frame, 'clients'>>>): OperationsDelta | null {
     if (!this.#clientsChanged) return null;
     this.#clientsChanged = false;
-    frame.clients = simulation.clients.map(clientFrame);
+    frame.clients = simulation.clients.map(toClientFrame);
     const before = this.#operations;
     this.#operations = newestOperations(simulation.operations);
-    return operationsDelta(before, this.#operations);
+    return diffOperations(before, this.#operations);
   }
 
   #nodeDeltas({ simulation }: World): (NodeDelta | null)[] {
@@ -273,7 +280,7 @@ export class FrameBuilder {
     return simulation.observed.map((observed, i) => {
       const before = this.#nodes[i] ?? null;
       const after = nodeFrame(simulation, observed, before);
-      const delta = nodeDelta(before, after);
+      const delta = diffNodeFrames(before, after);
       if (delta !== null) this.#nodes[i] = after;
       return delta;
     });

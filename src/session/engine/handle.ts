@@ -6,11 +6,11 @@ import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import {
-  type EngineAnswer,
+  type EngineReply,
   type EngineCall,
   type EngineUpdate,
-  type HeardAnswer,
-  KnownRun,
+  type DecodedEngineReply,
+  EngineUpdateCodec,
   type UpdateRequest,
 } from '../contract/engineProtocol.ts';
 import type { Engine } from './engine.ts';
@@ -23,7 +23,7 @@ export type FetchWording = () => Promise<ReasonFormatter>;
  * Handles the requests that only a sandboxed engine supports, and returns null for all others. It is passed in so that the
  * regular engine doesn't have to bundle that code.
  */
-export type AnswerAboutCode = (call: EngineCall) => Promise<HeardAnswer> | null;
+export type AnswerAboutCode = (call: EngineCall) => Promise<DecodedEngineReply> | null;
 
 /**
  * Returns a function that handles the page's calls one at a time, in order of arrival. While a long call is running, its progress
@@ -31,16 +31,16 @@ export type AnswerAboutCode = (call: EngineCall) => Promise<HeardAnswer> | null;
  */
 export function createHandler(
   engine: Engine,
-  tell: (answer: EngineAnswer) => void,
+  tell: (answer: EngineReply) => void,
   words: FetchWording,
   aboutCode?: AnswerAboutCode,
-): (call: EngineCall) => Promise<EngineAnswer> {
+): (call: EngineCall) => Promise<EngineReply> {
   let before: Promise<unknown> = Promise.resolve();
-  const known = new KnownRun();
+  const known = new EngineUpdateCodec();
   return (call) => {
-    const answer = before.then(async (): Promise<EngineAnswer> => {
+    const answer = before.then(async (): Promise<EngineReply> => {
       const whole = await answerOne(engine, call, tell, () => aboutCode?.(call) ?? answerTo(engine, call, words));
-      return 'update' in whole ? { ...whole, update: known.tell(whole.update) } : whole;
+      return 'update' in whole ? { ...whole, update: known.encode(whole.update) } : whole;
     });
     before = answer;
     return answer;
@@ -50,9 +50,9 @@ export function createHandler(
 async function answerOne(
   engine: Engine,
   { call }: EngineCall,
-  tell: (answer: EngineAnswer) => void,
-  work: () => Promise<HeardAnswer>,
-): Promise<HeardAnswer> {
+  tell: (answer: EngineReply) => void,
+  work: () => Promise<DecodedEngineReply>,
+): Promise<DecodedEngineReply> {
   const say = (progress: WorkProgress): void => {
     tell({ call, progress });
   };
@@ -66,7 +66,7 @@ async function answerOne(
   }
 }
 
-async function answerTo(engine: Engine, { call, request }: EngineCall, words: FetchWording): Promise<HeardAnswer> {
+async function answerTo(engine: Engine, { call, request }: EngineCall, words: FetchWording): Promise<DecodedEngineReply> {
   if (request.op === 'export') return { call, exported: (await documents()).scenarioText(engine, request.told) };
   if (request.op === 'schedule') return { call, exported: await (await documents()).scheduleText(engine, request.event) };
   if (request.op === 'played') return { call, played: engine.played() };

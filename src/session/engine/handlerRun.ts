@@ -14,7 +14,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { HandlerQuestion, HandlerRun } from '../contract/pageCode.ts';
+import type { HandlerRunQuery, HandlerRun } from '../contract/pageCode.ts';
 import type { Engine } from './engine.ts';
 import type { AnswerAboutCode } from './handle.ts';
 import type { History } from './history.ts';
@@ -36,7 +36,7 @@ const REACH = 10_000;
 const GATED_EVENTS = 1000;
 const EVENTS_OF_PIECE = 64;
 
-function* handlerRun(history: History, of: HandlerQuestion): Resumable<WorkProgress, HandlerRun | null> {
+function* handlerRun(history: History, of: HandlerRunQuery): Resumable<WorkProgress, HandlerRun | null> {
   const event = 'event' in of ? of.event : yield* makerOf(history, of.message);
   if (event < 1 || event > history.endEvents) return null;
   const found: { step?: { memory: RaftNode; input: NodeInput }; later?: EventId } = {};

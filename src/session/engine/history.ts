@@ -17,7 +17,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { TraceMarker } from '../../trace/traceMarks.ts';
 import type { NodeChange } from '../contract/foresight.ts';
-import { changesFrom, type RunSegment } from '../contract/runUpdates.ts';
+import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
 import type { FigureCounter } from './figureCounter.ts';
 
 const PIECE = 128;
@@ -234,7 +234,7 @@ export class History {
     if (changes.length > 0) this.#changes = [...this.#changes, ...changes];
     if (this.#recent.length <= RECENT_LIMIT) return;
     this.#recent = this.#recent.slice(RECENT_LIMIT / 2);
-    this.#changes = changesFrom(this.#changes, this.#recent[0]?.id ?? 0);
+    this.#changes = trimNodeChanges(this.#changes, this.#recent[0]?.id ?? 0);
   }
 
   /** Returns whether a checkpoint is due after `eventCount` events. */
@@ -289,7 +289,7 @@ export class History {
   recent(from: EventId, to: EventId): RunSegment | null {
     const first = this.#recent[0]?.id ?? this.endEvents + 1;
     if (from < first) return null;
-    const changes = changesFrom(this.#changes, from).filter(({ event }) => event <= to);
+    const changes = trimNodeChanges(this.#changes, from).filter(({ event }) => event <= to);
     return { events: this.#recent.slice(from - first, to - first + 1), changes };
   }
 }

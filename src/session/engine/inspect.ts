@@ -11,7 +11,14 @@ import { type NodeException, onFirstNodeException, runScenarioResumable, runStep
 import { type ScenarioWorld, scenarioStateOf } from '../../scenarios/world.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { HiddenFaults, Inspection, InspectionAnswer, Inspections, RunAudit, StepPlan } from '../contract/inspection.ts';
+import type {
+  FaultsOutsideFrame,
+  InspectionQuery,
+  InspectionResult,
+  InspectionTable,
+  RunAudit,
+  ScenarioStepPlan,
+} from '../contract/inspection.ts';
 import type { Engine } from './engine.ts';
 import { createInlineWorld } from './inlineWorld.ts';
 import { progressOf } from './replay.ts';
@@ -19,7 +26,11 @@ import { progressOf } from './replay.ts';
 type Work<T> = Resumable<WorkProgress, T>;
 
 /** Answers one query about the engine's run, without changing the run. */
-export async function inspect(engine: Engine, { of, given }: Inspection, words: () => Promise<ReasonFormatter>): Promise<InspectionAnswer> {
+export async function inspect(
+  engine: Engine,
+  { of, given }: InspectionQuery,
+  words: () => Promise<ReasonFormatter>,
+): Promise<InspectionResult> {
   switch (of) {
     case 'plan':
       return engine.work.all(plan(engine, given));
@@ -34,7 +45,7 @@ export async function inspect(engine: Engine, { of, given }: Inspection, words: 
   }
 }
 
-function faultsOf({ simulation }: Engine): HiddenFaults {
+function faultsOf({ simulation }: Engine): FaultsOutsideFrame {
   return {
     stops: simulation.observed.flatMap(({ id, error, slip }) =>
       error === null ? [] : [{ node: id, reason: error, ...(slip && { slip }) }],
@@ -47,7 +58,7 @@ function faultsOf({ simulation }: Engine): HiddenFaults {
  * Runs a scenario step on a copy, and returns the commands that it amounts to. The copy omits the commands after the cursor,
  * because a step in the past starts a new branch.
  */
-function* plan({ simulation: shown, history }: Engine, step: Inspections['plan']['given']): Work<StepPlan> {
+function* plan({ simulation: shown, history }: Engine, step: InspectionTable['plan']['given']): Work<ScenarioStepPlan> {
   const host = InlineHost.of(shown.setup.cluster);
   const simulation = restoreInlineRun(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
   const moves = runStepResumable(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
@@ -58,7 +69,7 @@ function* plan({ simulation: shown, history }: Engine, step: Inspections['plan']
 
 function* compare(
   engine: Engine,
-  { partial, refusals }: Inspections['expect']['given'],
+  { partial, refusals }: InspectionTable['expect']['given'],
   wording: ReasonFormatter,
 ): Work<StateDifference[]> {
   const world = replayOf(engine);

@@ -4,11 +4,11 @@ import { assertDefined } from '../../base/assert.ts';
 import { startInlineRun } from '../../hosts/inline/inlineHost.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
+import type { SavedRun } from '../contract/engineProtocol.ts';
 import { replayPieces } from './replay.ts';
 
 /** Replays a saved run on this thread up to its cursor, and returns it as the text of a scenario document. */
-export function keptText({ setup, title, branches, branch, time, events }: KeptRun): string {
+export function keptText({ setup, title, branches, branch, time, events }: SavedRun): string {
   const { commands } = assertDefined(
     branches.find(({ id }) => id === branch),
     `branch ${branch}`,

@@ -3,7 +3,7 @@ import { runToCompletion } from '../../base/pieces.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { EngineAnswer, EngineRequest } from '../contract/engineProtocol.ts';
+import type { EngineReply, EngineRequest } from '../contract/engineProtocol.ts';
 import { Engine } from './engine.ts';
 import { createHandler } from './handle.ts';
 import { compareTraces, MirrorHost, trio } from './page.testkit.ts';
@@ -35,7 +35,7 @@ class Desk {
     () => Promise.resolve(kindOnlyFormatter),
   );
 
-  ask(request: EngineRequest, cancelAt: number | null = null): Promise<EngineAnswer> {
+  ask(request: EngineRequest, cancelAt: number | null = null): Promise<EngineReply> {
     this.#call += 1;
     this.pauses = 0;
     this.heard = [];

@@ -8,7 +8,7 @@
 
 import type { Resumable } from '../../base/pieces.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { Refused } from '../contract/refused.ts';
+import type { RefusalReason } from '../contract/refused.ts';
 
 /** Maximum time to compute before yielding to the event loop. */
 const PIECE_MS = 50;
@@ -117,9 +117,9 @@ export class LongWork {
 /** Thrown inside the engine when a request can't be carried out. The run is left unchanged, and `reason` is sent to the page. */
 export class Refusal extends Error {
   override readonly name = 'Refusal';
-  readonly reason: Refused;
+  readonly reason: RefusalReason;
 
-  constructor(reason: Refused) {
+  constructor(reason: RefusalReason) {
     super(reason.kind);
     this.reason = reason;
   }

@@ -3,7 +3,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
-import { type NodeChange, nodeSummary } from '../contract/foresight.ts';
+import { type NodeChange, summarizeNode } from '../contract/foresight.ts';
 import { leadershipOf } from '../facts/whoLeads.ts';
 import { ledNow } from './figureCounter.ts';
 
@@ -68,7 +68,7 @@ export class NodeChangeWatch {
 }
 
 function changeOf(place: ObservedNode, old: ReadonlySet<NodeId>, event: EventId): NodeChange {
-  return { ...nodeSummary(place), old: old.has(place.id), event };
+  return { ...summarizeNode(place), old: old.has(place.id), event };
 }
 
 function oldLeaders(simulation: Simulation): ReadonlySet<NodeId> {

@@ -11,7 +11,7 @@ import { beginStep } from '../../raft/step.ts';
 import type { ActiveConfig, Entry, LogIndex, Snapshot } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode } from '../../trace/event.ts';
-import type { ChangeFrame, IncomingFrame, NodeFrame, SnapshotFrame, TransferFrame } from '../contract/frame.ts';
+import type { ConfigChangeFrame, IncomingSnapshotFrame, NodeFrame, SnapshotFrame, LeaderTransferFrame } from '../contract/frame.ts';
 
 /**
  * Builds the display state of a node, reusing the unchanged parts of its previous frame `before`. A node that is down shows the
@@ -158,7 +158,7 @@ function snapshotFrame(snapshot: Snapshot | null): SnapshotFrame | null {
   return frame;
 }
 
-function incomingFrame(simulation: Simulation, node: Memory): IncomingFrame | null {
+function incomingFrame(simulation: Simulation, node: Memory): IncomingSnapshotFrame | null {
   const incoming = node?.incoming ?? null;
   if (incoming === null) return null;
   const { leader, lastIncludedIndex, lastIncludedTerm, data } = incoming;
@@ -168,14 +168,14 @@ function incomingFrame(simulation: Simulation, node: Memory): IncomingFrame | nu
   return { leader, lastIncludedIndex, lastIncludedTerm, bytes: data.length, total: whole?.data.length ?? null };
 }
 
-function transferFrame(simulation: Simulation, node: Memory): TransferFrame | null {
+function transferFrame(simulation: Simulation, node: Memory): LeaderTransferFrame | null {
   const transfer = node?.transfer ?? null;
   if (node === null || transfer === null) return null;
   const { request, target, told, deadline } = transfer;
   return { request, target, told, until: dueAt(simulation, node, deadline) };
 }
 
-function changeFrame(simulation: Simulation, node: Memory): ChangeFrame | null {
+function changeFrame(simulation: Simulation, node: Memory): ConfigChangeFrame | null {
   const change = node?.change ?? null;
   if (node === null || change === null) return null;
   const { request, voters, learners, catchUp } = change;

@@ -18,8 +18,8 @@ import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.t
 import { TraceMarker } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { ClusterState } from '../contract/cluster.ts';
-import { type EngineUpdate, KnownRun } from '../contract/engineProtocol.ts';
-import type { Foresight } from '../contract/foresight.ts';
+import { type EngineUpdate, EngineUpdateCodec } from '../contract/engineProtocol.ts';
+import type { DryRunResult } from '../contract/foresight.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { mergeUpdate } from '../page/engineCluster.ts';
 import { bootCluster } from '../page/opening.ts';
@@ -126,8 +126,8 @@ export const trio: RunSetup = {
 export class TestPage {
   host = new MirrorHost();
   #ticks = 0;
-  readonly #here = new KnownRun();
-  readonly #there = new KnownRun();
+  readonly #here = new EngineUpdateCodec();
+  readonly #there = new EngineUpdateCodec();
   // Each reading of the clock advances it by 1/8 ms, so that time budgets run out deterministically.
   readonly engine = new Engine(
     () => (this.host = new MirrorHost()),
@@ -137,7 +137,7 @@ export class TestPage {
 
   take(update: EngineUpdate): EngineUpdate {
     // Clone the update as if it had crossed threads, so that page and engine share no objects.
-    const copy = this.#there.hear(structuredClone(this.#here.tell(update)));
+    const copy = this.#there.decode(structuredClone(this.#here.encode(update)));
     this.state = { ...this.state, ...mergeUpdate(this.state, copy) };
     return copy;
   }
@@ -152,7 +152,7 @@ export class TestPage {
   }
 
   /** Dry-runs each input on the state at the cursor, at virtual time `time`. */
-  foresee(what: readonly Supposition[], time: VirtualMs): (Foresight | null)[] {
+  foresee(what: readonly Supposition[], time: VirtualMs): (DryRunResult | null)[] {
     return what.map((each) => foresee(this.engine.simulation, each, time));
   }
 

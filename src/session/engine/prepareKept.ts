@@ -4,7 +4,7 @@
  */
 import { assertDefined } from '../../base/assert.ts';
 import { partingOf, type Parting } from '../../trace/traceMarks.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
+import type { SavedRun } from '../contract/engineProtocol.ts';
 import { History } from './history.ts';
 import { Cancelled, type LongWork, Refusal } from './longWork.ts';
 import { playKnown, prepare } from './prepare.ts';
@@ -23,7 +23,7 @@ export interface PreparedBranches {
  * @throws RequestRefusedError if the run can't be reproduced, which can happen if it comes from a link or from an older version
  * of the core
  */
-export async function prepareKept({ setup, branches, branch }: KeptRun, work: LongWork): Promise<PreparedBranches> {
+export async function prepareKept({ setup, branches, branch }: SavedRun, work: LongWork): Promise<PreparedBranches> {
   try {
     const histories: History[] = [];
     for (const { id, partedAt, partedAfter, begunBy, endTime, endEvents, commands } of branches) {

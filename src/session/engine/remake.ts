@@ -14,11 +14,11 @@ import { unlessAtLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { EngineRequest, EngineUpdate, KeptBranch } from '../contract/engineProtocol.ts';
-import { carryOver } from '../contract/likeMessage.ts';
+import type { EngineRequest, EngineUpdate, SavedBranch } from '../contract/engineProtocol.ts';
+import { translateCommand } from '../contract/likeMessage.ts';
 import type { Moment } from '../contract/comparing.ts';
 import type { BranchPlan, PlannedCommand } from '../contract/pageCode.ts';
-import type { Refused } from '../contract/refused.ts';
+import type { RefusalReason } from '../contract/refused.ts';
 import { claimedBy } from '../facts/whoLeads.ts';
 import { inlineWalker } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
@@ -59,7 +59,7 @@ export async function remake(engine: Engine, request: RemakeRequest): Promise<En
 }
 
 /** Replays a branch with its old code up to its last command, and records what each command meant. */
-async function planOf(setup: RunSetup, { commands, partedAfter, partedAt }: KeptBranch, work: LongWork): Promise<BranchPlan> {
+async function planOf(setup: RunSetup, { commands, partedAfter, partedAt }: SavedBranch, work: LongWork): Promise<BranchPlan> {
   const walker = inlineWalker(setup, work);
   const { simulation } = walker;
   const goTo = async (events: number, time: number): Promise<Moment> => {
@@ -123,7 +123,7 @@ interface Landmarks {
 }
 
 /** Simulates one branch with the new setup, applying the planned commands. */
-async function carryOut(setup: RunSetup, branch: KeptBranch, plan: BranchPlan, marks: Landmarks, work: LongWork): Promise<MadeBranch> {
+async function carryOut(setup: RunSetup, branch: SavedBranch, plan: BranchPlan, marks: Landmarks, work: LongWork): Promise<MadeBranch> {
   const history = new History(branch.id, branch.partedAt, 0, branch.begunBy);
   const { world, host } = prepare(setup, [], history);
   const { simulation, tally } = world;
@@ -190,8 +190,8 @@ class Aim {
   of({ command, isForLeader, among }: PlannedCommand): RunCommand | NonNullable<PlannedCommand['leftOut']> {
     // The new code applies to the whole run, so drop changes of code, and also crashes recorded because a worker died under the old code.
     if (command.type === 'code' || (command.type === 'crash' && command.reason !== undefined)) return { kind: 'ofOldCode' };
-    const carried = carryOver(this.#renamed(command, isForLeader), among, among.length === 0 ? [] : this.#simulation.inFlight());
-    const refused: Refused | null = 'refused' in carried ? carried.refused : this.#simulation.whyNot(carried.command);
+    const carried = translateCommand(this.#renamed(command, isForLeader), among, among.length === 0 ? [] : this.#simulation.inFlight());
+    const refused: RefusalReason | null = 'refused' in carried ? carried.refused : this.#simulation.whyNot(carried.command);
     return refused ?? (carried as { readonly command: RunCommand }).command;
   }
 

@@ -7,8 +7,8 @@ import { Simulation } from '../../simulation/simulation.ts';
 import { fullOnly } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { type NodeChange, nodeSummary } from '../contract/foresight.ts';
-import { applyEvents, changesFrom, weightOf, WINDOW_LIMIT, type RunSegment } from '../contract/runUpdates.ts';
+import { type NodeChange, summarizeNode } from '../contract/foresight.ts';
+import { applyEventsDelta, trimNodeChanges, eventMemoryWeight, MAX_EVENT_WINDOW_WEIGHT, type RunSegment } from '../contract/runUpdates.ts';
 import { TestPage, trio } from './page.testkit.ts';
 
 /** How each node stands after event `event`, by the page's changes. */
@@ -86,7 +86,7 @@ describe('the page’s segment', () => {
   };
 
   it('drops what a branch makes undone, and goes on', () => {
-    const { events, changes } = applyEvents(held, {
+    const { events, changes } = applyEventsDelta(held, {
       keepFrom: 1,
       keepTo: 3,
       events: [traceEvent({ id: 4, time: 9 })],
@@ -107,16 +107,16 @@ describe('the page’s segment', () => {
   });
 
   it('keeps its changes the same where none is new', () => {
-    expect(applyEvents(held, { keepFrom: 1, keepTo: 4, events: [traceEvent({ id: 5 })], changes: [] }).changes).toBe(held.changes);
+    expect(applyEventsDelta(held, { keepFrom: 1, keepTo: 4, events: [traceEvent({ id: 5 })], changes: [] }).changes).toBe(held.changes);
   });
 
   it('that begins later begins as the nodes stood then', () => {
-    expect(changesFrom(held.changes, 3).map(({ node, term }) => [node, term])).toEqual([
+    expect(trimNodeChanges(held.changes, 3).map(({ node, term }) => [node, term])).toEqual([
       ['S1', 1],
       ['S2', 0],
       ['S2', 2],
     ]);
-    expect(changesFrom(held.changes, 1)).toBe(held.changes);
+    expect(trimNodeChanges(held.changes, 1)).toBe(held.changes);
   });
 });
 
@@ -126,7 +126,7 @@ it('a node that is down stands with the term of its disk', async () => {
   await page.command({ type: 'crash', node: id }, 3000);
   expect(page.state.changes.at(-1)).toMatchObject({ node: id, status: 'down', term: currentTerm });
   expect(
-    nodeSummary({
+    summarizeNode({
       id,
       status: 'down',
       error: null,
@@ -148,12 +148,12 @@ fullOnly(it)('with whole logs in its events the window is shorter, and every mom
   // S3 has nothing, is down, and is sent all of it again and again.
   await page.command({ type: 'crash', node: 'S3' }, 0);
   for (let time = 1000; time <= 40_000; time += 10_000) await page.play(time);
-  const weight = (): number => page.state.events.reduce((sum, event) => sum + weightOf(event), 0);
+  const weight = (): number => page.state.events.reduce((sum, event) => sum + eventMemoryWeight(event), 0);
   const { endEvents } = page.state.frame;
   expect(endEvents).toBeGreaterThan(1500);
   for (const event of [endEvents, 1000, 990, 700, 40, endEvents - 10]) {
     page.take(await page.engine.seekEvent(event));
-    expect(weight()).toBeLessThan(1.1 * WINDOW_LIMIT);
+    expect(weight()).toBeLessThan(1.1 * MAX_EVENT_WINDOW_WEIGHT);
     const { ids } = page;
     expect(ids).toEqual(ids.map((_, i) => (ids[0] ?? 0) + i));
     for (const near of [event - 10, event, Math.min(endEvents, event + 10)]) expect(ids).toContain(near);

@@ -13,7 +13,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { TraceMarker } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { NodeChange } from '../contract/foresight.ts';
-import { changesFrom, type RunSegment } from '../contract/runUpdates.ts';
+import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
 import { FigureCounter } from './figureCounter.ts';
 import type { Checkpoint, History } from './history.ts';
 import { NodeChangeWatch, nodesNow } from './nodeChanges.ts';
@@ -64,7 +64,7 @@ export function segmentOf(history: History, from: EventId, to: EventId, made: Re
   }
   const start = Math.max(from, first);
   const head = from < first ? segmentOf(history, from, first - 1, null) : null;
-  const body = { events: made.events.slice(start - first, last - first + 1), changes: changesFrom(made.changes, start) };
+  const body = { events: made.events.slice(start - first, last - first + 1), changes: trimNodeChanges(made.changes, start) };
   const tail = last > end ? (history.recent(end + 1, last) ?? replay(history, made.simulation.checkpoint(), end + 1, last)) : null;
   return [body, tail].reduce<RunSegment>((all, next) => join(all, next), head ?? { events: [], changes: [] });
 }
@@ -96,7 +96,7 @@ function replay(history: History, state: SimulationState, from: EventId, to: Eve
     if (event.id >= from) events.push(event);
   });
   runToEventCount(simulation, host, to);
-  return { events, changes: changesFrom(changes, from) };
+  return { events, changes: trimNodeChanges(changes, from) };
 }
 
 /** A simulation together with the checker and the metrics counter that process its events. */

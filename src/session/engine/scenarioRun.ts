@@ -15,7 +15,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Chapter, ChapterText, StoryMoment, ToldRun } from '../../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import type { EngineRemark, EngineUpdate } from '../contract/engineProtocol.ts';
+import type { EngineNotice, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { RunStory } from '../contract/frame.ts';
 import { hasText } from '../facts/story/storyMoments.ts';
 import type { Engine } from './engine.ts';
@@ -47,7 +47,7 @@ export async function openScenario(engine: Engine, text: string, wording: Reason
   // A scenario with a bug switched on is meant to miss its expectations, and playing it shows that, so don't report mismatches.
   const meant = scenario.setup.cluster.bugs.length > 0 ? reports.filter(({ kind }) => kind !== 'mismatch') : reports;
   const remarks = meant.flatMap((report) => remarksOf(report)).slice(0, REMARK_LIMIT);
-  const opened: EngineRemark = { tone: 'info', fact: { kind: 'opened', name, events: simulation.eventCount } };
+  const opened: EngineNotice = { tone: 'info', fact: { kind: 'opened', name, events: simulation.eventCount } };
   // A scenario with narration visibly opens, so it needs no "opened" notice.
   return { ...update, story, remarks: hasText(story) ? remarks : [opened, ...remarks] };
 }
@@ -107,7 +107,7 @@ function decode(text: string): ReturnType<typeof decodeScenario> {
   }
 }
 
-function remarksOf(report: StepReport): EngineRemark[] {
+function remarksOf(report: StepReport): EngineNotice[] {
   switch (report.kind) {
     case 'mismatch':
       return report.differences.map(({ path, expected, got }) => ({

@@ -12,8 +12,8 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { LostProcess } from '../contract/engineProtocol.ts';
-import type { Refused } from '../contract/refused.ts';
+import type { LostNodeProcess } from '../contract/engineProtocol.ts';
+import type { RefusalReason } from '../contract/refused.ts';
 import { FrameBuilder } from './frameBuilder.ts';
 import { type Checkpoint, History } from './history.ts';
 import type { LongWork } from './longWork.ts';
@@ -173,7 +173,7 @@ export class LiveNodes {
   readonly #shown: ShownRun;
   #host: NodeHost | null = null;
   /** Processes that have died since the last update, to be reported in the next one. */
-  lost: LostProcess[] = [];
+  lost: LostNodeProcess[] = [];
 
   constructor(makeHost: (bugs: readonly string[]) => NodeHost, shown: ShownRun) {
     this.#makeHost = makeHost;
@@ -236,14 +236,14 @@ export class LiveNodes {
    * Advances by one event: by replaying it if it is already recorded, otherwise on the live nodes. Returns the reason if no event
    * could happen, and null on success.
    */
-  async stepOne(): Promise<Refused | null> {
+  async stepOne(): Promise<RefusalReason | null> {
     const { eventCount } = this.#shown.world.simulation;
     if (eventCount < this.#shown.history.endEvents) {
       await this.#shown.seek(eventCount + 1, 0);
       return null;
     }
     const { simulation } = await this.resume();
-    return unlessAtLimit<Refused | null>(async () => {
+    return unlessAtLimit<RefusalReason | null>(async () => {
       const happened = await driveOneEvent(simulation, this.host, Infinity);
       return happened ? null : { kind: 'atRest' };
     });
@@ -253,8 +253,8 @@ export class LiveNodes {
    * Plays the live nodes until virtual time `until`, or until `shouldStop` returns true. Returns the simulation limit that
    * stopped the run, or null.
    */
-  drive(simulation: Simulation, until: VirtualMs, enough: () => boolean): Promise<Refused | null> {
-    return unlessAtLimit<Refused | null>(async () => {
+  drive(simulation: Simulation, until: VirtualMs, enough: () => boolean): Promise<RefusalReason | null> {
+    return unlessAtLimit<RefusalReason | null>(async () => {
       await driveUntil(simulation, this.host, until, enough);
       return null;
     });

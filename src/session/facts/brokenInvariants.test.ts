@@ -38,10 +38,20 @@ it('stops at whatever breaks, and once', () => {
 });
 
 it('goes on to what its bug is there to break, as far as the run is known', () => {
-  const before = found({ vote: null, commit: null }, { awaited });
-  expect(stopsForViolation(before, found({ vote: 5, commit: null }, { awaited }))).toBe(false);
-  expect(stopsForViolation(before, found({ vote: 5, commit: null }, { awaited, endEvents: 5 }))).toBe(true);
-  expect(stopsForViolation(found({ vote: 5, commit: null }, { awaited }), found({ vote: 5, commit: 5 }, { awaited }))).toBe(true);
+  const before = found({ vote: null, commit: null }, { expectedViolations: awaited });
+  expect(stopsForViolation(before, found({ vote: 5, commit: null }, { expectedViolations: awaited }))).toBe(false);
+  expect(stopsForViolation(before, found({ vote: 5, commit: null }, { expectedViolations: awaited, endEvents: 5 }))).toBe(true);
+  expect(
+    stopsForViolation(
+      found({ vote: 5, commit: null }, { expectedViolations: awaited }),
+      found({ vote: 5, commit: 5 }, { expectedViolations: awaited }),
+    ),
+  ).toBe(true);
   // After that one there is nothing to wait for.
-  expect(stopsForViolation(found({ vote: null, commit: 4 }, { awaited }), found({ vote: 5, commit: 4 }, { awaited }))).toBe(true);
+  expect(
+    stopsForViolation(
+      found({ vote: null, commit: 4 }, { expectedViolations: awaited }),
+      found({ vote: 5, commit: 4 }, { expectedViolations: awaited }),
+    ),
+  ).toBe(true);
 });

@@ -9,12 +9,12 @@ import type { Frame } from '../contract/frame.ts';
  */
 export function stopsForViolation(before: Frame, frame: Frame): boolean {
   const broken = (of: Frame): string[] =>
-    (of.judged ?? of.invariants).flatMap(({ property, violation }) => (violation === null ? [] : [property]));
+    (of.unmaskedInvariants ?? of.invariants).flatMap(({ property, violation }) => (violation === null ? [] : [property]));
   const known = broken(before);
   const fresh = broken(frame).filter((property) => !known.includes(property));
   if (fresh.length === 0) return false;
-  const { awaited } = frame;
-  const toCome = awaited.length > 0 && !broken(frame).some((property) => awaited.includes(property));
+  const { expectedViolations } = frame;
+  const toCome = expectedViolations.length > 0 && !broken(frame).some((property) => expectedViolations.includes(property));
   return !(toCome && frame.eventCount < frame.endEvents);
 }
 

@@ -78,7 +78,7 @@ export function leadersOf(frame: Frame): readonly NodeFrame[] {
 
 /** Returns whether there is a leader that cannot commit. Always false while a lesson hides conclusions. */
 export function isHindered(frame: Frame): boolean {
-  return frame.asked !== true && leadership(frame).hindrance !== null;
+  return frame.hidesConclusions !== true && leadership(frame).hindrance !== null;
 }
 
 /**
@@ -153,7 +153,7 @@ export function isSound({ bugs = [], hasCode, invariants }: Frame): boolean {
  * that no lesson is hiding conclusions.
  */
 export function foretells(frame: Frame): boolean {
-  return frame.asked !== true && isSound(frame);
+  return frame.hidesConclusions !== true && isSound(frame);
 }
 
 /**
@@ -229,7 +229,7 @@ function factsOf(frame: Frame): ClusterFacts {
     .sort((a, b) => b.upTo - a.upTo || a.node.snapshotIndex - b.node.snapshotIndex);
   committed = Math.max(committed, frame.committedEver?.index ?? 0);
   const facts = {
-    leadership: frame.asked === true ? claimedBy(frame) : leadershipOf(frame),
+    leadership: frame.hidesConclusions === true ? claimedBy(frame) : leadershipOf(frame),
     highestTerm: highest,
     committedIndex: committed,
     witnesses,

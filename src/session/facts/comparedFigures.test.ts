@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { noFigures } from '../contract/comparing.ts';
+import { emptyRunMetrics } from '../contract/comparing.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 import type { Frame } from '../contract/frame.ts';
 import { frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
 import { comparedFigures } from './comparedFigures.ts';
 
 it('shows every figure of both and marks what differs', () => {
-  const busy = { ...emptyFrame, figures: { ...noFigures, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
+  const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
   const rows = comparedFigures(emptyFrame, busy);
   expect(rows.map(({ id }) => id)).toEqual([
     'term',

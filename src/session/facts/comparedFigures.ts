@@ -33,12 +33,12 @@ const figures: Readonly<Record<FigureId, (frame: Frame) => FigureValue>> = {
     const leaders = leadersOf(frame).map(({ id }) => id);
     return leaders.length === 0 ? { kind: 'nobody' } : { kind: 'leader', leaders, term: termOnShow(frame), hindered: isHindered(frame) };
   },
-  elections: ({ figures: { elections } }) => count(elections),
-  leaders: ({ figures: { leaders } }) => count(leaders),
-  leaderless: ({ figures: { leaderlessMs } }) => ({ kind: 'ms', ms: Math.round(leaderlessMs) }),
-  messages: ({ figures: { messages } }) => count(messages),
-  refusals: ({ figures: { refusals } }) => count(refusals),
-  rollbacks: ({ figures: { rollbacks } }) => count(rollbacks),
+  elections: ({ metrics: { elections } }) => count(elections),
+  leaders: ({ metrics: { leaders } }) => count(leaders),
+  leaderless: ({ metrics: { leaderlessMs } }) => ({ kind: 'ms', ms: Math.round(leaderlessMs) }),
+  messages: ({ metrics: { messages } }) => count(messages),
+  refusals: ({ metrics: { refusals } }) => count(refusals),
+  rollbacks: ({ metrics: { rollbacks } }) => count(rollbacks),
   committed: (frame) => count(committedIndex(frame)),
 };
 

@@ -60,7 +60,7 @@ export type CommitNeed =
 export function commitNeed(frame: Frame, view: CopiesView): CommitNeed {
   const commit = committedIndex(frame);
   const leader = newestLeader(frame);
-  if (frame.asked === true) return { kind: frame.nodes.some((node) => lastLogIndex(node) > commit) ? 'asked' : 'none' };
+  if (frame.hidesConclusions === true) return { kind: frame.nodes.some((node) => lastLogIndex(node) > commit) ? 'asked' : 'none' };
   if (leader === null) {
     return frame.nodes.some((node) => lastLogIndex(node) > commit) ? { kind: 'leader' } : { kind: 'none' };
   }

@@ -49,7 +49,7 @@ export interface DoomedRun {
  */
 export function doomedRuns(frame: Frame): DoomedRun[] {
   const runs: DoomedRun[] = [];
-  if (frame.asked === true) return runs;
+  if (frame.hidesConclusions === true) return runs;
   frame.nodes.forEach((node, row) => {
     const from = conflictFrom(frame, node);
     if (from === Infinity) return;

@@ -87,7 +87,7 @@ export type ClientAnswer =
  * recorded reply nor a log entry is found for it.
  */
 export function answerAhead(request: RequestRecord, { events, frame }: Pick<ClusterState, 'events' | 'frame'>): ClientAnswer | null {
-  if (request.status !== 'pending' || frame.asked === true) return null;
+  if (request.status !== 'pending' || frame.hidesConclusions === true) return null;
   const event = findAhead(events, frame.eventCount, ({ replies }) => replies.some((each) => each.request === request.id));
   const reply = event?.replies.find((each) => each.request === request.id);
   if (event !== null && reply !== undefined) return { kind: 'comes', status: reply.status, event: event.id };

@@ -115,7 +115,7 @@ function doingOf(frame: Frame, node: NodeFrame, form: NodeForm, membership: Memb
     case 'candidate':
     case 'preCandidate': {
       const given = Object.values(node.votes).filter((granted) => granted).length;
-      const tally = frame.asked === true ? null : countVotes(node.config, (voter) => node.votes[voter] === true, frame);
+      const tally = frame.hidesConclusions === true ? null : countVotes(node.config, (voter) => node.votes[voter] === true, frame);
       return { kind: form === 'candidate' ? 'votes' : 'preVotes', given, tally };
     }
     case 'learner':
@@ -128,7 +128,7 @@ function doingOf(frame: Frame, node: NodeFrame, form: NodeForm, membership: Memb
 }
 
 function isFirst(frame: Frame, { electionAt }: NodeFrame): boolean {
-  if (electionAt === null || frame.asked === true || newestLeader(frame) !== null) return false;
+  if (electionAt === null || frame.hidesConclusions === true || newestLeader(frame) !== null) return false;
   return frame.nodes.every((other) => other.status !== 'up' || other.electionAt === null || other.electionAt >= electionAt);
 }
 

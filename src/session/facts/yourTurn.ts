@@ -3,7 +3,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { Selection } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
-import { requestsOfClients } from '../contract/operations.ts';
+import { automaticRequestIds } from '../contract/operations.ts';
 import { leadership, newestLeader } from './clusterFacts.ts';
 import { plainLog } from './headline/leaderFacts.ts';
 import { candidatesAfter, canWin } from './headline/electionFacts.ts';
@@ -40,7 +40,7 @@ export function turnOffers(frame: Frame): TurnOffer[] {
  * the logs.
  */
 function nextWrite({ requests, operations }: Frame): readonly [key: string, value: string] {
-  const automatic = requestsOfClients(operations);
+  const automatic = automaticRequestIds(operations);
   const writes = requests.flatMap((request) =>
     !automatic.has(request.id) && request.op === 'propose' && request.command !== null && 'set' in request.command
       ? [request.command.set]

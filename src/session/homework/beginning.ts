@@ -14,8 +14,8 @@ import { LimitReached } from '../../simulation/limits.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
-import type { TaskMark } from '../contract/frame.ts';
+import type { SavedRun } from '../contract/engineProtocol.ts';
+import type { HomeworkRunInfo } from '../contract/frame.ts';
 import { untold } from '../facts/story/untold.ts';
 import { forbiddenCommands, type HeldRun, type HomeworkAnswer, type Task } from './task.ts';
 
@@ -143,7 +143,7 @@ function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
  * Builds the run on which the student called `name` works. If `name` is null, it has the teacher's seed. Null if the task's start
  * cannot be simulated.
  */
-export function keptTask(task: Task, link: string, name: string | null): KeptRun | null {
+export function keptTask(task: Task, link: string, name: string | null): SavedRun | null {
   const begins = beginningFor(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
   if (begins === null) return null;
   const { setup, commands, time, events } = begins;
@@ -159,7 +159,7 @@ export function keptTask(task: Task, link: string, name: string | null): KeptRun
 }
 
 /** Builds the run for reviewing a submitted answer, positioned at the moment of submission. */
-export function keptAnswer({ task, name, run: { run } }: HomeworkAnswer, taskLink: string, answer: string): KeptRun {
+export function keptAnswer({ task, name, run: { run } }: HomeworkAnswer, taskLink: string, answer: string): SavedRun {
   const { time, events, branches } = task.start.run;
   return { ...run, ...marked(task, { time, events, commands: branches[0]?.commands ?? [] }, { link: taskLink, name, answer }) };
 }
@@ -167,8 +167,8 @@ export function keptAnswer({ task, name, run: { run } }: HomeworkAnswer, taskLin
 function marked(
   { title }: Task,
   { events: event, time, commands }: Omit<TaskBeginning, 'setup'>,
-  mark: Omit<TaskMark, 'begins'>,
-): Pick<KeptRun, 'title' | 'story'> {
+  mark: Omit<HomeworkRunInfo, 'begins'>,
+): Pick<SavedRun, 'title' | 'story'> {
   return { title, story: { ...untold(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };
 }
 

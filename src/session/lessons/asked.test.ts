@@ -33,9 +33,9 @@ const questions = courseLessons.flatMap((lesson) =>
 describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
   it('stands where it asks, with nothing of the future, and no conclusion', async () => {
     const shown = lessonSegment(step.run, step.at, step.at);
-    expect(await page.openKept(keptStep({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();
+    expect(await page.openSavedRun(keptStep({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();
     const { frame } = state();
-    expect(frame).toMatchObject({ asked: true, time: step.at, endTime: step.at, endEvents: frame.eventCount });
+    expect(frame).toMatchObject({ hidesConclusions: true, time: step.at, endTime: step.at, endEvents: frame.eventCount });
     expect(headlineFacts(frame, state().setup.cluster.options).kind).toBe('asked');
     expect(doomedRuns(frame)).toEqual([]);
     expect(['none', 'asked']).toContain(commitNeed(frame, 'leader').kind);
@@ -49,8 +49,8 @@ describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
     const whole = lessonSegment(run, from, until);
     // A reveal may go on to tell what followed, but it never stops before the answer is in the picture.
     expect(answerOf({ ...step, until: Math.min(until, step.until) })).toEqual(answerOf(step));
-    await page.openKept(keptStep({ lesson, at: tells, segment: whole, shown: 'outcome' }));
-    expect(state().frame).toMatchObject({ asked: true, eventCount: whole.from, endTime: whole.time });
+    await page.openSavedRun(keptStep({ lesson, at: tells, segment: whole, shown: 'outcome' }));
+    expect(state().frame).toMatchObject({ hidesConclusions: true, eventCount: whole.from, endTime: whole.time });
     for (const round of ['at once', 'again']) {
       const { event, time = 0 } = state().story?.lesson?.begins ?? { event: 0 };
       if (round === 'again') page.first.seekEvent(event, time);
@@ -64,7 +64,7 @@ describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
       }
       await settled();
       // It ends there: nothing that breaks on the way stops it.
-      expect(state().frame, round).toMatchObject({ asked: false, eventCount: whole.to, time: whole.time });
+      expect(state().frame, round).toMatchObject({ hidesConclusions: false, eventCount: whole.to, time: whole.time });
       expect(seenOn(state()).nodes, round).toEqual(whole.nodes);
       const watched = times.length * FRAME_MS;
       expect(watched, round).toBeGreaterThanOrEqual(2000);
@@ -80,11 +80,11 @@ it('going on by hand ends the question', async () => {
   const [question] = questions;
   if (question === undefined) throw new Error('no lesson asks');
   const [, lesson, step, at] = question;
-  await page.openKept(keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'asks' }));
+  await page.openSavedRun(keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'asks' }));
   page.stepForward();
   await settled();
-  expect(state().frame.asked).toBe(false);
+  expect(state().frame.hidesConclusions).toBe(false);
   page.stepBack();
   await settled();
-  expect(state().frame.asked).toBe(true);
+  expect(state().frame.hidesConclusions).toBe(true);
 });

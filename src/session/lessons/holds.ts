@@ -178,11 +178,11 @@ function make(node: NodeFrame): LessonNodeFacts {
  */
 export function seenOn({ frame, events, story }: Pick<ClusterState, 'frame' | 'events' | 'story'>): SeenMoment {
   const begun = (story?.lesson ?? story?.task)?.begins.event ?? 0;
-  const { nodes, requests, invariants, judged = invariants, eventCount } = frame;
+  const { nodes, requests, invariants, unmaskedInvariants = invariants, eventCount } = frame;
   return {
     nodes,
     requests,
     events: events.filter(({ id }) => id > begun && id <= eventCount),
-    broken: judged.filter(({ violation }) => violation !== null).map(({ property }) => property),
+    broken: unmaskedInvariants.filter(({ violation }) => violation !== null).map(({ property }) => property),
   };
 }

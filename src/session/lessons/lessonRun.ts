@@ -9,7 +9,7 @@ import type { ScenarioWorld } from '../../scenarios/world.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
+import type { SavedRun } from '../contract/engineProtocol.ts';
 import { createInlineWorld } from '../engine/inlineWorld.ts';
 import { nodeFrame } from '../engine/nodeFrame.ts';
 import { untold } from '../facts/story/untold.ts';
@@ -109,7 +109,7 @@ export interface OpenedStep {
  * Builds the run that the page opens for a lesson's step. The run ends where the step ends, so that the timeline cannot reveal
  * what comes next.
  */
-export function keptStep({ lesson: { id, name, steps }, at, segment, shown, ended = false }: OpenedStep): KeptRun {
+export function keptStep({ lesson: { id, name, steps }, at, segment, shown, ended = false }: OpenedStep): SavedRun {
   const step = steps[at];
   if (step === undefined) throw new RangeError(`lesson ${id} has no step ${at + 1}`);
   const { commands, from, to, time, begun } = segment;

@@ -1,11 +1,11 @@
 /** Turns a counterexample from the fuzzer into a run or a share link. Both the page and the command line use it. */
 import type { FuzzCounterexample } from '../../fuzzer/huntFind.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
+import type { SavedRun } from '../contract/engineProtocol.ts';
 import { writeLink } from './link.ts';
 
 /** Builds the counterexample's run, with the cursor at the event in which it fails. */
-export function runOfFind({ run: { commands, version: _version, ...setup }, event, time }: FuzzCounterexample, title: string): KeptRun {
+export function runOfFind({ run: { commands, version: _version, ...setup }, event, time }: FuzzCounterexample, title: string): SavedRun {
   const branch = { id: 0, partedAt: 0, partedAfter: 0, endTime: time, endEvents: event, begunBy: null, commands };
   return { setup, title, story: null, branches: [branch], branch: 0, time, events: event };
 }

@@ -5,7 +5,7 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
+import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
 import { newestLeader, termOnShow } from '../facts/clusterFacts.ts';
 import type { KeptView } from '../page/opening.ts';
@@ -37,7 +37,7 @@ export class LinkDefect extends Error {
 
 export interface LinkContents {
   /** The run with its branches and cursor position. Its story is not included; `told` refers to that. */
-  readonly run: KeptRun;
+  readonly run: SavedRun;
   readonly made: LinkOrigin;
   /** The view settings to restore, or null to leave the page's view as it is. */
   readonly view: LinkView | null;

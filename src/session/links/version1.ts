@@ -31,8 +31,8 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { Json } from '../../trace/scenario.ts';
 import type { Selection } from '../contract/cluster.ts';
 import type { SetupChange } from '../contract/comparing.ts';
-import type { KeptBranch, KeptRun } from '../contract/engineProtocol.ts';
-import { SPEED_MAX, SPEED_MIN } from '../contract/pageState.ts';
+import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
+import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../contract/pageState.ts';
 import type { AuthorView, LinkContents, LinkView } from './linkContents.ts';
 
 const TEXT_MAX = 200;
@@ -70,7 +70,7 @@ export function readVersion1(place: DocumentValue): LinkContents {
       high: Math.round(shown.endTime * 1000),
     }) / 1000;
   const title = readNullable(at(1, 'title'), (text) => readText(text, 'a title', TEXT_MAX));
-  const run: KeptRun = { setup, title, story: null, branches, branch, time, events };
+  const run: SavedRun = { setup, title, story: null, branches, branch, time, events };
   const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: MAX_DOCUMENT_NUMBER });
   return {
     run,
@@ -138,7 +138,7 @@ function writeSpeed(speed: number | null): number {
 }
 
 function readSpeed(place: DocumentValue): number | null {
-  const written = readNumber(place, 'a speed', { low: -1 / SPEED_MIN, high: SPEED_MAX });
+  const written = readNumber(place, 'a speed', { low: -1 / MIN_PLAYBACK_SPEED, high: MAX_PLAYBACK_SPEED });
   if (written === 0) return null;
   if (Math.abs(written) < 1) rejectValue(place, 'a speed, or −n for one nth of it');
   return written < 0 ? -1 / written : written;
@@ -248,7 +248,7 @@ export function idsAfter({ cluster }: RunSetup, commands: readonly RecordedComma
   return [...cluster.nodes.map(({ id }) => id), ...added];
 }
 
-function writeBranches(branches: readonly KeptBranch[]): readonly unknown[] {
+function writeBranches(branches: readonly SavedBranch[]): readonly unknown[] {
   return branches.map(({ commands, partedAfter, endTime, endEvents }, place) => {
     const parted = commands.findIndex(({ afterEvents }) => afterEvents >= partedAfter);
     const shared = place === 0 ? 0 : parted < 0 ? commands.length : parted;
@@ -272,13 +272,13 @@ function sameStart(a: readonly RecordedCommand[], b: readonly RecordedCommand[],
   return a.length >= length && JSON.stringify(a.slice(0, length)) === JSON.stringify(b.slice(0, length));
 }
 
-function readBranches(place: DocumentValue, setup: RunSetup): KeptBranch[] {
-  const read: KeptBranch[] = [];
+function readBranches(place: DocumentValue, setup: RunSetup): SavedBranch[] {
+  const read: SavedBranch[] = [];
   for (const at of readList(place, 'a list of branches', BRANCHES_MAX)) read.push(readBranch(at, setup, read));
   return read;
 }
 
-function readBranch(place: DocumentValue, setup: RunSetup, others: readonly KeptBranch[]): KeptBranch {
+function readBranch(place: DocumentValue, setup: RunSetup, others: readonly SavedBranch[]): SavedBranch {
   const id = others.length;
   const name = `branch ${id + 1}`;
   const [rows, micros, events, from, sharing] = readList(place, 'a branch', 5);

@@ -1,6 +1,6 @@
 /** Test doubles for what a page needs from the browser (engine workers, animation frames and a timer), all running on one thread. */
 import { kindOnlyFormatter, type ReasonFormatter } from '../../scenarios/decodedScenario.ts';
-import type { EngineAnswer, EngineCall, EngineCancel, EngineLine, EnginePing } from '../contract/engineProtocol.ts';
+import type { EngineReply, EngineCall, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
 import { createHandler } from '../engine/handle.ts';
 import { answerAboutCode } from '../engine/handlerRun.ts';
@@ -35,7 +35,7 @@ function turn(): Promise<void> {
  * Stands in for an engine's worker in tests. It runs a real engine on this thread, records the calls that it receives, and can
  * simulate a busy, stuck or dead worker.
  */
-export class TestLine implements EngineLine {
+export class TestLine implements EngineChannel {
   readonly calls: EngineCall[] = [];
   closed = false;
   #dead = false;
@@ -60,7 +60,7 @@ export class TestLine implements EngineLine {
     () => Promise.resolve(this.wording),
     answerAboutCode(this.#engine),
   );
-  #heard: (answer: EngineAnswer) => void = () => undefined;
+  #heard: (answer: EngineReply) => void = () => undefined;
   #died: (reason: string) => void = () => undefined;
 
   send(call: EngineCall | EngineCancel | EnginePing): void {
@@ -81,7 +81,7 @@ export class TestLine implements EngineLine {
     });
   }
 
-  onAnswer(listener: (answer: EngineAnswer) => void): void {
+  onReply(listener: (answer: EngineReply) => void): void {
     this.#heard = listener;
   }
 
@@ -135,7 +135,7 @@ export class Bench implements PageParts {
     return this.line.calls;
   }
 
-  engine = (): EngineLine => {
+  engine = (): EngineChannel => {
     const line = this.lines.length === 0 ? this.line : new TestLine();
     this.lines.push(line);
     return line;

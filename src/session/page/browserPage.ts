@@ -1,7 +1,7 @@
 // Creates a `Page` that is wired to the real browser: Web Workers for the engine, animation frames, and a watchdog timer.
 
 import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
-import type { EngineAnswer, EngineLine } from '../contract/engineProtocol.ts';
+import type { EngineReply, EngineChannel } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { engineThread } from './channel/engineThread.ts';
 import { frameLoop } from './frameLoop.ts';
@@ -39,7 +39,7 @@ export function createPage(sources: readonly Source[]): Page {
  * Starts a network worker and returns the connection to it.
  * @throws Error with a message for the user if the browser doesn't support module workers
  */
-function workerLine(): EngineLine {
+function workerLine(): EngineChannel {
   const thread = engineThread();
   if (thread === null) {
     throw new Error(
@@ -51,8 +51,8 @@ function workerLine(): EngineLine {
     send: (message) => {
       worker.postMessage(message);
     },
-    onAnswer: (listener) => {
-      worker.onmessage = ({ data }: MessageEvent<EngineAnswer>) => {
+    onReply: (listener) => {
+      worker.onmessage = ({ data }: MessageEvent<EngineReply>) => {
         listener(data);
       };
     },

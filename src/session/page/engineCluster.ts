@@ -10,13 +10,13 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import type { Cluster, ClusterState, Selection } from '../contract/cluster.ts';
 import type { CommandResult, EngineUpdate } from '../contract/engineProtocol.ts';
-import type { Foresight } from '../contract/foresight.ts';
+import type { DryRunResult } from '../contract/foresight.ts';
 import type { Frame, RunStory } from '../contract/frame.ts';
-import { applyOperations } from '../contract/operations.ts';
+import { applyOperationsDelta } from '../contract/operations.ts';
 import type { Page } from '../contract/page.ts';
-import type { HandlerQuestion, HandlerRun } from '../contract/pageCode.ts';
+import type { HandlerRunQuery, HandlerRun } from '../contract/pageCode.ts';
 import { emptyFrame } from '../contract/pageState.ts';
-import { applyEvents, applyNodeDelta, type RunSegment } from '../contract/runUpdates.ts';
+import { applyEventsDelta, applyNodeDelta, type RunSegment } from '../contract/runUpdates.ts';
 import { isAsked, isUntold, playsOutcome, stoppedAt, toldSoFar } from '../facts/story/storyMoments.ts';
 import { whileBusy } from './busy.ts';
 import type { EngineClient } from './channel/engineClient.ts';
@@ -35,18 +35,18 @@ export abstract class EngineCluster implements Cluster {
   abstract command(command: RunCommand): Promise<CommandResult | null>;
   abstract seekEvent(event: EventId, time?: VirtualMs): void;
 
-  foresee(what: readonly Supposition[]): Promise<readonly (Foresight | null)[]> {
+  dryRun(what: readonly Supposition[]): Promise<readonly (DryRunResult | null)[]> {
     const { store, clock } = this.page;
-    const ask = (): Promise<readonly (Foresight | null)[]> => this.engine.foreseen(what, clock.now());
+    const ask = (): Promise<readonly (DryRunResult | null)[]> => this.engine.foreseen(what, clock.now());
     // Don't count the query as pending during playback: the page isn't idle then anyway, and every frame sends one.
     return store.getState().playing ? ask() : whileBusy(store, ask);
   }
 
-  eventWith(event: EventId, bug: string): Promise<TraceEvent | null> {
+  eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null> {
     return whileBusy(this.page.store, () => this.engine.eventWith(event, bug));
   }
 
-  handlerRun(of: HandlerQuestion): Promise<HandlerRun | null> {
+  handlerRun(of: HandlerRunQuery): Promise<HandlerRun | null> {
     return whileBusy(this.page.store, () => this.engine.handlerRun(of));
   }
 
@@ -114,15 +114,17 @@ export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<
         return known;
       })
     : before.nodes;
-  const operations = update.operations === undefined ? before.operations : applyOperations(before.operations, update.operations);
-  const judged = update.frame.invariants ?? before.judged ?? before.invariants;
+  const operations = update.operations === undefined ? before.operations : applyOperationsDelta(before.operations, update.operations);
+  const judged = update.frame.invariants ?? before.unmaskedInvariants ?? before.invariants;
   const { bugs, code } = (update.setup ?? state.setup).cluster;
   const frame = { ...before, bugs, hasCode: code && true, ...update.frame, invariants: judged, nodes, operations };
   const story = toldBy(frame, another ? (update.story ?? null) : state.story);
   return {
-    frame: isUntold({ story, frame }) ? quiet(frame, isAsked({ story, frame })) : { ...frame, asked: false, judged },
+    frame: isUntold({ story, frame })
+      ? quiet(frame, isAsked({ story, frame }))
+      : { ...frame, hidesConclusions: false, unmaskedInvariants: judged },
     ...(story === state.story ? {} : { story }),
-    ...(update.events === null ? {} : applyEvents(state, update.events)),
+    ...(update.events === null ? {} : applyEventsDelta(state, update.events)),
     ...(update.setup === undefined ? {} : { setup: update.setup }),
     ...(update.setup && !update.isSameRun && { openedAs: update.setup }),
     ...(update.title === undefined ? {} : { title: update.title }),
@@ -142,5 +144,12 @@ function toldBy(frame: Frame, story: RunStory | null): RunStory | null {
  */
 function quiet(frame: Frame, waits: boolean): Frame {
   const { invariants: judged } = frame;
-  return { ...frame, asked: true, judged, invariants: [], leaderlessSince: null, ...(waits ? { bugs: [] } : null) };
+  return {
+    ...frame,
+    hidesConclusions: true,
+    unmaskedInvariants: judged,
+    invariants: [],
+    leaderlessSince: null,
+    ...(waits ? { bugs: [] } : null),
+  };
 }

@@ -15,7 +15,7 @@ let bench: Bench;
 let page: Page;
 const state = () => ({ ...page.store.getState(), ...page.first.store.getState() });
 const newest = (): TestLine => bench.lines.at(-1) as TestLine;
-const says = () => state().notices.at(-1)?.told;
+const says = () => state().notices.at(-1)?.message;
 
 async function beats(count: number, inTime = true): Promise<void> {
   for (let i = 0; i < count; i += 1) {
@@ -91,7 +91,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
     await beats(SILENT_BEATS);
     const before = state();
     expect(before.frame.branches).toHaveLength(2);
-    await page.goBack();
+    await page.restartEngine();
     expect(bench.line.closed).toBe(true);
     expect(bench.lines).toHaveLength(2);
     expect(state()).toMatchObject({ trouble: null, phase: 'ready', pending: 0, title: 'a run of mine' });
@@ -135,7 +135,7 @@ it('an engine is given up at the time that the clock shows, between two events',
   expect(now).toBeGreaterThan(state().frame.time);
   await beats(SILENT_BEATS);
   expect(state().trouble?.is).toBe('silent');
-  await page.goBack();
+  await page.restartEngine();
   expect(page.clock.now()).toBeCloseTo(now, 3);
   expect(state()).toMatchObject({ playing: false, frame: { eventCount: 0 } });
 });
@@ -158,7 +158,7 @@ it('an engine that dies is said at once, though nothing was asked, and its run o
   page.stepForward();
   await settled();
   expect(state().trouble).toEqual({ is: 'died', reason: 'boom' });
-  await page.goBack();
+  await page.restartEngine();
   expect(state()).toMatchObject({ trouble: null, frame: before.frame });
 });
 
@@ -180,7 +180,7 @@ describe('a process that is lost', () => {
     const { id, action } = state().notices.at(-1) ?? { id: 0, action: null };
     expect(action).toEqual({ kind: 'restart', node: 'S2' });
     page.pause();
-    page.noticeAction(id);
+    page.runNoticeAction(id);
     await settled();
     expect(state().frame.nodes[1]).toMatchObject({ status: 'up', error: null });
   });
@@ -202,7 +202,7 @@ describe('a process that is lost', () => {
     await bench.frame();
     newest().lose('S2', 'boom');
     await settled();
-    expect(state().notices.map(({ told }) => told)).toContainEqual({ kind: 'twinLost', reason: 'S2 stopped: boom' });
+    expect(state().notices.map(({ message }) => message)).toContainEqual({ kind: 'twinLost', reason: 'S2 stopped: boom' });
     expect(page.store.getState().second).toBeNull();
     expect(newest().closed).toBe(true);
     expect(state().frame.nodes[1]?.status).toBe('up');
@@ -220,7 +220,7 @@ describe('the second cluster’s engine', () => {
     await settled();
     await beats(SILENT_BEATS);
     expect(says()).toEqual({ kind: 'twinSilent', seconds: 5 });
-    page.noticeAction(state().notices.at(-1)?.id ?? 0);
+    page.runNoticeAction(state().notices.at(-1)?.id ?? 0);
     await settled();
     expect(state()).toMatchObject({ pending: 0, second: null });
     expect(newest().closed).toBe(true);

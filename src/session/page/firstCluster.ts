@@ -9,12 +9,12 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type {
   CommandResult,
-  EngineLine,
+  EngineChannel,
   EngineUpdate,
-  GivenCommand,
-  KeptCommandsOfRun,
-  KeptRun,
-  LostProcess,
+  IssuedCommand,
+  SavedRunCommands,
+  SavedRun,
+  LostNodeProcess,
   UpdateRequest,
 } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
@@ -37,7 +37,7 @@ import { EngineCluster } from './engineCluster.ts';
 /** The callbacks that the first cluster needs from its page, beyond the public `Page` interface. */
 export interface FirstPort {
   /** Starts a new engine and returns the connection to it. */
-  readonly start: () => EngineLine;
+  readonly start: () => EngineChannel;
   readonly thread: CodePort['thread'];
   readonly takesLong: EngineEvents['takesLong'];
   /** Sends a request to the engine and shows the result, or notifies the user if it is refused. */
@@ -152,12 +152,12 @@ export class FirstCluster extends EngineCluster {
   }
 
   /** Starts another engine that can play the current run: a sandboxed one if the run has user code. */
-  startBeside(): EngineLine {
+  startBeside(): EngineChannel {
     return this.#code === null || this.#code instanceof Promise ? this.#port.start() : this.#code.startBeside();
   }
 
   /** Opens a saved run. Throws the same errors as `sendRequest`, in which case nothing has changed. */
-  async reopen(run: KeptRun): Promise<void> {
+  async reopen(run: SavedRun): Promise<void> {
     await this.ask({ op: 'reopen', run });
     this.#care.opened(run);
   }
@@ -168,7 +168,7 @@ export class FirstCluster extends EngineCluster {
   }
 
   /** Returns the current run in its saved form, without asking the engine. Null if no run has been opened yet. */
-  kept(): KeptRun | null {
+  kept(): SavedRun | null {
     return this.#care.kept(this.store.getState(), this.page.clock.now());
   }
 
@@ -187,7 +187,7 @@ export class FirstCluster extends EngineCluster {
   }
 
   /** Sends a batch of commands to the engine. If all of them are refused, the playback clock is left where it is. */
-  async #give(given: readonly GivenCommand[]): Promise<readonly (CommandResult | null)[]> {
+  async #give(given: readonly IssuedCommand[]): Promise<readonly (CommandResult | null)[]> {
     try {
       const { results = [], refusals = [] } = await this.ask({ op: 'commands', given });
       if (refusals.length < given.length) this.#port.jump(this.store.getState().frame.time);
@@ -236,7 +236,7 @@ function tell(page: Page, { remarks = [], refusals = [], lost = [], left }: Engi
   );
 }
 
-function tellLost(page: Page, { node, reason, wasUp }: LostProcess): void {
+function tellLost(page: Page, { node, reason, wasUp }: LostNodeProcess): void {
   if (!wasUp) {
     // Pause, because playing on would only try to start the process again.
     page.pause();
@@ -258,13 +258,13 @@ function tellLost(page: Page, { node, reason, wasUp }: LostProcess): void {
 /** The callbacks through which the command queue sends its batches and reports that it is busy. */
 export interface CommandPort {
   /** Sends commands to the engine in order and returns their results, or an empty list on failure. Never rejects. */
-  send(given: readonly GivenCommand[]): Promise<readonly (CommandResult | null)[]>;
+  send(given: readonly IssuedCommand[]): Promise<readonly (CommandResult | null)[]>;
   /** Called with 1 when the queue becomes busy, and with -1 once all commands are answered. */
   busy(change: 1 | -1): void;
 }
 
 interface QueuedCommand {
-  readonly given: GivenCommand;
+  readonly given: IssuedCommand;
   readonly answer: (result: CommandResult | null) => void;
 }
 
@@ -282,7 +282,7 @@ class CommandQueue {
   }
 
   /** Queues a command. It is sent together with the others that are issued in the same task, or while an earlier batch is in flight. */
-  add(given: GivenCommand): Promise<CommandResult | null> {
+  add(given: IssuedCommand): Promise<CommandResult | null> {
     return new Promise((answer) => {
       this.#waiting.push({ given, answer });
       if (this.#waiting.length > 1 || this.#underWay > 0) return;
@@ -313,7 +313,7 @@ class CommandQueue {
  */
 export class EngineCare {
   readonly #store: StoreApi<PageState>;
-  #start: () => EngineLine;
+  #start: () => EngineChannel;
   readonly #takesLong: EngineEvents['takesLong'];
   readonly #idleLoss: () => void;
   readonly #keeper = new RunKeeper();
@@ -323,7 +323,7 @@ export class EngineCare {
    * @param onLongCall see `EngineEvents`
    * @param onIdleLoss called when the engine reports that an idle node's process has died
    */
-  constructor(store: StoreApi<PageState>, start: () => EngineLine, takesLong: EngineEvents['takesLong'], idleLoss: () => void) {
+  constructor(store: StoreApi<PageState>, start: () => EngineChannel, takesLong: EngineEvents['takesLong'], idleLoss: () => void) {
     this.#store = store;
     this.#start = start;
     this.#takesLong = takesLong;
@@ -346,7 +346,7 @@ export class EngineCare {
   }
 
   /** Records the commands of all branches of a saved run that the engine has just opened. */
-  opened(run: KeptCommandsOfRun): void {
+  opened(run: SavedRunCommands): void {
     this.#keeper.opened(run);
   }
 
@@ -354,7 +354,7 @@ export class EngineCare {
    * Returns the run with all its branches, positioned after the event being shown and at virtual time `now`. Null if no run has
    * been opened yet.
    */
-  kept(shown: Pick<ClusterState, 'frame' | 'story'>, now: VirtualMs): KeptRun | null {
+  kept(shown: Pick<ClusterState, 'frame' | 'story'>, now: VirtualMs): SavedRun | null {
     return this.#keeper.kept(shown, now);
   }
 
@@ -373,7 +373,7 @@ export class EngineCare {
    * Terminates the current engine and continues with `engine`. `start` is used for any later replacement, and must start the same
    * kind of engine.
    */
-  use(engine: EngineClient, start: () => EngineLine): void {
+  use(engine: EngineClient, start: () => EngineChannel): void {
     this.#engine.close();
     this.#engine = engine;
     this.#start = start;
@@ -381,7 +381,7 @@ export class EngineCare {
   }
 
   /** Creates a supervised client for an engine, without making it the current one. */
-  beside(line: EngineLine): EngineClient {
+  beside(line: EngineChannel): EngineClient {
     return createEngineClient(line, {
       silent: (beats) => {
         this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * WATCHDOG_BEAT_MS) / 1000 } });

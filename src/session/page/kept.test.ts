@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import { trio } from '../engine/page.testkit.ts';
 import { newestLeader } from '../facts/clusterFacts.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
+import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { Bench, settled } from './bench.testkit.ts';
@@ -19,8 +19,8 @@ function shown({ first, clock }: Page) {
 }
 
 /** As it comes out of a store. */
-function stored(of: Page): KeptRun {
-  return structuredClone(of.kept()) as KeptRun;
+function stored(of: Page): SavedRun {
+  return structuredClone(of.toSavedRun()) as SavedRun;
 }
 
 /** Elects somebody, goes back, crashes a node there, plays on a little, and stands between two events. */
@@ -42,10 +42,10 @@ beforeEach(async () => {
 
 it('is the same run with the same branches, at the same moment', async () => {
   const other = createPageWith(new Bench());
-  expect(await other.openKept(stored(page))).toBeNull();
+  expect(await other.openSavedRun(stored(page))).toBeNull();
   expect(shown(other)).toEqual(shown(page));
   expect(other.store.getState()).toMatchObject({ phase: 'ready', playing: false, pending: 0 });
-  expect(other.kept()).toEqual(page.kept());
+  expect(other.toSavedRun()).toEqual(page.toSavedRun());
   for (const each of [page, other]) each.switchBranch(0);
   await settled();
   expect(shown(other)).toEqual(shown(page));
@@ -55,7 +55,7 @@ it('is the same run with the same branches, at the same moment', async () => {
 it('has what it told, and where it stands in that', async () => {
   await page.openScenario(await page.first.exportScenario(), 'told.json');
   const other = createPageWith(new Bench());
-  await other.openKept(stored(page));
+  await other.openSavedRun(stored(page));
   expect(shown(other)).toEqual(shown(page));
   expect(shown(other).story).not.toBeNull();
 });
@@ -63,8 +63,10 @@ it('has what it told, and where it stands in that', async () => {
 it('that can’t be made changes nothing, and says why', async () => {
   const run = stored(page);
   const before = shown(page);
-  expect(await page.openKept({ ...run, branch: 7 })).toEqual({ kind: 'notMade', error: 'missing: branch 7' });
-  expect(await page.openKept({ ...run, setup: { ...run.setup, cluster: { ...run.setup.cluster, bugs: ['none such'] } } })).toMatchObject({
+  expect(await page.openSavedRun({ ...run, branch: 7 })).toEqual({ kind: 'notMade', error: 'missing: branch 7' });
+  expect(
+    await page.openSavedRun({ ...run, setup: { ...run.setup, cluster: { ...run.setup.cluster, bugs: ['none such'] } } }),
+  ).toMatchObject({
     kind: 'notMade',
   });
   expect(shown(page)).toEqual(before);

@@ -37,5 +37,5 @@ it('a source that fails is none, and what it said of that stays', async () => {
   };
   await openFirst(page, [broken]);
   expect(opened()).toEqual(firstRun);
-  expect(page.store.getState().notices.map(({ told }) => told)).toEqual(['The link ends in the middle.']);
+  expect(page.store.getState().notices.map(({ message }) => message)).toEqual(['The link ends in the middle.']);
 });

@@ -4,10 +4,10 @@
 import { freshCluster, type RunSetup } from '../../trace/run.ts';
 import type { ClusterState, Selection } from '../contract/cluster.ts';
 import type { SetupChange } from '../contract/comparing.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
+import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { emptyFrame } from '../contract/pageState.ts';
-import type { Failure } from '../contract/refused.ts';
+import type { FailureReason } from '../contract/refused.ts';
 
 /**
  * A possible source of the page's initial run, such as the URL. It opens its run and resolves to true. It resolves to false if it
@@ -62,13 +62,13 @@ export interface KeptView {
 
 /** A run together with its view settings, so that undo, the Back button or the list of saved runs can restore it as the user left it. */
 export interface LeftRun {
-  readonly run: KeptRun;
+  readonly run: SavedRun;
   readonly view: KeptView;
 }
 
 /** Captures the current run and its view settings. Null if no run is open yet. */
 export function runOnShow(page: Page): LeftRun | null {
-  const run = page.kept();
+  const run = page.toSavedRun();
   return run === null ? null : { run, view: viewOf(page) };
 }
 
@@ -76,8 +76,8 @@ export function runOnShow(page: Page): LeftRun | null {
  * Opens a run and restores its view settings. Returns null on success, or else the reason for the failure, in which case the page
  * is unchanged.
  */
-export async function openLeft(page: Page, { run, view }: LeftRun): Promise<Failure | null> {
-  const failure = await page.openKept(run);
+export async function openLeft(page: Page, { run, view }: LeftRun): Promise<FailureReason | null> {
+  const failure = await page.openSavedRun(run);
   if (failure === null) await showView(page, view);
   return failure;
 }

@@ -141,7 +141,7 @@ describe('notices', () => {
   it('end with the run they are about', async () => {
     page.notify('bad', 'Something of this run.');
     await page.openScenario('{', 'broken.json');
-    expect(page.store.getState().notices.map(({ told }) => told)).toContain('Something of this run.');
+    expect(page.store.getState().notices.map(({ message }) => message)).toContain('Something of this run.');
     await page.newRun(trio);
     expect(page.store.getState().notices).toEqual([]);
   });
@@ -158,7 +158,7 @@ describe('commands', () => {
 
   it('crash the leader when there is one, and say so when there is none', async () => {
     crashLeader(page, page.first);
-    expect(page.store.getState().notices.at(-1)?.told).toEqual({ kind: 'noLeaderToCrash', inB: false });
+    expect(page.store.getState().notices.at(-1)?.message).toEqual({ kind: 'noLeaderToCrash', inB: false });
     await elect();
     const leader = newestLeader(frame())?.id;
     crashLeader(page, page.first);
@@ -184,7 +184,7 @@ describe('commands', () => {
     await settled();
     expect(page.store.getState().notices.at(-1)).toMatchObject({
       tone: 'bad',
-      told: { kind: 'refused', reason: { kind: 'isNot', node: 'S1', status: 'down' } },
+      message: { kind: 'refused', reason: { kind: 'isNot', node: 'S1', status: 'down' } },
     });
     expect(page.store.getState().phase).toBe('ready');
   });
@@ -198,8 +198,8 @@ describe('commands', () => {
     await settled();
     expect(frame().branches).toHaveLength(2);
     const notice = page.store.getState().notices.at(-1);
-    expect(notice).toMatchObject({ told: { kind: 'branched' }, action: { kind: 'undo' } });
-    page.noticeAction(notice?.id ?? 0);
+    expect(notice).toMatchObject({ message: { kind: 'branched' }, action: { kind: 'undo' } });
+    page.runNoticeAction(notice?.id ?? 0);
     await settled();
     expect(frame().branch).toBe(0);
     expect(frame().eventCount).toBe(2);
@@ -215,7 +215,7 @@ describe('commands', () => {
     const { time, eventCount } = frame();
     void page.first.command({ type: 'crash', node: 'S1' });
     await settled();
-    page.noticeAction(page.store.getState().notices.at(-1)?.id ?? 0);
+    page.runNoticeAction(page.store.getState().notices.at(-1)?.id ?? 0);
     await settled();
     expect(frame()).toMatchObject({ branch: 0, time, eventCount });
     expect(time).toBe(20.5);
@@ -302,7 +302,7 @@ describe('bad input and bad luck', () => {
     const before = frame();
     expect(await page.openScenario('{"version": 2}', 'mine.json')).toBe(false);
     expect(frame()).toBe(before);
-    expect(page.store.getState().notices.at(-1)?.told).toEqual({
+    expect(page.store.getState().notices.at(-1)?.message).toEqual({
       kind: 'documentRefused',
       document: 'mine.json',
       reason: { kind: 'document', defect: expect.stringMatching(/^version: expected the version 1/) as string },

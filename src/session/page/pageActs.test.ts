@@ -30,5 +30,5 @@ it('has no moment to act where time stands still', async () => {
   await page.newRun({ ...trio, network: { ...trio.network, mode: 'manual' } });
   page.setAutopilot('wild');
   expect(page.store.getState().autopilot).toBeNull();
-  expect(page.store.getState().notices.map(({ told }) => told)).toEqual([{ kind: 'autopilotNeedsTime' }]);
+  expect(page.store.getState().notices.map(({ message }) => message)).toEqual([{ kind: 'autopilotNeedsTime' }]);
 });

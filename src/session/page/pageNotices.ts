@@ -16,14 +16,14 @@ export class Notices {
   }
 
   /** Shows a notice, replacing any existing notice with the same message. */
-  add(tone: Notice['tone'], told: Notice['told'], action: NoticeAction | null): void {
+  add(tone: Notice['tone'], told: Notice['message'], action: NoticeAction | null): void {
     this.#lastId += 1;
     const id = this.#lastId;
     if (action !== null) this.#actions.set(id, action.run);
-    const notice: Notice = { id, tone, told, action: action?.label ?? null };
+    const notice: Notice = { id, tone, message: told, action: action?.label ?? null };
     const same = JSON.stringify(told);
     this.#store.setState(({ notices }) => ({
-      notices: [...notices.filter((other) => JSON.stringify(other.told) !== same), notice].slice(-LIMIT),
+      notices: [...notices.filter((other) => JSON.stringify(other.message) !== same), notice].slice(-LIMIT),
     }));
   }
 

@@ -7,22 +7,22 @@ import type { NodeId } from '../../raft/types.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Grain } from '../../trace/grain.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { EngineLine, KeptRun, UpdateRequest } from '../contract/engineProtocol.ts';
+import type { EngineChannel, SavedRun, UpdateRequest } from '../contract/engineProtocol.ts';
 import type { Moment, SetupChange } from '../contract/comparing.ts';
-import type { PageCode } from '../contract/pageCode.ts';
-import type { Failure } from '../contract/refused.ts';
+import type { UserCodeControls } from '../contract/pageCode.ts';
+import type { FailureReason } from '../contract/refused.ts';
 import { canPlay } from '../facts/clusterFacts.ts';
 import { nextStop } from '../facts/story/storyMoments.ts';
 import { suitableSpeed } from '../facts/story/storyFacts.ts';
-import type { Page, RunWatcher } from '../contract/page.ts';
+import type { Page, RunSwitchListener } from '../contract/page.ts';
 import {
   type AutopilotPace,
-  bootPage,
+  initialPageState,
   type Notice,
   type NoticeAction,
   type PageState,
-  SPEED_MAX,
-  SPEED_MIN,
+  MAX_PLAYBACK_SPEED,
+  MIN_PLAYBACK_SPEED,
 } from '../contract/pageState.ts';
 import { CancelledError, failureOf, Latest, LongCalls, RefusedError } from './channel/engineClient.ts';
 import { FirstCluster, type FirstPort } from './firstCluster.ts';
@@ -41,7 +41,7 @@ const PIECE_MS = 200;
 /** The browser services that a page depends on. Tests supply fakes. */
 export interface PageParts {
   /** Starts a new engine and returns the connection to it. */
-  readonly engine: () => EngineLine;
+  readonly engine: () => EngineChannel;
   /** Starts a sandboxed worker. Defaults to the browser's real sandbox. */
   readonly thread?: FirstPort['thread'];
   readonly frames: FrameLoop;
@@ -55,13 +55,13 @@ export function createPageWith(parts: PageParts): Page {
 }
 
 class PlaygroundPage implements Page {
-  readonly store: StoreApi<PageState> = createStore<PageState>(() => bootPage);
+  readonly store: StoreApi<PageState> = createStore<PageState>(() => initialPageState);
   readonly clock: Playback;
   readonly first: FirstCluster;
   readonly #comparison: Comparison;
   readonly #pilot: Pilot;
   readonly #undo = new Undo(this);
-  readonly #watchers: RunWatcher[] = [this.#undo];
+  readonly #watchers: RunSwitchListener[] = [this.#undo];
   readonly #notices = new Notices(this.store);
   readonly #long = new LongCalls(this.store);
   readonly #reruns = new Reruns();
@@ -108,7 +108,7 @@ class PlaygroundPage implements Page {
       replaced: () => {
         // Before the first run, any notices are about the attempt to open it, so keep them.
         if (this.store.getState().phase === 'boot') return;
-        for (const watcher of this.#watchers) watcher.leaves();
+        for (const watcher of this.#watchers) watcher.beforeSwitch();
         this.endComparison();
         this.#pilot.set(null);
         this.#notices.clear();
@@ -149,7 +149,7 @@ class PlaygroundPage implements Page {
   }
 
   setSpeed(speed: number): void {
-    const bounded = speed === Infinity ? Infinity : Math.min(SPEED_MAX, Math.max(SPEED_MIN, speed));
+    const bounded = speed === Infinity ? Infinity : Math.min(MAX_PLAYBACK_SPEED, Math.max(MIN_PLAYBACK_SPEED, speed));
     this.store.setState({ speed: bounded });
   }
 
@@ -233,23 +233,23 @@ class PlaygroundPage implements Page {
 
   async openScenario(text: string, fileName: string): Promise<boolean> {
     this.pause();
-    if (this.first.isTroubled) await this.goBack();
+    if (this.first.isTroubled) await this.restartEngine();
     const opened = await this.#show({ op: 'scenario', text }, fileName);
     if (opened) this.#opened();
     return opened;
   }
 
-  kept(): KeptRun | null {
+  toSavedRun(): SavedRun | null {
     return this.first.kept();
   }
 
-  watchRuns(watcher: RunWatcher): void {
+  watchRuns(watcher: RunSwitchListener): void {
     this.#watchers.push(watcher);
   }
 
-  async openKept(run: KeptRun): Promise<Failure | null> {
+  async openSavedRun(run: SavedRun): Promise<FailureReason | null> {
     this.pause();
-    if (this.first.isTroubled) await this.goBack();
+    if (this.first.isTroubled) await this.restartEngine();
     try {
       await whileBusy(this.store, () => this.first.reopen(run));
     } catch (error) {
@@ -262,7 +262,7 @@ class PlaygroundPage implements Page {
 
   async rerun(change: SetupChange, title: string | null): Promise<boolean> {
     this.pause();
-    if (this.first.isTroubled) await this.goBack();
+    if (this.first.isTroubled) await this.restartEngine();
     const { story } = this.first.store.getState();
     const opened = await this.#shown(async () => {
       await this.first.ask(this.#reruns.request(await this.first.engine.played(), change, title));
@@ -274,7 +274,7 @@ class PlaygroundPage implements Page {
     return true;
   }
 
-  code(): Promise<PageCode> {
+  code(): Promise<UserCodeControls> {
     return this.first.code();
   }
 
@@ -286,8 +286,8 @@ class PlaygroundPage implements Page {
     this.first.keepWaiting();
   }
 
-  async goBack(): Promise<void> {
-    const run = this.kept();
+  async restartEngine(): Promise<void> {
+    const run = this.toSavedRun();
     if (run === null) return;
     this.pause();
     this.#replaceEngine();
@@ -343,7 +343,7 @@ class PlaygroundPage implements Page {
     this.store.setState({ theme });
   }
 
-  notify(tone: Notice['tone'], told: Notice['told'], action?: NoticeAction): void {
+  notify(tone: Notice['tone'], told: Notice['message'], action?: NoticeAction): void {
     this.#notices.add(tone, told, action ?? null);
   }
 
@@ -351,7 +351,7 @@ class PlaygroundPage implements Page {
     this.#notices.remove(id);
   }
 
-  noticeAction(id: number): void {
+  runNoticeAction(id: number): void {
     this.#notices.act(id);
   }
 

@@ -11,7 +11,7 @@ const down = () =>
   frame()
     .nodes.filter(({ status }) => status === 'down')
     .map(({ id }) => id);
-const said = () => page.store.getState().notices.at(-1)?.told;
+const said = () => page.store.getState().notices.at(-1)?.message;
 
 async function give(command: RunCommand): Promise<void> {
   await page.first.command(command);

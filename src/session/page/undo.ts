@@ -7,8 +7,8 @@
  */
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { KeptBranch, KeptRun } from '../contract/engineProtocol.ts';
-import type { Page, RunWatcher } from '../contract/page.ts';
+import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
+import type { Page, RunSwitchListener } from '../contract/page.ts';
 import { type LeftRun, openLeft, runOnShow } from './opening.ts';
 
 interface Undone {
@@ -21,7 +21,7 @@ interface Undone {
 const LEFT_MOST = 10;
 
 /** The page's undo and redo stacks, for commands within a run and for switches between runs. */
-export class Undo implements RunWatcher {
+export class Undo implements RunSwitchListener {
   readonly #page: Page;
   /** The undone actions, most recently undone last. */
   #undone: Undone[] = [];
@@ -38,7 +38,7 @@ export class Undo implements RunWatcher {
 
   undo(): void {
     this.#page.pause();
-    const run = this.#page.kept();
+    const run = this.#page.toSavedRun();
     const act = run === null ? null : lastUserAction(run);
     if (run === null || act === null) {
       if (this.#before.length > 0) void this.#swap(this.#before, this.#after);
@@ -53,7 +53,7 @@ export class Undo implements RunWatcher {
 
   redo(): void {
     this.#page.pause();
-    const run = this.#page.kept();
+    const run = this.#page.toSavedRun();
     const last = run !== null && this.#isFresh(run) ? this.#undone.pop() : undefined;
     if (run !== null && last !== undefined) {
       this.#go(last.from, run.branch);
@@ -65,14 +65,14 @@ export class Undo implements RunWatcher {
 
   /** True if an undone action lies just ahead of the cursor, so that playing would repeat it. The page must start a new branch first. */
   get isAhead(): boolean {
-    const run = this.#page.kept();
+    const run = this.#page.toSavedRun();
     const last = this.#undone.at(-1);
     return (
       run !== null && last !== undefined && this.#isFresh(run) && run.events === last.act.before.events && last.from.branch === run.branch
     );
   }
 
-  leaves(): void {
+  beforeSwitch(): void {
     this.#undone = [];
     const left = this.#returning ? null : runOnShow(this.#page);
     if (left === null) return;
@@ -106,7 +106,7 @@ export class Undo implements RunWatcher {
   }
 
   /** Returns whether the last undo can still be redone: the user has neither issued a command since, nor played past the undone action. */
-  #isFresh({ branch, events }: KeptRun): boolean {
+  #isFresh({ branch, events }: SavedRun): boolean {
     const before = this.#undone.at(-1)?.act.before;
     return before?.branch === branch && events <= before.events;
   }
@@ -121,7 +121,7 @@ export class Undo implements RunWatcher {
   }
 }
 
-function commandsOf({ branches }: KeptRun): number {
+function commandsOf({ branches }: SavedRun): number {
   return branches.reduce((sum, { commands }) => sum + commands.length, 0);
 }
 
@@ -140,7 +140,12 @@ interface UserAction {
 }
 
 /** Returns the user's last action before the cursor, or null if there is none. Commands that belong to a story's scenario don't count. */
-function lastUserAction({ branches, branch, events, story }: Pick<KeptRun, 'branches' | 'branch' | 'events' | 'story'>): UserAction | null {
+function lastUserAction({
+  branches,
+  branch,
+  events,
+  story,
+}: Pick<SavedRun, 'branches' | 'branch' | 'events' | 'story'>): UserAction | null {
   const shown = branches.find(({ id }) => id === branch);
   const told = new Set(
     story === null ? [] : (branches[0]?.commands ?? []).filter(({ afterEvents }) => afterEvents < story.end.event).map(textOf),
@@ -165,7 +170,8 @@ function madeWay(healed: RecordedCommand, { command, time, afterEvents }: Record
 }
 
 /** Returns whether `other` could be the parent of `branch`: it is older, continues past the fork, and has the same commands before it. */
-function hasPast(other: KeptBranch, branch: KeptBranch): boolean {
-  const past = ({ commands }: KeptBranch): string => JSON.stringify(commands.filter(({ afterEvents }) => afterEvents < branch.partedAfter));
+function hasPast(other: SavedBranch, branch: SavedBranch): boolean {
+  const past = ({ commands }: SavedBranch): string =>
+    JSON.stringify(commands.filter(({ afterEvents }) => afterEvents < branch.partedAfter));
   return other.id < branch.id && other.endEvents > branch.partedAfter && past(other) === past(branch);
 }

@@ -2,14 +2,14 @@
  * Connects the page to an engine that runs in the sandbox. The channel has the same interface as the one to the ordinary engine,
  * but it filters the replies, which user code could have forged, and gives up on an engine that hangs.
  */
-import type { EngineAnswer, EngineLine, EngineRequest, ToldUpdate } from '../contract/engineProtocol.ts';
+import type { EngineReply, EngineChannel, EngineRequest, EncodedUpdate } from '../contract/engineProtocol.ts';
 import type { NoticeFact } from '../contract/notice.ts';
-import type { Refused } from '../contract/refused.ts';
+import type { RefusalReason } from '../contract/refused.ts';
 import type { RunStory } from '../contract/frame.ts';
 import type { StartThread, ThreadDeath } from './sandboxThread.ts';
 
 /** A channel to an engine in the sandbox. */
-export interface SandboxLine extends EngineLine {
+export interface SandboxLine extends EngineChannel {
   /** Cancels all pending requests of this kind. */
   cancel(op: EngineRequest['op']): void;
 }
@@ -27,10 +27,10 @@ export function sandboxLine(
   barred: ReadonlySet<EngineRequest['op']> = new Set(),
 ): SandboxLine {
   const owed = new Map<number, EngineRequest>();
-  let listener: (answer: EngineAnswer) => void = () => undefined;
-  let refused: Refused | null = null;
+  let listener: (answer: EngineReply) => void = () => undefined;
+  let refused: RefusalReason | null = null;
   const die = (death: ThreadDeath): void => {
-    const reason: Refused = death.is === 'stuck' ? { kind: 'codeStuck' } : { kind: 'sandboxFailed', error: firstLine(death.error) };
+    const reason: RefusalReason = death.is === 'stuck' ? { kind: 'codeStuck' } : { kind: 'sandboxFailed', error: firstLine(death.error) };
     refused = reason;
     thread.end();
     const [doing] = owed.values();
@@ -38,7 +38,7 @@ export function sandboxLine(
     for (const call of owed.keys()) listener({ call, refused: reason });
     owed.clear();
   };
-  const hear = (answer: EngineAnswer): void => {
+  const hear = (answer: EngineReply): void => {
     if (!('call' in answer)) return listener(answer);
     const request = owed.get(answer.call);
     if (request === undefined) return undefined;
@@ -47,7 +47,7 @@ export function sandboxLine(
     if (!('progress' in answer)) owed.delete(answer.call);
     return undefined;
   };
-  const thread = start('engine', { hear: (said) => hear(said as EngineAnswer), died: die, owes: () => owed.size > 0 });
+  const thread = start('engine', { hear: (said) => hear(said as EngineReply), died: die, owes: () => owed.size > 0 });
   return {
     send: (message) => {
       if ('call' in message) {
@@ -61,7 +61,7 @@ export function sandboxLine(
     cancel: (op) => {
       for (const [call, request] of owed) if (request.op === op) thread.send({ cancel: call });
     },
-    onAnswer: (hears) => {
+    onReply: (hears) => {
       listener = hears;
     },
     onDeath: () => undefined,
@@ -81,9 +81,9 @@ const remarkKinds: readonly NoticeFact['kind'][] = ['opened', 'mismatch', 'stepF
  * not switch to another run, which would add an entry to the browser's history, or claim to be a lesson or homework, for which
  * the page records progress.
  */
-function believed({ setup, story, title, remarks, isSameRun: _same, ...update }: ToldUpdate, request: EngineRequest): ToldUpdate {
+function believed({ setup, story, title, remarks, isSameRun: _same, ...update }: EncodedUpdate, request: EngineRequest): EncodedUpdate {
   const rest = { ...update, ...(remarks && { remarks: remarks.filter(({ fact }) => remarkKinds.includes(fact.kind)) }) };
-  const opened = (run: { setup?: ToldUpdate['setup']; title?: string | null | undefined; story?: RunStory | null }): ToldUpdate => ({
+  const opened = (run: { setup?: EncodedUpdate['setup']; title?: string | null | undefined; story?: RunStory | null }): EncodedUpdate => ({
     ...rest,
     ...(run.setup && { setup: run.setup }),
     ...(run.story && { story: run.story }),

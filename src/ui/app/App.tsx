@@ -37,7 +37,7 @@ function BootSkeleton() {
 
 /** Nothing is under way: browser tests wait for this instead of sleeping. */
 export function isIdle(state: Pick<PageState, 'phase' | 'playing' | 'pending'> & Partial<PageState>): boolean {
-  if (state.heldCode) return !state.playing;
+  if (state.codeAwaitingConsent) return !state.playing;
   return state.phase !== 'boot' && !state.playing && (state.pending ?? 0) === 0;
 }
 
@@ -91,8 +91,8 @@ function Title(): null {
 function ColoursOfTerms(): null {
   const { first } = usePage();
   const second = usePageState((state) => state.second);
-  const ofFirst = useStateOf(first, ({ frame }) => frame.colouredTerms ?? []);
-  const ofSecond = useStateOf(second ?? first, ({ frame }) => frame.colouredTerms ?? []);
+  const ofFirst = useStateOf(first, ({ frame }) => frame.termsByColor ?? []);
+  const ofSecond = useStateOf(second ?? first, ({ frame }) => frame.termsByColor ?? []);
   // Another system's logs have terms of their own.
   const foreign = useUi((state) => state.over === 'foreign');
   useTermColours(foreign ? null : colouredForBoth(ofFirst, ofSecond));
@@ -157,7 +157,7 @@ const HeldText = lazyPart(async () => (await import('../features/editor/HeldText
 
 /** Code from outside waits for a click on every kind of page, also before the first run is there. */
 function Held() {
-  const held = usePageState((state) => state.heldCode);
+  const held = usePageState((state) => state.codeAwaitingConsent);
   return <Late>{held !== null && <HeldText held={held} />}</Late>;
 }
 

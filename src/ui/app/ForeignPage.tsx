@@ -67,7 +67,7 @@ function ColoursOfLogs(): null {
   const logs = useLogs();
   const led = useMemo(() => ledTermsOf(logs.read.trace, logs.read.terms), [logs]);
   const next = useForeign(({ place }) => logs.nextTo(place, 1)) ?? Infinity;
-  const ofRun = useClusterState(({ frame }) => frame.colouredTerms ?? [], 'shallow');
+  const ofRun = useClusterState(({ frame }) => frame.termsByColor ?? [], 'shallow');
   const beside = useForeign((state) => state.beside);
   const known = led.filter(({ event }, i) => i < COLOURS || event < next).map(({ term }) => term);
   useTermColours(colouredForBoth(colouredByNumber(known).terms, beside ? ofRun : []));

@@ -3,7 +3,7 @@
 import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
-import type { Notice, WorkUnderWay } from '../../session/contract/pageState.ts';
+import type { Notice, LongWorkStatus } from '../../session/contract/pageState.ts';
 import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
 import { anchorOf } from '../components/AtButton.tsx';
 import { Button, Kbd } from '../components/Button.tsx';
@@ -43,7 +43,7 @@ function NoticeLine({ notice }: { notice: Notice }) {
       <Icon size={15} aria-hidden className={styles.icon} />
       <p className={styles.text}>{text}</p>
       {notice.action !== null && (
-        <Button onClick={() => page.noticeAction(notice.id)}>
+        <Button onClick={() => page.runNoticeAction(notice.id)}>
           {typeof notice.action === 'string' ? notice.action : words.actionLabel(notice.action)}
         </Button>
       )}
@@ -57,9 +57,9 @@ function NoticeLine({ notice }: { notice: Notice }) {
 /** A step that found nothing answers at its button, where there is one. */
 function PlacedNotice({ notice }: { notice: Notice }) {
   const words = useNoticeWords();
-  const { id, told } = notice;
-  if (typeof told !== 'string' && told.kind === 'refused' && told.reason.kind === 'noneAhead' && anchorOf('step') !== null)
-    return <NoneAhead notice={id} grain={told.reason.grain} searched={noticeText(notice, words)} />;
+  const { id, message } = notice;
+  if (typeof message !== 'string' && message.kind === 'refused' && message.reason.kind === 'noneAhead' && anchorOf('step') !== null)
+    return <NoneAhead notice={id} grain={message.reason.grain} searched={noticeText(notice, words)} />;
   return <NoticeLine notice={notice} />;
 }
 
@@ -121,7 +121,7 @@ export function WorkStrip() {
   return work === null ? null : <Strip {...work} />;
 }
 
-function Strip({ op, progress, cancelling }: WorkUnderWay) {
+function Strip({ op, progress, cancelling }: LongWorkStatus) {
   const page = usePage();
   useEffect(() => {
     // Before anything else on the page: the key means this, and not the window under it.

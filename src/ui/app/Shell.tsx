@@ -2,7 +2,7 @@
 
 import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
-import type { EngineTrouble as Trouble } from '../../session/contract/pageState.ts';
+import type { EngineFault as Trouble } from '../../session/contract/pageState.ts';
 import { Button } from '../components/Button.tsx';
 import { Fetching, Late, lazyPart, WhenIdle } from '../components/lazyPart.tsx';
 import { type RunFiles, useRunFiles } from '../features/run/useRunFiles.ts';
@@ -52,7 +52,7 @@ function Card({ trouble }: { trouble: Trouble }) {
       </div>
       <div className={styles.actions}>
         {silent && <Button onClick={() => page.keepWaiting()}>{words.wait}</Button>}
-        <Button look="strong" onClick={() => void page.goBack()}>
+        <Button look="strong" onClick={() => void page.restartEngine()}>
           {words.goBack}
         </Button>
         <Button onClick={() => openDialog('newRun')}>{words.newRun}</Button>

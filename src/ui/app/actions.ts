@@ -6,7 +6,7 @@ import { Code, Columns2, FolderOpen, GraduationCap, type LucideIcon, Plus, Share
 import type { NodeId } from '../../raft/types.ts';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { MemberObstacle } from '../../session/contract/refused.ts';
+import type { MemberActionBlocker } from '../../session/contract/refused.ts';
 import { type MemberAction, memberActionsOf, successorsOf } from '../../session/facts/members/memberFacts.ts';
 import { showsLesson, tellsStory } from '../../session/facts/story/storyMoments.ts';
 import { crashLeader } from '../../session/page/pageActs.ts';
@@ -172,7 +172,7 @@ function memberKey(id: MemberAction['id'], keys: readonly string[]): Action {
 }
 
 /** The command of an action, or why it can't be done. A leader's transfer goes to whoever has most of its log. */
-function commandFor({ cluster }: PageTools, id: NodeId, what: MemberAction['id']): RunCommand | MemberObstacle {
+function commandFor({ cluster }: PageTools, id: NodeId, what: MemberAction['id']): RunCommand | MemberActionBlocker {
   const { frame } = cluster.store.getState();
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) return 'notThere';

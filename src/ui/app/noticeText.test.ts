@@ -7,7 +7,7 @@ test('a notice spells out what cannot be seen in the names and errors that it qu
     { kind: 'documentRefused', document: '\u202Enosj.json', reason: { kind: 'document', defect: 'x'.repeat(5000) } } as const,
     `\u202Enosj.json: ${'x'.repeat(5000)}`,
   ]) {
-    const text = noticeText({ told }, noticeWords);
+    const text = noticeText({ message: told }, noticeWords);
     expect(text.startsWith('\\u202enosj.json: x')).toBe(true);
     expect(text.length).toBeLessThan(510);
   }

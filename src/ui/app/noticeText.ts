@@ -6,6 +6,6 @@ import type { NoticeWords } from '../../i18n/catalogue.ts';
 const TEXT_MAX = 500;
 
 /** What a notice says: what can't be seen is spelled out. */
-export function noticeText({ told }: Pick<Notice, 'told'>, words: NoticeWords): string {
-  return escapeAndTruncate(typeof told === 'string' ? told : words.text(told), TEXT_MAX);
+export function noticeText({ message }: Pick<Notice, 'message'>, words: NoticeWords): string {
+  return escapeAndTruncate(typeof message === 'string' ? message : words.text(message), TEXT_MAX);
 }

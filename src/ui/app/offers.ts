@@ -84,7 +84,7 @@ export function listedOffers(tools: FindTools): OfferGroup[] {
     .map((action) => actionOffer(tools, action));
   const named = (...ids: ActionId[]): Offer[] => ids.flatMap((id) => all.filter((offer) => offer.id === id));
   const first = [
-    { title: groups.show, offers: [...partOffers(tools), ...(state.frame.asked === true ? [] : tellingOffers(tools))] },
+    { title: groups.show, offers: [...partOffers(tools), ...(state.frame.hidesConclusions === true ? [] : tellingOffers(tools))] },
     {
       title: groups.do,
       offers: [

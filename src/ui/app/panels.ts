@@ -91,7 +91,7 @@ export const panels: readonly Panel[] = [
     phone: { Icon: null, inMenu: true },
     scrolls: false,
     // What a rule has just decided is what somebody may be asked.
-    when: ({ frame }) => frame.asked !== true,
+    when: ({ frame }) => frame.hidesConclusions !== true,
     content: { load: async () => (await import('../features/figure2/Figure2Panel.tsx')).Figure2Panel, rare: true },
   },
   {
@@ -101,7 +101,7 @@ export const panels: readonly Panel[] = [
     dock: 'right',
     phone: { Icon: null, inMenu: true },
     scrolls: true,
-    when: ({ frame }) => frame.asked !== true,
+    when: ({ frame }) => frame.hidesConclusions !== true,
     content: { load: async () => (await import('../features/fuzzer/HuntPanel.tsx')).HuntPanel, rare: true },
   },
   {
@@ -120,7 +120,7 @@ export const panels: readonly Panel[] = [
     dock: 'over',
     scrolls: true,
     // Where somebody is asked what will come, the answer isn't a click away.
-    when: ({ selection, frame }) => selection !== null && frame.asked !== true,
+    when: ({ selection, frame }) => selection !== null && frame.hidesConclusions !== true,
     phone: { Icon: CircleHelp },
     content: { load: async () => (await import('../features/inspector/Inspector.tsx')).Inspector },
   },

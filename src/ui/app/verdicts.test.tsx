@@ -60,7 +60,7 @@ allowUserCode(createUserCodeProgram);
 /** The sandbox's engine runs on this thread. */
 const thread: StartThread = (_role, { hear }) => {
   const line = new TestLine();
-  line.onAnswer(hear);
+  line.onReply(hear);
   return { send: (call) => line.send(call as EngineCall), end: () => line.close() };
 };
 const page = createPageWith(Object.assign(new Bench(), { thread }));

@@ -8,7 +8,7 @@ it('nodes without a place are told in one hint, and other notices stay', async (
   const page = createPageWith(new Bench());
   await page.newRun(trio);
   page.notify('info', 'Of something else.');
-  const told = () => page.store.getState().notices.map((notice) => [notice.told, notice.action]);
+  const told = () => page.store.getState().notices.map((notice) => [notice.message, notice.action]);
   await addNode(page, page.first);
   expect(told()).toEqual([
     ['Of something else.', null],

@@ -22,12 +22,12 @@ export async function followVersions(page: Page): Promise<void> {
     page.notify('info', { kind: 'newerVersion' }, { label: { kind: 'takeNewer' }, run: () => openNewer(page) });
   };
   const offer = () =>
-    page.store.getState().notices.find((notice) => typeof notice.told === 'object' && notice.told.kind === 'newerVersion');
+    page.store.getState().notices.find((notice) => typeof notice.message === 'object' && notice.message.kind === 'newerVersion');
   // With another run all messages go: one that nobody has closed comes again.
   const leaves = (): void => {
     told = told && offer() === undefined;
   };
-  page.watchRuns({ leaves, opened: tell });
+  page.watchRuns({ beforeSwitch: leaves, opened: tell });
   page.store.subscribe((now, before) => {
     if (now.playing === before.playing) return;
     // Nothing of it lies over a run that plays. The help has it still.

@@ -109,7 +109,7 @@ describe('a chapter that ends at the time of the next command', () => {
     const { bench, page, story } = await openStory(lab, true);
     await pressNext(bench, page);
     const reloaded = createPageWith(new Bench());
-    expect(await reloaded.openKept(assertDefined(page.kept(), 'the saved run'))).toBeNull();
+    expect(await reloaded.openSavedRun(assertDefined(page.toSavedRun(), 'the saved run'))).toBeNull();
     expect(momentOf(reloaded)).toEqual(story.chapters[0]?.until);
   });
 
@@ -131,7 +131,7 @@ it.each([false, true])('gets past a chapter end that was saved by a version with
   const { bench, page, story } = await openStory(lab, reduced);
   // Three events earlier at the same time: no moment of this run is like that.
   const chapters = story.chapters.map((chapter) => ({ ...chapter, until: { ...chapter.until, event: chapter.until.event - 3 } }));
-  await page.openKept({ ...assertDefined(page.kept(), 'the saved run'), story: { ...story, chapters } });
+  await page.openSavedRun({ ...assertDefined(page.toSavedRun(), 'the saved run'), story: { ...story, chapters } });
   page.setSpeed(Infinity);
   for (let presses = 0; presses <= chapters.length; presses += 1) await pressNext(bench, page);
   expect(isToldOut(page.first.store.getState())).toBe(true);

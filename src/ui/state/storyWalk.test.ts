@@ -14,7 +14,7 @@ it('jumps to the end of an outcome right after Again, before the engine has gone
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('this step asks nothing');
   const segment = lessonSegment(step.run, step.at, step.until);
   const page = createPageWith(new Bench());
-  await page.openKept(keptStep({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
+  await page.openSavedRun(keptStep({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
   expect(hurry(page)).toBe(false);
 
   page.first.seekEvent(segment.from, step.at);

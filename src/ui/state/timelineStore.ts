@@ -108,7 +108,7 @@ export function useNodesFrame(): Frame {
 
 function heldIn({ frame }: ClusterState): unknown[] {
   return [
-    frame.asked,
+    frame.hidesConclusions,
     frame.committedEver?.index,
     frame.invariants.filter(({ violation }) => violation !== null).length,
     ...frame.cuts.map(({ from, to }) => `${from} ${to}`),
@@ -159,7 +159,7 @@ export function timelineOf(cluster: Cluster): Timeline {
   if (builder === undefined) builders.set(cluster, (builder = new TimelineBuilder()));
   const state = cluster.store.getState();
   const timeline = builder.update(state);
-  return state.frame.asked === true ? whileAsked(timeline) : timeline;
+  return state.frame.hidesConclusions === true ? whileAsked(timeline) : timeline;
 }
 
 /** Which leader can't commit any more may be what a lesson asks: each leads as it thinks it does. */

@@ -1,6 +1,6 @@
 /** What the engine says would happen now, asked again whenever the moment or the question changes. */
 import { useEffect, useMemo, useState } from 'react';
-import type { Foresight } from '../../session/contract/foresight.ts';
+import type { DryRunResult } from '../../session/contract/foresight.ts';
 import { Latest } from '../../session/page/channel/engineClient.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
@@ -11,7 +11,7 @@ export interface Supposed {
   readonly what: readonly Supposition[];
 }
 
-type Foresights = readonly (Foresight | null)[];
+type Foresights = readonly (DryRunResult | null)[];
 
 /** The answers in order, of the moment before while the new ones are on their way; null: not there yet, or nothing is asked. */
 export function useForesight(supposed: Supposed): Foresights | null {
@@ -22,7 +22,7 @@ export function useForesight(supposed: Supposed): Foresights | null {
   const latest = useMemo(
     () =>
       new Latest<Supposed, Foresights>(
-        ({ what }) => cluster.foresee(what),
+        ({ what }) => cluster.dryRun(what),
         ({ key }, answers) => {
           setTold({ key, answers });
         },

@@ -3,7 +3,7 @@
 
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { Foresight, Loss, Poll } from '../../../session/contract/foresight.ts';
+import type { DryRunResult, CrashImpact, DryRunElection } from '../../../session/contract/foresight.ts';
 import type { Compared, Quantity, StatedFact, Value } from '../../../session/facts/why/check.ts';
 import type {
   Deaf,
@@ -360,20 +360,20 @@ export function messageWithSenderName({ id, message }: Envelope): RichText {
   return say`${node(message.from)}’s ${noun}`;
 }
 
-const whatIfs: { readonly [D in SupposedStep]: (foresight: Foresight) => ReturnType<AnswerTable<EventQuestions>['whatIf']> } = {
-  crash: ({ before, loss, polls }) => ({
+const whatIfs: { readonly [D in SupposedStep]: (foresight: DryRunResult) => ReturnType<AnswerTable<EventQuestions>['whatIf']> } = {
+  crash: ({ before, loss, elections }) => ({
     question: say`What if ${node(before.node)} crashed now?`,
     answer: loss === null ? [] : describeCrashLosses(before, loss),
-    ...(loss === null ? {} : describeCrashAftermath(loss, polls)),
+    ...(loss === null ? {} : describeCrashAftermath(loss, elections)),
   }),
   restart: ({ event, after }) => ({
     question: say`What if ${node(after.node)} restarted now?`,
     answer: event.error === null ? describeRestart(after) : [event.error],
   }),
-  campaign: ({ event, after, polls }) => ({
+  campaign: ({ event, after, elections }) => ({
     question: say`What if ${node(after.node)}’s election timer fired now?`,
     answer: describeEvent(event),
-    remark: joinTexts(polls.map(describePredictedElection)),
+    remark: joinTexts(elections.map(describePredictedElection)),
   }),
   heartbeat: ({ event, after }) => ({
     question: say`What if ${node(after.node)}’s heartbeat timer fired now?`,
@@ -387,14 +387,14 @@ const whatIfs: { readonly [D in SupposedStep]: (foresight: Foresight) => ReturnT
 
 /** Describes what a node would lose in a crash, and what its disk would keep (Figure 2 of the paper). */
 function describeCrashLosses(
-  { node: id, term: own, votedFor }: Foresight['before'],
-  { entries, returns, diskTerm, diskVotedFor, diskLastIndex, recovers }: Loss,
+  { node: id, term: own, votedFor }: DryRunResult['before'],
+  { entries, returns, diskTerm, diskVotedFor, diskLastIndex, recovers }: CrashImpact,
 ): RichText {
   const vote = diskVotedFor === null ? 'no vote' : say`its vote for ${node(diskVotedFor)}`;
   const kept = say`${term(diskTerm)}, ${vote} and ${logUpTo(diskLastIndex)}`;
   if (!recovers) return say`Its disk has ${kept}. ${DISK_LOST_BY_BUG}`;
   const sentences: RichText[] = [];
-  const one = (range: NonNullable<Loss['entries']>) => range.from === range.to;
+  const one = (range: NonNullable<CrashImpact['entries']>) => range.from === range.to;
   if (entries !== null)
     sentences.push(say`${node(id)} loses ${entryRange(entries.from, entries.to)}: ${one(entries) ? 'it is' : 'they are'} in memory only.`);
   if (returns !== null) {
@@ -413,7 +413,10 @@ function logUpTo(last: number): RichText {
   return last === 0 ? ['an empty log'] : say`its log up to ${index(last)}`;
 }
 
-function describeCrashAftermath({ leader, goesOn }: Loss, polls: readonly Poll[]): Pick<AnswerSentences, 'remark' | 'promise'> {
+function describeCrashAftermath(
+  { leader, goesOn }: CrashImpact,
+  polls: readonly DryRunElection[],
+): Pick<AnswerSentences, 'remark' | 'promise'> {
   if (leader !== null) {
     return goesOn
       ? { remark: say`${node(leader)} still leads and reaches a majority.`, promise: ['So the cluster keeps working.'] }
@@ -427,7 +430,7 @@ function describeCrashAftermath({ leader, goesOn }: Loss, polls: readonly Poll[]
   };
 }
 
-function describeRestart({ node: id, term: own, lastIndex, commitIndex, role }: Foresight['after']): RichText {
+function describeRestart({ node: id, term: own, lastIndex, commitIndex, role }: DryRunResult['after']): RichText {
   const dict =
     commitIndex > 0
       ? `Its dictionary comes from its snapshot up to entry ${commitIndex}. It applies later entries once a leader says that they’re committed.`
@@ -436,7 +439,7 @@ function describeRestart({ node: id, term: own, lastIndex, commitIndex, role }: 
 }
 
 /** Predicts how each node would vote for a candidate, and whether the candidate would win (paper §5.2). */
-function describePredictedElection({ candidate, wins, yes, no, ahead, silent, unreached }: Poll): RichText {
+function describePredictedElection({ candidate, wins, yes, no, ahead, silent, unreached }: DryRunElection): RichText {
   const clause = (ids: readonly NodeId[], rest: string): RichText[] => (ids.length === 0 ? [] : [say`${nodes(ids)} ${rest}`]);
   const clauses = [
     ...clause(yes, 'would vote for it'),

@@ -5,7 +5,7 @@
 import type { NoteKind } from '../../../raft/notes.ts';
 import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleBook.ts';
 import type { Command } from '../../../raft/types.ts';
-import type { Foresight } from '../../../session/contract/foresight.ts';
+import type { DryRunResult } from '../../../session/contract/foresight.ts';
 import type { Check, FactCheck, FactName, RuleCheck, Value } from '../../../session/facts/why/check.ts';
 import type {
   CauseLink,
@@ -402,7 +402,7 @@ function dryRunRemarks({ foresight, spared }: Extract<Remark, { kind: 'foreseen'
 }
 
 /** Returns a general remark on the type of the message that a dry run delivers. Empty for most types. */
-function messageTypeRemark({ event, after }: Foresight): RichText {
+function messageTypeRemark({ event, after }: DryRunResult): RichText {
   const message = event.kind === 'deliver' ? event.message?.message : undefined;
   const has = (what: NoteKind): boolean => event.notes.some((note) => note.what === what);
   switch (message?.type) {

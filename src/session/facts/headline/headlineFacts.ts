@@ -105,7 +105,7 @@ export type QuietDetail =
 
 /** Chooses the content of the headline for this frame, in a run with these Raft options. */
 export function headlineFacts(frame: Frame, options: RaftOptions): HeadlineFacts {
-  if (frame.asked !== true) return factsOfMoment(frame, options);
+  if (frame.hidesConclusions !== true) return factsOfMoment(frame, options);
   const manual = frame.network.mode === 'manual';
   const leaders = frame.nodes
     .filter(({ role, status }) => role === 'leader' && status !== 'down')

@@ -4,7 +4,7 @@
 import type { Configuration, LogIndex, NodeId, RaftOptions } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import type { MemberObstacle } from '../../contract/refused.ts';
+import type { MemberActionBlocker } from '../../contract/refused.ts';
 import { newestLeader } from '../clusterFacts.ts';
 import { type Counting, majorityOf } from '../whoLeads.ts';
 
@@ -159,13 +159,13 @@ export function difference(before: readonly NodeId[], after: readonly NodeId[]):
 
 export type MemberAction = { readonly id: 'learner' | 'voter' | 'remove' | 'transfer' | 'snapshot' } & (
   | { readonly command: RunCommand; readonly reason: null }
-  | { readonly command: null; readonly reason: MemberObstacle }
+  | { readonly command: null; readonly reason: MemberActionBlocker }
 );
 
-const alreadyIs: Record<Seat, MemberObstacle> = { voter: 'isVoter', learner: 'isLearner', out: 'isOut' };
+const alreadyIs: Record<Seat, MemberActionBlocker> = { voter: 'isVoter', learner: 'isLearner', out: 'isOut' };
 
 /** Returns the command that asks the current leader to give node `id` this role, or the reason why that is not possible. */
-export function changeOf(frame: Frame, id: NodeId, seat: Seat): Extract<RunCommand, { type: 'change' }> | MemberObstacle {
+export function changeOf(frame: Frame, id: NodeId, seat: Seat): Extract<RunCommand, { type: 'change' }> | MemberActionBlocker {
   const leader = newestLeader(frame);
   if (leader === null) return 'nobodyLeads';
   const nodes = frame.nodes.map((node) => node.id);
@@ -204,17 +204,17 @@ export function successorsOf(
     .sort((a, b) => a.behind - b.behind);
 }
 
-function memberAction(id: MemberAction['id'], made: RunCommand | MemberObstacle): MemberAction {
+function memberAction(id: MemberAction['id'], made: RunCommand | MemberActionBlocker): MemberAction {
   return typeof made === 'string' ? { id, command: null, reason: made } : { id, command: made, reason: null };
 }
 
-function transferTo(leader: NodeFrame | null, to: NodeId): RunCommand | MemberObstacle {
+function transferTo(leader: NodeFrame | null, to: NodeId): RunCommand | MemberActionBlocker {
   if (leader === null) return 'nobodyLeads';
   if (!leader.config.voters.includes(to)) return 'noVote';
   return { type: 'transfer', from: leader.id, to };
 }
 
-function snapshotOf({ id, status, lastApplied, snapshotIndex }: NodeFrame): RunCommand | MemberObstacle {
+function snapshotOf({ id, status, lastApplied, snapshotIndex }: NodeFrame): RunCommand | MemberActionBlocker {
   if (status !== 'up') return status;
   if (lastApplied <= snapshotIndex) return lastApplied === 0 ? 'nothingApplied' : 'nothingNew';
   return { type: 'compact', node: id, upTo: null };

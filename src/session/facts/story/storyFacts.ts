@@ -5,7 +5,7 @@ import type { RunSetup } from '../../../trace/run.ts';
 import type { Chapter, StoryMoment, StoryText } from '../../../trace/scenario.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Frame, RunStory } from '../../contract/frame.ts';
-import { SPEED_MAX, SPEED_MIN } from '../../contract/pageState.ts';
+import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
 import { isPast, isReached, isTold } from './storyMoments.ts';
 
 /** One row in a story's outline: a chapter, lettered `a`, `b`, … like the parts of the paper's figures, or a violation. */
@@ -103,7 +103,7 @@ export function suitableSpeed({ cluster, network }: RunSetup): number {
   const [low, high] = cluster.options.electionTimeoutMs;
   const speed = (low + high) / 2 / TIMEOUT_WATCHED_MS;
   const round = speed < 1 ? 1 / Number((1 / speed).toPrecision(1)) : Number(speed.toPrecision(1));
-  return Math.min(SPEED_MAX, Math.max(SPEED_MIN, round));
+  return Math.min(MAX_PLAYBACK_SPEED, Math.max(MIN_PLAYBACK_SPEED, round));
 }
 
 /** Returns how many real ms each event is displayed at this speed in manual mode, where virtual time does not advance. */

@@ -12,7 +12,7 @@ import type { NodeFrame } from '../../contract/frame.ts';
 import { ledNow } from '../../engine/figureCounter.ts';
 import { NodeChangeWatch, nodesNow } from '../../engine/nodeChanges.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
-import { changesFrom } from '../../contract/runUpdates.ts';
+import { trimNodeChanges } from '../../contract/runUpdates.ts';
 import { leadershipOf } from '../whoLeads.ts';
 import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
 import type { Timeline } from './timelineData.ts';
@@ -124,7 +124,7 @@ describe.each([1, 2, 3])('run %i', (seed) => {
       const cursor = first + 20;
       const window = events.slice(first);
       const frame = frameOf(framesOf(seen[cursor - 1] ?? []), { eventCount: cursor });
-      const timeline = new TimelineBuilder().update({ events: window, changes: changesFrom(changes, first + 1), frame, setup: run });
+      const timeline = new TimelineBuilder().update({ events: window, changes: trimNodeChanges(changes, first + 1), frame, setup: run });
       const before = seen[first - 1] ?? [];
       timeline.segments.forEach((segments, lane) => {
         const start = segments.find(({ from }) => from === timeline.start);

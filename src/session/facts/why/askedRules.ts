@@ -7,7 +7,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleBook.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
-import type { Foresight } from '../../contract/foresight.ts';
+import type { DryRunResult } from '../../contract/foresight.ts';
 import { noteOf } from '../eventWindow.ts';
 import { order, type Check, type Compared, type RuleCheck, type Value } from './check.ts';
 
@@ -15,7 +15,7 @@ import { order, type Check, type Compared, type RuleCheck, type Value } from './
  * Extracts the value to display for one rule call, or null if the call is not worth a line. The dry run supplies context that the
  * arguments lack.
  */
-type Reading<R extends keyof Rules> = (args: Parameters<Rules[R]>, says: ReturnType<Rules[R]>, foresight: Foresight) => Value | null;
+type Reading<R extends keyof Rules> = (args: Parameters<Rules[R]>, says: ReturnType<Rules[R]>, foresight: DryRunResult) => Value | null;
 
 const readings: { readonly [R in keyof Rules]: Reading<R> } = {
   stepsDown: ([messageTerm, currentTerm], says) => (says ? order(messageTerm, currentTerm) : null),
@@ -93,8 +93,8 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
  * Converts a recorded rule call into a check. If a bug made the rule's result differ from the paper's, the check includes the
  * paper's result. Null if there is nothing to show.
  */
-export function readAsked({ rule, args, says }: RuleCall, state: RuleCheck['state'], foresight: Foresight): Check | null {
-  const read = readings[rule] as (args: unknown, says: unknown, foresight: Foresight) => Value | null;
+export function readAsked({ rule, args, says }: RuleCall, state: RuleCheck['state'], foresight: DryRunResult): Check | null {
+  const read = readings[rule] as (args: unknown, says: unknown, foresight: DryRunResult) => Value | null;
   const paper = (paperRules[rule] as (...given: readonly unknown[]) => unknown)(...args);
   const value = read(args, says, foresight);
   const check = { rule: bookId(rule), state, value };
@@ -127,16 +127,16 @@ function sameTerm(a: number | null, b: number, at?: number): Compared {
   return at === undefined ? compared : { ...compared, at };
 }
 
-function campaigns({ event }: Foresight): boolean {
+function campaigns({ event }: DryRunResult): boolean {
   return event.command?.type === 'campaign' || event.message?.message.type === 'TimeoutNow';
 }
 
-function messageOf<T extends Message['type']>({ event }: Foresight, type: T): Extract<Message, { type: T }> | null {
+function messageOf<T extends Message['type']>({ event }: DryRunResult, type: T): Extract<Message, { type: T }> | null {
   const message = event.message?.message;
   return message?.type === type ? (message as Extract<Message, { type: T }>) : null;
 }
 
 /** Returns the values of the dry run's first note of this kind, or null. */
-function valuesOf<K extends NoteKind>({ event }: Foresight, what: K): NoteValues[K] | null {
+function valuesOf<K extends NoteKind>({ event }: DryRunResult, what: K): NoteValues[K] | null {
   return noteOf(event, what)?.values ?? null;
 }

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Supposition } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { leadingNote } from '../../../trace/reasonRanks.ts';
-import type { Foresight, Loss } from '../../contract/foresight.ts';
+import type { DryRunResult, CrashImpact } from '../../contract/foresight.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryFate, nodeOf } from '../clusterFacts.ts';
 import { readAsked } from './askedRules.ts';
@@ -38,7 +38,7 @@ export function supposing(node: NodeId, step: SupposedStep, message: Envelope | 
 }
 
 /** Turns the result of a dry run into an explanation. */
-export function whyWhatIf(frame: Frame, foresight: Foresight): Why {
+export function whyWhatIf(frame: Frame, foresight: DryRunResult): Why {
   const { event, paper, loss } = foresight;
   const step = event.command === null ? 'hear' : (event.command.type as Exclude<SupposedStep, 'hear'>);
   const told = { ...foresight, event: byItself(event), paper: paper === null ? null : byItself(paper) };
@@ -53,7 +53,7 @@ function byItself(event: TraceEvent): TraceEvent {
 }
 
 /** Returns the checks that list what a crash would lose, apart from the changes to the node's own fields (paper, Figure 2). */
-function lossesOf({ event }: Foresight, { entries, unsent, leader }: Loss): Check[] {
+function lossesOf({ event }: DryRunResult, { entries, unsent, leader }: CrashImpact): Check[] {
   const unknown = event.replies.filter(({ status }) => status === 'unknown').length;
   const some = (name: FactName, count: number): Check[] => (count === 0 ? [] : [fact(name, count)]);
   return [
@@ -87,12 +87,12 @@ function unsureOf({ bugs = [], hasCode, invariants }: Frame): Unsure | null {
  * Returns one check for each Raft rule that the node evaluated in a dry run, in order. If it rejected the input, the rules that
  * it therefore skipped follow, with the state `moot`.
  */
-export function ladderOf(foresight: Foresight): Check[] {
-  const { event, asked, otherwise } = foresight;
+export function ladderOf(foresight: DryRunResult): Check[] {
+  const { event, ruleCalls, otherwise } = foresight;
   const note = decidingNote(event);
   const decider = note === null ? null : deciderOf(note);
   const read = new Map<string, Check>();
-  for (const each of asked) {
+  for (const each of ruleCalls) {
     const check = read.has(each.rule) ? null : readAsked(each, each.rule === decider ? 'decides' : 'passes', foresight);
     if (check !== null) read.set(each.rule, check);
   }
@@ -100,7 +100,7 @@ export function ladderOf(foresight: Foresight): Check[] {
   const last = [...read].at(-1);
   // The node recorded no deciding note, so the last rule that it evaluated counts as the deciding one.
   if (note === null && last !== undefined) read.set(last[0], { ...last[1], state: 'decides' });
-  for (const each of otherwise?.asked ?? []) {
+  for (const each of otherwise?.ruleCalls ?? []) {
     const check = read.has(each.rule) || each.rule === 'resetsElectionTimer' ? null : readAsked(each, 'moot', foresight);
     if (check !== null) read.set(each.rule, check);
   }
@@ -122,7 +122,7 @@ function deciderOf(note: Note): RuleId {
 }
 
 /** Returns one check for each field of the node that the dry run changes, such as `currentTerm 2 → 4`. */
-export function changesOf({ before, after }: Foresight): Check[] {
+export function changesOf({ before, after }: DryRunResult): Check[] {
   const change = (name: FactName, of: (node: typeof before) => Quantity): Check[] => {
     const [left, right] = [of(before), of(after)];
     return JSON.stringify(left) === JSON.stringify(right) ? [] : [fact(name, { left, is: '→', right })];
@@ -140,7 +140,7 @@ export function changesOf({ before, after }: Foresight): Check[] {
  * Builds the closing remark for a dry run's explanation. It counts the committed entries that would have been truncated if the
  * node had not rejected the input.
  */
-export function remarkOf(frame: Frame, foresight: Foresight): Remark {
+export function remarkOf(frame: Frame, foresight: DryRunResult): Remark {
   const { event, otherwise } = foresight;
   const cut = otherwise?.notes.find((note) => note.what === 'truncated');
   const node = event.node === null ? null : nodeOf(frame, event.node);

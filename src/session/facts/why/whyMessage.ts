@@ -2,7 +2,7 @@
 import type { Note, NoteKind } from '../../../raft/notes.ts';
 import type { Supposition } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import type { Foresight } from '../../contract/foresight.ts';
+import type { DryRunResult } from '../../contract/foresight.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { nodeOf, termAt } from '../clusterFacts.ts';
 import { eventAt, type Events } from '../eventWindow.ts';
@@ -14,9 +14,9 @@ import type { CauseLink, Why } from './whyQuestions.ts';
 /** The dry runs that `explainMessage` needs for a message that has not been handled yet. */
 export interface MessageForesight {
   /** The result of delivering the message now. Null if it cannot be delivered. */
-  readonly arrival: Foresight | null;
+  readonly arrival: DryRunResult | null;
   /** If the message is a rejection: the result of handling the rejected request again now. Otherwise null. */
-  readonly again: Foresight | null;
+  readonly again: DryRunResult | null;
 }
 
 /**
@@ -88,7 +88,7 @@ function refusalBehind(events: Events, { message, sentBy }: Envelope): RefusalNo
   return event === null ? null : refusalIn(event);
 }
 
-function whyRefused(frame: Frame, events: Events, envelope: Envelope, arrival: Foresight, again: Foresight | null): Why | null {
+function whyRefused(frame: Frame, events: Events, envelope: Envelope, arrival: DryRunResult, again: DryRunResult | null): Why | null {
   const refusal = refusalBehind(events, envelope);
   if (refusal === null) return null;
   const { event, note } = refusal;
@@ -110,7 +110,7 @@ function isSame(a: Note | undefined, b: Note): boolean {
   return a !== undefined && told(a) === told(b);
 }
 
-function whatItWillDo(frame: Frame, events: Events, envelope: Envelope, arrival: Foresight): Why {
+function whatItWillDo(frame: Frame, events: Events, envelope: Envelope, arrival: DryRunResult): Why {
   return answer(
     frame,
     { kind: 'arrives', foresight: arrival },
@@ -120,7 +120,7 @@ function whatItWillDo(frame: Frame, events: Events, envelope: Envelope, arrival:
   );
 }
 
-function withArrival(envelope: Envelope, chain: readonly CauseLink[], { event }: Foresight): CauseLink[] {
+function withArrival(envelope: Envelope, chain: readonly CauseLink[], { event }: DryRunResult): CauseLink[] {
   return [...upTo(chain), { kind: 'foreseen', state: 'expected', time: envelope.deliverAt, event }];
 }
 

@@ -6,7 +6,7 @@ import type { Note, NoteKind } from '../../../raft/notes.ts';
 import { allVoters } from '../../../raft/quorum.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { Frame, NodeFrame, TransferFrame } from '../../contract/frame.ts';
+import type { Frame, NodeFrame, LeaderTransferFrame } from '../../contract/frame.ts';
 import { committedIndex, doomedFrom, highestTerm, isCut, isOldLeader, lastLogIndex, newestLeader, nodeOf } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import { type Events, findBack, lastNote, noteOf } from '../eventWindow.ts';
@@ -370,7 +370,7 @@ function whyOldLeader(frame: Frame, events: Events, node: NodeFrame): Why {
 }
 
 /** Explains why a leader accepts no commands while it transfers leadership (dissertation §3.10). */
-function whyHandingOver(frame: Frame, events: Events, leader: NodeFrame, { target, told, until }: TransferFrame): Why {
+function whyHandingOver(frame: Frame, events: Events, leader: NodeFrame, { target, told, until }: LeaderTransferFrame): Why {
   const { id } = leader;
   const last = lastLogIndex(leader);
   const match = leader.progress[target]?.matchIndex ?? 0;

@@ -5,7 +5,7 @@ import type { Note } from '../../../raft/notes.ts';
 import type { Command, Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import type { Foresight } from '../../contract/foresight.ts';
+import type { DryRunResult } from '../../contract/foresight.ts';
 import type { VoteCount } from '../entryCopies.ts';
 import type { Half } from '../members/memberFacts.ts';
 import type { Check } from './check.ts';
@@ -275,8 +275,8 @@ export interface EventQuestions {
   /** A lost message. `lacks` lists the entries in it that its receiver does not have. */
   lost: { envelope: Envelope; event: TraceEvent | null; lacks: readonly Entry[] };
   /** The result of delivering a message in flight now. */
-  arrives: { foresight: Foresight };
-  whatIf: { step: SupposedStep; foresight: Foresight };
+  arrives: { foresight: DryRunResult };
+  whatIf: { step: SupposedStep; foresight: DryRunResult };
 }
 
 /** A hypothetical step that the user can ask about for a node. `hear` means that it receives a message. */
@@ -307,7 +307,7 @@ export type Remark =
    */
   | { readonly kind: 'repeats'; readonly client: string; readonly index: LogIndex; readonly later: number | null; readonly again: boolean }
   /** `spared` counts the committed entries that would be truncated if the node did not reject the input. */
-  | { readonly kind: 'foreseen'; readonly foresight: Foresight; readonly spared: number };
+  | { readonly kind: 'foreseen'; readonly foresight: DryRunResult; readonly spared: number };
 
 /** One step in an explanation's chain of causes. An `expected` step lies after the cursor. */
 export type CauseLink = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } & (

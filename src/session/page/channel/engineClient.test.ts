@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { WorkUnderWay } from '../../contract/pageState.ts';
+import type { LongWorkStatus } from '../../contract/pageState.ts';
 import { trio } from '../../engine/page.testkit.ts';
 import { createPageWith } from '../playgroundPage.ts';
 import { Bench } from '../bench.testkit.ts';
@@ -60,7 +60,7 @@ it('what takes long is on show until it is called off, which changes nothing but
   page.stepForward();
   await bench.frame();
   const before = page.first.store.getState();
-  const seen: (WorkUnderWay | null)[] = [];
+  const seen: (LongWorkStatus | null)[] = [];
   page.store.subscribe(({ work }, { work: last }) => {
     if (work === last) return;
     seen.push(work);
@@ -74,7 +74,7 @@ it('what takes long is on show until it is called off, which changes nothing but
   const { notices, phase, pending, work } = page.store.getState();
   expect({ frame, setup, phase }).toEqual({ frame: before.frame, setup: before.setup, phase: 'ready' });
   expect([pending, work]).toEqual([0, null]);
-  expect(notices.map(({ told }) => told)).toEqual([{ kind: 'cancelled' }]);
+  expect(notices.map(({ message }) => message)).toEqual([{ kind: 'cancelled' }]);
   page.stepForward();
   await bench.frame();
   expect(page.first.store.getState().frame.eventCount).toBe(before.frame.eventCount + 1);

@@ -13,35 +13,35 @@ import type { WorkProgress } from '../../../trace/workProgress.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import type { PlayedRun } from '../../contract/comparing.ts';
 import {
-  type EngineLine,
+  type EngineChannel,
   type EngineRequest,
   type EngineUpdate,
-  type HeardAnswer,
-  type KeptBranch,
-  type KeptCommandsOfRun,
-  type KeptRun,
-  KnownRun,
+  type DecodedEngineReply,
+  type SavedBranch,
+  type SavedRunCommands,
+  type SavedRun,
+  EngineUpdateCodec,
   type UpdateRequest,
 } from '../../contract/engineProtocol.ts';
-import type { Foresight } from '../../contract/foresight.ts';
-import type { Inspection, InspectionAnswer } from '../../contract/inspection.ts';
-import type { HandlerQuestion, HandlerRun } from '../../contract/pageCode.ts';
+import type { DryRunResult } from '../../contract/foresight.ts';
+import type { InspectionQuery, InspectionResult } from '../../contract/inspection.ts';
+import type { HandlerRunQuery, HandlerRun } from '../../contract/pageCode.ts';
 import type { PageState } from '../../contract/pageState.ts';
-import type { Failure, Refused } from '../../contract/refused.ts';
+import type { FailureReason, RefusalReason } from '../../contract/refused.ts';
 
 /** Thrown on the page when a request is refused. The run is unchanged. */
 export class RefusedError extends Error {
   override readonly name = 'RefusedError';
-  readonly reason: Refused;
+  readonly reason: RefusalReason;
 
-  constructor(reason: Refused) {
+  constructor(reason: RefusalReason) {
     super(reason.kind);
     this.reason = reason;
   }
 }
 
 /** Converts any thrown value into a reason that can be shown to the user. */
-export function failureOf(error: unknown): Failure {
+export function failureOf(error: unknown): FailureReason {
   if (error instanceof RefusedError) return error.reason;
   return error instanceof Error ? error.message : String(error);
 }
@@ -105,13 +105,13 @@ export interface EngineClient {
   /** Returns the current branch, including what is recorded after the cursor. */
   played(): Promise<PlayedRun>;
   /** Dry-runs each input on the state at the cursor, at virtual time `time`. An entry is null if that input is impossible there. */
-  foreseen(what: readonly Supposition[], time: VirtualMs): Promise<readonly (Foresight | null)[]>;
+  foreseen(what: readonly Supposition[], time: VirtualMs): Promise<readonly (DryRunResult | null)[]>;
   /** Returns what `event` would have been with the known bug `bug` switched on. Null if the bug makes no difference. */
   eventWith(event: EventId, bug: string): Promise<TraceEvent | null>;
   /** Returns the lines of user code that ran in an event, or that created a message. Null if none ran. */
-  handlerRun(of: HandlerQuestion): Promise<HandlerRun | null>;
+  handlerRun(of: HandlerRunQuery): Promise<HandlerRun | null>;
   /** Sends a query from a test or another program that controls the page. */
-  inspect(question: Inspection): Promise<InspectionAnswer>;
+  inspect(question: InspectionQuery): Promise<InspectionResult>;
   /** Counts one beat of the page's watchdog timer (`BEAT_MS`). `inTime` is false if the beat came late or the page is hidden. */
   beat(inTime: boolean): void;
   /** Clears the silent state, and doubles the time before the engine is reported as silent again. */
@@ -121,9 +121,12 @@ export interface EngineClient {
 }
 
 /** Creates a client that sends numbered calls over `line` and matches each reply to its call. */
-export function createEngineClient(line: EngineLine, events: EngineEvents): EngineClient {
-  const waiting = new Map<number, { op: EngineRequest['op']; resolve: (answer: HeardAnswer) => void; reject: (failure: Error) => void }>();
-  const known = new KnownRun();
+export function createEngineClient(line: EngineChannel, events: EngineEvents): EngineClient {
+  const waiting = new Map<
+    number,
+    { op: EngineRequest['op']; resolve: (answer: DecodedEngineReply) => void; reject: (failure: Error) => void }
+  >();
+  const known = new EngineUpdateCodec();
   let long: number | null = null;
   let calls = 0;
   let dead: Error | null = null;
@@ -137,7 +140,7 @@ export function createEngineClient(line: EngineLine, events: EngineEvents): Engi
     if (long !== null) over();
   };
   const silence = watchSilence(line, events);
-  line.onAnswer((answer) => {
+  line.onReply((answer) => {
     if (dead !== null) return;
     silence.heard();
     if ('lost' in answer) events.lost();
@@ -150,7 +153,7 @@ export function createEngineClient(line: EngineLine, events: EngineEvents): Engi
       events.takesLong({ op: caller.op, progress: answer.progress, cancel });
       return;
     }
-    const heard: HeardAnswer = 'update' in answer ? { ...answer, update: known.hear(answer.update) } : answer;
+    const heard: DecodedEngineReply = 'update' in answer ? { ...answer, update: known.decode(answer.update) } : answer;
     const failure = failureIn(heard);
     waiting.delete(answer.call);
     if (long === answer.call) over();
@@ -162,7 +165,7 @@ export function createEngineClient(line: EngineLine, events: EngineEvents): Engi
     end(new EngineFailure(reason));
     events.died(reason);
   });
-  const ask = (request: EngineRequest): Promise<HeardAnswer> =>
+  const ask = (request: EngineRequest): Promise<DecodedEngineReply> =>
     new Promise((resolve, reject) => {
       if (dead !== null) {
         reject(dead);
@@ -186,14 +189,14 @@ export function createEngineClient(line: EngineLine, events: EngineEvents): Engi
 }
 
 /** Returns the error that a reply represents, or null if the call succeeded. */
-function failureIn(answer: HeardAnswer): Error | null {
+function failureIn(answer: DecodedEngineReply): Error | null {
   if ('cancelled' in answer) return new CancelledError('It was cancelled.');
   if ('refused' in answer) return new RefusedError(answer.refused);
   return 'failed' in answer ? new EngineFailure(answer.failed) : null;
 }
 
 /** Builds the client's request methods, each of which extracts its result from the reply. */
-function questions(ask: (request: EngineRequest) => Promise<HeardAnswer>): Omit<EngineClient, 'beat' | 'wait' | 'close'> {
+function questions(ask: (request: EngineRequest) => Promise<DecodedEngineReply>): Omit<EngineClient, 'beat' | 'wait' | 'close'> {
   const pick = picker(ask);
   return {
     update: (request) => pick(request, 'update'),
@@ -208,13 +211,13 @@ function questions(ask: (request: EngineRequest) => Promise<HeardAnswer>): Omit<
 }
 
 /** Returns a function that sends a request and extracts the field `key` from the reply. */
-function picker(ask: (request: EngineRequest) => Promise<HeardAnswer>) {
+function picker(ask: (request: EngineRequest) => Promise<DecodedEngineReply>) {
   return async <K extends 'update' | 'exported' | 'played' | 'foreseen' | 'other' | 'ran' | 'inspected'>(
     request: EngineRequest,
     key: K,
-  ): Promise<Extract<HeardAnswer, Record<K, unknown>>[K]> => {
+  ): Promise<Extract<DecodedEngineReply, Record<K, unknown>>[K]> => {
     const answer = await ask(request);
-    if (key in answer) return (answer as Extract<HeardAnswer, Record<K, unknown>>)[key];
+    if (key in answer) return (answer as Extract<DecodedEngineReply, Record<K, unknown>>)[key];
     throw new EngineFailure(`the engine answered ${request.op} with something else`);
   };
 }
@@ -224,7 +227,7 @@ function picker(ask: (request: EngineRequest) => Promise<HeardAnswer>) {
  * yields, and any message resets the count. A late beat resets it too, because then the page itself was starved (see
  * hosts/worker/pulse.ts).
  */
-function watchSilence(line: EngineLine, events: EngineEvents) {
+function watchSilence(line: EngineChannel, events: EngineEvents) {
   let quiet = 0;
   let most = SILENT_BEATS;
   let silent = false;
@@ -323,7 +326,7 @@ export class LongCalls {
   }
 }
 
-type KeptCommands = Pick<KeptBranch, 'commands' | 'marks'>;
+type KeptCommands = Pick<SavedBranch, 'commands' | 'marks'>;
 const NOTHING: KeptCommands = { commands: [] };
 
 /**
@@ -350,13 +353,13 @@ export class RunKeeper {
   }
 
   /** Records the commands of all branches of a run that has just been opened. Updates only cover the branch being shown. */
-  opened({ branches }: KeptCommandsOfRun): void {
+  opened({ branches }: SavedRunCommands): void {
     for (const { id, commands, marks } of branches)
       this.#branches.set(id, { commands, ...(marks && { marks }), ...this.#branches.get(id) });
   }
 
   /** Returns the run with all its branches, positioned after the event being shown. Null if no run has been opened yet. */
-  kept({ frame, story }: Pick<ClusterState, 'frame' | 'story'>, time: VirtualMs): KeptRun | null {
+  kept({ frame, story }: Pick<ClusterState, 'frame' | 'story'>, time: VirtualMs): SavedRun | null {
     if (this.#setup === null) return null;
     const { branches, branch, eventCount: events } = frame;
     const all = branches.map((each) => ({ ...each, ...(this.#branches.get(each.id) ?? NOTHING) }));

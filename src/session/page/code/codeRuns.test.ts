@@ -9,7 +9,7 @@ import { createUserCodeProgram } from '../../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
-import type { EngineAnswer, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';
+import type { EngineReply, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';
 import { trio } from '../../engine/page.testkit.ts';
 import type { StartThread } from '../../sandbox/sandboxThread.ts';
 import { createPageWith } from '../playgroundPage.ts';
@@ -36,11 +36,11 @@ class CodeBench extends Bench {
   /** Requests in which the code gets stuck. */
   sticks: (request: EngineRequest) => boolean = () => false;
   /** What hostile code makes of an answer. */
-  forges: (answer: EngineAnswer) => unknown = (answer) => answer;
+  forges: (answer: EngineReply) => unknown = (answer) => answer;
   readonly thread: StartThread = (_role, { hear, died }) => {
     const line = new TestLine();
     this.sandboxed.push(line);
-    line.onAnswer((answer) => {
+    line.onReply((answer) => {
       try {
         if (!line.closed) hear(this.forges(answer));
       } catch (error) {
@@ -63,7 +63,7 @@ class CodeBench extends Bench {
     trustCode(text);
     await bench.page.newRun(setupWith(text));
     await bench.page.playTo(1000);
-    bench.page.watchRuns({ leaves: () => (bench.opened += 1) });
+    bench.page.watchRuns({ beforeSwitch: () => (bench.opened += 1) });
     return bench;
   }
 
@@ -77,13 +77,13 @@ class CodeBench extends Bench {
 
   get commands() {
     return this.page
-      .kept()
+      .toSavedRun()
       ?.branches.find(({ id }) => id === this.shown.frame.branch)
       ?.commands.map(({ command }) => command);
   }
 
   get notices() {
-    return this.page.store.getState().notices.map(({ told }) => told);
+    return this.page.store.getState().notices.map(({ message }) => message);
   }
 
   /** How many engines run: the usual ones, and those in the sandbox. */
@@ -98,7 +98,7 @@ class CodeBench extends Bench {
   async held() {
     await this.page.code();
     await settled();
-    return this.page.store.getState().heldCode;
+    return this.page.store.getState().codeAwaitingConsent;
   }
 }
 
@@ -121,7 +121,7 @@ describe('which engine plays', () => {
     await page.newRun(trio);
     await page.playTo(1000);
     await page.compare({ options: { heartbeatMs: 20 } });
-    page.watchRuns({ leaves: () => (bench.opened += 1) });
+    page.watchRuns({ beforeSwitch: () => (bench.opened += 1) });
     const { eventCount } = bench.shown.frame;
     const code = await page.code();
     const [, given] = await Promise.all([
@@ -150,8 +150,8 @@ describe('consent', () => {
   it('leaves the page as it was when the reader says no, or opens something else', async () => {
     const bench = await CodeBench.playing();
     const text = unknownText();
-    const run = { ...assertDefined(bench.page.kept(), 'a run'), setup: setupWith(text) };
-    const declined = bench.page.openKept(run);
+    const run = { ...assertDefined(bench.page.toSavedRun(), 'a run'), setup: setupWith(text) };
+    const declined = bench.page.openSavedRun(run);
     (await bench.held())?.drop();
     expect([await declined, bench.opened]).toEqual([{ kind: 'codeNotRun' }, 0]);
     const left = bench.page.first.command({ type: 'code', text });
@@ -196,9 +196,9 @@ describe('a run made again', () => {
     page.first.seekEvent(bench.shown.frame.eventCount - 5);
     await settled();
     page.first.select({ kind: 'event', event: bench.shown.frame.eventCount - 1 });
-    const [run, { frame, selection, openedAs }, text] = [page.kept(), bench.shown, unknownText()];
+    const [run, { frame, selection, openedAs }, text] = [page.toSavedRun(), bench.shown, unknownText()];
     expect(await bench.remake(text)).toBe('done');
-    expect(page.kept()).toEqual({ ...run, setup: setupWith(text) });
+    expect(page.toSavedRun()).toEqual({ ...run, setup: setupWith(text) });
     expect([bench.shown.frame.inFlight, bench.shown.selection, bench.shown.openedAs]).toEqual([frame.inFlight, selection, openedAs]);
     expect([run?.branches.length, bench.opened, bench.sandboxed.length]).toEqual([2, 0, 1]);
   });
@@ -228,12 +228,12 @@ describe('a run made again', () => {
     const message = bench.shown.frame.inFlight[0]?.id ?? 0;
     page.first.select({ kind: 'message', message });
     await page.first.command({ type: 'duplicate', message });
-    const run = page.kept();
+    const run = page.toSavedRun();
     await bench.remake(NEVER_STANDS);
     expect([bench.commands, bench.shown.selection, bench.shown.frame.time]).toEqual([[], null, run?.time]);
     expect(bench.notices).toMatchObject([{ kind: 'leftOut', count: 1, reason: { kind: 'noSuchMessage' } }]);
     await bench.remake(WHOLE_RAFT);
-    expect([page.kept(), bench.shown.selection, bench.notices]).toEqual([run, { kind: 'message', message }, []]);
+    expect([page.toSavedRun(), bench.shown.selection, bench.notices]).toEqual([run, { kind: 'message', message }, []]);
   });
 
   it('takes only the newest of several texts, plays on, and takes its comparison along', async () => {
@@ -253,15 +253,15 @@ describe('a run made again', () => {
 describe('code that gets stuck', () => {
   it('is ended, and the run is back as it was and takes the next text', async () => {
     const bench = await CodeBench.playing();
-    const run = bench.page.kept();
+    const run = bench.page.toSavedRun();
     bench.sticks = ({ op }) => op === 'remake';
     expect(await bench.remake(unknownText())).toBe('stopped');
     await settled();
-    expect([bench.page.kept(), bench.notices, bench.opened]).toEqual([run, [], 0]);
+    expect([bench.page.toSavedRun(), bench.notices, bench.opened]).toEqual([run, [], 0]);
     bench.sticks = ({ op }) => op === 'seekTime';
     bench.page.seekTime(500);
     await settled();
-    expect([bench.page.kept(), bench.notices]).toEqual([run, [{ kind: 'refused', reason: { kind: 'codeStuck' } }]]);
+    expect([bench.page.toSavedRun(), bench.notices]).toEqual([run, [{ kind: 'refused', reason: { kind: 'codeStuck' } }]]);
     expect([await bench.remake(unknownText()), bench.notices, bench.engines]).toEqual(['done', [], [0, 1]]);
   });
 
@@ -269,7 +269,7 @@ describe('code that gets stuck', () => {
     const bench = await CodeBench.playing();
     bench.sticks = ({ op }) => op === 'foresee';
     for (let i = 0; i < 3; i += 1) {
-      await expect(bench.page.first.foresee([])).rejects.toThrow('codeStuck');
+      await expect(bench.page.first.dryRun([])).rejects.toThrow('codeStuck');
       await settled();
     }
     expect(bench.sandboxed).toHaveLength(2);
@@ -293,11 +293,11 @@ describe('what the sandbox says', () => {
 
   it('is refused when it can’t be read, and the page keeps its run', async () => {
     const bench = await CodeBench.playing();
-    const run = bench.page.kept();
+    const run = bench.page.toSavedRun();
     bench.forges = (answer) => (bench.sandboxed.length === 1 ? { ...answer, update: { nodes: 7 } } : answer);
     expect(await bench.page.playTo(1100)).toBe(false);
     await settled();
-    expect([bench.page.kept(), bench.notices]).toMatchObject([run, [{ reason: { kind: 'sandboxFailed' } }]]);
+    expect([bench.page.toSavedRun(), bench.notices]).toMatchObject([run, [{ reason: { kind: 'sandboxFailed' } }]]);
   });
 });
 

@@ -13,9 +13,16 @@
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { ClusterCode, RunSetup } from '../../../trace/run.ts';
-import type { EngineLine, EngineRequest, EngineUpdate, KeptCommandsOfRun, KeptRun, UpdateRequest } from '../../contract/engineProtocol.ts';
+import type {
+  EngineChannel,
+  EngineRequest,
+  EngineUpdate,
+  SavedRunCommands,
+  SavedRun,
+  UpdateRequest,
+} from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
-import type { HeldCode, PageCode, RemakeEnd } from '../../contract/pageCode.ts';
+import type { CodeAwaitingConsent, UserCodeControls, RemakeOutcome } from '../../contract/pageCode.ts';
 import { type SandboxLine, sandboxLine } from '../../sandbox/sandboxLine.ts';
 import { sandboxThread, type StartThread, type ThreadDeath } from '../../sandbox/sandboxThread.ts';
 import { whileBusy } from '../busy.ts';
@@ -27,9 +34,9 @@ import { Remakes } from './remakes.ts';
 interface FirstEngine {
   readonly engine: EngineClient;
   readonly isTroubled: boolean;
-  beside(line: EngineLine): EngineClient;
-  use(engine: EngineClient, start: () => EngineLine): void;
-  opened(run: KeptCommandsOfRun): void;
+  beside(line: EngineChannel): EngineClient;
+  use(engine: EngineClient, start: () => EngineChannel): void;
+  opened(run: SavedRunCommands): void;
   died(reason: string): void;
 }
 
@@ -38,7 +45,7 @@ export interface CodePort {
   readonly page: Page;
   readonly care: FirstEngine;
   /** Starts a regular engine, outside the sandbox. */
-  readonly plain: () => EngineLine;
+  readonly plain: () => EngineChannel;
   /** Starts a sandboxed worker. Only tests set this. */
   readonly thread?: StartThread | undefined;
   /** Sends the queued commands to the engine. */
@@ -54,7 +61,7 @@ const questions: readonly EngineRequest['op'][] = ['foresee', 'eventWith', 'hand
  * Routes the first cluster's requests to a regular or a sandboxed engine, asks for consent to run untrusted code, and recovers
  * from code that gets stuck.
  */
-export class CodeRuns implements PageCode {
+export class CodeRuns implements UserCodeControls {
   /** Must be awaited first, because consent checks depend on knowing which other tabs are open. */
   static readonly ready = openTabs.ready;
   readonly #port: CodePort;
@@ -76,13 +83,13 @@ export class CodeRuns implements PageCode {
     this.#remakes = new Remakes(port.page);
     if (typeof window === 'undefined') return;
     window.addEventListener('drawingfailed', () => {
-      const run = port.page.kept();
+      const run = port.page.toSavedRun();
       for (const { text } of run === null ? [] : codesOfKept(run)) consent.blame(text);
     });
   }
 
   /** Starts another engine that can play the current run, for the second cluster of a comparison. */
-  startBeside(): EngineLine {
+  startBeside(): EngineChannel {
     return this.#line === null ? this.#port.plain() : sandboxLine(this.#port.thread ?? sandboxThread, () => undefined);
   }
 
@@ -107,11 +114,11 @@ export class CodeRuns implements PageCode {
     return done;
   }
 
-  remake(code: ClusterCode | null): Promise<RemakeEnd> {
+  remake(code: ClusterCode | null): Promise<RemakeOutcome> {
     const { page } = this.#port;
     const turn = (this.#turn += 1);
     this.#newest?.cancel('remake');
-    if (page.store.getState().heldCode?.why === 'stopped' && page.kept() !== null) this.#endHold?.('drop');
+    if (page.store.getState().codeAwaitingConsent?.why === 'stopped' && page.toSavedRun() !== null) this.#endHold?.('drop');
     if (code !== null) consent.trust(code.text);
     if (code !== null && consent.whyHeld(code.text) !== null) {
       return this.#hold([code]).then(
@@ -119,7 +126,7 @@ export class CodeRuns implements PageCode {
         () => 'stopped',
       );
     }
-    const work = async (): Promise<RemakeEnd> => {
+    const work = async (): Promise<RemakeOutcome> => {
       try {
         return await this.#remake(code, () => turn === this.#turn);
       } catch (error) {
@@ -134,13 +141,13 @@ export class CodeRuns implements PageCode {
     return whileBusy(page.store, () => this.#alone(work));
   }
 
-  async #remake(code: ClusterCode | null, isWanted: () => boolean): Promise<RemakeEnd> {
+  async #remake(code: ClusterCode | null, isWanted: () => boolean): Promise<RemakeOutcome> {
     const { page, care } = this.#port;
     if (!isWanted()) return 'overtaken';
-    if (page.kept() === null) return 'failed';
+    if (page.toSavedRun() === null) return 'failed';
     // Replies come in order, so after this one all earlier requests have been shown.
     const played = care.isTroubled ? null : await care.engine.played();
-    const run = page.kept();
+    const run = page.toSavedRun();
     if (run === null || !isWanted()) return 'overtaken';
     const request = this.#remakes.request(run, code, played?.endInInstant ?? null);
     const moves = this.#line === null || care.isTroubled;
@@ -174,14 +181,14 @@ export class CodeRuns implements PageCode {
 
   /** Reopens the current run, unchanged, in a new sandboxed engine. */
   async #reopen(): Promise<void> {
-    const run = this.#port.page.kept();
+    const run = this.#port.page.toSavedRun();
     if (run === null) return;
     const request = { op: 'reopen', run } as const;
     await this.#showWhole({ ...(await this.#move(request, true)), remarks: [] }, request, run);
   }
 
   /** Shows an update as the same run. An update carries the commands of one branch only, so those of the others are recorded from `all`. */
-  #showWhole(update: EngineUpdate, request: UpdateRequest, all: KeptCommandsOfRun | undefined): Promise<void> {
+  #showWhole(update: EngineUpdate, request: UpdateRequest, all: SavedRunCommands | undefined): Promise<void> {
     const shown = this.#port.show({ ...update, isSameRun: true }, request);
     if (all !== undefined) this.#port.care.opened(all);
     return shown;
@@ -235,7 +242,7 @@ export class CodeRuns implements PageCode {
       const end = (how: 'run' | 'drop', after: Promise<unknown> = Promise.resolve()): void => {
         if (this.#endHold === end) {
           this.#endHold = null;
-          page.store.setState({ heldCode: null });
+          page.store.setState({ codeAwaitingConsent: null });
           if (how === 'run') for (const { text } of codes) consent.allow(text);
           if (how === 'run') resolve();
         }
@@ -243,10 +250,10 @@ export class CodeRuns implements PageCode {
         after.then(refuse, refuse);
       };
       const why = codes.some(({ text }) => consent.whyHeld(text) === 'stopped') ? 'stopped' : 'foreign';
-      const heldCode: HeldCode = { codes, why, run: () => end('run'), drop: () => end('drop') };
+      const heldCode: CodeAwaitingConsent = { codes, why, run: () => end('run'), drop: () => end('drop') };
       this.#endHold = end;
       page.pause();
-      page.store.setState({ heldCode });
+      page.store.setState({ codeAwaitingConsent: heldCode });
     });
   }
 
@@ -282,7 +289,7 @@ function codesOf(request: UpdateRequest): ClusterCode[] {
   return request.op === 'scenario' ? codesOfDocument(request.text) : [];
 }
 
-function codesOfKept({ setup, branches }: KeptRun): ClusterCode[] {
+function codesOfKept({ setup, branches }: SavedRun): ClusterCode[] {
   return branches.flatMap(({ commands }) => codesOfRun(setup, commands));
 }
 

@@ -8,7 +8,7 @@
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
 import type { ClusterState, Selection } from '../../contract/cluster.ts';
-import type { EngineUpdate, KeptRun, UpdateRequest } from '../../contract/engineProtocol.ts';
+import type { EngineUpdate, SavedRun, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { NoticeFact } from '../../contract/notice.ts';
 import type { Page } from '../../contract/page.ts';
 import type { BranchPlan } from '../../contract/pageCode.ts';
@@ -34,7 +34,7 @@ export class Remakes {
   }
 
   /** Builds the engine request that remakes `run` with `code`, or with the built-in Raft if `code` is null. */
-  request(run: KeptRun, code: ClusterCode | null, endInInstant: number | null): UpdateRequest {
+  request(run: SavedRun, code: ClusterCode | null, endInInstant: number | null): UpdateRequest {
     const { code: _old, ...cluster } = run.setup.cluster;
     const { moment } = this.#page.first.store.getState().frame;
     return {
@@ -57,7 +57,7 @@ export class Remakes {
     const selection = thing === null ? before.selection : counterpartIn(store.getState(), thing);
     this.#chosen = thing === null ? null : { thing, shown: selection };
     store.setState({ selection });
-    const run = this.#page.kept();
+    const run = this.#page.toSavedRun();
     if (remade !== undefined && run !== null) {
       this.#last = { plans: remade.plans, commands: commandsOf(run) };
       this.#tell(remade.plans[run.branches.findIndex(({ id }) => id === run.branch)]);
@@ -76,7 +76,7 @@ export class Remakes {
     const told = JSON.stringify(left);
     const isNews = told !== this.#told;
     this.#told = told;
-    for (const { id, told: fact } of this.#page.store.getState().notices) {
+    for (const { id, message: fact } of this.#page.store.getState().notices) {
       if (typeof fact === 'object' && (fact.kind === 'leftOut' ? isNews : isOfOldCode(fact))) this.#page.dismissNotice(id);
     }
     const [first] = left;
@@ -88,7 +88,7 @@ function isOfOldCode(fact: NoticeFact): boolean {
   return fact.kind === 'processLost' || (fact.kind === 'refused' && ['codeStuck', 'sandboxFailed', 'notMade'].includes(fact.reason.kind));
 }
 
-function commandsOf({ branches }: KeptRun): string {
+function commandsOf({ branches }: SavedRun): string {
   return JSON.stringify(branches.map(({ commands }) => commands));
 }
 

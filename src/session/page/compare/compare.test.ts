@@ -34,7 +34,7 @@ beforeEach(async () => {
 const picture = ({ frame, events }: ReturnType<typeof b>) => ({
   nodes: frame.nodes,
   inFlight: frame.inFlight,
-  figures: frame.figures,
+  figures: frame.metrics,
   moment: frame.moment,
   events: events.slice(0, frame.eventCount),
 });
@@ -191,7 +191,7 @@ describe('a second cluster with another option', () => {
       expect(b().derived?.refused.map(({ index, command, reason }) => [index, command.type, reason])).toEqual([
         [0, 'drop', expect.objectContaining({ kind: 'noSuchMessage', type: 'RequestVote', term: 1 })],
       ]);
-      expect(a().notices.at(-1)?.told).toMatchObject({ kind: 'onlyInA', command: { type: 'drop' } });
+      expect(a().notices.at(-1)?.message).toMatchObject({ kind: 'onlyInA', command: { type: 'drop' } });
     });
 
     it('takes of commands that are given together those it has a use for, each in its own words', async () => {
@@ -204,7 +204,7 @@ describe('a second cluster with another option', () => {
       void page.first.command({ type: 'crash', node: 'S2' });
       await settled();
       expect(b().derived?.refused.map(({ index, command }) => [index, command.type])).toEqual([[1, 'drop']]);
-      expect(a().notices.map(({ told }) => told)).toMatchObject([
+      expect(a().notices.map(({ message }) => message)).toMatchObject([
         { kind: 'refusedByA', reason: { kind: 'isNot', node: 'S1', status: 'down' } },
         { kind: 'onlyInA', command: { type: 'drop' } },
       ]);
@@ -222,14 +222,14 @@ describe('a second cluster with another option', () => {
       await page.compare(patient);
       void page.first.command({ type: 'drop', message: await untilSent('RequestVote') });
       await settled();
-      const before = b().frame.figures.elections;
+      const before = b().frame.metrics.elections;
       void page.first.command({ type: 'campaign', node: 'S3' });
       await settled();
       page.stepBack();
       await settled();
       expect(a().frame.moment.events).toBe(0);
       expect(b().frame.moment.events).toBe(0);
-      expect(b().frame.figures.elections).toBe(before + 1);
+      expect(b().frame.metrics.elections).toBe(before + 1);
       // Its vote for itself is not on its disk yet, and now never will be.
       void page.first.command({ type: 'crash', node: 'S3' });
       await settled();
@@ -342,7 +342,7 @@ describe('the page’s hands', () => {
     page.stepForward();
     await settled();
     expect(page.store.getState().second).toBeNull();
-    expect(a().notices.map(({ told }) => told)).toEqual([{ kind: 'twinLost', reason: 'out of memory' }]);
+    expect(a().notices.map(({ message }) => message)).toEqual([{ kind: 'twinLost', reason: 'out of memory' }]);
     expect(a().phase).toBe('ready');
     expect(a().frame.eventCount).toBe(1);
   });

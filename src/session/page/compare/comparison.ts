@@ -3,23 +3,23 @@
 
 import { WATCHDOG_BEAT_MS } from '../../../hosts/worker/pulse.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import { changedSetup, type PlayedRun, type SetupChange } from '../../contract/comparing.ts';
-import type { EngineLine, UpdateRequest } from '../../contract/engineProtocol.ts';
+import { applySetupChange, type PlayedRun, type SetupChange } from '../../contract/comparing.ts';
+import type { EngineChannel, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
-import type { Failure } from '../../contract/refused.ts';
+import type { FailureReason } from '../../contract/refused.ts';
 import { createEngineClient, type EngineClient, type EngineEvents } from '../channel/engineClient.ts';
 import type { ComparisonHost, SecondCluster } from './secondCluster.ts';
 
 /** Owns the page's second cluster and its engine while two clusters are being compared. */
 export class Comparison {
   readonly #page: Page;
-  readonly #start: () => EngineLine;
+  readonly #start: () => EngineChannel;
   readonly #takesLong: EngineEvents['takesLong'];
   /** Null if there is no comparison, and while the second cluster is still starting. */
   #second: SecondCluster | null = null;
   #engine: EngineClient | null = null;
 
-  constructor(page: Page, start: () => EngineLine, takesLong: EngineEvents['takesLong']) {
+  constructor(page: Page, start: () => EngineChannel, takesLong: EngineEvents['takesLong']) {
     this.#page = page;
     this.#start = start;
     this.#takesLong = takesLong;
@@ -73,7 +73,7 @@ export class Comparison {
     this.#engine?.beat(inTime);
   }
 
-  #lost = (reason: Failure): void => {
+  #lost = (reason: FailureReason): void => {
     if (this.#second === null) return;
     this.#page.notify('bad', { kind: 'twinLost', reason });
     this.end();
@@ -127,7 +127,7 @@ export class Reruns {
     const untouched = this.#first !== null && played.commands.length === this.#commands;
     const run = untouched && this.#first !== null ? this.#first : played;
     this.#first = run;
-    return { op: 'twin', run: { ...run, title }, setup: changedSetup(played.setup, change) };
+    return { op: 'twin', run: { ...run, title }, setup: applySetupChange(played.setup, change) };
   }
 
   /** Records the run that resulted from the last request. */

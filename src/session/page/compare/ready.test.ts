@@ -27,8 +27,8 @@ async function ends(id: string) {
 describe('a ready-made comparison shows what it says', () => {
   it('fast backtracking: a rollback a term instead of a rollback an index', async () => {
     const { a, b } = await ends('backtracking');
-    expect(a.figures.rollbacks).toBe(24);
-    expect(b.figures.rollbacks).toBeLessThanOrEqual(3);
+    expect(a.metrics.rollbacks).toBe(24);
+    expect(b.metrics.rollbacks).toBeLessThanOrEqual(3);
   });
 
   it('no-op: entries of an earlier term commit without a client', async () => {
@@ -39,16 +39,16 @@ describe('a ready-made comparison shows what it says', () => {
 
   it('PreVote: a node that returns deposes nobody', async () => {
     const { a, b } = await ends('pre-vote');
-    expect(a.figures.leaders).toBeGreaterThan(1);
-    expect(b.figures.leaders).toBe(1);
-    expect(b.figures.leaderlessMs).toBeLessThan(a.figures.leaderlessMs);
+    expect(a.metrics.leaders).toBeGreaterThan(1);
+    expect(b.metrics.leaders).toBe(1);
+    expect(b.metrics.leaderlessMs).toBeLessThan(a.metrics.leaderlessMs);
     expect(highestTerm(b)).toBe(1);
   });
 
   it('CheckQuorum: a node that hears nobody is ignored', async () => {
     const { a, b } = await ends('check-quorum');
-    expect(a.figures.leaders).toBeGreaterThan(2);
-    expect(b.figures.leaders).toBe(1);
+    expect(a.metrics.leaders).toBeGreaterThan(2);
+    expect(b.metrics.leaders).toBe(1);
   });
 
   it('membership: two at once only through a joint configuration', async () => {

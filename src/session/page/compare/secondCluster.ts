@@ -9,20 +9,20 @@
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import {
-  changedSetup,
+  applySetupChange,
   type Moment,
   type PlayedRun,
   type RefusedCommand,
-  sameMoment,
+  isSameMoment,
   type SetupChange,
   startMoment,
 } from '../../contract/comparing.ts';
-import type { CommandResult, EngineUpdate, GivenCommand, UpdateRequest } from '../../contract/engineProtocol.ts';
+import type { CommandResult, EngineUpdate, IssuedCommand, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { carryOver } from '../../contract/likeMessage.ts';
+import { translateCommand } from '../../contract/likeMessage.ts';
 import type { Page } from '../../contract/page.ts';
 import { emptyFrame } from '../../contract/pageState.ts';
-import type { Failure } from '../../contract/refused.ts';
+import type { FailureReason } from '../../contract/refused.ts';
 import { type EngineClient, failureOf } from '../channel/engineClient.ts';
 import { EngineCluster } from '../engineCluster.ts';
 
@@ -35,7 +35,7 @@ export interface ComparisonHost {
   /** Moves the first cluster to `moment` without making the second cluster follow. */
   goTo(moment: Moment): Promise<unknown>;
   /** Reports that the second cluster has failed, which ends the comparison. */
-  lost(reason: Failure): void;
+  lost(reason: FailureReason): void;
 }
 
 /** The cluster that is shown beside the first one in a comparison, with the same commands and a changed setup. */
@@ -129,7 +129,7 @@ export class SecondCluster extends EngineCluster {
 
   async command(command: RunCommand): Promise<CommandResult | null> {
     const { first } = this.page;
-    const carried = carryOver(command, this.store.getState().frame.inFlight, first.store.getState().frame.inFlight);
+    const carried = translateCommand(command, this.store.getState().frame.inFlight, first.store.getState().frame.inFlight);
     if ('command' in carried) {
       const result = await first.command(carried.command);
       return result === null ? null : (this.#results.get(result) ?? null);
@@ -141,7 +141,7 @@ export class SecondCluster extends EngineCluster {
   /** Moves to the first cluster's moment, after subtracting the refused commands from its command count. */
   async #catchUp(): Promise<void> {
     const { moment } = this.page.first.store.getState().frame;
-    if (sameMoment(moment, this.#at)) return;
+    if (isSameMoment(moment, this.#at)) return;
     this.#at = moment;
     const without = this.#refused.filter(({ index }) => index < moment.commands).length;
     this.#take(await this.engine.update({ op: 'follow', moment: { ...moment, commands: moment.commands - without } }));
@@ -150,7 +150,7 @@ export class SecondCluster extends EngineCluster {
   /** Derives this run anew from the first cluster's. `firstResults` holds the results of the first run's newest commands. */
   async #derive(led: readonly (CommandResult | null)[]): Promise<void> {
     const run = await this.#host.played();
-    const setup = changedSetup(run.setup, this.#change);
+    const setup = applySetupChange(run.setup, this.#change);
     const update = await this.engine.update({ op: 'twin', run, setup });
     this.#take(update);
     this.#refused = update.refused ?? [];
@@ -164,11 +164,11 @@ export class SecondCluster extends EngineCluster {
    * Applies to this run the commands that the first cluster has just accepted. `commands` is the first run's total command count,
    * including these. Message ids are translated by comparing the messages in flight in both clusters before the commands.
    */
-  async #carryOut(all: readonly GivenCommand[], led: readonly (CommandResult | null)[], commands: number, before: Frame): Promise<void> {
+  async #carryOut(all: readonly IssuedCommand[], led: readonly (CommandResult | null)[], commands: number, before: Frame): Promise<void> {
     const given = all.filter((_, at) => led[at] !== null);
     const first = commands - given.length;
     const here = this.store.getState().frame.inFlight;
-    const carried = given.map(({ command }) => carryOver(command, before.inFlight, here));
+    const carried = given.map(({ command }) => translateCommand(command, before.inFlight, here));
     const reasons = carried.map((each) => ('refused' in each ? each.refused : null));
     const results: (CommandResult | null)[] = given.map(() => null);
     const asked = given.flatMap(({ time }, at) => {

@@ -27,7 +27,7 @@ describe('a store of the first version', () => {
     if (!('run' in kept)) return;
     expect(contentsOf(kept.run)).toBe(row.contents);
     const page = createPageWith(new Bench());
-    expect(await page.openKept(kept.run)).toBeNull();
+    expect(await page.openSavedRun(kept.run)).toBeNull();
     const { frame, story } = page.first.store.getState();
     expect(frame).toMatchObject({ eventCount: kept.run.events, endEvents: row.facts.events, branch: kept.run.branch });
     expect(frame.branches).toHaveLength(row.facts.branches);

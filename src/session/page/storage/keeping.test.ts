@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { assertDefined } from '../../../base/assert.ts';
-import type { KeptRun } from '../../contract/engineProtocol.ts';
+import type { SavedRun } from '../../contract/engineProtocol.ts';
 import { trio } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
 import { firstRun } from '../opening.ts';
@@ -127,7 +127,7 @@ it('a page that was closed comes back where it was: branches, moment, selection,
   expect(shown(again.page)).toEqual(shown(page));
   expect(again.page.store.getState()).toMatchObject({ speed: Infinity, playing: false, phase: 'ready' });
   expect(again.page.store.getState().second?.store.getState().derived?.change).toEqual({ options: { preVote: true } });
-  const told = () => again.page.store.getState().notices.map(({ told: fact }) => (typeof fact === 'string' ? fact : fact.kind));
+  const told = () => again.page.store.getState().notices.map(({ message: fact }) => (typeof fact === 'string' ? fact : fact.kind));
   expect(told()).toContain('whereYouWere');
   again.page.stepForward();
   await pass(1000);
@@ -246,7 +246,7 @@ it('a run that can’t be made again is said, and stays', async () => {
   browser.texts.set(id, (browser.texts.get(id) ?? '').replace('"branch":0', '"branch":7'));
   const again = browser.tab();
   expect(await again.keeping.openLast(id)).toBe(false);
-  expect(again.page.store.getState().notices[0]?.told).toMatchObject({ kind: 'keptNotOpened' });
+  expect(again.page.store.getState().notices[0]?.message).toMatchObject({ kind: 'keptNotOpened' });
   expect(browser.rows.size).toBe(1);
   expect(await again.keeping.openLast('unheard of')).toBe(false);
 });
@@ -259,7 +259,7 @@ it('a name, a pin and what was taken out stay so', async () => {
   await keeping.change(id, { name: 'for Tuesday', pinned: true });
   await act(page);
   await pass(1000);
-  expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: true, facts: { events: page.kept()?.events } });
+  expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: true, facts: { events: page.toSavedRun()?.events } });
   const removed = await keeping.runs.remove(id);
   expect(browser.rows.size).toBe(0);
   if (removed !== null) await keeping.runs.putBack(removed);
@@ -313,8 +313,8 @@ it('what had to go for another run is named, and had back by Undo for good', asy
   await pass(1000);
   expect([browser.rows.size, browser.rows.has(oldest)]).toEqual([3, false]);
   const notice = assertDefined(page.store.getState().notices.at(-1), 'notice');
-  expect(notice).toMatchObject({ told: { kind: 'runsLetGo' }, action: { kind: 'undo' } });
-  page.noticeAction(notice.id);
+  expect(notice).toMatchObject({ message: { kind: 'runsLetGo' }, action: { kind: 'undo' } });
+  page.runNoticeAction(notice.id);
   await pass(0);
   expect([browser.rows.get(oldest)?.pinned, browser.texts.get(oldest)]).toEqual([true, text]);
   await act(page);
@@ -334,10 +334,10 @@ it('a name and a pin that another tab gives stay when the run goes on, and a lis
   expect(first.keeping.runs.store.getState().rows).toMatchObject([{ name: 'for Tuesday' }]);
   await act(first.page);
   await pass(1000);
-  expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: true, facts: { events: first.page.kept()?.events } });
+  expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: true, facts: { events: first.page.toSavedRun()?.events } });
   // Its list is of before the run went on.
   await second.keeping.change(id, { pinned: false });
-  expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: false, facts: { events: first.page.kept()?.events } });
+  expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: false, facts: { events: first.page.toSavedRun()?.events } });
 });
 
 it('what another version has written is listed apart, and can be saved, deleted and had back; the others stay as they are', async () => {
@@ -384,12 +384,12 @@ it('says from where on a run plays differently than when it was kept', async () 
     tab.close();
     return tab.page.store
       .getState()
-      .notices.map(({ told: fact }) => fact)
+      .notices.map(({ message: fact }) => fact)
       .filter((fact) => typeof fact === 'object' && fact.kind === 'playsDifferently');
   };
   expect(await told(text)).toEqual([]);
   // As if another core had drawn another number between events 48 and 64.
-  const { every, marks } = assertDefined((JSON.parse(text) as { run: KeptRun }).run.branches[0]?.marks, 'marks');
+  const { every, marks } = assertDefined((JSON.parse(text) as { run: SavedRun }).run.branches[0]?.marks, 'marks');
   expect([every, marks.length]).toEqual([16, 6]);
   const others = marks.map((mark, i) => (i < 3 ? mark : mark + 1));
   expect(await told(text.replace(JSON.stringify(marks), JSON.stringify(others)))).toEqual([

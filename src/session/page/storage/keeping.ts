@@ -8,7 +8,7 @@
  */
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { Page } from '../../contract/page.ts';
-import type { Failure } from '../../contract/refused.ts';
+import type { FailureReason } from '../../contract/refused.ts';
 import { sketchOf, sketchSize } from '../../facts/sketch.ts';
 import { cursorOf, knownEndOf } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
@@ -76,7 +76,7 @@ export class Keeping {
     );
     parts.tabs.hear((news) => this.#heard(news));
     const save = (): void => this.#save();
-    page.watchRuns({ leaves: save, opened: () => void this.#begin() });
+    page.watchRuns({ beforeSwitch: save, opened: () => void this.#begin() });
     page.first.store.subscribe(() => this.#soon());
     page.store.subscribe((now, before) => {
       if (now.playing !== before.playing || now.speed !== before.speed || now.second !== before.second) this.#soon();
@@ -87,7 +87,7 @@ export class Keeping {
       if (this.#unconfirmed !== null) parts.backup.write(JSON.stringify({ version: KEPT_VERSION, ...this.#unconfirmed }));
     });
     parts.onReturn(() => void this.#begin());
-    if (page.kept() !== null) void this.#begin();
+    if (page.toSavedRun() !== null) void this.#begin();
   }
 
   /**
@@ -118,7 +118,7 @@ export class Keeping {
    * Opens a saved run as it was left. Returns null on success, 'gone' if the run is no longer saved, or else the reason for the
    * failure.
    */
-  async open(id: string): Promise<Failure | 'gone' | null> {
+  async open(id: string): Promise<FailureReason | 'gone' | null> {
     const kept = await this.runs.read(id);
     if (kept === null) return 'gone';
     return 'run' in kept ? openLeft(this.#page, kept) : kept;
@@ -151,7 +151,7 @@ export class Keeping {
    */
   async #begin(): Promise<void> {
     const opening = (this.#openings += 1);
-    const run = this.#page.kept();
+    const run = this.#page.toSavedRun();
     this.#letGo();
     this.#letGo = () => undefined;
     this.#row = null;
@@ -200,7 +200,7 @@ export class Keeping {
     if (this.#timer === null) return;
     clearTimeout(this.#timer);
     this.#timer = null;
-    const run = this.#page.kept();
+    const run = this.#page.toSavedRun();
     if (run === null || this.#row === null) return;
     if (isUntouched(run)) {
       this.#parts.remember(null);
@@ -233,7 +233,7 @@ export class Keeping {
     const { store, first } = this.#page;
     const over = (): void => {
       for (const stop of stops) stop();
-      const notice = store.getState().notices.find(({ told }) => typeof told === 'object' && told.kind === 'whereYouWere');
+      const notice = store.getState().notices.find(({ message }) => typeof message === 'object' && message.kind === 'whereYouWere');
       if (notice !== undefined) this.#page.dismissNotice(notice.id);
     };
     const stops = [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { courseLessons } from '../../../scenarios/course.ts';
-import type { KeptRun } from '../../contract/engineProtocol.ts';
+import type { SavedRun } from '../../contract/engineProtocol.ts';
 import { keptStep, lessonSegment } from '../../lessons/lessonRun.ts';
 import { contentsOf, type KeptRow, nextCopy, toLetGo } from './keptRow.ts';
 
@@ -46,7 +46,7 @@ it('the steps of a lesson are one row until somebody does something in one', () 
     .slice(0, 1)
     .flatMap((lesson) =>
       lesson.steps.map((step, at) => keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'plain' })),
-    ) as [KeptRun, KeptRun];
+    ) as [SavedRun, SavedRun];
   expect(contentsOf(second)).toBe(contentsOf(first));
   const acted = { ...first, branches: first.branches.map((branch) => ({ ...branch, endEvents: branch.endEvents + 1 })) };
   expect(contentsOf(acted)).not.toBe(contentsOf(first));

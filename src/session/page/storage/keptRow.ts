@@ -3,8 +3,8 @@
 
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
-import type { KeptRun } from '../../contract/engineProtocol.ts';
-import type { RunName, RunPlace } from '../../contract/notice.ts';
+import type { SavedRun } from '../../contract/engineProtocol.ts';
+import type { SavedRunName, CursorPosition } from '../../contract/notice.ts';
 import { sketchMarks, type SketchPath } from '../../facts/sketch.ts';
 import { firstRun } from '../opening.ts';
 
@@ -15,7 +15,7 @@ import { firstRun } from '../opening.ts';
 export const KEPT_VERSION = 1;
 
 /** The metadata of a saved run, as shown in the list of saved runs. Its field names are part of the storage format. */
-export interface KeptRow extends RunName {
+export interface KeptRow extends SavedRunName {
   readonly id: string;
   readonly pinned: boolean;
   /** When the run was last saved, in ms since 1970. */
@@ -44,7 +44,7 @@ export interface RunFacts {
   /** The number of events played in the branch that was being shown. */
   readonly events: EventId;
   /** The cursor position. */
-  readonly at: RunPlace;
+  readonly at: CursorPosition;
   /** True if the cursor is at the end of what was played. */
   readonly atEnd: boolean;
   /** True if two clusters were being compared. */
@@ -62,7 +62,7 @@ export interface RunPicture {
 export const KEPT_MOST = 50_000_000;
 
 /** Computes the summary of a run that is stored in its row. `compared` says whether a comparison is open. */
-export function factsOf({ setup, branches, branch, events, time }: KeptRun, compared: boolean): RunFacts {
+export function factsOf({ setup, branches, branch, events, time }: SavedRun, compared: boolean): RunFacts {
   const { endEvents = 0, endTime = 0 } = branches.find(({ id }) => id === branch) ?? {};
   const at = placeOf(setup, events, time);
   return {
@@ -76,7 +76,7 @@ export function factsOf({ setup, branches, branch, events, time }: KeptRun, comp
 }
 
 /** Returns the cursor position to display: the virtual time, or the event number in manual mode, where time stands still. */
-export function placeOf({ network }: KeptRun['setup'], event: EventId, time: VirtualMs): RunPlace {
+export function placeOf({ network }: SavedRun['setup'], event: EventId, time: VirtualMs): CursorPosition {
   return network.mode === 'manual' ? { event } : { time };
 }
 
@@ -87,7 +87,7 @@ export function placeOf({ network }: KeptRun['setup'], event: EventId, time: Vir
 const FIRST_CORE = 4;
 
 /** Returns the hash by which a run finds the row that it was saved in before. */
-export function contentsOf(run: KeptRun): string {
+export function contentsOf(run: SavedRun): string {
   const { setup, title, branches } = run;
   const lesson = lessonWatched(run);
   const hash = createHash();
@@ -101,7 +101,7 @@ export function contentsOf(run: KeptRun): string {
 }
 
 /** Returns the lesson's id if the run is an unmodified step of a lesson, otherwise null. This lets all steps of a lesson share one row. */
-function lessonWatched({ story, branches: [branch, ...others] }: KeptRun): string | null {
+function lessonWatched({ story, branches: [branch, ...others] }: SavedRun): string | null {
   if (story?.lesson === undefined || branch === undefined || others.length > 0) return null;
   return branch.endEvents > story.end.event || branch.endTime > story.end.time ? null : story.lesson.id;
 }
@@ -112,7 +112,7 @@ const newcomer = JSON.stringify(firstRun);
  * Returns whether a run isn't worth saving: it is either the unchanged default run, or a temporary preview that the user hasn't
  * branched.
  */
-export function isUntouched({ setup, title, story, branches }: KeptRun): boolean {
+export function isUntouched({ setup, title, story, branches }: SavedRun): boolean {
   if (story?.passing === true) return branches.length === 1;
   return (
     title === null &&
@@ -122,7 +122,7 @@ export function isUntouched({ setup, title, story, branches }: KeptRun): boolean
 }
 
 /** Returns the name for another copy of a run: the same name and title, with the next free copy number. */
-export function nextCopy(rows: readonly KeptRow[], { name, title }: RunName): RunName {
+export function nextCopy(rows: readonly KeptRow[], { name, title }: SavedRunName): SavedRunName {
   const alike = rows.filter((row) => row.name === name && row.title === title);
   return { name, title, copy: 1 + Math.max(1, ...alike.map(({ copy }) => copy)) };
 }
@@ -201,7 +201,7 @@ function readFacts(value: unknown): RunFacts | null {
   return isRead && place !== null ? { nodes, branches, events, at: place, atEnd, compared } : null;
 }
 
-function readPlace(value: unknown): RunPlace | null {
+function readPlace(value: unknown): CursorPosition | null {
   const { time, event } = fieldsOf<{ time: number; event: number }>(value);
   if (isNumber(time)) return { time };
   return isNumber(event) ? { event } : null;

@@ -3,7 +3,7 @@
 
 import { createStore as createDatabase, get, promisifyRequest, update } from 'idb-keyval';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Refused } from '../../contract/refused.ts';
+import type { RefusalReason } from '../../contract/refused.ts';
 import type { LeftRun } from '../opening.ts';
 import { deviceStorage } from './deviceStorage.ts';
 import { KEPT_VERSION, type KeptChange, type KeptRow, readRow, toLetGo, type UnreadRow } from './keptRow.ts';
@@ -63,7 +63,7 @@ export class KeptRuns {
   }
 
   /** Loads and parses a saved run. Returns the reason if it can't be parsed, or null if it is no longer saved. */
-  async read(id: string): Promise<LeftRun | Refused | null> {
+  async read(id: string): Promise<LeftRun | RefusalReason | null> {
     const text = await this.#storage.text(id).catch(() => null);
     return text === null ? null : (await import('./readKept.ts')).readKept(text);
   }

@@ -22,12 +22,12 @@ import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/scenario.ts';
 import type { TraceMarks } from '../../../trace/traceMarks.ts';
 import type { Violation } from '../../../trace/verdict.ts';
-import type { KeptBranch, KeptRun } from '../../contract/engineProtocol.ts';
+import type { SavedBranch, SavedRun } from '../../contract/engineProtocol.ts';
 import type { Selection } from '../../contract/cluster.ts';
 import type { SetupChange } from '../../contract/comparing.ts';
-import type { Refused } from '../../contract/refused.ts';
-import { SPEED_MAX, SPEED_MIN } from '../../contract/pageState.ts';
-import type { LessonMark, RunStory, TaskMark } from '../../contract/frame.ts';
+import type { RefusalReason } from '../../contract/refused.ts';
+import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
+import type { LessonRunInfo, RunStory, HomeworkRunInfo } from '../../contract/frame.ts';
 import type { KeptView, LeftRun } from '../opening.ts';
 import { KEPT_VERSION } from './keptRow.ts';
 
@@ -38,7 +38,7 @@ const SELECTIONS: readonly string[] = ['node', 'message', 'entry', 'event', 'lin
 export const KEPT_HEAD = /^\{("version":\d+,)?"run":/;
 
 /** Parses a saved run and its view settings. Returns the reason instead if the text is malformed or from a newer version. */
-export function readKept(text: string): LeftRun | Refused {
+export function readKept(text: string): LeftRun | RefusalReason {
   try {
     const whole = readFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
     // The first version wrote no version number.
@@ -50,7 +50,7 @@ export function readKept(text: string): LeftRun | Refused {
   }
 }
 
-function readRun(place: DocumentValue): KeptRun {
+function readRun(place: DocumentValue): SavedRun {
   const { at } = readFields(place, null);
   const branches = readList(at('branches')).map(readBranch);
   const branch = count(at('branch'));
@@ -66,7 +66,7 @@ function readRun(place: DocumentValue): KeptRun {
   };
 }
 
-function readBranch(place: DocumentValue): KeptBranch {
+function readBranch(place: DocumentValue): SavedBranch {
   const { at, has } = readFields(place, null);
   return {
     id: count(at('id')),
@@ -146,7 +146,7 @@ function readViolation(place: DocumentValue): Violation {
   };
 }
 
-function readLesson(place: DocumentValue): LessonMark {
+function readLesson(place: DocumentValue): LessonRunInfo {
   const { at, has } = readFields(place, null);
   return {
     id: text(at('id')),
@@ -158,7 +158,7 @@ function readLesson(place: DocumentValue): LessonMark {
   };
 }
 
-function readTask(place: DocumentValue): TaskMark {
+function readTask(place: DocumentValue): HomeworkRunInfo {
   const { at, has } = readFields(place, null);
   return {
     link: text(at('link')),
@@ -169,7 +169,7 @@ function readTask(place: DocumentValue): TaskMark {
   };
 }
 
-function readBeginning(place: DocumentValue): LessonMark['begins'] {
+function readBeginning(place: DocumentValue): LessonRunInfo['begins'] {
   const { at, has } = readFields(place, null);
   return { event: count(at('event')), commands: count(at('commands')), ...(has('time') ? { time: time(at('time')) } : {}) };
 }
@@ -215,5 +215,5 @@ function time(place: DocumentValue): number {
 }
 
 function speed(place: DocumentValue): number {
-  return readNumber(place, 'a speed', { low: SPEED_MIN, high: SPEED_MAX });
+  return readNumber(place, 'a speed', { low: MIN_PLAYBACK_SPEED, high: MAX_PLAYBACK_SPEED });
 }

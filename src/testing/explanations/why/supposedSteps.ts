@@ -3,7 +3,7 @@ import { rulesWithBugs } from '../../../bugs/registry.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { SupposedStep } from '../../../session/facts/why/whyQuestions.ts';
-import type { Foresight, Loss, Poll, Stood } from '../../../session/contract/foresight.ts';
+import type { DryRunResult, CrashImpact, DryRunElection, DryRunNodeState } from '../../../session/contract/foresight.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Claims } from './claims.ts';
 import { tells } from './notes.ts';
@@ -11,7 +11,7 @@ import { Now } from './now.ts';
 import { type Election, Trial } from './trial.ts';
 
 /** What is claimed of `step`, whatever it is, and of what comes after it. */
-export function comesOf(step: SupposedStep, foresight: Foresight, now: Now): Claims {
+export function comesOf(step: SupposedStep, foresight: DryRunResult, now: Now): Claims {
   const { event, before, after, paper } = foresight;
   const trial = new Trial(now.simulation);
   const happened = carriedOut(trial, step, event);
@@ -25,9 +25,9 @@ export function comesOf(step: SupposedStep, foresight: Foresight, now: Now): Cla
     'the paper says the same, or that':
       paper === null ? byPaper === null || same(byPaper.notes, event.notes) : byPaper !== null && same(byPaper.notes, paper.notes),
     ...(happened === null ? {} : tells(happened, then)),
-    ...(step === 'crash' ? crashTakes(now, before.node, foresight.loss, foresight.polls) : {}),
+    ...(step === 'crash' ? crashTakes(now, before.node, foresight.loss, foresight.elections) : {}),
     ...(step === 'restart' ? returns(then, after) : {}),
-    ...(step === 'campaign' ? polled(now, foresight.polls) : {}),
+    ...(step === 'campaign' ? polled(now, foresight.elections) : {}),
   };
 }
 
@@ -50,7 +50,7 @@ function toldOf({ notes, error, sent, replies, persist }: TraceEvent) {
   return { notes, error, replies, persist, sent: [...new Set(sent.map(({ message }) => JSON.stringify(message)))] };
 }
 
-export function stoodOf(now: Now, id: NodeId): Stood {
+export function stoodOf(now: Now, id: NodeId): DryRunNodeState {
   const { status, disk, node } = now.slot(id);
   return {
     node: id,
@@ -74,7 +74,7 @@ function sorted(of: unknown): unknown {
 }
 
 /** What a node has after a crash and a restart, against what it had before. */
-function crashTakes(now: Now, id: NodeId, loss: Loss | null, polls: readonly Poll[]): Claims {
+function crashTakes(now: Now, id: NodeId, loss: CrashImpact | null, polls: readonly DryRunElection[]): Claims {
   if (loss === null) return { 'a crash takes something or nothing': false };
   const { unsent, leader, goesOn } = loss;
   const trial = new Trial(now.simulation);
@@ -108,7 +108,7 @@ function comesBack(
   now: Now,
   then: Now,
   id: NodeId,
-  { entries, returns: again, diskTerm, diskVotedFor, diskLastIndex, recovers }: Loss,
+  { entries, returns: again, diskTerm, diskVotedFor, diskLastIndex, recovers }: CrashImpact,
 ): Claims {
   if (!recovers) return { 'it finds nothing on its disk': then.last(id) === 0 && then.term(id) === 0 };
   const stays = (index: LogIndex): boolean =>
@@ -141,7 +141,7 @@ function commits(now: Now, leader: NodeId, goesOn: boolean): Claims {
 }
 
 /** A node that has just come back: its dict is that of its snapshot, or empty. */
-function returns(then: Now, { node: id, commitIndex }: Stood): Claims {
+function returns(then: Now, { node: id, commitIndex }: DryRunNodeState): Claims {
   const { dict, snapshot, lastApplied, log } = then.memory(id);
   return {
     'its dict is the snapshot’s, or empty':
@@ -152,10 +152,11 @@ function returns(then: Now, { node: id, commitIndex }: Stood): Claims {
 }
 
 /** An election that begins now: who says what, and what comes of it. */
-function polled(now: Now, polls: readonly Poll[]): Claims {
+function polled(now: Now, polls: readonly DryRunElection[]): Claims {
   const held = polls.map((poll) => ({ poll, election: new Trial(now.simulation).elects(poll.candidate) }));
-  const every = (holds: (poll: Poll, election: Election) => boolean): boolean => held.every(({ poll, election }) => holds(poll, election));
-  const rest = (said: ReadonlySet<NodeId>, { ahead }: Poll): NodeId[] => [...said].filter((id) => !ahead.includes(id)).sort();
+  const every = (holds: (poll: DryRunElection, election: Election) => boolean): boolean =>
+    held.every(({ poll, election }) => holds(poll, election));
+  const rest = (said: ReadonlySet<NodeId>, { ahead }: DryRunElection): NodeId[] => [...said].filter((id) => !ahead.includes(id)).sort();
   return {
     'it would win, or not': every(({ wins }, election) => wins === election.wins),
     'they would vote for it': every((poll, { yes }) => same(rest(yes, poll), [...poll.yes].sort())),

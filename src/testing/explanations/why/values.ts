@@ -2,7 +2,7 @@
 import type { Check, Compared, FactCheck, FactName, Quantity } from '../../../session/facts/why/check.ts';
 import type { CauseLink, Remark, Why, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
 import type { Configuration, NodeId } from '../../../raft/types.ts';
-import type { Foresight, Stood } from '../../../session/contract/foresight.ts';
+import type { DryRunResult, DryRunNodeState } from '../../../session/contract/foresight.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { Claims } from './claims.ts';
@@ -34,7 +34,7 @@ function counts({ value }: FactCheck, is: (id: NodeId) => boolean): boolean {
 
 /** Before and after something that would happen; that it stands like that afterwards is held with the answer itself. */
 const changes =
-  (of: (stood: Stood) => Quantity): Fact =>
+  (of: (stood: DryRunNodeState) => Quantity): Fact =>
   (fact, now, about) =>
     'foresight' in about && same(first(fact), of(stoodOf(now, nodeOf(about)))) && same(second(fact), of(about.foresight.after));
 
@@ -184,7 +184,7 @@ const remarks: { readonly [K in Remark['kind']]: (remark: Extract<Remark, { kind
 };
 
 /** How many committed entries would go if the node took what it refuses: none if its log and the message’s don’t meet, as then it refuses for that. */
-function sparedBy({ before: { node }, event }: Foresight, now: Now): number {
+function sparedBy({ before: { node }, event }: DryRunResult, now: Now): number {
   const message = event.message?.message;
   if (message?.type !== 'AppendEntries' || !event.notes.some(({ what }) => what === 'appendRefused')) return 0;
   const { prevLogIndex, prevLogTerm, entries } = message;
@@ -196,7 +196,7 @@ function sparedBy({ before: { node }, event }: Foresight, now: Now): number {
 }
 
 /** What is told of a kind of message, whatever becomes of this one. */
-function means({ event, before, after }: Foresight): boolean {
+function means({ event, before, after }: DryRunResult): boolean {
   const message = event.kind === 'deliver' ? event.message?.message : undefined;
   if (message?.type === 'RequestVote') return !message.transfer || event.notes.every(({ what }) => what !== 'voteIgnored');
   return message?.type !== 'PreVote' || (after.term === before.term && after.votedFor === before.votedFor);

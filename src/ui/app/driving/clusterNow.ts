@@ -31,7 +31,7 @@ export function nowOf(frame: Frame): ClusterNow {
     inFlight: frame.inFlight.map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
     requests: frame.requests.map(answerOf),
     // While a lesson asks a question, `invariants` is empty.
-    violations: (frame.judged ?? frame.invariants).flatMap(({ violation }) =>
+    violations: (frame.unmaskedInvariants ?? frame.invariants).flatMap(({ violation }) =>
       violation === null
         ? []
         : [

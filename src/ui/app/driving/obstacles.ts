@@ -2,7 +2,7 @@
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import type { HiddenFaults } from '../../../session/contract/inspection.ts';
+import type { FaultsOutsideFrame } from '../../../session/contract/inspection.ts';
 import { isCut, leadership, nodeOf, termOnShow } from '../../../session/facts/clusterFacts.ts';
 import { canReach, type Hindrance } from '../../../session/facts/whoLeads.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
@@ -53,7 +53,7 @@ export function pendingLines(frame: Frame, pending: readonly RequestRecord[]): s
 }
 
 /** Everything that is wrong with nodes, network and disks. */
-export function faultLines(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: HiddenFaults): string[] {
+export function faultLines(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: FaultsOutsideFrame): string[] {
   const { nodes, network, inFlight, inFlightCount } = frame;
   const are = (what: string, ids: readonly NodeId[]): string | false => ids.length > 0 && `${subject(ids)} ${what}.`;
   const idsOf = (is: (node: (typeof nodes)[number]) => boolean): NodeId[] => nodes.filter(is).map(({ id }) => id);

@@ -33,7 +33,7 @@ export async function said(page: Page, act: () => Promise<unknown>, otherwise = 
 
 /** A program can't be asked whether code may run, so it has said that beforehand. */
 export async function answering<T>({ store }: Page, runs: boolean, act: () => Promise<T>): Promise<T> {
-  const stop = store.subscribe(({ heldCode }) => (runs ? heldCode?.run() : heldCode?.drop()));
+  const stop = store.subscribe(({ codeAwaitingConsent }) => (runs ? codeAwaitingConsent?.run() : codeAwaitingConsent?.drop()));
   try {
     return await act();
   } finally {

@@ -9,7 +9,7 @@ import { assertDefined } from '../../../base/assert.ts';
 import { readStep } from '../../../scenarios/decode/readStep.ts';
 import type { ScenarioAction } from '../../../scenarios/decodedScenario.ts';
 import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
-import type { Inspections } from '../../../session/contract/inspection.ts';
+import type { InspectionTable } from '../../../session/contract/inspection.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { inspect, leaveFuture } from '../../../session/driving/engineAccess.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
@@ -110,7 +110,7 @@ export class StepPlayer {
     if (until !== null) await said(page, () => page.playTo(until));
   }
 
-  async #planAndPlay(step: Inspections['plan']['given']): Promise<void> {
+  async #planAndPlay(step: InspectionTable['plan']['given']): Promise<void> {
     const page = this.#page;
     const { commands, endEvent, report } = await inspect(page, 'plan', step);
     if (report?.kind === 'idle') this.#refuse(englishReasonFormatter.idle(report.reason));

@@ -53,7 +53,9 @@ function OpenLink() {
 
 function addressOf(page: Page): string {
   const whole = location.origin + location.pathname;
-  return page.kept() === null ? whole : whole + addressOfRun(page, { branches: true, moment: true, view: namedOnShow(page) === null });
+  return page.toSavedRun() === null
+    ? whole
+    : whole + addressOfRun(page, { branches: true, moment: true, view: namedOnShow(page) === null });
 }
 
 /** Time in one row: steps, chapters, and the run as a line unless a timeline has that. */
@@ -161,7 +163,15 @@ function Opened({ opening, panels }: EmbedProps) {
   if (trouble !== null) return <Unopened why={trouble} />;
   if (engine?.is === 'died') {
     const [sentence = failure.noReason] = engine.reason.split('\n');
-    return <Failure what={failure.engine} sentence={sentence} details={engine.reason} words={failure} onRetry={() => void page.goBack()} />;
+    return (
+      <Failure
+        what={failure.engine}
+        sentence={sentence}
+        details={engine.reason}
+        words={failure}
+        onRetry={() => void page.restartEngine()}
+      />
+    );
   }
   return (
     <>

@@ -13,7 +13,7 @@ import {
 } from '../../../scenarios/decode/reader.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { SPEED_MAX, SPEED_MIN } from '../../../session/contract/pageState.ts';
+import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';
 import { earlierViolation } from '../../../session/facts/brokenInvariants.ts';
 import { canPlay } from '../../../session/facts/clusterFacts.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
@@ -216,7 +216,10 @@ export function readOrder(message: unknown, letters: readonly string[]): Order {
     case 'chapter':
       return { type, chapter: readChapter(fields.at('chapter'), letters) };
     case 'speed':
-      return { type, speed: readNumber(fields.at('speed'), 'virtual seconds a second', { low: SPEED_MIN, high: SPEED_MAX }) };
+      return {
+        type,
+        speed: readNumber(fields.at('speed'), 'virtual seconds a second', { low: MIN_PLAYBACK_SPEED, high: MAX_PLAYBACK_SPEED }),
+      };
   }
 }
 

@@ -4,7 +4,7 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 import type { ClientId, ClientRequest, Command, DictCommand, NodeId, ReadMode } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { type OperationsFrame, requestsOfClients } from '../../../session/contract/operations.ts';
+import { type OperationsFrame, automaticRequestIds } from '../../../session/contract/operations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { commandOf, validateCommand } from '../../../trace/request.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
@@ -36,7 +36,7 @@ export function useClient(): ClientBarState {
 }
 
 function withoutActing(requests: readonly RequestRecord[], operations: OperationsFrame): readonly RequestRecord[] {
-  const acting = requestsOfClients(operations);
+  const acting = automaticRequestIds(operations);
   return acting.size === 0 ? requests : requests.filter(({ id }) => !acting.has(id));
 }
 

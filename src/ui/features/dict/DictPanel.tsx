@@ -119,9 +119,9 @@ function Heads({ table, shared }: { table: DictTable; shared: boolean }) {
 }
 
 /** The key of the newest write that waits for its answer. */
-function keyOnItsWay({ requests, asked }: Frame): string | null {
+function keyOnItsWay({ requests, hidesConclusions }: Frame): string | null {
   const request = requests.at(-1);
-  if (asked === true || request?.status !== 'pending' || request.op !== 'propose') return null;
+  if (hidesConclusions === true || request?.status !== 'pending' || request.op !== 'propose') return null;
   return request.command !== null && 'set' in request.command ? request.command.set[0] : null;
 }
 
@@ -149,10 +149,10 @@ function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; 
 }
 
 /** The table of all dicts; the same object until a dict, a lastApplied or a status changes. */
-function useDictTable({ nodes, asked = false }: Frame): DictTable {
+function useDictTable({ nodes, hidesConclusions = false }: Frame): DictTable {
   const last = useRef<{ nodes: readonly NodeFrame[]; table: DictTable } | null>(null);
-  if (last.current?.table.asked !== asked || !sameDicts(last.current.nodes, nodes)) {
-    last.current = { nodes, table: dictTable(nodes, last.current?.table ?? null, asked) };
+  if (last.current?.table.asked !== hidesConclusions || !sameDicts(last.current.nodes, nodes)) {
+    last.current = { nodes, table: dictTable(nodes, last.current?.table ?? null, hidesConclusions) };
   }
   return last.current.table;
 }

@@ -2,7 +2,7 @@
 import { Play } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
-import type { HeldCode } from '../../../session/contract/pageCode.ts';
+import type { CodeAwaitingConsent } from '../../../session/contract/pageCode.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Segmented } from '../../components/Controls.tsx';
@@ -31,7 +31,7 @@ export function ChangedText({ text, against, label }: { text: string; against: s
 }
 
 /** Shows code that awaits the user's consent, compared with the complete example Raft, and lets the user run or discard it. */
-export function HeldText({ held }: { held: HeldCode }) {
+export function HeldText({ held }: { held: CodeAwaitingConsent }) {
   const { held: words } = useEditorWords();
   const [at, setAt] = useState('0');
   const { text = '' } = held.codes[Number(at)] ?? held.codes[0] ?? {};

@@ -9,7 +9,7 @@
  */
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
-import type { HandlerQuestion } from '../../../session/contract/pageCode.ts';
+import type { HandlerRunQuery } from '../../../session/contract/pageCode.ts';
 import { eventAt, findBack } from '../../../session/facts/eventWindow.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { CodeMark, CodeTrace } from '../../../trace/code.ts';
@@ -61,7 +61,7 @@ function runsCode({ kind, command, sent }: TraceEvent): boolean {
  * Builds the query for the handler run behind an event or message. A disk event runs no code but releases messages, so the query
  * is for the step that created the first of them.
  */
-export function questionOf({ events }: Pick<Shown, 'events'>, subject: EventId | Envelope): HandlerQuestion {
+export function questionOf({ events }: Pick<Shown, 'events'>, subject: EventId | Envelope): HandlerRunQuery {
   if (typeof subject === 'object') return { message: subject };
   const event = eventAt(events, subject);
   const [message] = event?.kind === 'disk' ? event.sent : [];

@@ -44,7 +44,7 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
   const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
   const voters = useClusterState((state) => state.frame.nodes[0]?.config.voters ?? [], 'shallow');
   // Which group can go on may be what a lesson asks.
-  const asked = useClusterState((state) => state.frame.asked === true);
+  const asked = useClusterState((state) => state.frame.hidesConclusions === true);
   const enough = useClusterState((state) => state.frame.enough);
   const [assignment, setAssignment] = useState(() => assignmentOf(nodes, cluster.store.getState().frame.cuts));
   const groups = groupsOf(nodes, assignment);

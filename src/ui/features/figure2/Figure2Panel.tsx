@@ -153,7 +153,7 @@ function useEventWith(event: EventId | null, bug: string): TraceEvent | null | u
   const latest = useMemo(
     () =>
       new Latest<{ readonly key: string; readonly event: EventId }, TraceEvent | null>(
-        (asked) => cluster.eventWith(asked.event, bug),
+        (asked) => cluster.eventWithBug(asked.event, bug),
         (asked, other) => {
           setTold({ key: asked.key, other });
         },

@@ -11,7 +11,7 @@ import {
   type FuzzProgress,
   type FuzzTargetSpec,
 } from '../../../fuzzer/huntFind.ts';
-import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
+import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { runOfFind } from '../../../session/links/findExports.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
@@ -45,7 +45,7 @@ interface HuntState {
   /** The counterexample that is open on the stage, and whether its steps are shown with the paper's rules instead of the faulty ones. */
   readonly staged: { readonly find: FuzzCounterexample; readonly isWithout: boolean } | null;
   /** The run that was open before the first counterexample, for the user to return to. */
-  readonly left: KeptRun | null;
+  readonly left: SavedRun | null;
 }
 
 export const huntStore = createStore<HuntState>(() => ({ choice: null, hunt: null, staged: null, left: null }));
@@ -118,7 +118,7 @@ function stage(staged: HuntState['staged']): void {
 }
 
 async function opened(page: Page, open: () => Promise<boolean>): Promise<boolean> {
-  if (!watched.has(page)) page.watchRuns({ leaves: () => opening || stage(null) });
+  if (!watched.has(page)) page.watchRuns({ beforeSwitch: () => opening || stage(null) });
   watched.add(page);
   opening = true;
   try {
@@ -133,11 +133,11 @@ async function opened(page: Page, open: () => Promise<boolean>): Promise<boolean
  * was opened.
  */
 export async function showFind(page: Page, find: FuzzCounterexample, title: string): Promise<boolean> {
-  const before = huntStore.getState().staged === null ? page.kept() : huntStore.getState().left;
+  const before = huntStore.getState().staged === null ? page.toSavedRun() : huntStore.getState().left;
   const { code } = find.run.cluster;
   if (code !== undefined) trustCode(code.text);
   page.endComparison();
-  if (!(await opened(page, async () => (await page.openKept(runOfFind(find, title))) === null))) return false;
+  if (!(await opened(page, async () => (await page.openSavedRun(runOfFind(find, title))) === null))) return false;
   huntStore.setState({ left: before });
   stage({ find, isWithout: false });
   return true;
@@ -165,7 +165,7 @@ export async function backToOwnRun(page: Page): Promise<void> {
   const { left } = huntStore.getState();
   if (left === null) return;
   page.endComparison();
-  if ((await page.openKept(left)) !== null || left.setup.cluster.code === undefined) return;
+  if ((await page.openSavedRun(left)) !== null || left.setup.cluster.code === undefined) return;
   // The user may have edited the code in the meantime, so rerun with the editor's current source.
   (await import('../../state/editor/writing.ts')).writingOf(page).runText();
 }

@@ -1,7 +1,7 @@
 /** Renders the homework panel beside the stage. A student works on a task and hands it in there, and a teacher reviews an answer. */
 import { Check, RotateCcw } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
-import type { TaskMark } from '../../../session/contract/frame.ts';
+import type { HomeworkRunInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import {
   actionKinds,
@@ -271,7 +271,7 @@ function Used({ view: { task, mark } }: { view: TaskView }) {
   const { commands } = mark.begins;
   const given = useClusterState(({ frame }) => frame.moment.commands);
   const ms = useClusterState(({ frame }) => (most.ms === null ? null : Math.max(0, Math.floor(frame.time - start.run.time))));
-  const run = page.kept();
+  const run = page.toSavedRun();
   const actions = actionsIn(run?.branches.find(({ id }) => id === run.branch)?.commands.slice(commands, given) ?? []);
   return (
     <div className={styles.small}>
@@ -290,7 +290,7 @@ function Used({ view: { task, mark } }: { view: TaskView }) {
 }
 
 interface TaskView {
-  readonly mark: TaskMark;
+  readonly mark: HomeworkRunInfo;
   readonly task: Task;
   /** The submitted answer being reviewed, or null while a student is working on the task. */
   readonly answer: HomeworkAnswer | null;

@@ -20,7 +20,7 @@ export function InvariantsPill({ short = false }: { short?: boolean }) {
     (state) => pillStatus(state.frame.invariants, stuck(state.frame, state.setup.cluster.options) !== null),
     'shallow',
   );
-  const asked = useClusterState((state) => state.frame.asked === true);
+  const asked = useClusterState((state) => state.frame.hidesConclusions === true);
   const alarm = useUi((state) => state.alarm);
   const Icon = status.state === 'holds' ? Check : CircleAlert;
   // Hide the pill while a lesson's question is open, since it could give away the answer.

@@ -3,7 +3,7 @@
 import { Pencil, Pin, PinOff, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Failure } from '../../../session/contract/refused.ts';
+import type { FailureReason } from '../../../session/contract/refused.ts';
 import { type Keeping, keepingOf } from '../../../session/page/storage/keeping.ts';
 import { KEPT_MOST, type KeptRow, sizeOf, type UnreadRow } from '../../../session/page/storage/keptRow.ts';
 import type { Removed } from '../../../session/page/storage/keptRuns.ts';
@@ -29,7 +29,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Keeping; row: KeptRow;
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
   const [renaming, setRenaming] = useState(false);
-  const [failure, setFailure] = useState<Failure | 'gone' | null>(null);
+  const [failure, setFailure] = useState<FailureReason | 'gone' | null>(null);
   const opener = useRef<HTMLButtonElement>(null);
   const { id, pinned, picture, facts, usedAt, size, core } = row;
   const isOpen = keeping.runs.store.getState().own === id;

@@ -61,7 +61,7 @@ export function LogsPanel() {
               {words.onDisks(leader === null, short)}
             </ViewButton>
           </div>
-          {frame.asked !== true && (
+          {frame.hidesConclusions !== true && (
             <span className={styles.majority}>
               <Explained what="majority">{words.majority(halvesOf(clusterConfig(frame).config, frame))}</Explained>
               {spare !== null && (

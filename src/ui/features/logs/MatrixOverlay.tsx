@@ -222,6 +222,6 @@ function copiesOf(frame: Frame, index: LogIndex, copies: string, known: NodeFram
     knower: known?.id ?? null,
     holders,
     voters: voters.length,
-    needed: config === undefined || frame.asked === true ? null : votesNeeded(config, frame),
+    needed: config === undefined || frame.hidesConclusions === true ? null : votesNeeded(config, frame),
   };
 }

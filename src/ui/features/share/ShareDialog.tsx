@@ -187,7 +187,7 @@ function Row({ name, content, cost, checked, why, onChange }: HeldPartProps) {
 function contentsOf(page: Page, { app }: FirstWords, words: OnDemandWords['share']): Readonly<Record<keyof LinkParts | 'run', string>> {
   const { setup, title, selection, frame } = page.first.store.getState();
   const { speed, second } = page.store.getState();
-  const acts = page.kept()?.branches.find(({ id }) => id === frame.branch)?.commands.length ?? 0;
+  const acts = page.toSavedRun()?.branches.find(({ id }) => id === frame.branch)?.commands.length ?? 0;
   const panel = Object.entries(app.panels).find(([id]) => id === panelOnShow())?.[1].label ?? null;
   return {
     run: namedOnShow(page) !== null && title !== null ? words.offered(title) : words.run(setup.seed, setup.cluster.nodes.length, acts),

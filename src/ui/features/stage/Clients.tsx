@@ -3,7 +3,7 @@
 import { memo, useMemo } from 'react';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { requestsOfClients } from '../../../session/contract/operations.ts';
+import { automaticRequestIds } from '../../../session/contract/operations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { useCalm } from '../../state/calmParts.ts';
@@ -157,7 +157,7 @@ const STAYS_MS = 300;
 /** The newest requests of every node that has any to show, oldest first. Those of acting clients stand at their clients. */
 export function recentRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
   const { requests, time } = frame;
-  const acting = requestsOfClients(frame.operations);
+  const acting = automaticRequestIds(frame.operations);
   const byNode = new Map<NodeId, RequestRecord[]>();
   for (let i = requests.length - 1; i >= 0; i -= 1) {
     const request = requests[i];

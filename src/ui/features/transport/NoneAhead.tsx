@@ -16,10 +16,10 @@ export function NoneAhead({ notice, grain, searched }: { notice: number; grain: 
   const words = useWords();
   const [held, setHeld] = useState(false);
   const leader = useClusterState(({ frame }) => {
-    const { network, cuts, nodes, asked } = frame;
+    const { network, cuts, nodes, hidesConclusions } = frame;
     const id = leadershipOf(frame).leader?.id ?? null;
     const heard = cuts.length === 0 && nodes.every((node) => isUp(node) && (node.id === id || node.leaderId === id));
-    return heard && network.mode === 'timed' && asked !== true ? id : null;
+    return heard && network.mode === 'timed' && hidesConclusions !== true ? id : null;
   });
   const free = useClusterState(({ story }) => story === null);
   useEffect(() => {

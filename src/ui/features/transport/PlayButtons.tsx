@@ -83,7 +83,7 @@ function useReasons(): (grain: Grain) => string | null {
   const words = useWords().transport.grain;
   const sound = useClusterState(
     ({ setup, frame }) =>
-      frame.asked !== true &&
+      frame.hidesConclusions !== true &&
       setup.cluster.bugs.length === 0 &&
       frame.invariants.every(({ violation, undecided }) => violation === null && !undecided),
   );

@@ -5,7 +5,7 @@ import { type ReactNode, useRef } from 'react';
 import { formatMsAsSeconds, roundToSignificantDigits } from '../../../base/numberText.ts';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { SPEED_MAX, SPEED_MIN } from '../../../session/contract/pageState.ts';
+import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
@@ -247,9 +247,9 @@ function switchTo(page: Page, branch: BranchInfo): void {
 
 /** A tenth of a decade or so per step. */
 const STEPS_PER_DECADE = 20;
-export const SLIDER_MIN = Math.round(Math.log10(SPEED_MIN) * STEPS_PER_DECADE);
+export const SLIDER_MIN = Math.round(Math.log10(MIN_PLAYBACK_SPEED) * STEPS_PER_DECADE);
 /** The last notch, a little apart from 100×: as fast as it can. */
-export const SLIDER_MAX = Math.round(Math.log10(SPEED_MAX) * STEPS_PER_DECADE) + 3;
+export const SLIDER_MAX = Math.round(Math.log10(MAX_PLAYBACK_SPEED) * STEPS_PER_DECADE) + 3;
 
 /** Offered by name. */
 export const presets: readonly number[] = [1 / 1000, 1 / 100, 1 / 20, 1 / 10, 1 / 2, 1, 10, 100, Infinity];

@@ -66,7 +66,7 @@ async function openLink(page: Page, hash: string): Promise<boolean> {
   const { share: words } = await loadWords('asked');
   try {
     const link = readLink(hash);
-    const failure = await page.openKept({ ...link.run, story: await storyOf(page, link) });
+    const failure = await page.openSavedRun({ ...link.run, story: await storyOf(page, link) });
     if (failure !== null) {
       page.notify('bad', words.notOpened(failure));
       return false;

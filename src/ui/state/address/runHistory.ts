@@ -1,7 +1,7 @@
 // Back and Forward move between runs, and between a run and what is shown in its place: the library, the course, a presentation. Each is
 // an entry of the browser's history. Its address names the run where a short one can, and is plain for others, until they are shared.
 
-import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
+import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { type LeftRun, openLeft, runOnShow } from '../../../session/page/opening.ts';
@@ -39,7 +39,7 @@ export class RunHistory {
     const missed = there === null && location.hash !== hashAtFirst();
     this.#entry = there ?? this.#newRun();
     if (!missed) this.#write(addressOfPage(page) ?? location.hash);
-    page.watchRuns({ leaves: () => this.#leaves(), opened: () => this.#opened() });
+    page.watchRuns({ beforeSwitch: () => this.#leaves(), opened: () => this.#opened() });
     const follow = (): void => this.#follow();
     page.first.store.subscribe(follow);
     page.store.subscribe(follow);
@@ -76,12 +76,12 @@ export class RunHistory {
     this.#lent = !this.#moving && showing() === 'numbers';
     if (this.#moving || this.#lent) return;
     // A fresh engine has the same run.
-    if (isSameRun(this.#left.get(this.#entry.run)?.run ?? null, this.#page.kept())) {
+    if (isSameRun(this.#left.get(this.#entry.run)?.run ?? null, this.#page.toSavedRun())) {
       this.#shown();
       return;
     }
     // Back leads from one task to the task before, and not through the runs that its tests have shown.
-    if (this.#page.kept()?.story?.passing === true && this.#hash !== '' && addressOnShow(this.#page) === this.#hash) {
+    if (this.#page.toSavedRun()?.story?.passing === true && this.#hash !== '' && addressOnShow(this.#page) === this.#hash) {
       this.#shown();
       return;
     }
@@ -186,8 +186,8 @@ function hashAtFirst(): string {
   return load === undefined ? location.hash : new URL(load.name).hash;
 }
 
-function isSameRun(a: KeptRun | null, b: KeptRun | null): boolean {
-  const decisive = (run: KeptRun | null): string => JSON.stringify([run?.setup, run?.branches.map(({ commands }) => commands)]);
+function isSameRun(a: SavedRun | null, b: SavedRun | null): boolean {
+  const decisive = (run: SavedRun | null): string => JSON.stringify([run?.setup, run?.branches.map(({ commands }) => commands)]);
   return decisive(a) === decisive(b);
 }
 

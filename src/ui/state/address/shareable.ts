@@ -110,7 +110,7 @@ export function linkOfRun(page: Page, held: LinkParts): string {
 
 /** The run on show with what is held of it. */
 export function linkOf(page: Page, { branches, moment, view }: LinkParts): LinkContents {
-  const run = page.kept();
+  const run = page.toSavedRun();
   if (run === null) throw new Error('a run is on show');
   const { frame, events, story } = page.first.store.getState();
   const alone = run.branches

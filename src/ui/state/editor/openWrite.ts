@@ -1,7 +1,7 @@
 /** The ways into "Write Raft" and out of it: its address, a file that is brought, a file that is watched. */
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
-import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
+import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { fileText, plainCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
@@ -16,7 +16,7 @@ import { keptText, MY_RAFT } from './keptTexts.ts';
 import { check, myRaft, writingOf } from './writing.ts';
 
 /** The run without code from which somebody came. */
-let left: KeptRun | null = null;
+let left: SavedRun | null = null;
 
 function hasCode(page: Page): boolean {
   return page.first.store.getState().setup.cluster.code !== undefined;
@@ -36,7 +36,7 @@ export function openWrite(page: Page, text: TextToOpen = myRaft): Promise<boolea
 
 async function openRun(page: Page, toOpen: TextToOpen): Promise<boolean> {
   await pendingRunsOpened();
-  if (!hasCode(page)) left = page.kept();
+  if (!hasCode(page)) left = page.toSavedRun();
   writingOf(page);
   showRail(null);
   const kept = openText(toOpen);
@@ -62,7 +62,7 @@ export async function openWriteAt(page: Page, place: string | null): Promise<boo
 
 /** Back to the run from which somebody came, or to a new one. Their text stays where it is. */
 export async function leaveWrite(page: Page): Promise<void> {
-  if (left === null || (await page.openKept(left)) !== null) await page.newRun(firstRun);
+  if (left === null || (await page.openSavedRun(left)) !== null) await page.newRun(firstRun);
 }
 
 /** The open text becomes the reader's own Raft. What that was stays as a version. */

@@ -245,7 +245,7 @@ class TestFollower {
     const run = await runOfTest(openTestOf(state));
     const { cluster } = await loadWords('write');
     if (verdictStore.getState().of !== state.of) return;
-    const isAtWork = [cluster.all, cluster.one(YOURS)].includes(this.#page.kept()?.title ?? '');
+    const isAtWork = [cluster.all, cluster.one(YOURS)].includes(this.#page.toSavedRun()?.title ?? '');
     if (run !== null && !isOnStage(this.#page, run)) await this.#show(() => showRun(this.#page, run));
     else if (run === null && !isAtWork) await this.work(false);
   }

@@ -47,7 +47,7 @@ export async function showRun(page: Page, { title, run, event, events = event }:
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: 0, endEvents: events, commands };
   const story = { ...untold(title, { event, time: 0 }, isHops(run) ? HOPS_SPEED : null), passing: true as const };
-  const opened = page.openKept({ setup, title, story, branches: [branch], branch: 0, time: 0, events: event });
+  const opened = page.openSavedRun({ setup, title, story, branches: [branch], branch: 0, time: 0, events: event });
   opening.add(opened);
   const failure = await opened.finally(() => opening.delete(opened));
   if (failure === null) {
@@ -60,14 +60,14 @@ export async function showRun(page: Page, { title, run, event, events = event }:
 
 /** The stage still has the run that was put there, and the reader has done nothing in it. */
 export function isStageFree(page: Page): boolean {
-  const run = page.kept();
+  const run = page.toSavedRun();
   const [branch, another] = run?.branches ?? [];
   return shown !== null && run?.title === shown.title && another === undefined && (branch?.commands.length ?? 0) <= shown.commands;
 }
 
 /** The stage has this very run, at this event. */
 export function isOnStage(page: Page, { title, run, event }: StageRun): boolean {
-  const now = page.kept();
+  const now = page.toSavedRun();
   const given = run.commands.filter(({ afterEvents }) => afterEvents < event);
   const has = now?.branches[0]?.commands.filter(({ afterEvents }) => afterEvents < event);
   return now?.title === title && now.events === event && JSON.stringify([now.setup.cluster, has]) === JSON.stringify([run.cluster, given]);

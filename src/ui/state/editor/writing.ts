@@ -61,7 +61,7 @@ export function useWriting<T>(selector: (state: WritingState) => T): T {
 export function laterTexts(
   page: Page,
 ): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
-  const run = page.kept();
+  const run = page.toSavedRun();
   const commands = run?.branches.find(({ id }) => id === run.branch)?.commands ?? [];
   return commands.flatMap(({ command, afterEvents }) =>
     command.type === 'code' ? [{ text: command.text, nodes: command.nodes, after: afterEvents }] : [],
@@ -97,7 +97,7 @@ class Writing {
 
   constructor(page: Page) {
     this.#page = page;
-    page.watchRuns({ leaves: () => this.#work.abort(), opened: () => this.#adopt() });
+    page.watchRuns({ beforeSwitch: () => this.#work.abort(), opened: () => this.#adopt() });
     deskStore.subscribe((now, before) => {
       if (now.open !== before.open || now.rail !== before.rail) this.#remember();
       if (now.open?.kept !== before.open?.kept) {

@@ -13,7 +13,7 @@ import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
 import type { CardExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';
 import { askOfLogs } from '../../../session/experiments/askOfLogs.ts';
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
-import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
+import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { untold } from '../../../session/facts/story/untold.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
@@ -229,13 +229,13 @@ function stretchOf({ spans, endTime, run }: ReplayableTrial): readonly [number, 
   return [Math.max(0, endTime - 1.06 * length), endTime + 0.07 * length];
 }
 
-function keptOf({ run: { version: _version, commands, ...setup }, endTime, endEvents }: ReplayableTrial, title: string): KeptRun {
+function keptOf({ run: { version: _version, commands, ...setup }, endTime, endEvents }: ReplayableTrial, title: string): SavedRun {
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands };
   return { setup, title, story: null, branches: [branch], branch: 0, time: endTime, events: endEvents };
 }
 
-async function open(page: Page, run: KeptRun): Promise<boolean> {
-  const failure = await page.openKept(run);
+async function open(page: Page, run: SavedRun): Promise<boolean> {
+  const failure = await page.openSavedRun(run);
   if (failure !== null && opening <= 1) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
   return failure === null;
 }
@@ -245,7 +245,7 @@ async function open(page: Page, run: KeptRun): Promise<boolean> {
  * button returns to the experiment.
  */
 export async function openOnStage(page: Page): Promise<void> {
-  const run = page.kept();
+  const run = page.toSavedRun();
   if (run !== null) await open(page, { ...run, story: null });
 }
 
@@ -298,7 +298,7 @@ async function askAt(page: Page, hash: string): Promise<boolean> {
 export async function openAskAddress(page: Page, hash: string): Promise<boolean> {
   if (!(await askAt(page, hash))) return false;
   showOverRun('numbers');
-  return page.kept() !== null;
+  return page.toSavedRun() !== null;
 }
 
 function showQuestion(asking: Asking): void {

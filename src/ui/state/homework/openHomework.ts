@@ -2,7 +2,7 @@
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
+import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { type Batch, judgeAll } from '../../../session/homework/batch.ts';
 import { beginningFor, endedNow, keptAnswer, keptTask, type TaskBeginning } from '../../../session/homework/beginning.ts';
@@ -39,11 +39,11 @@ export function openAnswer(page: Page, link: string): Promise<boolean> {
   });
 }
 
-async function open(page: Page, make: () => KeptRun | null): Promise<boolean> {
+async function open(page: Page, make: () => SavedRun | null): Promise<boolean> {
   const { share: words } = await loadWords('asked');
   try {
     const run = make();
-    const failure = run === null ? null : await page.openKept(run);
+    const failure = run === null ? null : await page.openSavedRun(run);
     if (run !== null && failure === null) return true;
     page.notify('bad', failure === null ? (await loadWords('teaching')).homework.noTask : words.notOpened(failure));
   } catch (error) {
@@ -55,7 +55,7 @@ async function open(page: Page, make: () => KeptRun | null): Promise<boolean> {
 
 /** The run on show up to its moment: what was undone is no part of it. Null: there is none yet. */
 export function runNow(page: Page): HeldRun | null {
-  if (page.kept() === null) return null;
+  if (page.toSavedRun() === null) return null;
   return endedNow(linkOf(page, { branches: false, moment: true, view: false }), page.first.store.getState().frame.moment.commands);
 }
 

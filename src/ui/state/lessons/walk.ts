@@ -270,7 +270,7 @@ function isStill(): boolean {
 async function open(page: Page, step: OpenedStep): Promise<void> {
   // Or the answer about what was chosen would come between the two steps, and take the focus.
   page.first.select(null);
-  const failure = await page.openKept(keptStep(step));
+  const failure = await page.openSavedRun(keptStep(step));
   const { lesson, at } = step;
   if (failure !== null) throw new Error(`lesson ${lesson.id}, step ${at + 1}: ${JSON.stringify(failure)}`);
 }
