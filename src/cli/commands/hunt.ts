@@ -18,7 +18,7 @@ import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
-import { playwrightTestOfFind } from '../../session/driving/testText.ts';
+import { counterexampleToPlaywrightTest } from '../../session/driving/testText.ts';
 import { linkOfFind } from '../../session/links/findExports.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
@@ -41,7 +41,7 @@ const FORMATS = {
   scenario: (find: FuzzCounterexample, name: string) =>
     formatScenario({ ...find.scenario, name, description: plainText(fuzzWords.harm(find)) }),
   link: (find: FuzzCounterexample, title: string) => `${linkOfFind(find, title)}\n`,
-  test: playwrightTestOfFind,
+  test: counterexampleToPlaywrightTest,
 };
 
 const OPTIONS = {

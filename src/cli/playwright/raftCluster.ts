@@ -8,7 +8,7 @@ import type {
   PropertyCheck,
   ReadOptions,
   RunSource,
-  Within,
+  WaitOptions,
   WriteOptions,
 } from '../../session/driving/drivingContract.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
@@ -61,7 +61,7 @@ export class RaftCluster {
   }
 
   /** Plays event by event until `condition` holds, for at most `within` ms of virtual time (10,000). */
-  async until(condition: Condition, { within }: Within = {}): Promise<ClusterNow> {
+  async until(condition: Condition, { within }: WaitOptions = {}): Promise<ClusterNow> {
     // An error of the condition is the test's own, so it is thrown as it is, and doesn't travel through the page.
     const thrown: unknown[] = [];
     this.#condition = async (now) => {
@@ -81,19 +81,19 @@ export class RaftCluster {
   }
 
   /** Plays until a node leads that can commit, and gives its name. */
-  leader(options: Within = {}): Promise<string> {
+  leader(options: WaitOptions = {}): Promise<string> {
     return this.#call('leader', options);
   }
 
   /** Plays until these nodes, or all members that run, have the same log, all of it committed, applied and on disk. */
-  agreement(...nodes: readonly string[] | readonly [...string[], Within]): Promise<ClusterNow> {
+  agreement(...nodes: readonly string[] | readonly [...string[], WaitOptions]): Promise<ClusterNow> {
     const last = nodes.at(-1);
     const hasOptions = typeof last === 'object' && !Array.isArray(last);
     return this.#call('agreement', (hasOptions ? nodes.slice(0, -1) : nodes) as string[], hasOptions ? last : {});
   }
 
   /** Plays until no client waits for an answer any more, and gives the newest. */
-  answer(options: Within = {}): Promise<Answer> {
+  answer(options: WaitOptions = {}): Promise<Answer> {
     return this.#call('answer', options);
   }
 

@@ -8,7 +8,7 @@ import type { NodeState, ScenarioDocument, ScenarioState, StepDocument } from '.
 import type { HandlerRun } from '../contract/pageCode.ts';
 
 /** A node's state as the automation API reports it, using the field names of the scenario format. */
-export interface DrivenNode extends Omit<NodeState, 'sessions'> {
+export interface DriverNodeState extends Omit<NodeState, 'sessions'> {
   /** True if the process is alive but handles nothing until it is resumed. */
   readonly paused: boolean;
 }
@@ -19,7 +19,7 @@ export interface ClusterNow extends Pick<ScenarioState, 'inFlight' | 'requests' 
   readonly time: VirtualMs;
   /** The number of events so far. */
   readonly event: EventId;
-  readonly nodes: Readonly<Record<NodeId, DrivenNode>>;
+  readonly nodes: Readonly<Record<NodeId, DriverNodeState>>;
   /** The leader that can commit entries, or null if there is none. */
   readonly leader: NodeId | null;
   /** Every node that considers itself leader, including stale leaders. */
@@ -48,7 +48,7 @@ export type RunSource =
 export type Answer = ClusterNow['requests'][number];
 
 /** Limits how long a call waits. `within` is in virtual ms and defaults to ten seconds. */
-export interface Within {
+export interface WaitOptions {
   readonly within?: number;
 }
 
@@ -56,13 +56,13 @@ export interface Within {
  * Options for `write`. With `within`, a request that has no reply by then is returned as `pending`. Without it, the call fails
  * after ten virtual seconds.
  */
-export interface WriteOptions extends Within {
+export interface WriteOptions extends WaitOptions {
   /** The node to send the request to. Defaults to the leader, waiting for one if necessary. */
   readonly to?: NodeId;
 }
 
 /** Options for `read`. `within` works as in `WriteOptions`, and `from` like its `to`. */
-export interface ReadOptions extends Within {
+export interface ReadOptions extends WaitOptions {
   readonly from?: NodeId;
   readonly mode?: ReadMode;
 }
@@ -92,11 +92,11 @@ export interface PlaygroundDriver {
   playToEnd(): Promise<ClusterNow>;
   checkProperties(): Promise<PropertyCheck>;
   /** Plays until there is a leader that can commit, and returns it. */
-  leader(options?: Within): Promise<NodeId>;
+  leader(options?: WaitOptions): Promise<NodeId>;
   /** Plays until `nodes` (by default, all running members) have the same log, with all of it committed, applied and on disk. */
-  agreement(nodes?: readonly NodeId[], options?: Within): Promise<ClusterNow>;
+  agreement(nodes?: readonly NodeId[], options?: WaitOptions): Promise<ClusterNow>;
   /** Plays until no request is pending, and returns the newest request. */
-  answer(options?: Within): Promise<Answer>;
+  answer(options?: WaitOptions): Promise<Answer>;
   write(key: string, value: string, options?: WriteOptions): Promise<Answer>;
   read(key: string, options?: ReadOptions): Promise<Answer>;
   /** Rebuilds the run with this source as its user code (null for the built-in Raft), and stays at the displayed moment. */

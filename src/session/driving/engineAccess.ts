@@ -13,23 +13,23 @@ import { FirstCluster } from '../page/firstCluster.ts';
  * Sends a read-only query to the first cluster's engine. The page counts as busy until the result arrives.
  * @throws `RefusedError`, `CancelledError` or `EngineFailure`
  */
-export function inspect<Of extends keyof InspectionTable>(
+export function inspectEngine<Of extends keyof InspectionTable>(
   page: Page,
   of: Of,
   given: InspectionTable[Of]['given'],
 ): Promise<InspectionTable[Of]['answer']> {
-  return whileBusy(page.store, () => firstOf(page).engine.inspect({ of, given } as InspectionQuery));
+  return whileBusy(page.store, () => firstClusterOf(page).engine.inspect({ of, given } as InspectionQuery));
 }
 
 /**
  * If the cursor is in the past, starts a branch there without the recorded future. In manual mode, `time` then advances the
  * virtual clock to that time.
  */
-export async function leaveFuture(page: Page, time?: VirtualMs): Promise<void> {
-  await whileBusy(page.store, () => firstOf(page).ask({ op: 'part', ...(time !== undefined && { time }) }));
+export async function branchAtCursor(page: Page, time?: VirtualMs): Promise<void> {
+  await whileBusy(page.store, () => firstClusterOf(page).ask({ op: 'part', ...(time !== undefined && { time }) }));
 }
 
-function firstOf({ first }: Page): FirstCluster {
+function firstClusterOf({ first }: Page): FirstCluster {
   assert(first instanceof FirstCluster, 'the first cluster has the engine');
   return first;
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { playwrightTest } from './testText.ts';
+import { scenarioToPlaywrightTest } from './testText.ts';
 
 it('says what was done as somebody would write it', () => {
-  const made = playwrightTest({
+  const made = scenarioToPlaywrightTest({
     version: 1,
     name: 'S1’s "last" write',
     seed: 7,
@@ -32,13 +32,13 @@ test('S1’s "last" write', async ({ cluster }) => {
 });
 
 it('keeps nodes as they begin', () => {
-  const made = playwrightTest({ version: 1, cluster: { nodes: [{ id: 'S1', term: 2, log: [1, 2] }, 'S2'] } });
+  const made = scenarioToPlaywrightTest({ version: 1, cluster: { nodes: [{ id: 'S1', term: 2, log: [1, 2] }, 'S2'] } });
   expect(made).toContain("open({ nodes: [{ id: 'S1', term: 2, log: [1, 2] }, 'S2'] })");
 });
 
 it('keeps steps that act between two events of one moment as a scenario, and plays it', () => {
   const steps = [{ campaign: 'S1' }, { crash: 'S1' }, { runEvents: 1 }];
-  const made = playwrightTest({ version: 1, cluster: { nodes: ['S1'] }, exact: true, steps });
+  const made = scenarioToPlaywrightTest({ version: 1, cluster: { nodes: ['S1'] }, exact: true, steps });
   const [, source = ''] = /open\(([^]*)\);\n {2}await cluster\.playToEnd\(\);\n {2}await expect/.exec(made) ?? [];
   expect(source.replace(/\s/g, '')).toBe(
     "{scenario:{version:1,cluster:{nodes:['S1']},exact:true,steps:[{campaign:'S1'},{crash:'S1'},{runEvents:1},],},}",

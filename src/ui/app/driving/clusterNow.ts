@@ -1,7 +1,7 @@
 /** The moment on show as programs read it. */
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import type { Answer, ClusterNow, DrivenNode } from '../../../session/driving/drivingContract.ts';
+import type { Answer, ClusterNow, DriverNodeState } from '../../../session/driving/drivingContract.ts';
 import { leadership, termOnShow } from '../../../session/facts/clusterFacts.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
@@ -46,7 +46,7 @@ export function nowOf(frame: Frame): ClusterNow {
   };
 }
 
-function nodeNow(node: NodeFrame): DrivenNode {
+function nodeNow(node: NodeFrame): DriverNodeState {
   const { voters, votersOutgoing, learners } = node.config;
   const progress = Object.entries(node.progress);
   return {

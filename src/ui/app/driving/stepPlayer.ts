@@ -11,7 +11,7 @@ import type { ScenarioAction } from '../../../scenarios/decodedScenario.ts';
 import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
 import type { InspectionTable } from '../../../session/contract/inspection.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { inspect, leaveFuture } from '../../../session/driving/engineAccess.ts';
+import { inspectEngine, branchAtCursor } from '../../../session/driving/engineAccess.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
@@ -49,7 +49,7 @@ export class StepPlayer {
       { ids: nodes.map(({ id }) => id), mode: network.mode, time },
     );
     this.#played = { ...this.#played, count: this.#played.count + 1 };
-    if (at !== undefined && at > time) await leaveFuture(this.#page, at);
+    if (at !== undefined && at > time) await branchAtCursor(this.#page, at);
     const result = await this.#perform(step);
     this.#commandEvent = result?.event ?? null;
     return result;
@@ -92,7 +92,7 @@ export class StepPlayer {
   }
 
   async #expect(partial: Json): Promise<void> {
-    const found = await inspect(this.#page, 'expect', { partial, refusals: this.#played.refusals });
+    const found = await inspectEngine(this.#page, 'expect', { partial, refusals: this.#played.refusals });
     if (found.length > 0) throw new Error(found.map(({ path, expected, got }) => `${path}: expected ${expected}, got ${got}`).join('\n'));
   }
 
@@ -112,12 +112,12 @@ export class StepPlayer {
 
   async #planAndPlay(step: InspectionTable['plan']['given']): Promise<void> {
     const page = this.#page;
-    const { commands, endEvent, report } = await inspect(page, 'plan', step);
+    const { commands, endEvent, report } = await inspectEngine(page, 'plan', step);
     if (report?.kind === 'idle') this.#refuse(englishReasonFormatter.idle(report.reason));
     if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeStepFailure(report.reason))}`);
     const { eventCount, endEvents } = frameOf(page);
     // Where the step begins with events and not with a command, these must not be the recorded ones.
-    if (eventCount < Math.min(endEvents, commands[0]?.afterEvents ?? endEvent)) await leaveFuture(page);
+    if (eventCount < Math.min(endEvents, commands[0]?.afterEvents ?? endEvent)) await branchAtCursor(page);
     for (const batch of byInstant(commands)) {
       await this.#playToEvent(assertDefined(batch[0], 'a command').afterEvents);
       await said(page, async () => !(await Promise.all(batch.map(({ command }) => page.first.command(command)))).includes(null));

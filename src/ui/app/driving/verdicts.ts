@@ -5,7 +5,7 @@ import { setupToDocument } from '../../../scenarios/export/writeRun.ts';
 import type { RunAudit } from '../../../session/contract/inspection.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { PropertyCheck } from '../../../session/driving/drivingContract.ts';
-import { inspect } from '../../../session/driving/engineAccess.ts';
+import { inspectEngine } from '../../../session/driving/engineAccess.ts';
 import {
   MAX_REPORT_LINE_LENGTH,
   formatStepReport,
@@ -23,13 +23,13 @@ import type { PlayedSteps } from './stepPlayer.ts';
 export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
   const { story, setup, frame } = page.first.store.getState();
   const document = documentOnShow(page);
-  let { scenario } = await inspect(page, 'audit', document);
+  let { scenario } = await inspectEngine(page, 'audit', document);
   if (document !== null && scenario === null) {
     if (story?.changed === true) {
       // The page replays the old commands with the new code. But `settle` and `deliver` stand for other commands now.
       const text = JSON.stringify({ ...(parseJson(document) as object), ...setupToDocument(setup) });
       await said(page, () => answering(page, true, () => page.openScenario(text, 'the run')));
-      ({ scenario } = await inspect(page, 'audit', text));
+      ({ scenario } = await inspectEngine(page, 'audit', text));
     } else if (frame.branch !== 0 && frame.eventCount === frame.endEvents) {
       throw new Error('A command was given before the scenario’s end, which dropped its later steps. Call playToEnd() before the command.');
     }
@@ -46,7 +46,7 @@ export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
 }
 
 export async function checkProperties(page: Page): Promise<PropertyCheck> {
-  const audit = await inspect(page, 'audit', documentOnShow(page));
+  const audit = await inspectEngine(page, 'audit', documentOnShow(page));
   const { violations, linearizable, stops, scenario } = audit;
   if (violations.length > 0) {
     const firstOfEach = violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);

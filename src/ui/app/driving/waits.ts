@@ -7,7 +7,7 @@ import type { CommandResult } from '../../../session/contract/engineProtocol.ts'
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow } from '../../../session/driving/drivingContract.ts';
-import { inspect } from '../../../session/driving/engineAccess.ts';
+import { inspectEngine } from '../../../session/driving/engineAccess.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { agree, disagreementLines } from './agreement.ts';
@@ -59,7 +59,7 @@ export async function waitForAnswers(page: Page, within?: VirtualMs): Promise<An
   /** A frame has only the newest requests. */
   const pending = async ({ requests }: Frame): Promise<RequestRecord[]> => {
     const shown = requests.filter(({ status }) => status === 'pending');
-    const older = shown.length > 0 || (requests[0]?.id ?? 1) === 1 ? null : await inspect(page, 'request', null);
+    const older = shown.length > 0 || (requests[0]?.id ?? 1) === 1 ? null : await inspectEngine(page, 'request', null);
     return older === null ? shown : [older];
   };
   const goal: Goal = {
@@ -83,7 +83,7 @@ export async function request(
   const deadline = within === undefined ? null : frameOf(page).time + checked(within);
   const id: RequestId = assertDefined((await send(node ?? (await waitForLeader(page, within))))?.request, 'a request');
   const record = async ({ requests }: Frame): Promise<RequestRecord> =>
-    requests.findLast((each) => each.id === id) ?? assertDefined(await inspect(page, 'request', id), 'the request');
+    requests.findLast((each) => each.id === id) ?? assertDefined(await inspectEngine(page, 'request', id), 'the request');
   const goal: Goal = {
     name: `the answer to ${requestName(await record(frameOf(page)))}`,
     isReached: async (frame) => (await record(frame)).status !== 'pending',
@@ -106,7 +106,7 @@ async function waitFor(page: Page, goal: Goal, within = WITHIN_MS): Promise<void
   if (end === 'reached') return;
   const frame = frameOf(page);
   const { setup } = page.first.store.getState();
-  const obstacles = [...(await goal.missing(frame)), ...faultLines(frame, setup, await inspect(page, 'faults', null))];
+  const obstacles = [...(await goal.missing(frame)), ...faultLines(frame, setup, await inspectEngine(page, 'faults', null))];
   const why = end === 'atRest' ? 'nothing more happens by itself' : `it didn’t come within ${within} ms of virtual time`;
   throw new Error([`Waited for ${goal.name}, but ${why}.`, ...obstacles.map((line) => `- ${line}`), summary(frame)].join('\n'));
 }

@@ -7,7 +7,7 @@ import { use } from 'react';
 import { findBug } from '../../../bugs/zoo.ts';
 import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/huntFind.ts';
 import { formatScenario } from '../../../scenarios/export/export.ts';
-import { playwrightTestOfFind } from '../../../session/driving/testText.ts';
+import { counterexampleToPlaywrightTest } from '../../../session/driving/testText.ts';
 import { linkOfFind } from '../../../session/links/findExports.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
@@ -167,7 +167,7 @@ export function KeepMenu({ find, label }: { find: FuzzCounterexample; label: str
   const entries: MenuAction[] = [
     { label: words.find.copyLink, run: () => copy(new URL(linkOfFind(find, name), location.href).href) },
     { label: words.find.download, run: () => saveScenario(scenario(), scenarioFileName(name, find.run.seed)) },
-    { label: words.find.copyTest, run: () => copy(playwrightTestOfFind(find, name)) },
+    { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(find, name)) },
   ];
   return (
     <Menu

@@ -86,7 +86,7 @@ async function copy(page: Page, cluster: Cluster, words: FileWords, form: 'scena
 }
 
 async function testOf(scenario: string): Promise<string> {
-  const { playwrightTest } = await import('../../../session/driving/testText.ts');
+  const { scenarioToPlaywrightTest: playwrightTest } = await import('../../../session/driving/testText.ts');
   return playwrightTest(JSON.parse(scenario) as ScenarioDocument);
 }
 
