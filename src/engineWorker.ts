@@ -10,7 +10,7 @@ import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './sessio
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import type { ReasonFormatter } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
-import { createHandler, fetchLateCode } from './session/engine/handle.ts';
+import { createRequestHandler, prefetchLazyModules } from './session/engine/handle.ts';
 
 const postToPage = (answer: EngineReply): void => {
   self.postMessage(answer);
@@ -24,7 +24,7 @@ const engine = new Engine(
   () => new Promise((resolve) => setTimeout(resolve)),
 );
 const loadWording = async (): Promise<ReasonFormatter> => (await import('./i18n/en/steps.ts')).englishReasonFormatter;
-const handleCall = createHandler(engine, postToPage, loadWording);
+const handleCall = createRequestHandler(engine, postToPage, loadWording);
 
 // Turn unhandled rejections into worker errors, so that the page learns about them too.
 self.addEventListener('unhandledrejection', (event) => {
@@ -43,7 +43,7 @@ function schedulePrefetch(): void {
   if (prefetchStarted) return;
   prefetchStarted = true;
   // If the download fails, try again after the next reply.
-  setTimeout(() => void Promise.all([fetchLateCode(), loadWording()]).catch(() => (prefetchStarted = false)), PREFETCH_DELAY_MS);
+  setTimeout(() => void Promise.all([prefetchLazyModules(), loadWording()]).catch(() => (prefetchStarted = false)), PREFETCH_DELAY_MS);
 }
 
 self.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {

@@ -14,8 +14,8 @@ import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
 import { createUserCodeProgram } from './userCode/runCode.ts';
 import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { Engine } from './session/engine/engine.ts';
-import { answerAboutCode } from './session/engine/handlerRun.ts';
-import { createHandler } from './session/engine/handle.ts';
+import { createUserCodeHandler } from './session/engine/handlerRun.ts';
+import { createRequestHandler } from './session/engine/handle.ts';
 import { type JobOrder, jobTable, serveJobs } from './session/sandbox/jobTable.ts';
 import { runProbeWorkload, createSlowWorkerCheck } from './hosts/worker/probe.ts';
 import { englishReasonFormatter } from './i18n/en/steps.ts';
@@ -81,7 +81,7 @@ function serveAsEngine(port: MessagePort): void {
     mayBeSlow: createSlowWorkerCheck(start),
   });
   const engine = new Engine((bugs) => host.reuseForRun(bugs), now, yieldToEventLoop);
-  const answer = createHandler(engine, postToPage, () => Promise.resolve(englishReasonFormatter), answerAboutCode(engine));
+  const answer = createRequestHandler(engine, postToPage, () => Promise.resolve(englishReasonFormatter), createUserCodeHandler(engine));
   port.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {
     if ('ping' in data) postToPage({ alive: true });
     else if ('cancel' in data) engine.work.cancel(data.cancel);

@@ -3,7 +3,7 @@ import { runToCompletion } from '../../src/base/pieces.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../src/scenarios/runner.ts';
 import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
-import { ledNow } from '../../src/session/engine/figureCounter.ts';
+import { leadershipInputOf } from '../../src/session/engine/figureCounter.ts';
 import { leadershipOf } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
 import { englishReasonFormatter } from '../../src/i18n/en/steps.ts';
@@ -77,7 +77,7 @@ function placesIn(text: string): Moment[] {
   }
   return [...events].map((event) => {
     while (shown.simulation.eventCount < event && shown.runOne(Infinity));
-    const { leader, rivals, hindrance, old } = leadershipOf({ ...ledNow(shown.simulation), ledTerm });
+    const { leader, rivals, hindrance, old } = leadershipOf({ ...leadershipInputOf(shown.simulation), ledTerm });
     return {
       event,
       before: event < last,

@@ -10,9 +10,9 @@ import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { ScenarioWorld } from '../scenarios/world.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
-import { ChapterEnds } from '../session/engine/scenarioRun.ts';
+import { ChapterEndTracker } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import { NodeChangeWatch, nodesNow } from '../session/engine/nodeChanges.ts';
+import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChanges.ts';
 import type { NodeChange } from '../session/contract/foresight.ts';
 import { type SketchedRun, type SketchPath, type SketchPlace, sketchOf, sketchSize } from '../session/facts/sketch.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
@@ -35,11 +35,11 @@ function watched(
   const changes: NodeChange[] = [];
   const world = createInlineWorld(setup, { commands });
   const { simulation } = world;
-  changes.push(...nodesNow(simulation));
-  const watch = new NodeChangeWatch(simulation);
+  changes.push(...currentNodeStates(simulation));
+  const watch = new NodeChangeTracker(simulation);
   simulation.onEvent((event) => {
     events.push(event);
-    changes.push(...watch.after(event));
+    changes.push(...watch.changesAfter(event));
   });
   const sketch = (place: SketchPlace): SketchPath[] => {
     const timeline = new TimelineBuilder().update({ events, changes, setup, frame: { nodes: simulation.observed } });
@@ -53,7 +53,7 @@ function sketched(text: string, options: Partial<RaftOptions> | null): SketchedR
   const scenario = decodeScenario(text);
   const { setup, story } = scenario;
   const { world, sketch } = watched(setup);
-  const ends = new ChapterEnds(world.simulation, story.chapters);
+  const ends = new ChapterEndTracker(world.simulation, story.chapters);
   const { run } = runToCompletion(runScenarioResumable(scenario, world, englishReasonFormatter, ends.afterStep));
   const minutes = minutesOf(setup, story, ends.now());
   if (options === null) return { minutes, paths: sketch(whole) };

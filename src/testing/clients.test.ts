@@ -3,7 +3,7 @@ import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import { createChecker } from '../checking/checker.ts';
 import { startInlineRun, applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
-import { ledNow } from '../session/engine/figureCounter.ts';
+import { leadershipInputOf } from '../session/engine/figureCounter.ts';
 import { leadershipOf } from '../session/facts/whoLeads.ts';
 import { defaultClient, type ClientSettings, type ClientStep } from '../trace/client.ts';
 import type { RunCommand } from '../trace/command.ts';
@@ -241,7 +241,7 @@ describe('a leader that can commit', () => {
       const { bench, lost } = withLosses(seed);
       const { simulation } = bench;
       const leads = (): string | null => {
-        const { leader, hindrance } = leadershipOf(ledNow(simulation));
+        const { leader, hindrance } = leadershipOf(leadershipInputOf(simulation));
         return hindrance === null && leader !== null ? `${leader.id} of ${leader.currentTerm}` : null;
       };
       const started = simulation.now;

@@ -11,7 +11,7 @@ import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
 import { nodeStatesOf } from '../scenarios/world.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
-import { ChapterEnds } from '../session/engine/scenarioRun.ts';
+import { ChapterEndTracker } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { englishReasonFormatter } from '../i18n/en/steps.ts';
@@ -23,7 +23,7 @@ type Nodes = ReturnType<typeof nodeStatesOf>;
 function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: Nodes }[] {
   const { setup, story } = scenario;
   const told = createInlineWorld(setup);
-  const ends = new ChapterEnds(told.simulation, story.chapters);
+  const ends = new ChapterEndTracker(told.simulation, story.chapters);
   const { run } = runToCompletion(runScenarioResumable(scenario, told, englishReasonFormatter, ends.afterStep));
   const shown = createInlineWorld(setup, { commands: run.commands });
   return ends.chapters().map((chapter) => {

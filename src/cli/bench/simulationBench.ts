@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { createChecker } from '../../checking/checker.ts';
 import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
-import { History } from '../../session/engine/history.ts';
-import { keepCheckpoint, watch } from '../../session/engine/replay.ts';
+import { BranchHistory } from '../../session/engine/history.ts';
+import { takeCheckpoint, monitorSimulation } from '../../session/engine/replay.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
@@ -35,11 +35,11 @@ const PROPOSALS = 5000;
 export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'trace' = 'run'): SimulationFigures {
   const cluster = freshCluster(5, { electionTimeoutMs: [100, 200], heartbeatMs: 50 });
   const { simulation, host } = startInlineRun({ seed, cluster, network: defaultNetwork, disk: defaultDisk });
-  const history = new History(0, 0, 0, null);
+  const history = new BranchHistory(0, 0, 0, null);
   const world =
     recorded === 'nothing'
       ? null
-      : watch(
+      : monitorSimulation(
           simulation,
           null,
           () => history,
@@ -49,7 +49,7 @@ export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'tra
   if (world === null) simulation.onEvent((event, observed) => void checker.afterEvent(event, observed, simulation.requests));
   const trace: TraceEvent[] = [];
   if (recorded === 'trace') simulation.onEvent((event) => trace.push(event));
-  if (world !== null) keepCheckpoint(world, history);
+  if (world !== null) takeCheckpoint(world, history);
   const began = performance.now();
   const busy = process.cpuUsage();
   for (let i = 1; i <= PROPOSALS; i += 1) {

@@ -3,10 +3,10 @@ import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { ClusterState } from '../../session/contract/cluster.ts';
-import { Refusal } from '../../session/engine/longWork.ts';
-import { openScenario, scenarioText } from '../../session/engine/scenarioRun.ts';
+import { RequestRefusedError } from '../../session/engine/longWork.ts';
+import { openScenario, exportScenarioText } from '../../session/engine/scenarioRun.ts';
 import type { TestPage } from '../../session/engine/page.testkit.ts';
-import { differenceWhenReopened } from '../../session/engine/reopened.testkit.ts';
+import { findReimportDifference } from '../../session/engine/reopened.testkit.ts';
 import { differenceWhenLinked, KeepingPage } from '../../session/links/runs.testkit.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -115,21 +115,21 @@ async function run(setup: RunSetup, next: (page: TestPage, done: number) => User
     seed: setup.seed,
     acts,
     events,
-    difference: difference ?? (await differenceWhenLinked(page)) ?? (await differenceWhenReopened(page)),
+    difference: difference ?? (await differenceWhenLinked(page)) ?? (await findReimportDifference(page)),
   };
 }
 
 /** Does one act; says what was wrong at once, or null. */
 async function perform(page: TestPage, act: UserAction): Promise<string | null> {
   const { engine } = page;
-  const before = engine.played();
+  const before = engine.playedRun();
   try {
     switch (act.act) {
       case 'advance':
-        page.take(await engine.advance(act.until, act.budgetMs));
+        page.applyUpdate(await engine.advance(act.until, act.budgetMs));
         return null;
       case 'step':
-        page.take(await engine.step(act.node));
+        page.applyUpdate(await engine.step(act.node));
         return null;
       case 'command':
         if ((await page.command(act.command, act.time)).refusals === undefined) return null;
@@ -137,21 +137,21 @@ async function perform(page: TestPage, act: UserAction): Promise<string | null> 
       case 'reopen':
         return reopenHere(page);
       case 'seekEvent':
-        page.take(await engine.seekEvent(act.event, act.time ?? undefined));
+        page.applyUpdate(await engine.seekEvent(act.event, act.time ?? undefined));
         break;
       case 'seekTime':
-        page.take(await engine.seekTime(act.time));
+        page.applyUpdate(await engine.seekTime(act.time));
         break;
       case 'branch':
-        page.take(await engine.switchBranch(act.branch));
+        page.applyUpdate(await engine.switchBranch(act.branch));
         return null;
     }
   } catch (error) {
-    if (error instanceof Refusal) return null;
+    if (error instanceof RequestRefusedError) return null;
     throw error;
   }
   // Looking at a moment plays nothing, nor does what is refused.
-  const after = engine.played();
+  const after = engine.playedRun();
   if (after.endEvents === before.endEvents && after.endTime === before.endTime) return null;
   return `${JSON.stringify(act)} played on: ${before.endEvents} events until ${before.endTime} ms became ${after.endEvents} until ${after.endTime} ms`;
 }
@@ -159,8 +159,8 @@ async function perform(page: TestPage, act: UserAction): Promise<string | null> 
 /** Goes on in the exported run, at its end. */
 async function reopenHere(page: TestPage): Promise<string | null> {
   const { eventCount, time } = page.state.frame;
-  page.take(await openScenario(page.engine, scenarioText(page.engine), kindOnlyFormatter));
-  page.take(await page.engine.seekEvent(Infinity, Infinity));
+  page.applyUpdate(await openScenario(page.engine, exportScenarioText(page.engine), kindOnlyFormatter));
+  page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   const { frame } = page.state;
   if (frame.eventCount === eventCount && frame.time === time) return null;
   return `exported after ${eventCount} events at ${time} ms, it ends after ${frame.eventCount} at ${frame.time} ms`;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { sweep } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
-import { TestPage, trio } from '../engine/page.testkit.ts';
+import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
 import { Autopilot } from '../page/autopilot.ts';
 import { type EngineUpdate, EngineUpdateCodec, type EncodedUpdate } from './engineProtocol.ts';
 
@@ -9,16 +9,17 @@ const LENGTH_MS = sweep(8000, 20_000);
 
 /** Updates of a run with trouble in it, and of going back and on. */
 async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]> {
-  const setup = { ...trio, cluster: freshCluster(5, { snapshotThreshold }) };
+  const setup = { ...threeNodeSetup, cluster: freshCluster(5, { snapshotThreshold }) };
   const page = new TestPage();
-  const all = [page.take(await page.engine.open({ setup }))];
+  const all = [page.applyUpdate(await page.engine.open({ setup }))];
   const pilot = new Autopilot(4, 'wild', 300);
   for (let time = 100; time <= LENGTH_MS; time += 100) {
-    all.push(page.take(await page.engine.advance(time, Infinity)));
+    all.push(page.applyUpdate(await page.engine.advance(time, Infinity)));
     const given = pilot.at(page.state.frame).map((command) => ({ command, time: page.state.frame.time }));
-    if (given.length > 0) all.push(page.take(await page.engine.commands(given)));
+    if (given.length > 0) all.push(page.applyUpdate(await page.engine.applyCommands(given)));
   }
-  for (const time of [0.45, 0.7, 1].map((share) => Math.round(share * LENGTH_MS))) all.push(page.take(await page.engine.seekTime(time)));
+  for (const time of [0.45, 0.7, 1].map((share) => Math.round(share * LENGTH_MS)))
+    all.push(page.applyUpdate(await page.engine.seekTime(time)));
   return all;
 }
 

@@ -16,16 +16,16 @@ it('through 30 elections, the newest seven terms with a leader have a colour eac
     await page.command({ type: 'campaign', node }, page.state.frame.time);
     await page.command({ type: 'campaign', node }, page.state.frame.time);
     expect(coloured()).toEqual(before);
-    page.take(await page.engine.stepTo('election'));
+    page.applyUpdate(await page.engine.stepTo('election'));
     const term = newestLeader(page.state.frame)?.currentTerm ?? 0;
     expect(coloured()).toEqual(before.with(led.length % 7, term));
     led.push(term);
     seen.push({ event: page.state.frame.eventCount, terms: coloured() });
-    page.take(await page.engine.stepTo('commit'));
+    page.applyUpdate(await page.engine.stepTo('commit'));
   }
   expect(new Set(coloured())).toEqual(new Set(led.slice(-7)));
   for (const { event, terms } of seen.toReversed()) {
-    page.take(await page.engine.seekEvent(event));
+    page.applyUpdate(await page.engine.seekEvent(event));
     expect(coloured()).toEqual(terms);
   }
 });

@@ -6,10 +6,10 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
 import type { PlayedRun, RefusedCommand } from '../contract/comparing.ts';
 import { translateCommand } from '../contract/likeMessage.ts';
-import type { LongWork } from './longWork.ts';
-import { momentOf, resultOf, type Walker, walkTo } from './prepare.ts';
-import { progressOf } from './replay.ts';
-import { FigureCounter } from './figureCounter.ts';
+import type { CancellableWork } from './longWork.ts';
+import { currentMoment, nextCommandResult, type SteppableRun, advanceToMoment } from './prepare.ts';
+import { simulationProgress } from './replay.ts';
+import { MetricsCounter } from './figureCounter.ts';
 
 /** The commands of a comparison's second run, and how they correspond to those of the first run. */
 export interface DerivedRun {
@@ -26,40 +26,40 @@ export interface DerivedRun {
  * Replays `run` in lockstep with a second run that uses `setup`, and applies each command to both at the same moment. Message ids
  * differ between the runs, so a command about a message is translated to the matching message of the second run.
  */
-export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: LongWork): Promise<DerivedRun> {
-  const first = inlineWalker(run.setup, work);
-  const second = inlineWalker(setup, work);
+export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: CancellableWork): Promise<DerivedRun> {
+  const first = createSteppableRun(run.setup, work);
+  const second = createSteppableRun(setup, work);
   const refused: RefusedCommand[] = [];
   const results: (CommandResult | null)[] = [];
   for (const [index, { time, afterEvents, command }] of run.commands.entries()) {
     while (first.simulation.eventCount < afterEvents && (await first.runOne(Infinity)));
     if (first.simulation.now < time) await first.runOne(time);
-    const moment = { ...momentOf(first), commands: second.simulation.commandsDone };
-    await walkTo(second, moment, []);
-    const carried = translateCommand(command, first.simulation.inFlight(), second.simulation.inFlight());
-    const reason = 'refused' in carried ? carried.refused : second.simulation.whyNot(carried.command);
-    results.push(reason === null ? resultOf(second.simulation, command) : null);
+    const moment = { ...currentMoment(first), commands: second.simulation.commandsDone };
+    await advanceToMoment(second, moment, []);
+    const translated = translateCommand(command, first.simulation.inFlight(), second.simulation.inFlight());
+    const reason = 'refused' in translated ? translated.refused : second.simulation.whyNot(translated.command);
+    results.push(reason === null ? nextCommandResult(second.simulation, command) : null);
     if (reason !== null) refused.push({ index, time, command, reason });
-    else if ('command' in carried) await give(second, carried.command);
-    if (first.simulation.whyNot(command) === null) await give(first, command);
+    else if ('command' in translated) await applyCommand(second, translated.command);
+    if (first.simulation.whyNot(command) === null) await applyCommand(first, command);
   }
-  await walkTo(second, { time: run.endTime, commands: second.simulation.commandsDone, events: run.endInInstant }, []);
+  await advanceToMoment(second, { time: run.endTime, commands: second.simulation.commandsDone, events: run.endInInstant }, []);
   return { commands: second.simulation.run().commands, results, refused, endEvents: second.simulation.eventCount };
 }
 
 /** Starts a run on this thread that can be advanced one event at a time, pausing whenever `work` is due to yield. */
-export function inlineWalker(setup: RunSetup, work: LongWork): Walker {
+export function createSteppableRun(setup: RunSetup, work: CancellableWork): SteppableRun {
   const { simulation, host } = startInlineRun(setup);
-  const tally = new FigureCounter();
+  const tally = new MetricsCounter();
   simulation.onEvent((event) => tally.add(event, simulation));
   const one = async (until: number): Promise<boolean> => {
-    if (work.isDue()) await work.pause(progressOf(simulation));
+    if (work.isPauseDue()) await work.pause(simulationProgress(simulation));
     return runOneEvent(simulation, host, until);
   };
   return { simulation, tally, runOne: one };
 }
 
-async function give({ simulation, runOne: one }: Walker, command: RecordedCommand['command']): Promise<void> {
+async function applyCommand({ simulation, runOne: one }: SteppableRun, command: RecordedCommand['command']): Promise<void> {
   simulation.command(command);
   await one(simulation.now);
 }

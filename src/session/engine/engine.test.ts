@@ -5,10 +5,10 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { IssuedCommand } from '../contract/engineProtocol.ts';
 import type { RefusalReason } from '../contract/refused.ts';
-import { Refusal } from './longWork.ts';
-import { openScenario, scenarioText } from './scenarioRun.ts';
-import { TestPage, trio } from './page.testkit.ts';
-import { differenceWhenReopened } from './reopened.testkit.ts';
+import { RequestRefusedError } from './longWork.ts';
+import { openScenario, exportScenarioText } from './scenarioRun.ts';
+import { TestPage, threeNodeSetup } from './page.testkit.ts';
+import { findReimportDifference } from './reopened.testkit.ts';
 
 let page: TestPage;
 
@@ -44,9 +44,9 @@ describe('playing', () => {
   });
 
   it('goes one event on, or to the next event of a node', async () => {
-    page.take(await page.engine.step(null));
+    page.applyUpdate(await page.engine.step(null));
     expect(page.state.frame.eventCount).toBe(1);
-    page.take(await page.engine.step('S3'));
+    page.applyUpdate(await page.engine.step('S3'));
     expect(page.state.events.at(-1)?.node).toBe('S3');
   });
 
@@ -54,7 +54,7 @@ describe('playing', () => {
     for (const node of ['S1', 'S2', 'S3']) {
       await page.command({ type: 'crash', node }, 0);
     }
-    await expect(page.engine.step(null)).rejects.toThrow(Refusal);
+    await expect(page.engine.step(null)).rejects.toThrow(RequestRefusedError);
   });
 });
 
@@ -62,11 +62,11 @@ describe('going back', () => {
   it('shows at every event exactly what was shown there live', async () => {
     const live: string[] = [];
     for (let i = 0; i < 60; i += 1) {
-      page.take(await page.engine.step(null));
+      page.applyUpdate(await page.engine.step(null));
       live.push(JSON.stringify(page.state.frame.nodes) + JSON.stringify(page.state.frame.inFlight));
     }
     for (const event of [59, 12, 60, 1, 30, 31]) {
-      page.take(await page.engine.seekEvent(event));
+      page.applyUpdate(await page.engine.seekEvent(event));
       const { nodes, inFlight, eventCount } = page.state.frame;
       expect(eventCount).toBe(event);
       expect(JSON.stringify(nodes) + JSON.stringify(inFlight)).toBe(live[event - 1]);
@@ -76,7 +76,7 @@ describe('going back', () => {
   it('shows a time between two events, and the known future after it', async () => {
     await page.play(2000);
     const { eventCount } = page.state.frame;
-    page.take(await page.engine.seekTime(700));
+    page.applyUpdate(await page.engine.seekTime(700));
     expect(page.state.frame.time).toBe(700);
     expect(page.state.frame.endTime).toBe(2000);
     expect(page.state.frame.endEvents).toBe(eventCount);
@@ -88,7 +88,7 @@ describe('going back', () => {
     await propose('x', '1');
     await page.play(5000);
     const then = structuredClone(page.state);
-    page.take(await page.engine.seekTime(1500));
+    page.applyUpdate(await page.engine.seekTime(1500));
     await page.play(5000);
     expect(page.state.frame).toEqual(then.frame);
     expect(page.state.events).toEqual(then.events);
@@ -96,11 +96,11 @@ describe('going back', () => {
 
   it('finds any moment of a long run, and the same one each time', async () => {
     await page.play(60_000);
-    page.take(await page.engine.seekTime(31_000));
+    page.applyUpdate(await page.engine.seekTime(31_000));
     const first = structuredClone(page.state.frame.nodes);
-    page.take(await page.engine.seekTime(59_000));
-    page.take(await page.engine.seekTime(10));
-    page.take(await page.engine.seekTime(31_000));
+    page.applyUpdate(await page.engine.seekTime(59_000));
+    page.applyUpdate(await page.engine.seekTime(10));
+    page.applyUpdate(await page.engine.seekTime(31_000));
     expect(page.state.frame.nodes).toEqual(first);
     const { eventCount } = page.state.frame;
     expect(page.ids[0]).toBeLessThan(eventCount);
@@ -110,15 +110,15 @@ describe('going back', () => {
 });
 
 describe('the end and the beginning', () => {
-  const tied: RunSetup = { ...trio, seed: 103, network: { ...trio.network, latencyMs: [10, 10] } };
+  const tied: RunSetup = { ...threeNodeSetup, seed: 103, network: { ...threeNodeSetup.network, latencyMs: [10, 10] } };
 
   it('are events: what was due in their instant and never played stays unplayed', async () => {
     await page.open(tied);
-    for (let i = 0; i < 12; i += 1) page.take(await page.engine.step(null));
+    for (let i = 0; i < 12; i += 1) page.applyUpdate(await page.engine.step(null));
     const { time, nextEventAt } = page.state.frame;
     expect(nextEventAt).toBe(time);
     const again = new TestPage();
-    again.take(await openScenario(again.engine, scenarioText(page.engine), kindOnlyFormatter));
+    again.applyUpdate(await openScenario(again.engine, exportScenarioText(page.engine), kindOnlyFormatter));
     for (const one of [page, again]) {
       const { engine } = one;
       for (const seek of [
@@ -127,8 +127,8 @@ describe('the end and the beginning', () => {
         () => engine.seekTime(time),
         () => engine.switchBranch(0),
       ]) {
-        one.take(await engine.seekEvent(3));
-        one.take(await seek());
+        one.applyUpdate(await engine.seekEvent(3));
+        one.applyUpdate(await seek());
         expect(one.state.frame).toMatchObject({ time, eventCount: 12, endTime: time, endEvents: 12 });
       }
     }
@@ -137,7 +137,7 @@ describe('the end and the beginning', () => {
   it('of a run that begins with a command at time 0 is before that command', async () => {
     await page.command({ type: 'campaign', node: 'S1' }, 0);
     await page.play(50);
-    page.take(await page.engine.seekEvent(0));
+    page.applyUpdate(await page.engine.seekEvent(0));
     expect(page.state.frame).toMatchObject({ time: 0, eventCount: 0 });
   });
 
@@ -146,24 +146,24 @@ describe('the end and the beginning', () => {
     const { nextEventAt, eventCount } = page.state.frame;
     const quiet = assertDefined(nextEventAt, 'an event') - 0.002;
     await page.play(quiet);
-    page.take(await page.engine.seekTime(quiet - 0.001));
+    page.applyUpdate(await page.engine.seekTime(quiet - 0.001));
     await page.command({ type: 'heal', links: null }, quiet - 0.001);
-    page.take(await page.engine.seekEvent(Infinity, Infinity));
+    page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
     const { time, branches } = page.state.frame;
     expect([time, page.state.frame.eventCount, branches.length]).toEqual([quiet - 0.001, eventCount + 1, 1]);
   });
 
   it('a moment after an event is shown again, as long after it as it was', async () => {
     await page.play(1000);
-    page.take(await page.engine.seekTime(640.25));
+    page.applyUpdate(await page.engine.seekTime(640.25));
     const { eventCount, nodes } = structuredClone(page.state.frame);
-    page.take(await page.engine.seekTime(1000));
-    page.take(await page.engine.seekEvent(eventCount, 640.25));
+    page.applyUpdate(await page.engine.seekTime(1000));
+    page.applyUpdate(await page.engine.seekEvent(eventCount, 640.25));
     expect(page.state.frame).toMatchObject({ time: 640.25, eventCount });
     expect(page.state.frame.nodes).toEqual(nodes);
-    page.take(await page.engine.seekEvent(eventCount));
+    page.applyUpdate(await page.engine.seekEvent(eventCount));
     expect(page.state.frame.time).toBe(page.state.events.find(({ id }) => id === eventCount)?.time);
-    page.take(await page.engine.seekEvent(eventCount, 900));
+    page.applyUpdate(await page.engine.seekEvent(eventCount, 900));
     expect(page.state.frame).toMatchObject({ eventCount });
     expect(page.state.frame.time).toBeLessThan(900);
   });
@@ -189,11 +189,11 @@ describe('commands that are given together', () => {
       for (const each of [one, page]) {
         await each.open();
         await each.play(900);
-        each.take(await each.engine.seekTime(from));
+        each.applyUpdate(await each.engine.seekTime(from));
       }
       const given = all().map(({ command, time }) => ({ command, time: time - 900 + from }));
       for (const { command, time } of given) reasons.push((await one.command(command, time)).refusals?.[0]?.reason);
-      const { refusals, left } = page.take(await page.engine.commands(given));
+      const { refusals, left } = page.applyUpdate(await page.engine.applyCommands(given));
       expect(given.map((_, at) => refusals?.find((each) => each.at === at)?.reason)).toEqual(reasons);
       expect(reasons).toEqual([
         undefined,
@@ -204,7 +204,7 @@ describe('commands that are given together', () => {
         undefined,
       ]);
       expect(left?.branch).toBe(from === 400 ? 0 : undefined);
-      expect(page.engine.played()).toEqual(one.engine.played());
+      expect(page.engine.playedRun()).toEqual(one.engine.playedRun());
       expect(page.state.frame).toEqual(one.state.frame);
       expect(page.verify()).toEqual(one.verify());
     });
@@ -215,7 +215,7 @@ describe('acting in the past', () => {
   it('starts a branch, keeps the old future, and goes back to it', async () => {
     await page.play(2000);
     const old = structuredClone(page.state);
-    page.take(await page.engine.seekTime(1000));
+    page.applyUpdate(await page.engine.seekTime(1000));
     const { left } = await page.command({ type: 'crash', node: page.leader.id }, 1000);
     expect(left?.branch).toBe(0);
     expect(page.state.frame.branches).toHaveLength(2);
@@ -224,7 +224,7 @@ describe('acting in the past', () => {
     expect(page.state.frame.nodes).not.toEqual(old.frame.nodes);
     const { workers, inline } = page.verify();
     expect(workers).toBe(inline);
-    page.take(await page.engine.switchBranch(0));
+    page.applyUpdate(await page.engine.switchBranch(0));
     expect(page.state.frame.time).toBe(2000);
     expect(page.state.frame.nodes).toEqual(old.frame.nodes);
     expect(page.state.events).toEqual(old.events);
@@ -236,7 +236,7 @@ describe('acting in the past', () => {
       ({ persist, time }, i) => persist.length > 0 && page.state.events[i + 1]?.kind === 'disk' && page.state.events[i + 1]?.time === time,
     );
     const { id, time, node } = assertDefined(page.state.events[writes], 'an event whose write is done at once');
-    page.take(await page.engine.seekEvent(id));
+    page.applyUpdate(await page.engine.seekEvent(id));
     await page.command({ type: 'crash', node: assertDefined(node, 'its node') }, time);
     expect(page.state.events.find((event) => event.id === id + 1)).toMatchObject({ kind: 'command', time, command: { type: 'crash' } });
     const { workers, inline } = page.verify();
@@ -245,8 +245,8 @@ describe('acting in the past', () => {
 
   it('is no branch at the end of the run, even after looking around', async () => {
     await page.play(1000);
-    page.take(await page.engine.seekTime(200));
-    page.take(await page.engine.seekTime(1000));
+    page.applyUpdate(await page.engine.seekTime(200));
+    page.applyUpdate(await page.engine.seekTime(1000));
     await page.command({ type: 'heal', links: null }, 1000);
     expect(page.state.frame.branches).toHaveLength(1);
   });
@@ -258,18 +258,18 @@ describe('acting in the past', () => {
     const message = sent[0]?.id ?? 0;
     for (const look of [() => page.engine.seekEvent(id), () => page.engine.advance(0, Infinity)]) {
       // First a moment of the past, then the same with its nodes on the host.
-      page.take(await look());
+      page.applyUpdate(await look());
       const { eventCount, time } = page.state.frame;
       expect((await page.command({ type: 'drop', message }, time + 100)).refusals).toEqual([
         { at: 0, reason: { kind: 'notInFlight', message } },
       ]);
-      expect(page.engine.exported()).toMatchObject({ endTime: time, endEvents: eventCount });
+      expect(page.engine.exportRun()).toMatchObject({ endTime: time, endEvents: eventCount });
     }
   });
 
   it('is refused with a sentence when it can’t be, and changes nothing', async () => {
     await page.play(2000);
-    page.take(await page.engine.seekTime(1000));
+    page.applyUpdate(await page.engine.seekTime(1000));
     const { refusals } = await page.command({ type: 'restart', node: 'S1' }, 1000);
     expect(refusals).toEqual([{ at: 0, reason: { kind: 'isNot', node: 'S1', status: 'down' } }]);
     await page.play(2000);
@@ -293,12 +293,12 @@ describe('what a run is', () => {
     await page.play(1000);
     await propose('<b>x</b>', '1');
     await page.play(1700);
-    const text = scenarioText(page.engine);
+    const text = exportScenarioText(page.engine);
     const { nodes, eventCount, time } = page.state.frame;
     const again = new TestPage();
-    again.take(await openScenario(again.engine, text, kindOnlyFormatter));
+    again.applyUpdate(await openScenario(again.engine, text, kindOnlyFormatter));
     expect(again.state.frame.eventCount).toBe(0);
-    again.take(await again.engine.seekTime(Infinity));
+    again.applyUpdate(await again.engine.seekTime(Infinity));
     expect(again.state.frame).toMatchObject({ eventCount, time });
     expect(again.state.frame.nodes).toEqual(nodes);
   });
@@ -309,9 +309,9 @@ describe('what a run is', () => {
       const due = assertDefined(nextEventAt, 'an event');
       await page.command({ type: 'clockRate', node: 'S1', rate: 1 + i / 100 }, due - 1e-10);
       expect(page.state.frame.time).toBeCloseTo(due === time ? due : due - 0.001, 9);
-      page.take(await page.engine.step(null));
+      page.applyUpdate(await page.engine.step(null));
     }
-    expect(await differenceWhenReopened(page)).toBeNull();
+    expect(await findReimportDifference(page)).toBeNull();
   });
 
   it('is what its document can say: a command that none can say is refused', async () => {
@@ -319,7 +319,7 @@ describe('what a run is', () => {
     const refused = async (command: RunCommand): Promise<string | null> => {
       const { eventCount } = page.state.frame;
       const reason = (await page.command(command, 100)).refusals?.[0]?.reason;
-      expect(page.engine.exported().endEvents).toBe(eventCount);
+      expect(page.engine.exportRun().endEvents).toBe(eventCount);
       return reason?.kind === 'document' ? reason.defect : null;
     };
     expect(await refused({ type: 'addNode', node: '__proto__' })).toMatch(/no reserved word, found "__proto__"/);
@@ -333,7 +333,7 @@ describe('what a run is', () => {
     await expect(openScenario(page.engine, '{"version": 1, "cluster": {"nodes": []}}', kindOnlyFormatter)).rejects.toMatchObject({
       reason: { kind: 'document', defect: expect.stringContaining('cluster.nodes') as string },
     });
-    await expect(openScenario(page.engine, '{', kindOnlyFormatter)).rejects.toThrow(Refusal);
+    await expect(openScenario(page.engine, '{', kindOnlyFormatter)).rejects.toThrow(RequestRefusedError);
     await page.play(1100);
     expect(page.state.frame.time).toBe(1100);
   });

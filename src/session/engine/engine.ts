@@ -33,15 +33,23 @@ import type {
   IssuedCommandRefusal,
 } from '../contract/engineProtocol.ts';
 import type { RefusalReason } from '../contract/refused.ts';
-import { firstAfter, lastBefore } from './eventSearch.ts';
-import type { History } from './history.ts';
-import { LongWork, Refusal } from './longWork.ts';
-import { isAhead, playKnown, prepare, type PreparedRun, resultOf, type RunToOpen, walkTo } from './prepare.ts';
-import { progressOf, replayPieces, type World } from './replay.ts';
+import { findNextEvent, findPreviousEvent } from './eventSearch.ts';
+import type { BranchHistory } from './history.ts';
+import { CancellableWork, RequestRefusedError } from './longWork.ts';
+import {
+  isMomentAhead,
+  playRecordedRun,
+  prepareRun,
+  type PreparedRun,
+  nextCommandResult,
+  type RunToOpen,
+  advanceToMoment,
+} from './prepare.ts';
+import { simulationProgress, replayResumably, type MonitoredSimulation } from './replay.ts';
 import { LiveNodes, ShownRun } from './shownRun.ts';
 
 /** Maximum number of events that a step looks ahead for its target. */
-const STEP_LIMIT = 20_000;
+const MAX_STEP_EVENTS = 20_000;
 
 /** Plays one cluster's run and reports what changed on screen after each operation. Calls must not overlap. */
 export class Engine {
@@ -51,7 +59,7 @@ export class Engine {
   #setup: RunSetup | null = null;
   #title: string | null = null;
   /** Runs long operations, so that they report their progress and can be cancelled. */
-  readonly work: LongWork;
+  readonly work: CancellableWork;
 
   /**
    * @param clock returns real time in ms. It only decides when to pause or stop, and never affects the events of a run.
@@ -60,27 +68,27 @@ export class Engine {
   constructor(
     makeHost: (bugs: readonly string[]) => NodeHost,
     clock: () => number,
-    breathe: () => Promise<void> = () => Promise.resolve(),
+    yieldToEventLoop: () => Promise<void> = () => Promise.resolve(),
   ) {
     this.#clock = clock;
-    this.work = new LongWork(clock, breathe);
+    this.work = new CancellableWork(clock, yieldToEventLoop);
     this.#run = new ShownRun(this.work);
     this.#nodes = new LiveNodes(makeHost, this.#run);
   }
 
   /** Opens a run and shows its start. */
   async open({ setup, title = null, commands = [], until = null }: RunToOpen): Promise<EngineUpdate> {
-    const prepared = prepare(setup, commands);
-    if (until !== null) await this.work.all(playKnown(prepared, until));
+    const prepared = prepareRun(setup, commands);
+    if (until !== null) await this.work.runToEnd(playRecordedRun(prepared, until));
     return this.openPrepared(prepared, { title, known: until !== null });
   }
 
   /** Shows the start of a prepared run. Pass `known` if its events are already recorded; the live nodes are then not started yet. */
   async openPrepared({ setup, history }: PreparedRun, { title, known }: { title: string | null; known: boolean }): Promise<EngineUpdate> {
-    this.#begin(setup, title, [history], history);
-    this.#run.show((point) => point.eventCount === 0);
+    this.#beginRun(setup, title, [history], history);
+    this.#run.showCheckpoint((point) => point.eventCount === 0);
     if (!known) await this.#nodes.resume();
-    return { ...this.#update(), setup, title };
+    return { ...this.#buildUpdate(), setup, title };
   }
 
   /**
@@ -88,17 +96,17 @@ export class Engine {
    * @throws RequestRefusedError if the run can't be reproduced
    */
   async reopen(run: SavedRun): Promise<EngineUpdate> {
-    const { prepareKept } = await import('./prepareKept.ts');
-    const { histories, shown, parting } = await prepareKept(run, this.work);
-    const remarks: EngineNotice[] = parting === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...parting } }];
+    const { prepareSavedRun: prepareKept } = await import('./prepareKept.ts');
+    const { histories, shown, divergence } = await prepareKept(run, this.work);
+    const remarks: EngineNotice[] = divergence === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...divergence } }];
     return { ...this.showBranches(run, histories, shown), remarks };
   }
 
   /** Shows a run whose branches have already been replayed, at the cursor position stored in the saved run. */
-  showBranches({ setup, title, story, events, time }: SavedRun, histories: readonly History[], shown: History): EngineUpdate {
-    this.#begin(setup, title, histories, shown);
-    this.#run.standAt(events, time);
-    return { ...this.#update(), setup, title, ...(story === null ? null : { story }) };
+  showBranches({ setup, title, story, events, time }: SavedRun, histories: readonly BranchHistory[], shown: BranchHistory): EngineUpdate {
+    this.#beginRun(setup, title, histories, shown);
+    this.#run.seekSync(events, time);
+    return { ...this.#buildUpdate(), setup, title, ...(story === null ? null : { story }) };
   }
 
   /**
@@ -106,36 +114,36 @@ export class Engine {
    * node workers have already started are completed, so the run may overshoot by a few events.
    */
   advance(until: VirtualMs, budgetMs: number, lastEvent: EventId = Infinity): Promise<EngineUpdate> {
-    return this.#outliving(async () => {
+    return this.#catchLostNodes(async () => {
       const { simulation } = await this.#nodes.resume();
       const stopAt = this.#clock() + budgetMs;
       const before = simulation.eventCount;
       const stopped = await this.#nodes.drive(simulation, until, () => simulation.eventCount >= lastEvent || this.#clock() >= stopAt);
       if (simulation.eventCount === lastEvent) simulation.waitUntil(until);
       // If the run reached a limit after making progress, show that progress first. The next call makes none and is refused.
-      if (stopped !== null && simulation.eventCount === before) throw new Refusal(stopped);
-      return this.#update();
+      if (stopped !== null && simulation.eventCount === before) throw new RequestRefusedError(stopped);
+      return this.#buildUpdate();
     });
   }
 
   /** Records a crash for every node whose worker died while it was idle. */
-  crashLost(): EngineUpdate {
-    this.#nodes.crashLost();
-    return this.#update();
+  crashLostNodes(): EngineUpdate {
+    this.#nodes.crashLostNodes();
+    return this.#buildUpdate();
   }
 
   /** Advances by one event, or to the next event at `node` if a node is given. */
   step(node: NodeId | null): Promise<EngineUpdate> {
-    return this.#outliving(async () => {
+    return this.#catchLostNodes(async () => {
       // The loop is bounded because the node may never have another event.
-      for (let steps = 0; steps < STEP_LIMIT; steps += 1) {
+      for (let steps = 0; steps < MAX_STEP_EVENTS; steps += 1) {
         const stopped = await this.#nodes.stepOne();
-        if (stopped !== null && steps === 0) throw new Refusal(stopped);
+        if (stopped !== null && steps === 0) throw new RequestRefusedError(stopped);
         if (stopped !== null) break;
-        if (node === null || this.#run.lastHeard?.node === node) break;
-        if (!(await this.work.goesOn(this.#progress))) break;
+        if (node === null || this.#run.lastEvent?.node === node) break;
+        if (!(await this.work.shouldContinue(this.#progress))) break;
       }
-      return this.#update();
+      return this.#buildUpdate();
     });
   }
 
@@ -143,24 +151,24 @@ export class Engine {
    * Advances to the next event that matches the step unit, playing beyond the recorded events if necessary.
    * @throws RequestRefusedError if there is no such event within the search limit
    */
-  async stepTo(grain: Grain): Promise<EngineUpdate> {
-    const { simulation, checker } = this.#shown;
+  async stepTo(stepUnit: Grain): Promise<EngineUpdate> {
+    const { simulation, checker } = this.#current;
     const { commands, endEvents } = this.#run.history;
-    const last = Math.max(endEvents, simulation.eventCount + STEP_LIMIT);
-    const { event, until } = await this.work.all(firstAfter({ state: simulation.checkpoint(), checker }, commands, grain, last));
-    if (event === null) throw new Refusal({ kind: 'noneAhead', grain, until });
-    return this.#outliving(async () => {
+    const last = Math.max(endEvents, simulation.eventCount + MAX_STEP_EVENTS);
+    const { event, until } = await this.work.runToEnd(findNextEvent({ state: simulation.checkpoint(), checker }, commands, stepUnit, last));
+    if (event === null) throw new RequestRefusedError({ kind: 'noneAhead', grain: stepUnit, until });
+    return this.#catchLostNodes(async () => {
       if (simulation.eventCount < endEvents) await this.#run.seek(Math.min(event, endEvents), 0);
-      while (this.#shown.simulation.eventCount < event && (await this.#nodes.stepOne()) === null) {
-        if (!(await this.work.goesOn(this.#progress))) break;
+      while (this.#current.simulation.eventCount < event && (await this.#nodes.stepOne()) === null) {
+        if (!(await this.work.shouldContinue(this.#progress))) break;
       }
-      return this.#update();
+      return this.#buildUpdate();
     });
   }
 
   /** Goes back to the previous event that matches the step unit, or to the start if there is none. */
-  async stepBackTo(grain: Grain): Promise<EngineUpdate> {
-    const event = await this.work.all(lastBefore(this.#run.history, grain, this.#shown.simulation));
+  async stepBackTo(stepUnit: Grain): Promise<EngineUpdate> {
+    const event = await this.work.runToEnd(findPreviousEvent(this.#run.history, stepUnit, this.#current.simulation));
     return this.seekEvent(event ?? 0);
   }
 
@@ -170,13 +178,13 @@ export class Engine {
    */
   async seekEvent(event: EventId, time: VirtualMs = 0): Promise<EngineUpdate> {
     await this.#run.seek(Math.max(0, Math.min(event, this.#run.history.endEvents)), time);
-    return this.#update();
+    return this.#buildUpdate();
   }
 
   /** Moves the cursor to virtual time `time`, clamped to the part of the run that has been played. */
   async seekTime(time: VirtualMs): Promise<EngineUpdate> {
     await this.#run.seekTime(time);
-    return this.#update();
+    return this.#buildUpdate();
   }
 
   /**
@@ -184,46 +192,46 @@ export class Engine {
    * current time goes directly after the event at the cursor, before any other events of the same instant. The resulting run is
    * the same as if each command had been sent separately.
    */
-  async commands(given: readonly IssuedCommand[]): Promise<EngineUpdate> {
+  async applyCommands(given: readonly IssuedCommand[]): Promise<EngineUpdate> {
     const results: (CommandResult | null)[] = [];
     const refusals: IssuedCommandRefusal[] = [];
     let left: EngineUpdate['left'];
     for (const [at, { command, time }] of given.entries()) {
       const before = this.#run.history;
       try {
-        const result = await this.#carryOut(command, time);
+        const result = await this.#applyCommand(command, time);
         const refused = 'kind' in result;
         results.push(refused ? null : result);
         if (refused) refusals.push({ at, reason: result });
       } catch (error) {
         // A node's worker died during the command. Record that as a crash, and leave the command out of the run.
         if (!(error instanceof EventLost)) throw error;
-        this.#nodes.crashOf(error);
+        this.#nodes.replaceEventWithCrash(error);
         results.push(null);
         continue;
       }
       const { partedAfter, partedAt } = this.#run.history;
       if (this.#run.history !== before) left ??= { branch: before.id, afterEvents: partedAfter, at: partedAt };
     }
-    return { ...this.#update(), results, ...(refusals.length === 0 ? null : { refusals }), ...(left === undefined ? null : { left }) };
+    return { ...this.#buildUpdate(), results, ...(refusals.length === 0 ? null : { refusals }), ...(left === undefined ? null : { left }) };
   }
 
   /** Applies one command at virtual time `time`. Returns its result, or the reason why it is refused. */
-  async #carryOut(command: RunCommand, time: VirtualMs): Promise<CommandResult | RefusalReason> {
-    const { simulation: shown } = this.#shown;
+  async #applyCommand(command: RunCommand, time: VirtualMs): Promise<CommandResult | RefusalReason> {
+    const { simulation: shown } = this.#current;
     const later = time > shown.now;
     // Check a command for a later time on a copy, so that a refusal leaves the real run unchanged.
-    const reason = await whyImpossible(later ? ahead(shown, time, this.#run.history.commands) : shown, command);
+    const reason = await findRefusal(later ? simulationAt(shown, time, this.#run.history.commands) : shown, command);
     if (reason !== null) return reason;
     const { endEvents, endTime } = this.#run.history;
-    if (later && this.#run.replay !== null) this.#run.runReplay({ events: endEvents, time: Math.min(time, endTime) });
+    if (later && this.#run.replay !== null) this.#run.replaySync({ events: endEvents, time: Math.min(time, endTime) });
     const { simulation } = await this.#nodes.resume();
     if (later) await this.#nodes.drive(simulation, time, () => false);
-    const changed = await whyImpossible(simulation, command);
+    const changed = await findRefusal(simulation, command);
     if (changed !== null) return changed;
     if (simulation.eventCount < endEvents) this.#run.branch(command);
-    const result = resultOf(simulation, command);
-    this.#run.history.record(simulation, command);
+    const result = nextCommandResult(simulation, command);
+    this.#run.history.recordCommand(simulation, command);
     // Include the command's immediate effects: a manually delivered message arrives, and a write with no delay completes.
     await this.#nodes.drive(simulation, simulation.now, () => false);
     return result;
@@ -233,32 +241,32 @@ export class Engine {
    * Continues the run from the cursor without the events recorded after it, which stay in the old branch. In manual mode, `time`
    * also moves virtual time forward (see `passTo`).
    */
-  async part(time?: VirtualMs): Promise<EngineUpdate> {
-    if (this.#shown.simulation.eventCount < this.#run.history.endEvents) this.#run.branch(null);
+  async branchAtCursor(time?: VirtualMs): Promise<EngineUpdate> {
+    if (this.#current.simulation.eventCount < this.#run.history.endEvents) this.#run.branch(null);
     const { simulation } = await this.#nodes.resume();
     if (time !== undefined) simulation.passTo(time);
-    return this.#update();
+    return this.#buildUpdate();
   }
 
   /** Switches to another branch and shows its end. */
   async switchBranch(id: number): Promise<EngineUpdate> {
     const history = this.#run.branches.find((branch) => branch.id === id);
-    if (history === undefined) throw new Refusal({ kind: 'unknownBranch', branch: id });
+    if (history === undefined) throw new RequestRefusedError({ kind: 'unknownBranch', branch: id });
     await this.#run.switchTo(history);
-    return this.#update();
+    return this.#buildUpdate();
   }
 
   /** Returns everything needed to reproduce the run up to the cursor. */
-  exported(): ExportedRun {
-    return captureRunForExport(this.#shown.simulation, this.#title);
+  exportRun(): ExportedRun {
+    return captureRunForExport(this.#current.simulation, this.#title);
   }
 
   /**
    * Returns the current branch as far as it has been played, including events after the cursor. A comparison derives its second
    * run from this.
    */
-  played(): PlayedRun {
-    const { commands, endTime, endEvents, inLastInstant: endInInstant } = this.#run.history;
+  playedRun(): PlayedRun {
+    const { commands, endTime, endEvents, eventsInLastInstant: endInInstant } = this.#run.history;
     return { setup: assertDefined(this.#setup, 'a run'), title: this.#title, commands, endTime, endEvents, endInInstant };
   }
 
@@ -266,55 +274,55 @@ export class Engine {
    * Moves the cursor to the moment that corresponds to `moment` in another run with the same commands, playing beyond the
    * recorded events if necessary. This keeps the two sides of a comparison in sync.
    */
-  follow(moment: Moment): Promise<EngineUpdate> {
-    return this.#outliving(() => this.#follow(moment));
+  followMoment(moment: Moment): Promise<EngineUpdate> {
+    return this.#catchLostNodes(() => this.#followMoment(moment));
   }
 
-  async #follow(moment: Moment): Promise<EngineUpdate> {
+  async #followMoment(moment: Moment): Promise<EngineUpdate> {
     if (moment.time > this.#run.history.endTime) await this.#nodes.resume();
-    const ahead = isAhead(this.#shown, moment);
-    if (ahead && this.#run.replay === null && moment.events === null && moment.commands === this.#shown.simulation.commandsDone) {
-      await this.#nodes.drive(this.#shown.simulation, moment.time, () => false);
-      return this.#update();
+    const ahead = isMomentAhead(this.#current, moment);
+    if (ahead && this.#run.replay === null && moment.events === null && moment.commands === this.#current.simulation.commandsDone) {
+      await this.#nodes.drive(this.#current.simulation, moment.time, () => false);
+      return this.#buildUpdate();
     }
     if (!ahead) {
-      this.#run.show(({ time, state }) => time < moment.time || (time === moment.time && state.nextCommand < moment.commands));
+      this.#run.showCheckpoint(({ time, state }) => time < moment.time || (time === moment.time && state.nextCommand < moment.commands));
     }
-    const { simulation, tally } = this.#shown;
+    const { simulation, tally } = this.#current;
     const host = this.#run.replay?.host ?? null;
     const next = async (until: VirtualMs): Promise<boolean> => {
-      if (this.work.isDue()) await this.work.pause(progressOf(simulation));
+      if (this.work.isPauseDue()) await this.work.pause(simulationProgress(simulation));
       return host === null ? driveOneEvent(simulation, this.#nodes.host, until) : runOneEvent(simulation, host, until);
     };
-    await walkTo({ simulation, tally, runOne: next }, moment, this.#run.history.commands);
-    return this.#update();
+    await advanceToMoment({ simulation, tally, runOne: next }, moment, this.#run.history.commands);
+    return this.#buildUpdate();
   }
 
   /** The simulation at the cursor. */
   get simulation(): Simulation {
-    return this.#shown.simulation;
+    return this.#current.simulation;
   }
 
   /** The history of the branch being shown. */
-  get history(): History {
+  get history(): BranchHistory {
     return this.#run.history;
   }
 
-  get #shown(): World {
+  get #current(): MonitoredSimulation {
     return this.#run.world;
   }
 
-  #update(): EngineUpdate {
-    const { simulation } = this.#shown;
+  #buildUpdate(): EngineUpdate {
+    const { simulation } = this.#current;
     if (this.#run.replay === null) {
       this.#run.history.endTime = Math.max(this.#run.history.endTime, simulation.now);
     }
-    const update = this.#run.frames.update(this.#shown, this.#run.history, this.#run.branches);
+    const update = this.#run.frames.buildUpdate(this.#current, this.#run.history, this.#run.branches);
     const lost = this.#nodes.lost.splice(0);
     return lost.length === 0 ? update : { ...update, lost };
   }
 
-  #begin(setup: RunSetup, title: string | null, branches: readonly History[], shown: History): void {
+  #beginRun(setup: RunSetup, title: string | null, branches: readonly BranchHistory[], shown: BranchHistory): void {
     this.#nodes.begin(setup.cluster.bugs);
     this.#run.begin(branches, shown);
     this.#setup = setup;
@@ -325,28 +333,28 @@ export class Engine {
    * Runs `work` on the live nodes. If a node's worker dies meanwhile, `work` is abandoned and the death is recorded as a crash of
    * that node.
    */
-  async #outliving(work: () => Promise<EngineUpdate>): Promise<EngineUpdate> {
+  async #catchLostNodes(work: () => Promise<EngineUpdate>): Promise<EngineUpdate> {
     try {
       return await work();
     } catch (error) {
       if (!(error instanceof EventLost)) throw error;
-      this.#nodes.crashOf(error);
-      return this.#update();
+      this.#nodes.replaceEventWithCrash(error);
+      return this.#buildUpdate();
     }
   }
 
-  readonly #progress = (): WorkProgress => progressOf(this.#shown.simulation);
+  readonly #progress = (): WorkProgress => simulationProgress(this.#current.simulation);
 }
 
 /**
  * Returns the simulation as it will be at virtual time `time`, without changing the original: a copy advanced on this thread, or
  * the original itself if no event is due by then.
  */
-function ahead(simulation: Simulation, time: VirtualMs, commands: readonly RecordedCommand[]): Simulation {
+function simulationAt(simulation: Simulation, time: VirtualMs, commands: readonly RecordedCommand[]): Simulation {
   if ((simulation.nextEventAt() ?? Infinity) > time) return simulation;
   const host = InlineHost.of(simulation.setup.cluster);
   const copy = restoreInlineRun(simulation.checkpoint(), host, commands);
-  runToCompletion(replayPieces(copy, host, { events: Infinity, time }));
+  runToCompletion(replayResumably(copy, host, { events: Infinity, time }));
   return copy;
 }
 
@@ -354,12 +362,12 @@ function ahead(simulation: Simulation, time: VirtualMs, commands: readonly Recor
  * Returns why `command` is refused: either the simulation can't apply it now, or a scenario document couldn't express it. Null if
  * it is acceptable.
  */
-async function whyImpossible(simulation: Simulation, command: RunCommand): Promise<RefusalReason | null> {
+async function findRefusal(simulation: Simulation, command: RunCommand): Promise<RefusalReason | null> {
   const refused = simulation.whyNot(command);
   if (refused !== null) return refused;
   const { whyNotExportable: whyUntellable } = await import('../../scenarios/tellable.ts');
   const { setup, observed } = simulation;
   const ids = observed.map(({ id }) => id);
-  const defect = whyUntellable(command, ids, setup.network.mode);
-  return defect === null ? null : { kind: 'document', defect };
+  const documentError = whyUntellable(command, ids, setup.network.mode);
+  return documentError === null ? null : { kind: 'document', defect: documentError };
 }

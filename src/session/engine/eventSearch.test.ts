@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type Grain, interestOf } from '../../trace/grain.ts';
-import { Refusal } from './longWork.ts';
+import { RequestRefusedError } from './longWork.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 
@@ -17,12 +17,12 @@ const at = (): number => page.state.frame.eventCount;
 const notes = (): string[] => page.state.events.find(({ id }) => id === at())?.notes.map(({ what }) => what) ?? [];
 
 async function on(grain: Grain): Promise<number> {
-  page.take(await page.engine.stepTo(grain));
+  page.applyUpdate(await page.engine.stepTo(grain));
   return at();
 }
 
 async function back(grain: Grain): Promise<number> {
-  page.take(await page.engine.stepBackTo(grain));
+  page.applyUpdate(await page.engine.stepBackTo(grain));
   return at();
 }
 
@@ -47,18 +47,18 @@ it('what doesn’t come within reach is refused, and nothing was played for it',
   await on('commit');
   const before = page.state.frame;
   // Nobody sends a command, so there is nothing more to commit.
-  await expect(page.engine.stepTo('commit')).rejects.toThrow(Refusal);
-  page.take(await page.engine.advance(before.time, 0));
+  await expect(page.engine.stepTo('commit')).rejects.toThrow(RequestRefusedError);
+  page.applyUpdate(await page.engine.advance(before.time, 0));
   expect(page.state.frame).toEqual(before);
 });
 
 it('a violation is found ahead and behind', async () => {
   const zoo = zooScenarios.find(({ id }) => id === 'half-is-enough');
-  page.take(await openScenario(page.engine, zoo?.text ?? '', kindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, zoo?.text ?? '', kindOnlyFormatter));
   const first = await on('violation');
   const broken = () => page.state.frame.invariants.filter(({ violation }) => violation?.event === at());
   expect(broken()).not.toEqual([]);
-  page.take(await page.engine.seekEvent(Infinity));
+  page.applyUpdate(await page.engine.seekEvent(Infinity));
   let last = at();
   while (last > first) last = await back('violation');
   expect(last).toBe(first);

@@ -13,14 +13,14 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { autoStop, type Grain, interestOf, NEAR_HEARTBEATS, stopsAt, termBegun } from '../../trace/grain.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { History } from './history.ts';
-import { progressOf } from './replay.ts';
+import type { BranchHistory } from './history.ts';
+import { simulationProgress } from './replay.ts';
 
 /** Number of events to simulate between two chances to pause. */
-const EVENTS_OF_PIECE = 64;
+const EVENTS_PER_YIELD = 64;
 
 /** The state from which a search starts simulating. */
-interface From {
+interface SearchStart {
   readonly state: SimulationState;
   readonly checker: Checker;
 }
@@ -33,22 +33,22 @@ export interface EventSearchResult {
 }
 
 /** Finds the first event after `from` that matches the step unit, looking no further than event `last`. */
-export function* firstAfter(
-  from: From,
+export function* findNextEvent(
+  from: SearchStart,
   commands: readonly RecordedCommand[],
-  grain: Grain,
+  stepUnit: Grain,
   last: EventId,
 ): Resumable<WorkProgress, EventSearchResult> {
-  if (grain !== 'auto') return yield* look(from, commands, grain, last, true);
-  const copy = copyOf(from.state, commands);
-  const horizon = copy.simulation.now + nearMs(from.state);
+  if (stepUnit !== 'auto') return yield* scanEvents(from, commands, stepUnit, last, true);
+  const copy = restoreCopy(from.state, commands);
+  const horizon = copy.simulation.now + autoStepRangeMs(from.state);
   const near: TraceEvent[] = [];
   let done = false;
   copy.simulation.onEvent((event) => {
     if (event.time <= horizon || near.length === 0) near.push(event);
     done = event.time > horizon || interestOf(event) === 'decision';
   });
-  const until = yield* playOn(copy, last, () => done);
+  const until = yield* simulateUntil(copy, last, () => done);
   return { event: autoStop(near)?.id ?? null, until };
 }
 
@@ -56,13 +56,13 @@ export function* firstAfter(
  * Finds the last event before the current event of `shown` that matches the step unit, searching backwards one checkpoint at a
  * time. Null if there is none.
  */
-export function* lastBefore(history: History, grain: Grain, shown: Simulation): Resumable<WorkProgress, EventId | null> {
+export function* findPreviousEvent(history: BranchHistory, stepUnit: Grain, shown: Simulation): Resumable<WorkProgress, EventId | null> {
   const before = shown.eventCount;
-  if (grain === 'auto') return yield* lastNear(history, before - 1, shown.now - nearMs(shown));
+  if (stepUnit === 'auto') return yield* findPreviousAutoStop(history, before - 1, shown.now - autoStepRangeMs(shown));
   for (let end = before - 1; end > 0;) {
     const upTo = end;
     const point = history.checkpointBefore(({ eventCount }) => eventCount < upTo);
-    const { event } = yield* look(point, history.commands, grain, end, false);
+    const { event } = yield* scanEvents(point, history.commands, stepUnit, end, false);
     if (event !== null) return event;
     end = point.eventCount;
   }
@@ -70,43 +70,43 @@ export function* lastBefore(history: History, grain: Grain, shown: Simulation): 
 }
 
 /** Returns how far, in virtual ms, an `auto` step looks for an interesting event. */
-function nearMs({ setup }: Pick<Simulation, 'setup'>): VirtualMs {
+function autoStepRangeMs({ setup }: Pick<Simulation, 'setup'>): VirtualMs {
   return NEAR_HEARTBEATS * setup.cluster.options.heartbeatMs;
 }
 
-function* lastNear(history: History, last: EventId, since: VirtualMs): Resumable<WorkProgress, EventId | null> {
+function* findPreviousAutoStop(history: BranchHistory, last: EventId, since: VirtualMs): Resumable<WorkProgress, EventId | null> {
   if (last < 1) return null;
   const { state } = history.checkpointBefore(({ eventCount, time }) => eventCount === 0 || (eventCount < last && time < since));
-  const copy = copyOf(state, history.commands);
+  const copy = restoreCopy(state, history.commands);
   const near: TraceEvent[] = [];
   copy.simulation.onEvent((event) => {
     if (event.time >= since) near.push(event);
   });
-  yield* playOn(copy, last, () => false);
+  yield* simulateUntil(copy, last, () => false);
   return autoStop(near.reverse())?.id ?? last;
 }
 
 /** Simulates up to event `last` and returns the first matching event if `stopAtFirst` is set, otherwise the last one. */
-function* look(
-  { state, checker: known }: From,
+function* scanEvents(
+  { state, checker: known }: SearchStart,
   commands: readonly RecordedCommand[],
-  grain: Exclude<Grain, 'auto'>,
+  stepUnit: Exclude<Grain, 'auto'>,
   last: EventId,
-  first: boolean,
+  stopAtFirst: boolean,
 ): Resumable<WorkProgress, EventSearchResult> {
-  const copy = copyOf(state, commands);
+  const copy = restoreCopy(state, commands);
   const { simulation } = copy;
-  const checker = grain === 'violation' ? known.clone() : null;
-  const broken = (): number => new Set(checker?.violations.map(({ property }) => property)).size;
+  const checker = stepUnit === 'violation' ? known.clone() : null;
+  const countViolatedProperties = (): number => new Set(checker?.violations.map(({ property }) => property)).size;
   let highestTerm = Math.max(0, ...simulation.observed.map(({ node, disk }) => node?.currentTerm ?? disk.currentTerm));
   let event: EventId | null = null;
   simulation.onEvent((happened, observed) => {
-    const before = broken();
+    const before = countViolatedProperties();
     checker?.afterEvent(happened, observed, simulation.requests);
-    if (stopsAt(grain, happened, { highestTerm, breaks: broken() > before })) event = happened.id;
+    if (stopsAt(stepUnit, happened, { highestTerm, breaks: countViolatedProperties() > before })) event = happened.id;
     highestTerm = Math.max(highestTerm, termBegun(happened));
   });
-  const until = yield* playOn(copy, last, () => first && event !== null);
+  const until = yield* simulateUntil(copy, last, () => stopAtFirst && event !== null);
   return { event, until };
 }
 
@@ -115,7 +115,7 @@ interface RunCopy {
   readonly host: InlineHost;
 }
 
-function copyOf(state: SimulationState, commands: readonly RecordedCommand[]): RunCopy {
+function restoreCopy(state: SimulationState, commands: readonly RecordedCommand[]): RunCopy {
   const host = InlineHost.of(state.setup.cluster);
   return { simulation: restoreInlineRun(state, host, commands), host };
 }
@@ -124,12 +124,16 @@ function copyOf(state: SimulationState, commands: readonly RecordedCommand[]): R
  * Simulates until event `last`, or until `shouldStop` returns true. Returns the virtual time reached, or null if the run had no
  * more events.
  */
-function* playOn({ simulation, host }: RunCopy, last: EventId, enough: () => boolean): Resumable<WorkProgress, VirtualMs | null> {
+function* simulateUntil(
+  { simulation, host }: RunCopy,
+  last: EventId,
+  shouldStop: () => boolean,
+): Resumable<WorkProgress, VirtualMs | null> {
   let more = true;
   try {
-    for (let done = 1; more && simulation.eventCount < last && !enough(); done += 1) {
+    for (let done = 1; more && simulation.eventCount < last && !shouldStop(); done += 1) {
       more = runOneEvent(simulation, host, Infinity);
-      if (done % EVENTS_OF_PIECE === 0) yield progressOf(simulation);
+      if (done % EVENTS_PER_YIELD === 0) yield simulationProgress(simulation);
     }
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;

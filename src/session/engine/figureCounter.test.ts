@@ -1,14 +1,14 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
 import { fires } from '../../trace/reasonRanks.ts';
-import { TestPage, trio } from './page.testkit.ts';
+import { TestPage, threeNodeSetup } from './page.testkit.ts';
 
 let page: TestPage;
 const figures = () => page.state.frame.metrics;
 
 beforeEach(async () => {
   page = new TestPage();
-  await page.open(trio);
+  await page.open(threeNodeSetup);
 });
 
 describe('the rules that have fired', () => {
@@ -28,10 +28,10 @@ describe('the rules that have fired', () => {
     const all = page.state.frame.firings;
     expect(all).toEqual(counted());
     expect(all.quorumSize?.times).toBeGreaterThan(0);
-    page.take(await page.engine.seekEvent(5));
+    page.applyUpdate(await page.engine.seekEvent(5));
     expect(page.state.frame.firings).toEqual(counted());
     expect(page.state.frame.firings).not.toHaveProperty('quorumSize');
-    page.take(await page.engine.seekEvent(Infinity));
+    page.applyUpdate(await page.engine.seekEvent(Infinity));
     expect(page.state.frame.firings).toEqual(all);
   });
 });
@@ -78,7 +78,7 @@ describe('the figures of a run', () => {
     const then = figures();
     await page.play(1500);
     expect(figures()).not.toEqual(then);
-    page.take(await page.engine.seekTime(600));
+    page.applyUpdate(await page.engine.seekTime(600));
     expect(figures()).toEqual(then);
   });
 });

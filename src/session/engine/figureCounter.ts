@@ -16,22 +16,22 @@ import { colouredAtStart, type ColouredTerms, withLeader } from '../facts/colour
 import { isMajority, leadershipOf, type LedCluster, type Ranked } from '../facts/whoLeads.ts';
 
 /** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */
-export class FigureCounter {
+export class MetricsCounter {
   readonly #firings = new Map<RuleId, Mutable<Firing>>();
   #elections = 0;
   #leaders = 0;
   #messages = 0;
   #refusals = 0;
   #rollbacks = 0;
-  #ledTerm: Term = 0;
-  #coloured: ColouredTerms | null = null;
+  #highestLeaderTerm: Term = 0;
+  #coloredTerms: ColouredTerms | null = null;
   #leaderlessMs: VirtualMs = 0;
   /** Start of the current period without a leader that a majority follows. Null while there is such a leader. */
   #leaderlessSince: VirtualMs | null = 0;
   /** Time of the last node error or command, not counting client writes. */
-  #touchedAt: VirtualMs = 0;
+  #disturbedAt: VirtualMs = 0;
   #lastTime: VirtualMs = 0;
-  #inInstant = 0;
+  #eventsInInstant = 0;
   #commands = 0;
 
   /** Counts one event. `simulation` is the state after that event. */
@@ -41,25 +41,25 @@ export class FigureCounter {
     const { commandsDone } = simulation;
     const isCommand = commandsDone !== this.#commands;
     this.#commands = commandsDone;
-    this.#inInstant = isCommand ? 0 : time === this.#lastTime ? this.#inInstant + 1 : 1;
+    this.#eventsInInstant = isCommand ? 0 : time === this.#lastTime ? this.#eventsInInstant + 1 : 1;
     this.#lastTime = time;
     this.#messages += sent.length;
     // Leadership can only change through commands, errors and certain notes, so most events skip the leader check.
-    const touched = (kind === 'command' && event.command?.type !== 'propose') || event.error !== null;
-    if (touched) this.#touchedAt = time;
-    let mayMatter = touched;
+    const disturbed = (kind === 'command' && event.command?.type !== 'propose') || event.error !== null;
+    if (disturbed) this.#disturbedAt = time;
+    let mayChangeLeader = disturbed;
     for (const note of notes) {
-      this.#fire(firedBy(note), event);
+      this.#countFiring(firedBy(note), event);
       switch (note.what) {
         case 'electionStarted':
           this.#elections += 1;
-          mayMatter = true;
+          mayChangeLeader = true;
           break;
         case 'becameLeader':
           this.#leaders += 1;
-          this.#ledTerm = Math.max(this.#ledTerm, note.values.term);
-          this.#coloured = withLeader(this.coloured(simulation), note.values.term);
-          mayMatter = true;
+          this.#highestLeaderTerm = Math.max(this.#highestLeaderTerm, note.values.term);
+          this.#coloredTerms = withLeader(this.coloredTerms(simulation), note.values.term);
+          mayChangeLeader = true;
           break;
         case 'appendRefused':
           this.#refusals += 1;
@@ -73,18 +73,18 @@ export class FigureCounter {
         case 'leaderKnown':
         case 'configInForce':
         case 'configReverted':
-          mayMatter = true;
+          mayChangeLeader = true;
           break;
         default:
           break;
       }
     }
-    if (mayMatter) this.#watchLeader(time, simulation);
+    if (mayChangeLeader) this.#trackLeaderlessTime(time, simulation);
   }
 
   /** Returns how many events have happened at exactly virtual time `now` since the last command. */
-  inInstant(now: VirtualMs): number {
-    return now === this.#lastTime ? this.#inInstant : 0;
+  eventsInInstant(now: VirtualMs): number {
+    return now === this.#lastTime ? this.#eventsInInstant : 0;
   }
 
   /**
@@ -92,21 +92,21 @@ export class FigureCounter {
    * follows a leader.
    */
   get leaderlessSince(): VirtualMs | null {
-    return this.#leaderlessSince === null ? null : Math.max(this.#leaderlessSince, this.#touchedAt);
+    return this.#leaderlessSince === null ? null : Math.max(this.#leaderlessSince, this.#disturbedAt);
   }
 
   /** The highest term in which a leader was elected. */
-  get ledTerm(): Term {
-    return this.#ledTerm;
+  get highestLeaderTerm(): Term {
+    return this.#highestLeaderTerm;
   }
 
   /** Returns the current assignment of colours to terms. */
-  coloured({ setup }: Simulation): ColouredTerms {
-    return (this.#coloured ??= colouredAtStart(setup.cluster));
+  coloredTerms({ setup }: Simulation): ColouredTerms {
+    return (this.#coloredTerms ??= colouredAtStart(setup.cluster));
   }
 
   /** Returns the metrics at virtual time `now`, assuming that no event has happened since the last one added. */
-  figures(now: VirtualMs): RunMetrics {
+  metricsAt(now: VirtualMs): RunMetrics {
     const open = this.#leaderlessSince === null ? 0 : Math.max(0, now - this.#leaderlessSince);
     return {
       elections: this.#elections,
@@ -123,26 +123,26 @@ export class FigureCounter {
     return Object.fromEntries([...this.#firings].map(([rule, firing]) => [rule, { ...firing }]));
   }
 
-  clone(): FigureCounter {
-    const copy = new FigureCounter();
+  clone(): MetricsCounter {
+    const copy = new MetricsCounter();
     for (const [rule, firing] of this.#firings) copy.#firings.set(rule, { ...firing });
     copy.#elections = this.#elections;
     copy.#leaders = this.#leaders;
     copy.#messages = this.#messages;
     copy.#refusals = this.#refusals;
     copy.#rollbacks = this.#rollbacks;
-    copy.#coloured = this.#coloured;
-    copy.#ledTerm = this.#ledTerm;
+    copy.#coloredTerms = this.#coloredTerms;
+    copy.#highestLeaderTerm = this.#highestLeaderTerm;
     copy.#leaderlessMs = this.#leaderlessMs;
     copy.#leaderlessSince = this.#leaderlessSince;
-    copy.#touchedAt = this.#touchedAt;
+    copy.#disturbedAt = this.#disturbedAt;
     copy.#lastTime = this.#lastTime;
-    copy.#inInstant = this.#inInstant;
+    copy.#eventsInInstant = this.#eventsInInstant;
     copy.#commands = this.#commands;
     return copy;
   }
 
-  #fire(rule: RuleId | null, { id, time }: TraceEvent): void {
+  #countFiring(rule: RuleId | null, { id, time }: TraceEvent): void {
     if (rule === null) return;
     const known = this.#firings.get(rule);
     if (known === undefined) this.#firings.set(rule, { times: 1, event: id, time });
@@ -153,18 +153,18 @@ export class FigureCounter {
     }
   }
 
-  #watchLeader(time: VirtualMs, simulation: Simulation): void {
-    const led = isFollowed(simulation);
-    if (led && this.#leaderlessSince !== null) {
+  #trackLeaderlessTime(time: VirtualMs, simulation: Simulation): void {
+    const hasLeader = hasFollowedLeader(simulation);
+    if (hasLeader && this.#leaderlessSince !== null) {
       this.#leaderlessMs += time - this.#leaderlessSince;
       this.#leaderlessSince = null;
-    } else if (!led) this.#leaderlessSince ??= time;
+    } else if (!hasLeader) this.#leaderlessSince ??= time;
   }
 }
 
 /** Returns whether a majority can communicate with the leader and recognises it as leader (paper §5.2, §6). */
-function isFollowed(simulation: Simulation): boolean {
-  const now = ledNow(simulation);
+function hasFollowedLeader(simulation: Simulation): boolean {
+  const now = leadershipInputOf(simulation);
   const { leader, hindrance } = leadershipOf(now);
   if (leader === null || hindrance !== null) return false;
   const { id, currentTerm, config } = leader;
@@ -180,12 +180,12 @@ function isFollowed(simulation: Simulation): boolean {
 const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
 
 /** Returns the simulation's current state in the form needed to determine the leader and majorities. */
-export function ledNow({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LedCluster {
-  const enough = enoughFor(setup.cluster.bugs);
-  return { nodes: observed.map(ranked), cuts: conditions.cuts, ...(enough === null ? null : { enough }) };
+export function leadershipInputOf({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LedCluster {
+  const quorumSizes = quorumSizesFor(setup.cluster.bugs);
+  return { nodes: observed.map(toLeadershipNode), cuts: conditions.cuts, ...(quorumSizes === null ? null : { enough: quorumSizes }) };
 }
 
-function ranked({ id, status, node, disk }: ObservedNode): Ranked {
+function toLeadershipNode({ id, status, node, disk }: ObservedNode): Ranked {
   return {
     id,
     status,
@@ -196,7 +196,7 @@ function ranked({ id, status, node, disk }: ObservedNode): Ranked {
 }
 
 /** Returns the quorum size that nodes with these bugs use, indexed by the number of voters. Null if they use the paper's majority rule. */
-export function enoughFor(bugs: readonly string[]): number[] | null {
+export function quorumSizesFor(bugs: readonly string[]): number[] | null {
   const { quorumSize } = rulesWithBugs(bugs);
   if (quorumSize === paperRules.quorumSize) return null;
   return Array.from({ length: NODES_MAX + 1 }, (_, voters) => quorumSize(voters));

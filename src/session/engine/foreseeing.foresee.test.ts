@@ -11,7 +11,7 @@ const everything = (): Supposition[] => [
     (['crash', 'restart', 'campaign', 'heartbeat'] as const).map((type): Supposition => ({ kind: 'command', command: { type, node } })),
   ),
 ];
-const ask = () => page.foresee(everything(), page.state.frame.time);
+const ask = () => page.dryRun(everything(), page.state.frame.time);
 
 beforeEach(async () => {
   page = new TestPage();
@@ -26,7 +26,7 @@ it('the run is the same whether or not somebody asks, live and in the past', asy
     ask();
     await quiet.play(time);
   }
-  page.take(await page.engine.seekTime(700));
+  page.applyUpdate(await page.engine.seekTime(700));
   ask();
   await page.play(3000);
   await quiet.play(3000);
@@ -40,8 +40,8 @@ it('tells what will happen to the message that arrives next', async () => {
     const before = page.state.frame;
     const [soonest] = [...before.inFlight].sort((a, b) => (a.deliverAt ?? Infinity) - (b.deliverAt ?? Infinity));
     const at = before.nextEventAt ?? 0;
-    const told = soonest === undefined ? null : page.foresee([{ kind: 'message', envelope: soonest, from: 'network' }], at)[0];
-    page.take(await page.engine.step(null));
+    const told = soonest === undefined ? null : page.dryRun([{ kind: 'message', envelope: soonest, from: 'network' }], at)[0];
+    page.applyUpdate(await page.engine.step(null));
     const happened = page.state.events[page.state.frame.eventCount - (page.state.events[0]?.id ?? 1)];
     if (happened?.message?.id === soonest?.id && soonest !== undefined) expect(told?.event).toEqual(happened);
   }
@@ -49,7 +49,7 @@ it('tells what will happen to the message that arrives next', async () => {
 
 it('says nothing of what can’t happen', async () => {
   await page.play(500);
-  const foreseen = page.foresee(
+  const foreseen = page.dryRun(
     [
       { kind: 'command', command: { type: 'restart', node: 'S1' } },
       { kind: 'command', command: { type: 'crash', node: 'S9' } },
@@ -62,8 +62,8 @@ it('says nothing of what can’t happen', async () => {
 it('in the past tells of the past', async () => {
   await page.play(2000);
   const leader = page.leader.id;
-  page.take(await page.engine.seekEvent(0));
-  const [told] = page.foresee([{ kind: 'command', command: { type: 'campaign', node: leader } }], 0);
+  page.applyUpdate(await page.engine.seekEvent(0));
+  const [told] = page.dryRun([{ kind: 'command', command: { type: 'campaign', node: leader } }], 0);
   expect(told?.after).toMatchObject({ role: 'candidate', term: 1 });
 });
 
@@ -76,6 +76,6 @@ it('sends nothing of a long log', async () => {
     network: defaultNetwork,
     disk: defaultDisk,
   });
-  const [told] = page.foresee([{ kind: 'command', command: { type: 'campaign', node: 'S1' } }], 0);
+  const [told] = page.dryRun([{ kind: 'command', command: { type: 'campaign', node: 'S1' } }], 0);
   expect(JSON.stringify(told).length).toBeLessThan(4000);
 });

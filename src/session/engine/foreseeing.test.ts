@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { fires } from '../../trace/reasonRanks.ts';
-import { eventWith } from './foreseeing.ts';
+import { replayEventWithBug } from './foreseeing.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
@@ -10,18 +10,18 @@ describe('the same moment with a rule off', () => {
   it('commits what the rule holds back, and changes nothing of the run', async () => {
     const page = new TestPage();
     const figure8 = libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '';
-    page.take(await openScenario(page.engine, figure8, kindOnlyFormatter));
-    page.take(await page.engine.seekEvent(Infinity));
+    page.applyUpdate(await openScenario(page.engine, figure8, kindOnlyFormatter));
+    page.applyUpdate(await page.engine.seekEvent(Infinity));
     const { eventCount } = page.state.frame;
     const held = page.state.events.find(({ notes }) => notes.some(({ what }) => what === 'commitHeld'));
     if (held === undefined) throw new Error('Figure 8 has a commit that is held back');
-    const other = eventWith(page.engine.history, held.id, 'commits-old-term');
+    const other = replayEventWithBug(page.engine.history, held.id, 'commits-old-term');
     expect(other?.notes.map(({ what }) => what)).toContain('commitAdvanced');
     expect(other?.id).toBe(held.id);
     // What has nothing to do with that rule is the same.
     const voted = page.state.events.find((event) => fires(event, 'logIsUpToDate'));
-    expect(eventWith(page.engine.history, voted?.id ?? 0, 'commits-old-term')).toBeNull();
-    page.take(await page.engine.seekEvent(Infinity));
+    expect(replayEventWithBug(page.engine.history, voted?.id ?? 0, 'commits-old-term')).toBeNull();
+    page.applyUpdate(await page.engine.seekEvent(Infinity));
     expect(page.state.frame.eventCount).toBe(eventCount);
     expect(page.state.events.find(({ id }) => id === held.id)).toEqual(held);
   });

@@ -29,43 +29,43 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { type DryRunResult, type CrashImpact, summarizeNode, type DryRunElection, type DryRunNodeState } from '../contract/foresight.ts';
 import { leadershipOf } from '../facts/whoLeads.ts';
-import { ledNow } from './figureCounter.ts';
-import type { History } from './history.ts';
+import { leadershipInputOf } from './figureCounter.ts';
+import type { BranchHistory } from './history.ts';
 
 /**
  * Predicts the effect of a hypothetical message delivery or command at virtual time `time`. Null if that input is impossible in
  * the current state.
  */
-export function foresee(simulation: Simulation, what: Supposition, time: VirtualMs): DryRunResult | null {
+export function dryRunInput(simulation: Simulation, what: Supposition, time: VirtualMs): DryRunResult | null {
   const id = what.kind === 'command' ? what.command.node : what.envelope.message.to;
   if (!simulation.observed.some((each) => each.id === id)) return null;
   if (what.kind === 'command' && simulation.whyNot(what.command) !== null) return null;
   const rules = rulesWithBugs(simulation.setup.cluster.bugs);
   const first = dryRunEvent(simulation, what, time, rules);
   const waits = first.event.kind === 'inbox';
-  const heard: Supposition = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;
-  const told = waits ? dryRunEvent(simulation, heard, time, rules) : first;
-  const lost = what.kind === 'command' && what.command.type === 'crash' ? lossOf(simulation, id, told, rules) : null;
+  const effectiveInput: Supposition = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;
+  const outcome = waits ? dryRunEvent(simulation, effectiveInput, time, rules) : first;
+  const lost = what.kind === 'command' && what.command.type === 'crash' ? predictCrashLoss(simulation, id, outcome, rules) : null;
   // A user's complete Raft differs from the core in many harmless ways, so compare it with the paper only where it breaks a rule.
   const { code } = simulation.setup.cluster;
-  const isOff =
-    code === undefined ? rules !== paperRules : code.rule !== undefined || told.event.notes.some(({ what }) => what === 'unlikePaper');
+  const differsFromPaper =
+    code === undefined ? rules !== paperRules : code.rule !== undefined || outcome.event.notes.some(({ what }) => what === 'unlikePaper');
   return {
-    event: told.event,
-    ruleCalls: told.ruleCalls,
-    otherwise: otherwise(simulation, heard, time, rules, told),
-    paper: isOff ? differing(told, dryRunEvent(simulation, heard, time, paperRules, true)) : null,
-    before: stoodOf(simulation, id),
-    after: stoodOf(told.copy, id),
+    event: outcome.event,
+    ruleCalls: outcome.ruleCalls,
+    otherwise: outcomeWithoutRefusals(simulation, effectiveInput, time, rules, outcome),
+    paper: differsFromPaper ? paperEventIfDifferent(outcome, dryRunEvent(simulation, effectiveInput, time, paperRules, true)) : null,
+    before: dryRunNodeStateOf(simulation, id),
+    after: dryRunNodeStateOf(outcome.copy, id),
     waits,
     loss: lost?.loss ?? null,
     elections:
       lost?.polls ??
-      (what.kind === 'command' && what.command.type === 'campaign' ? [pollOf(simulation.checkpoint(), id, time, rules)] : []),
+      (what.kind === 'command' && what.command.type === 'campaign' ? [simulateElection(simulation.checkpoint(), id, time, rules)] : []),
   };
 }
 
-function stoodOf(simulation: Simulation, id: NodeId): DryRunNodeState {
+function dryRunNodeStateOf(simulation: Simulation, id: NodeId): DryRunNodeState {
   const place = assertDefined(
     simulation.observed.find((each) => each.id === id),
     id,
@@ -79,14 +79,14 @@ function stoodOf(simulation: Simulation, id: NodeId): DryRunNodeState {
   };
 }
 
-function differing(told: EventDryRun, paper: EventDryRun): DryRunResult['paper'] {
-  return JSON.stringify(told.event.notes) === JSON.stringify(paper.event.notes) && told.event.error === paper.event.error
+function paperEventIfDifferent(outcome: EventDryRun, paper: EventDryRun): DryRunResult['paper'] {
+  return JSON.stringify(outcome.event.notes) === JSON.stringify(paper.event.notes) && outcome.event.error === paper.event.error
     ? null
     : paper.event;
 }
 
 /** Kinds of note for a refusal that ends the handler early, so that later rules are never consulted. */
-const refusals: ReadonlySet<NoteKind> = new Set([
+const refusalNoteKinds: ReadonlySet<NoteKind> = new Set([
   'appendRefused',
   'voteRefused',
   'preVoteRefused',
@@ -99,29 +99,29 @@ const refusals: ReadonlySet<NoteKind> = new Set([
  * Finds out what would have happened without a refusal: repeats the dry run with each refusing rule inverted in turn, until
  * nothing refuses. Null if no rule refused.
  */
-function otherwise(
+function outcomeWithoutRefusals(
   simulation: Simulation,
   what: Supposition,
   time: VirtualMs,
   rules: Rules,
   first: EventDryRun,
 ): DryRunResult['otherwise'] {
-  let told = first;
-  let turned = rules;
+  let outcome = first;
+  let invertedRules = rules;
   for (const done = new Set<string>(); ;) {
-    const refused = told.event.notes.find((note) => refusals.has(note.what));
-    const asked = told.ruleCalls.find(({ rule, says }) => rule === refused?.rule && typeof says === 'boolean');
+    const refused = outcome.event.notes.find((note) => refusalNoteKinds.has(note.what));
+    const asked = outcome.ruleCalls.find(({ rule, says }) => rule === refused?.rule && typeof says === 'boolean');
     if (asked === undefined || done.has(asked.rule)) break;
     done.add(asked.rule);
-    const ruled = rules[asked.rule] as (...args: readonly unknown[]) => unknown;
-    turned = { ...turned, [asked.rule]: (...args: readonly unknown[]) => ruled(...args) !== true };
-    told = dryRunEvent(simulation, what, time, turned);
+    const originalRule = rules[asked.rule] as (...args: readonly unknown[]) => unknown;
+    invertedRules = { ...invertedRules, [asked.rule]: (...args: readonly unknown[]) => originalRule(...args) !== true };
+    outcome = dryRunEvent(simulation, what, time, invertedRules);
   }
-  return told === first ? null : { ruleCalls: told.ruleCalls, notes: told.event.notes };
+  return outcome === first ? null : { ruleCalls: outcome.ruleCalls, notes: outcome.event.notes };
 }
 
 /** Works out what a crash of node `id` would lose, by comparing its memory with its simulated disk, and who could lead afterwards. */
-function lossOf(
+function predictCrashLoss(
   simulation: Simulation,
   id: NodeId,
   { copy }: EventDryRun,
@@ -136,13 +136,17 @@ function lossOf(
     id,
   );
   const memory = before.node?.log ?? disk.log;
-  let kept = Math.min(before.node?.durableIndex ?? 0, lastIndex(disk.log));
+  let lastSharedIndex = Math.min(before.node?.durableIndex ?? 0, lastIndex(disk.log));
   const both = Math.min(lastIndex(memory), lastIndex(disk.log));
   // Compacted entries were committed, so memory and disk agree on them.
   const compacted = Math.max(memory.snapshotIndex, disk.log.snapshotIndex);
-  while (kept < both && (kept < compacted || termAt(disk.log, kept + 1) === termAt(memory, kept + 1))) kept += 1;
-  const beyond = (to: number): CrashImpact['entries'] => (to > kept ? { from: kept + 1, to } : null);
-  const { leader, goesOn, polls } = future(copy, rules);
+  while (
+    lastSharedIndex < both &&
+    (lastSharedIndex < compacted || termAt(disk.log, lastSharedIndex + 1) === termAt(memory, lastSharedIndex + 1))
+  )
+    lastSharedIndex += 1;
+  const beyond = (to: number): CrashImpact['entries'] => (to > lastSharedIndex ? { from: lastSharedIndex + 1, to } : null);
+  const { leader, goesOn, polls } = predictLeadership(copy, rules);
   return {
     loss: {
       entries: beyond(lastIndex(memory)),
@@ -160,10 +164,10 @@ function lossOf(
 }
 
 /** Predicts who would lead the cluster in `copy`, and whether it could make progress. Holds trial elections if it has no working leader. */
-function future(copy: Simulation, rules: Rules): Pick<CrashImpact, 'leader' | 'goesOn'> & { polls: readonly DryRunElection[] } {
-  const { leader, hindrance } = leadershipOf(ledNow(copy));
-  const deposed = leader === null ? null : afterLaterTerm(copy, leader.id, rules);
-  if (deposed !== null) return future(deposed, rules);
+function predictLeadership(copy: Simulation, rules: Rules): Pick<CrashImpact, 'leader' | 'goesOn'> & { polls: readonly DryRunElection[] } {
+  const { leader, hindrance } = leadershipOf(leadershipInputOf(copy));
+  const deposed = leader === null ? null : afterStepDown(copy, leader.id, rules);
+  if (deposed !== null) return predictLeadership(deposed, rules);
   if (leader !== null && hindrance === null) return { leader: leader.id, goesOn: true, polls: [] };
   // Hold the elections one maximum timeout later, when no node still refuses votes just because it recently heard from a leader
   // (thesis §4.2.3).
@@ -172,7 +176,9 @@ function future(copy: Simulation, rules: Rules): Pick<CrashImpact, 'leader' | 'g
   const [, longest] = state.setup.cluster.options.electionTimeoutMs;
   const later = state.now + longest / Math.min(1, ...up.map(({ clockRate }) => clockRate));
   // A node that still believes it is leader doesn't start an election.
-  const polls = up.filter(({ node }) => node?.role !== 'leader').map(({ id }) => lastPollOf(copy.checkpoint(), id, later, rules));
+  const polls = up
+    .filter(({ node }) => node?.role !== 'leader')
+    .map(({ id }) => simulateRepeatedElections(copy.checkpoint(), id, later, rules));
   const goesOn = polls.some(({ wins }) => wins);
   return !goesOn && leader?.status === 'up' ? { leader: leader.id, goesOn, polls: [] } : { leader: null, goesOn, polls };
 }
@@ -181,27 +187,27 @@ function future(copy: Simulation, rules: Rules): Pick<CrashImpact, 'leader' | 'g
  * Returns the cluster after `leader` has learnt of a later term and stepped down (paper §5.1). It can learn of one from a message
  * in flight, or from the reply of a reachable node that is already in that term. Null if it would not step down.
  */
-function afterLaterTerm(copy: Simulation, leader: NodeId, rules: Rules): Simulation | null {
+function afterStepDown(copy: Simulation, leader: NodeId, rules: Rules): Simulation | null {
   const {
     observed,
     conditions: { cuts },
     eventCount,
     now,
   } = copy;
-  const own = observed.find(({ id, status }) => id === leader && status === 'up')?.node;
-  if (own?.role !== 'leader') return null;
+  const subject = observed.find(({ id, status }) => id === leader && status === 'up')?.node;
+  if (subject?.role !== 'leader') return null;
   const isOpen = (from: NodeId, to: NodeId) => !cuts.some((cut) => cut.from === from && cut.to === to);
   const refusals = observed.flatMap(({ id, status, node }) => {
     const refuses =
       status === 'up' &&
       node !== null &&
-      node.currentTerm > own.currentTerm &&
-      id in own.progress &&
+      node.currentTerm > subject.currentTerm &&
+      id in subject.progress &&
       isOpen(leader, id) &&
       isOpen(id, leader);
-    return refuses ? [refusalOf(id, node.currentTerm, own)] : [];
+    return refuses ? [laterTermReply(id, node.currentTerm, subject)] : [];
   });
-  const coming = copy.inFlight().filter(({ message: { to, term } }) => to === leader && term > own.currentTerm);
+  const coming = copy.inFlight().filter(({ message: { to, term } }) => to === leader && term > subject.currentTerm);
   for (const envelope of [
     ...coming,
     ...refusals.map((message) => ({ id: 0, message, sentBy: eventCount, sentAt: now, deliverAt: now, lost: null, copyOf: null })),
@@ -213,7 +219,7 @@ function afterLaterTerm(copy: Simulation, leader: NodeId, rules: Rules): Simulat
 }
 
 /** Builds the rejection with which a node in the later term `term` would reply to `leader`. */
-function refusalOf(from: NodeId, term: Term, leader: Pick<RaftNode, 'id' | 'currentTerm'>): Message {
+function laterTermReply(from: NodeId, term: Term, leader: Pick<RaftNode, 'id' | 'currentTerm'>): Message {
   return {
     type: 'AppendEntriesReply',
     from,
@@ -235,26 +241,26 @@ function refusalOf(from: NodeId, term: Term, leader: Pick<RaftNode, 'id' | 'curr
  * Maximum number of trial elections per candidate. The first teaches the candidate the latest term, and in the second no node has
  * voted yet.
  */
-const TRIES = 3;
+const MAX_TRIAL_ELECTIONS = 3;
 
 /**
  * Returns the final outcome if `candidate` is the only node that keeps starting elections. A later term or an earlier vote at
  * other nodes defeats it only once, whereas an outdated log defeats it every time. Mutates the nodes in `state`.
  */
-function lastPollOf(state: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
-  let poll = pollOf(state, candidate, at, rules);
-  for (let tries = 1; tries < TRIES && !poll.wins; tries += 1) poll = pollOf(state, candidate, at, rules);
+function simulateRepeatedElections(state: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
+  let poll = simulateElection(state, candidate, at, rules);
+  for (let tries = 1; tries < MAX_TRIAL_ELECTIONS && !poll.wins; tries += 1) poll = simulateElection(state, candidate, at, rules);
   return poll;
 }
 
 /** Holds one trial election, in which `candidate`'s election timer fires at virtual time `at`. Mutates the nodes in `state`. */
-function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
+function simulateElection({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
   const slotOf = (id: NodeId): Slot | undefined => slots.find((slot) => slot.id === id);
   const asked = new Set<NodeId>();
   const unreached = new Set<NodeId>();
   const answers = new Map<NodeId, boolean>();
   const ahead = new Set<NodeId>();
-  const own = slotOf(candidate);
+  const subject = slotOf(candidate);
   const queue: Message[] = [];
   const send = (messages: readonly Message[]): void => {
     for (const message of messages) {
@@ -266,49 +272,49 @@ function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: Virt
       else queue.push(message);
       if (!arrives || !('voteGranted' in message)) continue;
       answers.set(from, message.voteGranted);
-      if (message.term > (own?.node?.currentTerm ?? 0)) ahead.add(from);
+      if (message.term > (subject?.node?.currentTerm ?? 0)) ahead.add(from);
     }
   };
-  send(handle(own, { kind: 'campaign' }, at, rules));
+  send(stepNodeInstantly(subject, { kind: 'campaign' }, at, rules));
   // Process every reply, even after a majority: one from a later term still makes the candidate step down.
   for (let message = queue.shift(); message !== undefined; message = queue.shift()) {
     if (message.from === candidate) asked.add(message.to);
-    send(handle(slotOf(message.to), { kind: 'message', message }, at, rules));
+    send(stepNodeInstantly(slotOf(message.to), { kind: 'message', message }, at, rules));
   }
-  const those = (are: (id: NodeId) => boolean): NodeId[] => slots.map(({ id }) => id).filter(are);
+  const nodesWhere = (predicate: (id: NodeId) => boolean): NodeId[] => slots.map(({ id }) => id).filter(predicate);
   return {
     candidate,
-    wins: own?.node?.role === 'leader',
-    yes: those((id) => answers.get(id) === true && !ahead.has(id)),
-    no: those((id) => answers.get(id) === false && !ahead.has(id)),
-    ahead: those((id) => ahead.has(id)),
-    silent: those((id) => asked.has(id) && !answers.has(id) && !unreached.has(id)),
-    unreached: those((id) => unreached.has(id)),
+    wins: subject?.node?.role === 'leader',
+    yes: nodesWhere((id) => answers.get(id) === true && !ahead.has(id)),
+    no: nodesWhere((id) => answers.get(id) === false && !ahead.has(id)),
+    ahead: nodesWhere((id) => ahead.has(id)),
+    silent: nodesWhere((id) => asked.has(id) && !answers.has(id) && !unreached.has(id)),
+    unreached: nodesWhere((id) => unreached.has(id)),
   };
 }
 
-type SupposedInput = { readonly kind: 'campaign' } | { readonly kind: 'message'; readonly message: Message };
+type ElectionInput = { readonly kind: 'campaign' } | { readonly kind: 'message'; readonly message: Message };
 
 /**
  * Feeds one input to a node, completes its disk writes immediately, and returns all the messages that it sends. A node that
  * throws is marked as down.
  */
-function handle(slot: Slot | undefined, input: SupposedInput, at: VirtualMs, rules: Rules): Message[] {
+function stepNodeInstantly(slot: Slot | undefined, input: ElectionInput, at: VirtualMs, rules: Rules): Message[] {
   if (slot?.status !== 'up' || slot.node === null) return [];
   const { node, clock } = slot;
   const now = localTime(clock, at);
   const code = slot.code ?? node.code;
   const sent: Message[] = [];
-  const take = (next: NodeInput): void => {
+  const feed = (next: NodeInput): void => {
     const { sendNow, persist, sendAfterPersist } = code
       ? createNodeProgram({ bugs: [], code }).step(node, { ...next, code })
       : step(node, next, rules);
     sent.push(...sendNow);
-    for (const { id } of persist) take({ kind: 'persisted', now, write: id });
+    for (const { id } of persist) feed({ kind: 'persisted', now, write: id });
     sent.push(...sendAfterPersist);
   };
   try {
-    take({ ...input, now });
+    feed({ ...input, now });
   } catch {
     slot.status = 'down';
   }
@@ -319,17 +325,17 @@ function handle(slot: Slot | undefined, input: SupposedInput, at: VirtualMs, rul
  * Replays a single past event with the known bug named `bug` switched on, and returns the event that results. Null if the bug
  * makes no difference. The run is not changed.
  */
-export function eventWith(history: History, event: EventId, bug: string): TraceEvent | null {
+export function replayEventWithBug(history: BranchHistory, event: EventId, bug: string): TraceEvent | null {
   const { state } = history.checkpointBefore(({ eventCount }) => eventCount < event);
-  const before = playedTo(state, history.commands, event - 1).state;
+  const before = replayToEvent(state, history.commands, event - 1).state;
   const { cluster } = before.setup;
   const setup = { ...before.setup, cluster: { ...cluster, bugs: [...cluster.bugs, bug] } };
-  const was = playedTo(before, history.commands, event).last;
-  const other = playedTo({ ...before, setup }, history.commands, event).last;
+  const was = replayToEvent(before, history.commands, event).last;
+  const other = replayToEvent({ ...before, setup }, history.commands, event).last;
   return JSON.stringify(other) === JSON.stringify(was) ? null : other;
 }
 
-function playedTo(
+function replayToEvent(
   from: SimulationState,
   commands: readonly RecordedCommand[],
   event: EventId,

@@ -26,20 +26,20 @@ import {
   eventMemoryWeight,
   MAX_EVENT_WINDOW_WEIGHT,
 } from '../contract/runUpdates.ts';
-import { enoughFor } from './figureCounter.ts';
-import type { History } from './history.ts';
-import { nodeFrame } from './nodeFrame.ts';
-import { momentOf } from './prepare.ts';
-import { type ReplayedRun, segmentOf, type World } from './replay.ts';
+import { quorumSizesFor } from './figureCounter.ts';
+import type { BranchHistory } from './history.ts';
+import { buildNodeFrame } from './nodeFrame.ts';
+import { currentMoment } from './prepare.ts';
+import { type ReplayedEvents, loadEventRange, type MonitoredSimulation } from './replay.ts';
 
 /** How many events before and after the cursor a rebuilt window includes, as far as the memory limit allows. */
-const BEFORE = 4000;
-const AFTER = 1500;
+const EVENTS_BEFORE_CURSOR = 4000;
+const EVENTS_AFTER_CURSOR = 1500;
 /**
  * The window is moved or rebuilt when fewer than this many events remain between the cursor and an edge that has more events
  * beyond it. A short window uses an eighth of its length instead.
  */
-const MARGIN = 400;
+const WINDOW_MARGIN = 400;
 
 /**
  * Tracks the contiguous range of events that the page holds around the cursor, and moves it while sending as few events as
@@ -69,13 +69,13 @@ class EventWindow {
    * Returns the change that gives the page the events around `cursor`, or null if it already has them. `replayed` holds the
    * events of the current replay, which need not be simulated again.
    */
-  moveTo(history: History, cursor: EventId, made: ReplayedRun | null): EventsDelta | null {
+  moveTo(history: BranchHistory, cursor: EventId, replayed: ReplayedEvents | null): EventsDelta | null {
     const { endEvents } = history;
-    if (this.#weights === null || !this.#covers(cursor, endEvents)) return this.#renew(history, cursor, made);
+    if (this.#weights === null || !this.#covers(cursor, endEvents)) return this.#rebuild(history, cursor, replayed);
     const before = this.#last;
-    const last = Math.min(endEvents, Math.max(before, cursor + AFTER));
+    const last = Math.min(endEvents, Math.max(before, cursor + EVENTS_AFTER_CURSOR));
     if (last === before || (this.#endsEarly && before - cursor > this.#margin)) return null;
-    const { events, changes } = segmentOf(history, before + 1, last, made);
+    const { events, changes } = loadEventRange(history, before + 1, last, replayed);
     this.#add(events, cursor);
     this.#dropOldest(cursor);
     return this.#delta({ keepTo: before, events, changes: changes.filter(({ event }) => event > before) });
@@ -93,7 +93,7 @@ class EventWindow {
   }
 
   get #margin(): number {
-    return Math.min(MARGIN, (this.#weights?.length ?? 0) / 8);
+    return Math.min(WINDOW_MARGIN, (this.#weights?.length ?? 0) / 8);
   }
 
   get #last(): EventId {
@@ -106,9 +106,9 @@ class EventWindow {
     return before && joined && cursor >= this.#first - 1;
   }
 
-  #renew(history: History, cursor: EventId, made: ReplayedRun | null): EventsDelta {
-    const first = Math.max(1, cursor - BEFORE);
-    const { events, changes } = segmentOf(history, first, Math.min(history.endEvents, cursor + AFTER), made);
+  #rebuild(history: BranchHistory, cursor: EventId, replayed: ReplayedEvents | null): EventsDelta {
+    const first = Math.max(1, cursor - EVENTS_BEFORE_CURSOR);
+    const { events, changes } = loadEventRange(history, first, Math.min(history.endEvents, cursor + EVENTS_AFTER_CURSOR), replayed);
     this.#first = first;
     this.#weights = [];
     this.#weight = 0;
@@ -135,10 +135,10 @@ class EventWindow {
   /** Drops the oldest events until the window is within its weight limit. Never drops the event at the cursor. */
   #dropOldest(cursor: EventId): void {
     const weights = this.#weights ?? [];
-    let gone = 0;
-    for (; this.#weight > MAX_EVENT_WINDOW_WEIGHT && this.#first + gone < cursor; gone += 1) this.#weight -= weights[gone] ?? 0;
-    weights.splice(0, gone);
-    this.#first += gone;
+    let dropped = 0;
+    for (; this.#weight > MAX_EVENT_WINDOW_WEIGHT && this.#first + dropped < cursor; dropped += 1) this.#weight -= weights[dropped] ?? 0;
+    weights.splice(0, dropped);
+    this.#first += dropped;
   }
 }
 
@@ -147,8 +147,8 @@ function sum(numbers: readonly number[]): number {
 }
 
 /** Maximum number of in-flight messages in a frame. Any beyond that are only counted. */
-const IN_FLIGHT_LIMIT = 1500;
-const REQUEST_LIMIT = 200;
+const MAX_IN_FLIGHT = 1500;
+const MAX_REQUESTS = 200;
 
 /** Computes each `EngineUpdate` as the difference between the current state and what was last sent to the page. */
 export class FrameBuilder {
@@ -189,14 +189,14 @@ export class FrameBuilder {
   }
 
   /** Notes which parts of the frame `event` may have changed, so that the next update includes them. */
-  heard(event: TraceEvent): void {
+  noteEvent(event: TraceEvent): void {
     if (event.kind === 'command') this.#conditionsChanged = true;
     if (event.replies.length > 0 || event.kind === 'command') this.#requestsChanged = true;
     if (event.replies.length > 0 || event.kind === 'command' || event.kind === 'client') this.#clientsChanged = true;
   }
 
   /** Returns everything that has changed since the previous update. */
-  update(world: World, history: History, branches: readonly History[]): EngineUpdate {
+  buildUpdate(world: MonitoredSimulation, history: BranchHistory, branches: readonly BranchHistory[]): EngineUpdate {
     const { simulation } = world;
     const nodes = this.#nodeDeltas(world);
     const frame: Partial<Mutable<Omit<Frame, 'nodes' | 'operations'>>> = {
@@ -208,16 +208,16 @@ export class FrameBuilder {
       branches: branches.map(branchInfo),
       branch: history.id,
       committedEver: world.checker.committed,
-      metrics: world.tally.figures(simulation.now),
-      ledTerm: world.tally.ledTerm,
+      metrics: world.tally.metricsAt(simulation.now),
+      ledTerm: world.tally.highestLeaderTerm,
       leaderlessSince: world.tally.leaderlessSince,
-      moment: momentOf(world),
+      moment: currentMoment(world),
     };
     if (simulation.eventCount !== this.#eventCount) {
       const inFlight = simulation.inFlight();
       frame.inFlightCount = inFlight.length;
-      frame.inFlight = inFlight.slice(0, IN_FLIGHT_LIMIT);
-      frame.termsByColor = world.tally.coloured(simulation).terms;
+      frame.inFlight = inFlight.slice(0, MAX_IN_FLIGHT);
+      frame.termsByColor = world.tally.coloredTerms(simulation).terms;
       frame.firings = world.tally.firings;
       this.#eventCount = simulation.eventCount;
     }
@@ -227,20 +227,20 @@ export class FrameBuilder {
       this.#conditionsChanged = false;
     }
     if (this.#requestsChanged) {
-      frame.requests = simulation.requests.slice(-REQUEST_LIMIT);
+      frame.requests = simulation.requests.slice(-MAX_REQUESTS);
       this.#requestsChanged = false;
     }
     const undecided = world.checker.linearizable === 'unknown';
     if (world.checker.violations.length !== this.#violations || undecided !== this.#undecided) {
       this.#undecided = undecided;
-      frame.invariants = statuses(world);
-      frame.expectedViolations = awaitedIn(simulation.setup.cluster.bugs);
-      const enough = enoughFor(simulation.setup.cluster.bugs);
-      if (enough !== null) frame.enough = enough;
+      frame.invariants = invariantStatuses(world);
+      frame.expectedViolations = expectedViolations(simulation.setup.cluster.bugs);
+      const quorumSizes = quorumSizesFor(simulation.setup.cluster.bugs);
+      if (quorumSizes !== null) frame.enough = quorumSizes;
       this.#violations = world.checker.violations.length;
     }
     const operations = this.#operationsDelta(world, frame);
-    const events = this.#window.moveTo(history, simulation.eventCount, world.made);
+    const events = this.#window.moveTo(history, simulation.eventCount, world.replayed);
     const commands = this.#commandsDelta(history);
     const { marks } = history.marker;
     const isMarked = marks !== this.#marks;
@@ -255,7 +255,7 @@ export class FrameBuilder {
     };
   }
 
-  #commandsDelta({ commands }: History): CommandsDelta | null {
+  #commandsDelta({ commands }: BranchHistory): CommandsDelta | null {
     const before = this.#commands;
     if (before === commands) return null;
     this.#commands = commands;
@@ -265,7 +265,7 @@ export class FrameBuilder {
   }
 
   /** Writes the clients into `frame` and returns the change in their operations. Null if nothing changed. */
-  #operationsDelta({ simulation }: World, frame: Partial<Mutable<Pick<Frame, 'clients'>>>): OperationsDelta | null {
+  #operationsDelta({ simulation }: MonitoredSimulation, frame: Partial<Mutable<Pick<Frame, 'clients'>>>): OperationsDelta | null {
     if (!this.#clientsChanged) return null;
     this.#clientsChanged = false;
     frame.clients = simulation.clients.map(toClientFrame);
@@ -274,12 +274,12 @@ export class FrameBuilder {
     return diffOperations(before, this.#operations);
   }
 
-  #nodeDeltas({ simulation }: World): (NodeDelta | null)[] {
+  #nodeDeltas({ simulation }: MonitoredSimulation): (NodeDelta | null)[] {
     // After a seek to before a node was added, there are fewer nodes.
     this.#nodes.length = Math.min(this.#nodes.length, simulation.observed.length);
     return simulation.observed.map((observed, i) => {
       const before = this.#nodes[i] ?? null;
-      const after = nodeFrame(simulation, observed, before);
+      const after = buildNodeFrame(simulation, observed, before);
       const delta = diffNodeFrames(before, after);
       if (delta !== null) this.#nodes[i] = after;
       return delta;
@@ -287,18 +287,18 @@ export class FrameBuilder {
   }
 }
 
-function branchInfo(history: History): BranchInfo {
+function branchInfo(history: BranchHistory): BranchInfo {
   const { id, partedAt, partedAfter, endTime, endEvents, begunBy } = history;
   return { id, partedAt, partedAfter, endTime, endEvents, begunBy };
 }
 
 /** Returns the properties that these bugs are expected to violate. */
-function awaitedIn(bugs: readonly string[]): string[] {
+function expectedViolations(bugs: readonly string[]): string[] {
   const broken = bugs.map((name) => findBug(name)?.breaks);
   return invariants.map(({ property }) => property).filter((property) => broken.includes(property));
 }
 
-function statuses({ checker }: World): InvariantStatus[] {
+function invariantStatuses({ checker }: MonitoredSimulation): InvariantStatus[] {
   return invariants.map((invariant) => ({
     ...invariant,
     violation: checker.violations.find((violation) => violation.property === invariant.property) ?? null,

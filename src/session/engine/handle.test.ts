@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { InlineHost } from '../../hosts/inline/inlineHost.ts';
 import { Engine } from './engine.ts';
-import { createHandler } from './handle.ts';
+import { createRequestHandler } from './handle.ts';
 
 const usual = Error.prepareStackTrace;
 afterEach(() => {
@@ -16,7 +16,7 @@ it('says why it failed where stacks are places alone, as in Firefox and Safari',
     async () => undefined,
   );
   engine.seekTime = () => Promise.reject(new Error('no such moment'));
-  const answer = createHandler(
+  const answer = createRequestHandler(
     engine,
     () => undefined,
     () => Promise.reject(new Error('nobody asks for words')),

@@ -14,79 +14,85 @@ import {
   type UpdateRequest,
 } from '../contract/engineProtocol.ts';
 import type { Engine } from './engine.ts';
-import { Cancelled, Refusal } from './longWork.ts';
+import { WorkCancelledError, RequestRefusedError } from './longWork.ts';
 
 /** Loads the messages for the scenario runner's reports. They are only needed once a scenario document is opened or checked. */
-export type FetchWording = () => Promise<ReasonFormatter>;
+export type WordingLoader = () => Promise<ReasonFormatter>;
 
 /**
  * Handles the requests that only a sandboxed engine supports, and returns null for all others. It is passed in so that the
  * regular engine doesn't have to bundle that code.
  */
-export type AnswerAboutCode = (call: EngineCall) => Promise<DecodedEngineReply> | null;
+export type UserCodeRequestHandler = (call: EngineCall) => Promise<DecodedEngineReply> | null;
 
 /**
  * Returns a function that handles the page's calls one at a time, in order of arrival. While a long call is running, its progress
  * is reported through `sendProgress`.
  */
-export function createHandler(
+export function createRequestHandler(
   engine: Engine,
-  tell: (answer: EngineReply) => void,
-  words: FetchWording,
-  aboutCode?: AnswerAboutCode,
+  sendProgress: (answer: EngineReply) => void,
+  loadWording: WordingLoader,
+  handleUserCode?: UserCodeRequestHandler,
 ): (call: EngineCall) => Promise<EngineReply> {
-  let before: Promise<unknown> = Promise.resolve();
+  let previousCall: Promise<unknown> = Promise.resolve();
   const known = new EngineUpdateCodec();
   return (call) => {
-    const answer = before.then(async (): Promise<EngineReply> => {
-      const whole = await answerOne(engine, call, tell, () => aboutCode?.(call) ?? answerTo(engine, call, words));
-      return 'update' in whole ? { ...whole, update: known.encode(whole.update) } : whole;
+    const answer = previousCall.then(async (): Promise<EngineReply> => {
+      const reply = await runCall(engine, call, sendProgress, () => handleUserCode?.(call) ?? dispatchRequest(engine, call, loadWording));
+      return 'update' in reply ? { ...reply, update: known.encode(reply.update) } : reply;
     });
-    before = answer;
+    previousCall = answer;
     return answer;
   };
 }
 
-async function answerOne(
+async function runCall(
   engine: Engine,
   { call }: EngineCall,
-  tell: (answer: EngineReply) => void,
+  sendProgress: (answer: EngineReply) => void,
   work: () => Promise<DecodedEngineReply>,
 ): Promise<DecodedEngineReply> {
-  const say = (progress: WorkProgress): void => {
-    tell({ call, progress });
+  const onProgress = (progress: WorkProgress): void => {
+    sendProgress({ call, progress });
   };
   try {
-    return await engine.work.of(call, say, work);
+    return await engine.work.runCall(call, onProgress, work);
   } catch (error) {
-    if (error instanceof Cancelled) return { call, cancelled: true };
-    if (error instanceof Refusal) return { call, refused: error.reason };
+    if (error instanceof WorkCancelledError) return { call, cancelled: true };
+    if (error instanceof RequestRefusedError) return { call, refused: error.reason };
     if (error instanceof LimitReached) return { call, refused: error.limit };
     return { call, failed: formatErrorWithStack(error) };
   }
 }
 
-async function answerTo(engine: Engine, { call, request }: EngineCall, words: FetchWording): Promise<DecodedEngineReply> {
-  if (request.op === 'export') return { call, exported: (await documents()).scenarioText(engine, request.told) };
-  if (request.op === 'schedule') return { call, exported: await (await documents()).scheduleText(engine, request.event) };
-  if (request.op === 'played') return { call, played: engine.played() };
+async function dispatchRequest(engine: Engine, { call, request }: EngineCall, loadWording: WordingLoader): Promise<DecodedEngineReply> {
+  if (request.op === 'export') return { call, exported: (await loadScenarioDocuments()).exportScenarioText(engine, request.told) };
+  if (request.op === 'schedule') return { call, exported: await (await loadScenarioDocuments()).exportScheduleText(engine, request.event) };
+  if (request.op === 'played') return { call, played: engine.playedRun() };
   if (request.op === 'foresee') {
-    const { foresee } = await foreseeing();
+    const { dryRunInput: foresee } = await loadDryRun();
     return { call, foreseen: request.what.map((each) => foresee(engine.simulation, each, request.time)) };
   }
-  if (request.op === 'eventWith') return { call, other: (await foreseeing()).eventWith(engine.history, request.event, request.bug) };
-  if (request.op === 'inspect') return { call, inspected: await (await import('./inspect.ts')).inspect(engine, request.question, words) };
+  if (request.op === 'eventWith')
+    return { call, other: (await loadDryRun()).replayEventWithBug(engine.history, request.event, request.bug) };
+  if (request.op === 'inspect')
+    return { call, inspected: await (await import('./inspect.ts')).inspectRun(engine, request.question, loadWording) };
   if (request.op === 'handlerRun') return { call, ran: null };
   assert(request.op !== 'remake', 'only the sandbox runs code');
-  return { call, update: await update(engine, request, words) };
+  return { call, update: await dispatchUpdateRequest(engine, request, loadWording) };
 }
 
-async function update(engine: Engine, request: Exclude<UpdateRequest, { op: 'remake' }>, words: FetchWording): Promise<EngineUpdate> {
+async function dispatchUpdateRequest(
+  engine: Engine,
+  request: Exclude<UpdateRequest, { op: 'remake' }>,
+  loadWording: WordingLoader,
+): Promise<EngineUpdate> {
   switch (request.op) {
     case 'open':
       return engine.open(request);
     case 'scenario':
-      return (await documents()).openScenario(engine, request.text, await words());
+      return (await loadScenarioDocuments()).openScenario(engine, request.text, await loadWording());
     case 'advance':
       return engine.advance(request.until, request.budgetMs, request.lastEvent);
     case 'step':
@@ -98,26 +104,26 @@ async function update(engine: Engine, request: Exclude<UpdateRequest, { op: 'rem
     case 'seekEvent':
       return engine.seekEvent(request.event, request.time);
     case 'commands':
-      return engine.commands(request.given);
+      return engine.applyCommands(request.given);
     case 'part':
-      return engine.part(request.time);
+      return engine.branchAtCursor(request.time);
     case 'branch':
       return engine.switchBranch(request.branch);
     case 'twin':
       return openSecondRun(engine, request);
     case 'follow':
-      return engine.follow(request.moment);
+      return engine.followMoment(request.moment);
     case 'reopen':
       return engine.reopen(request.run);
     case 'tend':
-      return engine.crashLost();
+      return engine.crashLostNodes();
     default:
       return unreachable(request);
   }
 }
 
 async function openSecondRun(engine: Engine, { run, setup }: Extract<UpdateRequest, { op: 'twin' }>): Promise<EngineUpdate> {
-  const { commands, results, refused, endEvents } = await (await deriving()).deriveSecondRun(run, setup, engine.work);
+  const { commands, results, refused, endEvents } = await (await loadSecondRun()).deriveSecondRun(run, setup, engine.work);
   const update = await engine.open({ setup, title: run.title, commands, until: { time: run.endTime, events: endEvents } });
   return { ...update, results, refused };
 }
@@ -126,26 +132,26 @@ async function openSecondRun(engine: Engine, { run, setup }: Extract<UpdateReque
 // prefetched after the first reply, because the user must be able to save a run even if the server has gone away by then.
 
 /** Loads the module that opens and exports scenario documents. */
-function documents(): Promise<typeof import('./scenarioRun.ts')> {
+function loadScenarioDocuments(): Promise<typeof import('./scenarioRun.ts')> {
   return import('./scenarioRun.ts');
 }
 
 /** Loads the module that checks whether a scenario document can express a command. */
-export function telling(): Promise<typeof import('../../scenarios/tellable.ts')> {
+export function loadCommandCheck(): Promise<typeof import('../../scenarios/tellable.ts')> {
   return import('../../scenarios/tellable.ts');
 }
 
 /** Loads the module for dry runs. */
-function foreseeing(): Promise<typeof import('./foreseeing.ts')> {
+function loadDryRun(): Promise<typeof import('./foreseeing.ts')> {
   return import('./foreseeing.ts');
 }
 
 /** Loads the module that derives the second run of a comparison. */
-function deriving(): Promise<typeof import('./deriveSecondRun.ts')> {
+function loadSecondRun(): Promise<typeof import('./deriveSecondRun.ts')> {
   return import('./deriveSecondRun.ts');
 }
 
 /** Prefetches the engine's lazily loaded modules, so that they are available if the server goes away. */
-export async function fetchLateCode(): Promise<void> {
-  await Promise.all([documents(), telling(), foreseeing(), deriving(), import('./prepareKept.ts')]);
+export async function prefetchLazyModules(): Promise<void> {
+  await Promise.all([loadScenarioDocuments(), loadCommandCheck(), loadDryRun(), loadSecondRun(), import('./prepareKept.ts')]);
 }

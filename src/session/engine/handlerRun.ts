@@ -16,48 +16,48 @@ import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { HandlerRunQuery, HandlerRun } from '../contract/pageCode.ts';
 import type { Engine } from './engine.ts';
-import type { AnswerAboutCode } from './handle.ts';
-import type { History } from './history.ts';
-import { remake } from './remake.ts';
-import { progressOf } from './replay.ts';
+import type { UserCodeRequestHandler } from './handle.ts';
+import type { BranchHistory } from './history.ts';
+import { remakeWithNewCode } from './remake.ts';
+import { simulationProgress } from './replay.ts';
 
 /** Returns the handler for the two requests that execute user code: remaking a run with new code, and tracing one of its handlers. */
-export function answerAboutCode(engine: Engine): AnswerAboutCode {
+export function createUserCodeHandler(engine: Engine): UserCodeRequestHandler {
   return ({ call, request }) => {
-    if (request.op === 'remake') return remake(engine, request).then((update) => ({ call, update }));
-    if (request.op === 'handlerRun') return engine.work.all(handlerRun(engine.history, request.of)).then((ran) => ({ call, ran }));
+    if (request.op === 'remake') return remakeWithNewCode(engine, request).then((update) => ({ call, update }));
+    if (request.op === 'handlerRun') return engine.work.runToEnd(traceHandler(engine.history, request.of)).then((ran) => ({ call, ran }));
     return null;
   };
 }
 
 /** Maximum distance, in events, at which to look for the previous and next call of the same handler. */
-const REACH = 10_000;
+const MAX_SEARCH_EVENTS = 10_000;
 /** How many events to look back for the step that created a message, which may have waited for a disk write before it was sent. */
-const GATED_EVENTS = 1000;
-const EVENTS_OF_PIECE = 64;
+const MAX_DISK_WAIT_EVENTS = 1000;
+const EVENTS_PER_YIELD = 64;
 
-function* handlerRun(history: History, of: HandlerRunQuery): Resumable<WorkProgress, HandlerRun | null> {
-  const event = 'event' in of ? of.event : yield* makerOf(history, of.message);
+function* traceHandler(history: BranchHistory, of: HandlerRunQuery): Resumable<WorkProgress, HandlerRun | null> {
+  const event = 'event' in of ? of.event : yield* findCreatingEvent(history, of.message);
   if (event < 1 || event > history.endEvents) return null;
   const found: { step?: { memory: RaftNode; input: NodeInput }; later?: EventId } = {};
   const newest = new Map<string, EventId>();
-  const replay = new WatchedReplay(history, event, (at, memory, input) => {
-    if (at < event) newest.set(handlerOf(memory, input), at);
+  const replay = new StepReplay(history, event, (at, memory, input) => {
+    if (at < event) newest.set(handlerKey(memory, input), at);
     else if (at === event) found.step = { memory: cloneNode(memory), input };
-    else if (handlerOf(memory, input) === handler) found.later ??= at;
+    else if (handlerKey(memory, input) === handler) found.later ??= at;
   });
   yield* replay.playTo(event);
   if (found.step === undefined) return null;
-  const handler: string = handlerOf(found.step.memory, found.step.input);
+  const handler: string = handlerKey(found.step.memory, found.step.input);
   const trace = traceUserStep(found.step.memory, found.step.input);
   if (trace === null || (trace.handlers.length === 0 && trace.slip === null)) return null;
-  yield* replay.playTo(Math.min(history.endEvents, event + REACH), () => found.later !== undefined);
-  const earlier = newest.get(handler) ?? (yield* lastRunOf(handler, history, replay.from, event - REACH));
+  yield* replay.playTo(Math.min(history.endEvents, event + MAX_SEARCH_EVENTS), () => found.later !== undefined);
+  const earlier = newest.get(handler) ?? (yield* findPreviousCall(handler, history, replay.from, event - MAX_SEARCH_EVENTS));
   return { event, trace, earlier, later: found.later ?? null };
 }
 
 /** Returns a key that two steps share if they call the same handler on the same node. */
-function handlerOf({ id, role }: RaftNode, input: NodeInput): string {
+function handlerKey({ id, role }: RaftNode, input: NodeInput): string {
   const timer = role === 'leader' ? 'heartbeat' : 'campaign';
   return `${id} ${input.kind === 'message' ? input.message.type : input.kind === 'timer' ? timer : input.kind}`;
 }
@@ -66,13 +66,13 @@ function handlerOf({ id, role }: RaftNode, input: NodeInput): string {
  * Finds the last call of `handler` at or before event `end`. Searches backwards one checkpoint at a time, and gives up on
  * reaching event `first`.
  */
-function* lastRunOf(handler: string, history: History, end: EventId, first: EventId): Resumable<WorkProgress, EventId | null> {
+function* findPreviousCall(handler: string, history: BranchHistory, end: EventId, first: EventId): Resumable<WorkProgress, EventId | null> {
   let last: EventId | null = null;
-  const hear: StepListener = (at, memory, input) => {
-    if (handlerOf(memory, input) === handler) last = at;
+  const onStep: StepListener = (at, memory, input) => {
+    if (handlerKey(memory, input) === handler) last = at;
   };
   for (let to = end; to > Math.max(0, first) && (last as EventId | null) === null;) {
-    const replay = new WatchedReplay(history, to, hear);
+    const replay = new StepReplay(history, to, onStep);
     yield* replay.playTo(to);
     to = replay.from;
   }
@@ -80,47 +80,51 @@ function* lastRunOf(handler: string, history: History, end: EventId, first: Even
 }
 
 /** Finds the event in which a node created this message. That is earlier than `sentBy` if the message had to wait for a disk write. */
-function* makerOf(history: History, { id, sentBy, copyOf }: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'>): Resumable<WorkProgress, EventId> {
-  const replay = new WatchedReplay(history, sentBy - GATED_EVENTS, () => undefined);
-  let maker = sentBy;
+function* findCreatingEvent(
+  history: BranchHistory,
+  { id, sentBy, copyOf }: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'>,
+): Resumable<WorkProgress, EventId> {
+  const replay = new StepReplay(history, sentBy - MAX_DISK_WAIT_EVENTS, () => undefined);
+  let createdIn = sentBy;
   replay.simulation.onEvent(({ sent }) => {
-    for (const envelope of sent) if (envelope.id === id || envelope.id === copyOf) maker = replay.makers.get(envelope.message) ?? maker;
+    for (const envelope of sent)
+      if (envelope.id === id || envelope.id === copyOf) createdIn = replay.creatingEvents.get(envelope.message) ?? createdIn;
   });
   yield* replay.playTo(Math.min(sentBy, history.endEvents));
-  return maker;
+  return createdIn;
 }
 
 type StepListener = (event: EventId, before: RaftNode, input: NodeInput) => void;
 
 /** Replays the run from the last checkpoint before a given event, calling a listener before each node step. */
-class WatchedReplay {
+class StepReplay {
   readonly simulation: Simulation;
   /** The number of events at the checkpoint where the replay starts. */
   readonly from: EventId;
-  readonly makers = new WeakMap<Message, EventId>();
+  readonly creatingEvents = new WeakMap<Message, EventId>();
   readonly #host: InlineHost;
   #events: EventId;
 
-  constructor(history: History, before: EventId, hear: StepListener) {
+  constructor(history: BranchHistory, before: EventId, onStep: StepListener) {
     const { state, eventCount } = history.checkpointBefore((point) => point.eventCount < before);
     const program = createNodeProgram(state.setup.cluster);
     this.from = this.#events = eventCount;
     this.#host = new InlineHost({
       create: (start) => program.create(start),
       step: (memory, input) => {
-        hear(this.#events + 1, memory, input);
+        onStep(this.#events + 1, memory, input);
         const outcome = program.step(memory, input);
-        for (const message of [...outcome.sendNow, ...outcome.sendAfterPersist]) this.makers.set(message, this.#events + 1);
+        for (const message of [...outcome.sendNow, ...outcome.sendAfterPersist]) this.creatingEvents.set(message, this.#events + 1);
         return outcome;
       },
     });
     this.simulation = restoreInlineRun(state, this.#host, history.commands);
   }
 
-  *playTo(event: EventId, enough = (): boolean => false): Resumable<WorkProgress, void> {
-    while (this.#events < event && !enough() && runOneEvent(this.simulation, this.#host, Infinity)) {
+  *playTo(event: EventId, shouldStop = (): boolean => false): Resumable<WorkProgress, void> {
+    while (this.#events < event && !shouldStop() && runOneEvent(this.simulation, this.#host, Infinity)) {
       this.#events = this.simulation.eventCount;
-      if (this.#events % EVENTS_OF_PIECE === 0) yield progressOf(this.simulation);
+      if (this.#events % EVENTS_PER_YIELD === 0) yield simulationProgress(this.simulation);
     }
   }
 }

@@ -3,17 +3,24 @@ import { createChecker } from '../../checking/checker.ts';
 import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { FigureCounter } from './figureCounter.ts';
-import { History, keepState, SharedPieces } from './history.ts';
-import { trio } from './page.testkit.ts';
+import { MetricsCounter } from './figureCounter.ts';
+import { BranchHistory, compactState, ChunkPool } from './history.ts';
+import { threeNodeSetup } from './page.testkit.ts';
 
 it('however long a run is, from no moment is it far back to a checkpoint', () => {
-  const simulation = Simulation.create(trio);
-  const checker = createChecker(trio.cluster, simulation.observed);
-  const history = new History(0, 0, 0, null);
+  const simulation = Simulation.create(threeNodeSetup);
+  const checker = createChecker(threeNodeSetup.cluster, simulation.observed);
+  const history = new BranchHistory(0, 0, 0, null);
   for (let event = 0; event <= 3_000_000; event += 100) {
-    if (!history.wantsCheckpoint(event)) continue;
-    history.keep({ time: event, eventCount: event, state: simulation.checkpoint(), checker, tally: new FigureCounter(), marker: null });
+    if (!history.isCheckpointDue(event)) continue;
+    history.addCheckpoint({
+      time: event,
+      eventCount: event,
+      state: simulation.checkpoint(),
+      checker,
+      tally: new MetricsCounter(),
+      marker: null,
+    });
   }
   let furthest = 0;
   for (let event = 0; event <= 3_000_000; event += 1000) {
@@ -36,7 +43,7 @@ function busy(): Simulation {
 
 test('a kept state is given back whole, as often as it is wanted', () => {
   const simulation = busy();
-  const kept = keepState(simulation.checkpoint(), new SharedPieces());
+  const kept = compactState(simulation.checkpoint(), new ChunkPool());
   const wanted = simulation.checkpoint();
   expect(wanted.slots[0]?.disk.log.entries.length).toBeGreaterThan(256);
   expect(kept()).toEqual(wanted);
@@ -46,14 +53,14 @@ test('a kept state is given back whole, as often as it is wanted', () => {
 });
 
 test('what two lists have in common is kept once', () => {
-  const pieces = new SharedPieces();
+  const pieces = new ChunkPool();
   const items = Array.from({ length: 300 }, (_, i) => ({ i }));
-  const before = pieces.put(items);
-  const longer = pieces.put([...items, { i: 300 }]);
+  const before = pieces.intern(items);
+  const longer = pieces.intern([...items, { i: 300 }]);
   expect(longer.flat()).toHaveLength(301);
   expect(longer.map((piece, at) => piece === before[at])).toEqual([true, true, false]);
   const [first, ...rest] = items;
-  const other = pieces.put([{ i: -1 }, ...rest]);
+  const other = pieces.intern([{ i: -1 }, ...rest]);
   expect(other.flat()[0]).toEqual({ i: -1 });
   expect(before.flat()[0]).toBe(first);
 });

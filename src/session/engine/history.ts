@@ -18,48 +18,49 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { TraceMarker } from '../../trace/traceMarks.ts';
 import type { NodeChange } from '../contract/foresight.ts';
 import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
-import type { FigureCounter } from './figureCounter.ts';
+import type { MetricsCounter } from './figureCounter.ts';
 
-const PIECE = 128;
+const CHUNK_SIZE = 128;
 
 type Dict = RaftNode['dict'];
 
 /** A list split into chunks that other lists may share. */
-type ListPieces<T> = readonly (readonly T[])[];
+type ChunkedList<T> = readonly (readonly T[])[];
 
 /** Splits lists into chunks, and stores equal chunks only once across all of those lists. */
-export class SharedPieces {
+export class ChunkPool {
   /** Keyed weakly by a chunk's last item, so that a chunk is garbage-collected together with its items. */
-  readonly #pieces = new WeakMap<object, readonly object[]>();
+  readonly #chunks = new WeakMap<object, readonly object[]>();
 
   /**
    * Splits `list` into chunks, reusing any existing chunk with identical items. The array of chunks is shared in the same way, so
    * equal lists give the same array. Takes O(list) time and copies only the new chunks.
    */
-  put<T extends object>(list: readonly T[]): ListPieces<T> {
-    const pieces: (readonly T[])[] = [];
-    for (let from = 0; from < list.length; from += PIECE) pieces.push(this.#piece(list, from, Math.min(from + PIECE, list.length)));
-    return pieces.length === 0 ? pieces : this.#piece(pieces, 0, pieces.length);
+  intern<T extends object>(list: readonly T[]): ChunkedList<T> {
+    const chunks: (readonly T[])[] = [];
+    for (let from = 0; from < list.length; from += CHUNK_SIZE)
+      chunks.push(this.#internChunk(list, from, Math.min(from + CHUNK_SIZE, list.length)));
+    return chunks.length === 0 ? chunks : this.#internChunk(chunks, 0, chunks.length);
   }
 
-  #piece<T extends object>(list: readonly T[], from: number, to: number): readonly T[] {
+  #internChunk<T extends object>(list: readonly T[], from: number, to: number): readonly T[] {
     const last = list[to - 1];
-    const known = last === undefined ? undefined : this.#pieces.get(last);
-    if (known !== undefined && isPieceOf(known, list, from, to)) return known;
-    const piece = list.slice(from, to);
-    if (last !== undefined) this.#pieces.set(last, piece);
-    return piece;
+    const known = last === undefined ? undefined : this.#chunks.get(last);
+    if (known !== undefined && isChunkOf(known, list, from, to)) return known;
+    const chunk = list.slice(from, to);
+    if (last !== undefined) this.#chunks.set(last, chunk);
+    return chunk;
   }
 }
 
-function isPieceOf<T extends object>(piece: readonly object[], list: readonly T[], from: number, to: number): piece is readonly T[] {
-  if (piece.length !== to - from) return false;
-  for (let i = 0; i < piece.length; i += 1) if (piece[i] !== list[from + i]) return false;
+function isChunkOf<T extends object>(chunk: readonly object[], list: readonly T[], from: number, to: number): chunk is readonly T[] {
+  if (chunk.length !== to - from) return false;
+  for (let i = 0; i < chunk.length; i += 1) if (chunk[i] !== list[from + i]) return false;
   return true;
 }
 
 /** Estimates the cost of copying `state`, as its number of log entries, dictionary keys, requests, operations and commands. */
-function sizeOf({ slots, requests, operations, commands }: SimulationState): number {
+function countItems({ slots, requests, operations, commands }: SimulationState): number {
   const ofSlot = ({ node, disk }: Slot): number => disk.log.entries.length + (node === null ? 0 : node.log.entries.length + node.dict.size);
   return slots.reduce((sum, slot) => sum + ofSlot(slot), requests.length + operations.length + commands.length);
 }
@@ -69,36 +70,36 @@ function sizeOf({ slots, requests, operations, commands }: SimulationState): num
  * of `state` and mutates it. In the rebuilt state, nodes with equal logs or dictionaries share one object, so clone it before
  * changing anything.
  */
-export function keepState(state: SimulationState, pieces: SharedPieces): () => SimulationState {
+export function compactState(state: SimulationState, chunks: ChunkPool): () => SimulationState {
   const { slots } = state;
   shareDicts(slots);
-  const memories = slots.map(({ node }) => (node === null ? undefined : pieces.put(node.log.entries)));
-  const disks = slots.map(({ disk }) => pieces.put(disk.log.entries));
-  const requests = pieces.put(state.requests);
-  const operations = pieces.put(state.operations);
-  const commands = pieces.put(state.commands);
+  const memories = slots.map(({ node }) => (node === null ? undefined : chunks.intern(node.log.entries)));
+  const disks = slots.map(({ disk }) => chunks.intern(disk.log.entries));
+  const requests = chunks.intern(state.requests);
+  const operations = chunks.intern(state.operations);
+  const commands = chunks.intern(state.commands);
   for (const { node, disk } of slots) {
     if (node !== null) node.log.entries = [];
     disk.log.entries = [];
   }
   const bare = { ...state, requests: [], operations: [], commands: [] };
   return () => {
-    const logs = new Map<ListPieces<Entry>, Entry[]>();
-    const whole = (log: Log, pieces: ListPieces<Entry> = []): Log => {
-      const entries = logs.get(pieces) ?? joined(pieces);
-      logs.set(pieces, entries);
+    const logs = new Map<ChunkedList<Entry>, Entry[]>();
+    const rebuild = (log: Log, chunks: ChunkedList<Entry> = []): Log => {
+      const entries = logs.get(chunks) ?? concatChunks(chunks);
+      logs.set(chunks, entries);
       return { ...log, entries };
     };
     return {
       ...bare,
       slots: slots.map((slot, at) => ({
         ...slot,
-        node: slot.node === null ? null : { ...slot.node, log: whole(slot.node.log, memories[at]) },
-        disk: { ...slot.disk, log: whole(slot.disk.log, disks[at]) },
+        node: slot.node === null ? null : { ...slot.node, log: rebuild(slot.node.log, memories[at]) },
+        disk: { ...slot.disk, log: rebuild(slot.disk.log, disks[at]) },
       })),
-      requests: joined(requests),
-      operations: joined(operations),
-      commands: joined(commands),
+      requests: concatChunks(requests),
+      operations: concatChunks(operations),
+      commands: concatChunks(commands),
     };
   };
 }
@@ -107,14 +108,14 @@ function shareDicts(slots: readonly Slot[]): void {
   const known: Dict[] = [];
   for (const { node } of slots) {
     if (node === null) continue;
-    const same = known.find((dict) => isSame(dict, node.dict));
+    const same = known.find((dict) => isSameDict(dict, node.dict));
     if (same === undefined) known.push(node.dict);
     else node.dict = same;
   }
 }
 
 /** Returns whether two dictionaries have the same entries in the same order. Order matters because it shows in a snapshot's text. */
-function isSame(a: Dict, b: Dict): boolean {
+function isSameDict(a: Dict, b: Dict): boolean {
   if (a.size !== b.size) return false;
   const others = b.entries();
   for (const [key, value] of a) {
@@ -125,12 +126,12 @@ function isSame(a: Dict, b: Dict): boolean {
 }
 
 /** Concatenates the chunks. `concat` is several times faster than `flat`. */
-function joined<T>(pieces: ListPieces<T>): T[] {
-  return ([] as T[]).concat(...pieces);
+function concatChunks<T>(chunks: ChunkedList<T>): T[] {
+  return ([] as T[]).concat(...chunks);
 }
 
 /** Minimum number of events between two checkpoints. */
-const CHECKPOINT_EVENTS = 4000;
+const MIN_CHECKPOINT_DISTANCE = 4000;
 /**
  * Taking a checkpoint copies the whole state, so checkpoints of a large state are spaced out: at least one event per this many
  * items copied.
@@ -140,12 +141,12 @@ const ITEMS_PER_EVENT = 20;
  * Above this many checkpoints, every second one is dropped and new ones are taken half as often. That keeps them evenly spread
  * over the run.
  */
-const CHECKPOINT_LIMIT = 256;
+const MAX_CHECKPOINTS = 256;
 /**
  * Maximum number of recent events held in memory. Few are needed, since the page receives new events every frame, and retained
  * events make garbage collection slower.
  */
-const RECENT_LIMIT = 1000;
+const MAX_RECENT_EVENTS = 1000;
 
 /** A complete copy of a run's state after some event, from which the simulation can be resumed. */
 export interface Checkpoint {
@@ -153,13 +154,13 @@ export interface Checkpoint {
   readonly eventCount: EventId;
   readonly state: SimulationState;
   readonly checker: Checker;
-  readonly tally: FigureCounter;
+  readonly tally: MetricsCounter;
   /** The trace hashes of all events up to this checkpoint. Null if later events were already recorded when it was taken. */
   readonly marker: TraceMarker | null;
 }
 
 /** The record of one branch of a run: its commands, checkpoints and most recent events. A run that was never branched has exactly one. */
-export class History {
+export class BranchHistory {
   readonly id: number;
   /** Virtual time at which this branch forked from its parent; 0 for the first branch. */
   readonly partedAt: VirtualMs;
@@ -173,9 +174,9 @@ export class History {
   /** Oldest first. The first checkpoint is the start of the run. */
   #checkpoints: Checkpoint[] = [];
   /** Number of events from the latest checkpoint to the next one. */
-  #distance = CHECKPOINT_EVENTS;
-  #leastDistance = CHECKPOINT_EVENTS;
-  #pieces = new SharedPieces();
+  #distance = MIN_CHECKPOINT_DISTANCE;
+  #minDistance = MIN_CHECKPOINT_DISTANCE;
+  #chunkPool = new ChunkPool();
   /** The most recent events, contiguous and ending at `endEvents`. */
   #recent: TraceEvent[] = [];
   /** Each node's status, role and term before the recent events, followed by the changes that those events made. */
@@ -194,7 +195,7 @@ export class History {
    * Gives `command` to `simulation` at its current time, and records it. Any idle time that had been played beyond this point is
    * discarded.
    */
-  record(simulation: Simulation, command: RunCommand): void {
+  recordCommand(simulation: Simulation, command: RunCommand): void {
     this.endTime = simulation.now;
     simulation.command(command);
     this.commands = simulation.run().commands;
@@ -204,60 +205,60 @@ export class History {
    * Returns a new branch that shares this one's history up to the current event of `simulation`. The caller must still rebuild
    * its `marker`.
    */
-  branch(id: number, simulation: Simulation, begunBy: RunCommand | null): History {
+  branch(id: number, simulation: Simulation, begunBy: RunCommand | null): BranchHistory {
     const { now, eventCount } = simulation;
-    const twig = new History(id, now, eventCount, begunBy);
-    twig.#checkpoints = this.#checkpoints.filter((point) => point.eventCount <= eventCount);
-    twig.#distance = this.#distance;
-    twig.#leastDistance = this.#leastDistance;
-    twig.#pieces = this.#pieces;
-    twig.#recent = this.#recent.filter((event) => event.id <= eventCount);
-    twig.#changes = this.#changes.filter(({ event }) => event <= eventCount);
-    twig.commands = this.commands.filter((_, i) => i < simulation.commandsDone);
-    twig.endTime = now;
-    twig.endEvents = eventCount;
-    return twig;
+    const child = new BranchHistory(id, now, eventCount, begunBy);
+    child.#checkpoints = this.#checkpoints.filter((point) => point.eventCount <= eventCount);
+    child.#distance = this.#distance;
+    child.#minDistance = this.#minDistance;
+    child.#chunkPool = this.#chunkPool;
+    child.#recent = this.#recent.filter((event) => event.id <= eventCount);
+    child.#changes = this.#changes.filter(({ event }) => event <= eventCount);
+    child.commands = this.commands.filter((_, i) => i < simulation.commandsDone);
+    child.endTime = now;
+    child.endEvents = eventCount;
+    return child;
   }
 
   /** Sets each node's status, role and term before the first event. */
-  begin(changes: readonly NodeChange[]): void {
+  setInitialNodes(changes: readonly NodeChange[]): void {
     this.#changes = changes;
   }
 
   /** Records a new event and the node changes that it caused. Does nothing for a replayed event that is already recorded. */
-  add(event: TraceEvent, changes: readonly NodeChange[]): void {
+  addEvent(event: TraceEvent, changes: readonly NodeChange[]): void {
     if (event.id <= this.endEvents) return;
     this.endEvents = event.id;
     this.endTime = Math.max(this.endTime, event.time);
     this.marker.add(event);
     this.#recent.push(event);
     if (changes.length > 0) this.#changes = [...this.#changes, ...changes];
-    if (this.#recent.length <= RECENT_LIMIT) return;
-    this.#recent = this.#recent.slice(RECENT_LIMIT / 2);
+    if (this.#recent.length <= MAX_RECENT_EVENTS) return;
+    this.#recent = this.#recent.slice(MAX_RECENT_EVENTS / 2);
     this.#changes = trimNodeChanges(this.#changes, this.#recent[0]?.id ?? 0);
   }
 
   /** Returns whether a checkpoint is due after `eventCount` events. */
-  wantsCheckpoint(eventCount: EventId): boolean {
+  isCheckpointDue(eventCount: EventId): boolean {
     const last = this.#checkpoints.at(-1);
     return last === undefined || eventCount >= last.eventCount + this.#distance;
   }
 
   /** Stores a checkpoint and takes ownership of its state, which the caller must not use afterwards. */
-  keep({ state, ...point }: Checkpoint): void {
-    const size = sizeOf(state);
-    const whole = keepState(state, this.#pieces);
+  addCheckpoint({ state, ...point }: Checkpoint): void {
+    const size = countItems(state);
+    const rebuild = compactState(state, this.#chunkPool);
     this.#checkpoints.push({
       ...point,
       get state() {
-        return whole();
+        return rebuild();
       },
     });
-    if (this.#checkpoints.length > CHECKPOINT_LIMIT) {
+    if (this.#checkpoints.length > MAX_CHECKPOINTS) {
       this.#checkpoints = this.#checkpoints.filter((_, i) => i % 2 === 0);
-      this.#leastDistance *= 2;
+      this.#minDistance *= 2;
     }
-    this.#distance = Math.max(this.#leastDistance, size / ITEMS_PER_EVENT);
+    this.#distance = Math.max(this.#minDistance, size / ITEMS_PER_EVENT);
   }
 
   /** Returns the latest checkpoint that satisfies `isWanted`, or the first checkpoint if none does. */
@@ -268,12 +269,12 @@ export class History {
   }
 
   /** Returns an upper bound on the number of events up to virtual time `time`. */
-  eventsBy(time: VirtualMs): EventId {
+  maxEventsBy(time: VirtualMs): EventId {
     return this.#checkpoints.find((point) => point.time > time)?.eventCount ?? this.endEvents;
   }
 
   /** The number of events at exactly `endTime` since the last command. Null if time has advanced since the last event. */
-  get inLastInstant(): number | null {
+  get eventsInLastInstant(): number | null {
     const commandAt = (this.commands.at(-1)?.afterEvents ?? -1) + 1;
     const before = this.#recent.findLastIndex(({ id, time }) => id <= commandAt || time !== this.endTime);
     const last = this.#recent.at(-1);
@@ -281,12 +282,12 @@ export class History {
   }
 
   /** The most recent events as they first happened, ending with the branch's last event. */
-  get newest(): readonly TraceEvent[] {
+  get recentEvents(): readonly TraceEvent[] {
     return this.#recent;
   }
 
   /** Returns the events with ids `from` to `to` inclusive, or null if some of them are no longer in memory. */
-  recent(from: EventId, to: EventId): RunSegment | null {
+  recentSegment(from: EventId, to: EventId): RunSegment | null {
     const first = this.#recent[0]?.id ?? this.endEvents + 1;
     if (from < first) return null;
     const changes = trimNodeChanges(this.#changes, from).filter(({ event }) => event <= to);

@@ -21,31 +21,31 @@ import type {
 } from '../contract/inspection.ts';
 import type { Engine } from './engine.ts';
 import { createInlineWorld } from './inlineWorld.ts';
-import { progressOf } from './replay.ts';
+import { simulationProgress } from './replay.ts';
 
-type Work<T> = Resumable<WorkProgress, T>;
+type ResumableWork<T> = Resumable<WorkProgress, T>;
 
 /** Answers one query about the engine's run, without changing the run. */
-export async function inspect(
+export async function inspectRun(
   engine: Engine,
   { of, given }: InspectionQuery,
-  words: () => Promise<ReasonFormatter>,
+  loadWording: () => Promise<ReasonFormatter>,
 ): Promise<InspectionResult> {
   switch (of) {
     case 'plan':
-      return engine.work.all(plan(engine, given));
+      return engine.work.runToEnd(planStep(engine, given));
     case 'expect':
-      return engine.work.all(compare(engine, given, await words()));
+      return engine.work.runToEnd(checkExpectation(engine, given, await loadWording()));
     case 'audit':
-      return engine.work.all(audit(engine, given, await words()));
+      return engine.work.runToEnd(auditRun(engine, given, await loadWording()));
     case 'request':
       return engine.simulation.requests.find(({ id, status }) => (given === null ? status === 'pending' : id === given)) ?? null;
     case 'faults':
-      return faultsOf(engine);
+      return findHiddenFaults(engine);
   }
 }
 
-function faultsOf({ simulation }: Engine): FaultsOutsideFrame {
+function findHiddenFaults({ simulation }: Engine): FaultsOutsideFrame {
   return {
     stops: simulation.observed.flatMap(({ id, error, slip }) =>
       error === null ? [] : [{ node: id, reason: error, ...(slip && { slip }) }],
@@ -58,28 +58,28 @@ function faultsOf({ simulation }: Engine): FaultsOutsideFrame {
  * Runs a scenario step on a copy, and returns the commands that it amounts to. The copy omits the commands after the cursor,
  * because a step in the past starts a new branch.
  */
-function* plan({ simulation: shown, history }: Engine, step: InspectionTable['plan']['given']): Work<ScenarioStepPlan> {
+function* planStep({ simulation: shown, history }: Engine, step: InspectionTable['plan']['given']): ResumableWork<ScenarioStepPlan> {
   const host = InlineHost.of(shown.setup.cluster);
   const simulation = restoreInlineRun(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
   const moves = runStepResumable(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
   let next = moves.next();
-  for (; next.done !== true; next = moves.next()) yield progressOf(simulation);
+  for (; next.done !== true; next = moves.next()) yield simulationProgress(simulation);
   return { commands: simulation.run().commands.slice(shown.commandsDone), endEvent: simulation.eventCount, report: next.value };
 }
 
-function* compare(
+function* checkExpectation(
   engine: Engine,
   { partial, refusals }: InspectionTable['expect']['given'],
   wording: ReasonFormatter,
-): Work<StateDifference[]> {
-  const world = replayOf(engine);
+): ResumableWork<StateDifference[]> {
+  const world = copyFromStart(engine);
   yield* playTo(world, engine.simulation.eventCount);
   return findDifferences(partial, { ...scenarioStateOf(world, refusals, wording), time: engine.simulation.now });
 }
 
-function* audit(engine: Engine, document: string | null, wording: ReasonFormatter): Work<RunAudit> {
+function* auditRun(engine: Engine, document: string | null, wording: ReasonFormatter): ResumableWork<RunAudit> {
   const { simulation: shown, history } = engine;
-  const world = replayOf(engine);
+  const world = copyFromStart(engine);
   const stops: (NodeException & { readonly event: EventId })[] = [];
   onFirstNodeException(world.simulation, (stop) => stops.push({ ...stop, event: world.simulation.eventCount }));
   yield* playTo(world, shown.eventCount);
@@ -101,13 +101,13 @@ function* audit(engine: Engine, document: string | null, wording: ReasonFormatte
  * Runs the scenario document with the current run's setup, whose user code may have changed since it was opened. Null if the
  * resulting trace differs from the current run's, since the reports then don't apply.
  */
-function* auditScenario(engine: Engine, document: string, wording: ReasonFormatter): Work<RunAudit['scenario']> {
+function* auditScenario(engine: Engine, document: string, wording: ReasonFormatter): ResumableWork<RunAudit['scenario']> {
   const scenario = { ...decodeScenario(document), setup: engine.simulation.setup };
   const world = createInlineWorld(scenario.setup);
   const stepEnds: EventId[] = [];
   const { reports, state } = yield* runScenarioResumable(scenario, world, wording, () => stepEnds.push(world.simulation.eventCount));
   const end = world.simulation.eventCount;
-  const recorded = replayOf(engine);
+  const recorded = copyFromStart(engine);
   yield* playTo(recorded, Math.min(end, engine.history.endEvents));
   if (recorded.traceHash() !== state.traceHash) return null;
   // A step that aborted the run has no entry in `stepEnds`.
@@ -120,15 +120,15 @@ function* auditScenario(engine: Engine, document: string, wording: ReasonFormatt
 }
 
 /** Returns a fresh copy of the current branch, before its first event. */
-function replayOf({ simulation, history }: Engine): ScenarioWorld {
+function copyFromStart({ simulation, history }: Engine): ScenarioWorld {
   return createInlineWorld(simulation.setup, { commands: history.commands });
 }
 
-const EVENTS_OF_PIECE = 64;
+const EVENTS_PER_YIELD = 64;
 
-function* playTo(world: ScenarioWorld, event: EventId): Work<void> {
+function* playTo(world: ScenarioWorld, event: EventId): ResumableWork<void> {
   const { simulation } = world;
   while (simulation.eventCount < event && world.runOne(Infinity)) {
-    if (simulation.eventCount % EVENTS_OF_PIECE === 0) yield progressOf(simulation);
+    if (simulation.eventCount % EVENTS_PER_YIELD === 0) yield simulationProgress(simulation);
   }
 }

@@ -5,16 +5,16 @@ import { startInlineRun } from '../../hosts/inline/inlineHost.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
-import { replayPieces } from './replay.ts';
+import { replayResumably } from './replay.ts';
 
 /** Replays a saved run on this thread up to its cursor, and returns it as the text of a scenario document. */
-export function keptText({ setup, title, branches, branch, time, events }: SavedRun): string {
+export function exportSavedRun({ setup, title, branches, branch, time, events }: SavedRun): string {
   const { commands } = assertDefined(
     branches.find(({ id }) => id === branch),
     `branch ${branch}`,
   );
   const { simulation, host } = startInlineRun(setup, commands);
-  runToCompletion(replayPieces(simulation, host, { events, time: Infinity }));
-  runToCompletion(replayPieces(simulation, host, { events, time }));
+  runToCompletion(replayResumably(simulation, host, { events, time: Infinity }));
+  runToCompletion(replayResumably(simulation, host, { events, time }));
   return formatScenario(exportScenario(captureRunForExport(simulation, title)));
 }

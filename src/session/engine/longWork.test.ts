@@ -5,8 +5,8 @@ import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineReply, EngineRequest } from '../contract/engineProtocol.ts';
 import { Engine } from './engine.ts';
-import { createHandler } from './handle.ts';
-import { compareTraces, MirrorHost, trio } from './page.testkit.ts';
+import { createRequestHandler } from './handle.ts';
+import { compareTraces, MirrorHost, threeNodeSetup } from './page.testkit.ts';
 
 const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 1000 }, { run: 1e9 }] });
 
@@ -27,7 +27,7 @@ class Desk {
       return Promise.resolve();
     },
   );
-  readonly #answer = createHandler(
+  readonly #answer = createRequestHandler(
     this.engine,
     (said) => {
       if ('progress' in said) this.heard.push(said.progress);
@@ -45,8 +45,8 @@ class Desk {
 
   /** All that is shown, made anew. */
   async shown(): Promise<unknown> {
-    const { time, eventCount } = this.engine.played().setup === trio ? await this.#frame() : { time: -1, eventCount: -1 };
-    return { time, eventCount, played: this.engine.played() };
+    const { time, eventCount } = this.engine.playedRun().setup === threeNodeSetup ? await this.#frame() : { time: -1, eventCount: -1 };
+    return { time, eventCount, played: this.engine.playedRun() };
   }
 
   async #frame(): Promise<{ time: number | undefined; eventCount: number | undefined }> {
@@ -60,7 +60,7 @@ class Desk {
 /** A run with two branches, at the end of the second. */
 async function played(): Promise<Desk> {
   const desk = new Desk();
-  await desk.ask({ op: 'open', setup: trio });
+  await desk.ask({ op: 'open', setup: threeNodeSetup });
   await desk.ask({ op: 'advance', until: 5000, budgetMs: Infinity });
   await desk.ask({ op: 'seekTime', time: 3000 });
   await desk.ask({ op: 'commands', given: [{ command: { type: 'crash', node: 'S1' }, time: 3000 }] });
@@ -76,8 +76,8 @@ beforeEach(async () => {
 
 describe('what takes long', () => {
   it('is said, and ends with its answer', async () => {
-    const run = desk.engine.played();
-    const answer = await desk.ask({ op: 'twin', run, setup: { ...trio, seed: 4 } });
+    const run = desk.engine.playedRun();
+    const answer = await desk.ask({ op: 'twin', run, setup: { ...threeNodeSetup, seed: 4 } });
     expect(answer).toMatchObject({ update: { setup: { seed: 4 } } });
     expect(desk.heard.length).toBeGreaterThan(3);
     const shares = desk.heard.map(({ share }) => share ?? -1);
@@ -98,7 +98,7 @@ describe('what takes long', () => {
     expect(desk.heard.at(-1)).toMatchObject({ step: { number: 2, of: 2 } });
     expect(await desk.shown()).toEqual(before);
     await desk.ask({ op: 'advance', until: 61_000, budgetMs: Infinity });
-    const { workers, inline } = runToCompletion(compareTraces(desk.engine.played().setup, desk.engine.history));
+    const { workers, inline } = runToCompletion(compareTraces(desk.engine.playedRun().setup, desk.engine.history));
     expect(workers).toBe(inline);
   });
 
@@ -133,7 +133,8 @@ describe('what takes long', () => {
       return answers;
     };
     for (const one of [desk, other]) if (first !== null) await one.ask(first);
-    const request: EngineRequest = long === 'twin' ? { op: 'twin', run: desk.engine.played(), setup: { ...trio, seed: 4 } } : long;
+    const request: EngineRequest =
+      long === 'twin' ? { op: 'twin', run: desk.engine.playedRun(), setup: { ...threeNodeSetup, seed: 4 } } : long;
     expect(await desk.ask(request, 2)).toMatchObject({ cancelled: true });
     expect(await ask(desk)).toEqual(await ask(other));
   });
@@ -144,7 +145,7 @@ describe('what takes long', () => {
     desk.engine.work.cancel(7);
     expect(await first).toHaveProperty('update');
     expect(await second).toMatchObject({ call: 7, cancelled: true });
-    expect(desk.engine.played().setup).toBe(trio);
+    expect(desk.engine.playedRun().setup).toBe(threeNodeSetup);
   });
 });
 
@@ -168,11 +169,11 @@ describe('a run that reaches a limit', () => {
     const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { latencyMs: [10, 10] }, steps };
     await desk.ask({ op: 'scenario', text: JSON.stringify(document) });
     await desk.ask({ op: 'seekTime', time: Infinity });
-    const { endEvents } = desk.engine.played();
+    const { endEvents } = desk.engine.playedRun();
     const on: EngineRequest = { op: 'advance', until: 10, budgetMs: Infinity };
     expect(await desk.ask(on)).toMatchObject({ refused: { kind: 'tooManyInFlight', now: 0, inFlight: 20001, most: 20000 } });
     expect(await desk.ask({ op: 'step', node: null })).toMatchObject({ refused: { kind: 'tooManyInFlight' } });
-    expect(desk.engine.played().endEvents).toBe(endEvents);
+    expect(desk.engine.playedRun().endEvents).toBe(endEvents);
     await desk.ask({ op: 'seekEvent', event: endEvents });
     await desk.ask({ op: 'commands', given: [1, 2].map((message) => ({ command: { type: 'drop', message }, time: 0 })) });
     const answer = await desk.ask({ op: 'advance', until: 10, budgetMs: 100 });

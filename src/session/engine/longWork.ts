@@ -11,63 +11,63 @@ import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { RefusalReason } from '../contract/refused.ts';
 
 /** Maximum time to compute before yielding to the event loop. */
-const PIECE_MS = 50;
+const TIME_SLICE_MS = 50;
 /** Calls that finish within this time report no progress. */
-const QUIET_MS = 400;
+const PROGRESS_DELAY_MS = 400;
 /** Minimum time between two progress reports. */
-const WORD_MS = 100;
+const PROGRESS_INTERVAL_MS = 100;
 
 /** Thrown when the page cancels the current call. The run is left as it was before the call. */
-export class Cancelled extends Error {
+export class WorkCancelledError extends Error {
   override readonly name = 'Cancelled';
 }
 
 /** Time-slices the engine's current call, reports its progress and aborts it when it is cancelled. */
-export class LongWork {
+export class CancellableWork {
   readonly #clock: () => number;
-  readonly #breathe: () => Promise<void>;
-  readonly #calledOff = new Set<number>();
+  readonly #yieldToEventLoop: () => Promise<void>;
+  readonly #cancelledCalls = new Set<number>();
   #call: number | null = null;
-  #tell: (progress: WorkProgress) => void = () => undefined;
+  #onProgress: (progress: WorkProgress) => void = () => undefined;
   #pauseAt = 0;
-  #wordAt = 0;
+  #nextReportAt = 0;
 
   /**
    * @param clock returns real time in ms
    * @param yieldToEventLoop lets the worker receive messages, such as a cancellation
    */
-  constructor(clock: () => number, breathe: () => Promise<void>) {
+  constructor(clock: () => number, yieldToEventLoop: () => Promise<void>) {
     this.#clock = clock;
-    this.#breathe = breathe;
+    this.#yieldToEventLoop = yieldToEventLoop;
   }
 
   /**
    * Runs `work` as the call with id `call`, reporting to `onProgress` if it takes long.
    * @throws WorkCancelledError
    */
-  async of<T>(call: number, tell: (progress: WorkProgress) => void, work: () => Promise<T>): Promise<T> {
+  async runCall<T>(call: number, onProgress: (progress: WorkProgress) => void, work: () => Promise<T>): Promise<T> {
     this.#call = call;
-    this.#tell = tell;
+    this.#onProgress = onProgress;
     const now = this.#clock();
-    this.#pauseAt = now + PIECE_MS;
-    this.#wordAt = now + QUIET_MS;
+    this.#pauseAt = now + TIME_SLICE_MS;
+    this.#nextReportAt = now + PROGRESS_DELAY_MS;
     try {
-      this.#stopIfCalledOff();
+      this.#throwIfCancelled();
       return await work();
     } finally {
-      this.#calledOff.delete(call);
+      this.#cancelledCalls.delete(call);
       this.#call = null;
-      this.#tell = () => undefined;
+      this.#onProgress = () => undefined;
     }
   }
 
   /** Cancels the call with this id, even if it hasn't started yet. */
   cancel(call: number): void {
-    this.#calledOff.add(call);
+    this.#cancelledCalls.add(call);
   }
 
   /** Returns whether the current time slice is used up. */
-  isDue(): boolean {
+  isPauseDue(): boolean {
     return this.#clock() >= this.#pauseAt;
   }
 
@@ -76,23 +76,23 @@ export class LongWork {
    * @throws WorkCancelledError
    */
   async pause(progress: WorkProgress): Promise<void> {
-    if (this.#clock() >= this.#wordAt) {
-      this.#tell(progress);
-      this.#wordAt = this.#clock() + WORD_MS;
+    if (this.#clock() >= this.#nextReportAt) {
+      this.#onProgress(progress);
+      this.#nextReportAt = this.#clock() + PROGRESS_INTERVAL_MS;
     }
-    await this.#breathe();
-    this.#pauseAt = this.#clock() + PIECE_MS;
-    this.#stopIfCalledOff();
+    await this.#yieldToEventLoop();
+    this.#pauseAt = this.#clock() + TIME_SLICE_MS;
+    this.#throwIfCancelled();
   }
 
   /** Pauses if the time slice is used up. Returns false on cancellation instead of throwing, for callers that keep their partial result. */
-  async goesOn(progress: () => WorkProgress): Promise<boolean> {
-    if (!this.isDue()) return true;
+  async shouldContinue(progress: () => WorkProgress): Promise<boolean> {
+    if (!this.isPauseDue()) return true;
     try {
       await this.pause(progress());
       return true;
     } catch (error) {
-      if (error instanceof Cancelled) return false;
+      if (error instanceof WorkCancelledError) return false;
       throw error;
     }
   }
@@ -101,21 +101,21 @@ export class LongWork {
    * Runs a resumable computation to completion, pausing whenever a time slice is used up.
    * @throws WorkCancelledError
    */
-  async all<T>(pieces: Resumable<WorkProgress, T>): Promise<T> {
+  async runToEnd<T>(resumable: Resumable<WorkProgress, T>): Promise<T> {
     for (;;) {
-      const next = pieces.next();
+      const next = resumable.next();
       if (next.done === true) return next.value;
-      if (this.isDue()) await this.pause(next.value);
+      if (this.isPauseDue()) await this.pause(next.value);
     }
   }
 
-  #stopIfCalledOff(): void {
-    if (this.#call !== null && this.#calledOff.has(this.#call)) throw new Cancelled('called off');
+  #throwIfCancelled(): void {
+    if (this.#call !== null && this.#cancelledCalls.has(this.#call)) throw new WorkCancelledError('called off');
   }
 }
 
 /** Thrown inside the engine when a request can't be carried out. The run is left unchanged, and `reason` is sent to the page. */
-export class Refusal extends Error {
+export class RequestRefusedError extends Error {
   override readonly name = 'Refusal';
   readonly reason: RefusalReason;
 

@@ -7,8 +7,8 @@ import { assertDefined } from '../../base/assert.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
-import { keptText } from './keptText.ts';
-import { openScenario, scenarioText } from './scenarioRun.ts';
+import { exportSavedRun } from './keptText.ts';
+import { openScenario, exportScenarioText } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 
 let page: TestPage;
@@ -29,9 +29,9 @@ async function expectSameAgain(): Promise<void> {
   const { frame } = page.state;
   expect(events).toBe(frame.endEvents);
   const again = new TestPage();
-  const { remarks } = again.take(await openScenario(again.engine, scenarioText(page.engine), kindOnlyFormatter));
+  const { remarks } = again.applyUpdate(await openScenario(again.engine, exportScenarioText(page.engine), kindOnlyFormatter));
   expect(remarks?.map(({ tone }) => tone)).toEqual(['info']);
-  again.take(await again.engine.seekEvent(frame.eventCount));
+  again.applyUpdate(await again.engine.seekEvent(frame.eventCount));
   expect(again.state.frame.nodes).toEqual(frame.nodes);
   expect(again.verify().inline).toBe(inline);
 }
@@ -42,7 +42,7 @@ describe('a process that is lost in the middle of a step', () => {
     const lost = page.leader.id;
     page.host.lose(lost, reason);
     const update = await page.engine.advance(3000, Infinity);
-    page.take(update);
+    page.applyUpdate(update);
     expect(update.lost).toEqual([{ node: lost, reason, wasUp: true }]);
     expect(page.node(lost)).toMatchObject({ status: 'down', error: reason });
     const crash = assertDefined(page.state.events.at(-1), 'an event');
@@ -75,17 +75,17 @@ describe('a process that is lost in the middle of a step', () => {
   it('while known future is played begins a branch, and the old future stays', async () => {
     await page.play(2000);
     const old = structuredClone(page.state.frame);
-    page.take(await page.engine.seekTime(1000));
-    page.take(await page.engine.advance(1001, Infinity));
+    page.applyUpdate(await page.engine.seekTime(1000));
+    page.applyUpdate(await page.engine.advance(1001, Infinity));
     page.host.lose(page.leader.id, reason);
-    page.take(await page.engine.advance(2000, Infinity));
+    page.applyUpdate(await page.engine.advance(2000, Infinity));
     expect(page.state.frame.branches.map(({ begunBy }) => begunBy)).toEqual([
       null,
       { type: 'crash', node: page.state.events.at(-1)?.node, reason },
     ]);
     await page.play(3000);
     await expectSameAgain();
-    page.take(await page.engine.switchBranch(0));
+    page.applyUpdate(await page.engine.switchBranch(0));
     expect(page.state.frame.nodes).toEqual(old.nodes);
     await expectSameAgain();
   });
@@ -94,7 +94,7 @@ describe('a process that is lost in the middle of a step', () => {
     await page.play(1000);
     page.host.lose('S1', reason);
     page.host.lose('S2', reason);
-    expect(page.take(await page.engine.advance(3000, Infinity)).lost).toHaveLength(2);
+    expect(page.applyUpdate(await page.engine.advance(3000, Infinity)).lost).toHaveLength(2);
     expect(page.state.frame.nodes.map(({ status }) => status)).toEqual(['down', 'down', 'up']);
     await expectSameAgain();
   });
@@ -111,8 +111,8 @@ describe('a process that is lost in the middle of a step', () => {
       else if (nextIntBelow(prng, 2) === 0) page.host.lose(node, `${reason}, ${round}`);
       else await page.command(set(`k${round}`, 'v', node), time);
       if (nextIntBelow(prng, 4) === 0)
-        page.take(await page.engine.seekEvent(Math.max(0, page.state.frame.eventCount - nextIntBelow(prng, 30))));
-      page.take(await page.engine.advance(until, Infinity));
+        page.applyUpdate(await page.engine.seekEvent(Math.max(0, page.state.frame.eventCount - nextIntBelow(prng, 30))));
+      page.applyUpdate(await page.engine.advance(until, Infinity));
     }
     expect(page.state.events.filter(({ command }) => command?.type === 'crash' && command.reason !== undefined).length).toBeGreaterThan(5);
     const { workers, inline } = page.verify();
@@ -135,9 +135,9 @@ describe('a process that doesn’t come up', () => {
 
   it('where the run goes on from the past is a crash there', async () => {
     await page.play(1000);
-    page.take(await page.engine.seekTime(500));
+    page.applyUpdate(await page.engine.seekTime(500));
     page.host.broken.set('S2', 'its worker could not be loaded');
-    const { lost } = page.take(await page.engine.advance(800, Infinity));
+    const { lost } = page.applyUpdate(await page.engine.advance(800, Infinity));
     expect(lost).toMatchObject([{ node: 'S2', wasUp: true }]);
     expect(page.state.frame.branches).toHaveLength(2);
     expect(page.state.events.find(({ command }) => command?.type === 'crash')).toMatchObject({ time: 500, node: 'S2' });
@@ -150,19 +150,19 @@ describe('a process that is lost while nothing is asked of it', () => {
     await page.play(1000);
     const { eventCount } = page.state.frame;
     page.host.lose('S1', 'an error in its worker: boom');
-    expect(page.take(page.engine.crashLost()).lost).toHaveLength(1);
+    expect(page.applyUpdate(page.engine.crashLostNodes()).lost).toHaveLength(1);
     expect(page.state.frame).toMatchObject({ eventCount: eventCount + 1, time: 1000 });
     expect(page.node('S1').error).toBe('an error in its worker: boom');
-    expect(page.take(page.engine.crashLost()).lost).toBeUndefined();
+    expect(page.applyUpdate(page.engine.crashLostNodes()).lost).toBeUndefined();
     await page.play(2000);
     await expectSameAgain();
   });
 
   it('is no crash while a moment of the past is shown: no process runs that', async () => {
     await page.play(1000);
-    page.take(await page.engine.seekTime(500));
+    page.applyUpdate(await page.engine.seekTime(500));
     page.host.lose('S1', 'an error in its worker: boom');
-    expect(page.take(page.engine.crashLost()).lost).toBeUndefined();
+    expect(page.applyUpdate(page.engine.crashLostNodes()).lost).toBeUndefined();
     await page.play(2000);
     expect(page.node('S1').status).toBe('up');
     await expectSameAgain();
@@ -171,35 +171,35 @@ describe('a process that is lost while nothing is asked of it', () => {
 
 it('a run that the page has kept opens in another engine as it was, with its branches', async () => {
   const keeper = new RunKeeper();
-  const take = (update: Parameters<TestPage['take']>[0]): void => {
-    page.take(update);
+  const take = (update: Parameters<TestPage['applyUpdate']>[0]): void => {
+    page.applyUpdate(update);
     keeper.take(structuredClone(update), page.state.frame.branch);
   };
   expect(keeper.kept(page.state, page.state.frame.time)).toBeNull();
   take(await page.engine.open({ setup: page.state.setup, title: 'a title' }));
   take(await page.engine.advance(1000, Infinity));
-  take(await page.engine.commands([{ command: set('x', '1'), time: 1000 }]));
+  take(await page.engine.applyCommands([{ command: set('x', '1'), time: 1000 }]));
   take(await page.engine.advance(1500, Infinity));
   take(await page.engine.seekTime(1100));
-  take(await page.engine.commands([{ command: { type: 'crash', node: page.leader.id }, time: 1100 }]));
-  take(await page.engine.commands([{ command: { type: 'crash', node: 'S3' }, time: 1200 }]));
+  take(await page.engine.applyCommands([{ command: { type: 'crash', node: page.leader.id }, time: 1100 }]));
+  take(await page.engine.applyCommands([{ command: { type: 'crash', node: 'S3' }, time: 1200 }]));
   take(await page.engine.seekTime(1150));
   take(await page.engine.advance(1160.5, Infinity));
   const kept = assertDefined(keeper.kept(page.state, page.state.frame.time), 'a kept run');
   const again = new TestPage();
-  again.take(await again.engine.reopen(structuredClone(kept)));
+  again.applyUpdate(await again.engine.reopen(structuredClone(kept)));
   expect(again.state.frame).toEqual(page.state.frame);
   expect(again.state.events).toEqual(page.state.events);
   expect(again.state.title).toBe('a title');
   expect(again.verify()).toEqual(page.verify());
-  expect(scenarioText(again.engine)).toBe(scenarioText(page.engine));
+  expect(exportScenarioText(again.engine)).toBe(exportScenarioText(page.engine));
   for (const each of [page, again]) {
-    each.take(await each.engine.switchBranch(0));
-    each.take(await each.engine.advance(3000, Infinity));
+    each.applyUpdate(await each.engine.switchBranch(0));
+    each.applyUpdate(await each.engine.advance(3000, Infinity));
   }
   expect(again.state.frame).toEqual(page.state.frame);
   // Without any engine the same run is a document.
   const opened = new TestPage();
-  opened.take(await openScenario(opened.engine, keptText(kept), kindOnlyFormatter));
+  opened.applyUpdate(await openScenario(opened.engine, exportSavedRun(kept), kindOnlyFormatter));
   expect(opened.state.frame.endEvents).toBe(kept.events);
 });

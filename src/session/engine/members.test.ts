@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { TestPage, trio } from './page.testkit.ts';
+import { TestPage, threeNodeSetup } from './page.testkit.ts';
 
-async function led(options: Partial<typeof trio.cluster.options> = {}): Promise<TestPage> {
+async function led(options: Partial<typeof threeNodeSetup.cluster.options> = {}): Promise<TestPage> {
   const page = new TestPage();
-  await page.open({ ...trio, cluster: { ...trio.cluster, options: { ...trio.cluster.options, ...options } } });
+  await page.open({
+    ...threeNodeSetup,
+    cluster: { ...threeNodeSetup.cluster, options: { ...threeNodeSetup.cluster.options, ...options } },
+  });
   await page.play(1000);
   return page;
 }
@@ -26,9 +29,9 @@ describe('a cluster that grows', () => {
     const page = await led();
     await page.command({ type: 'addNode', node: 'S4' }, 1000);
     await page.play(1100);
-    page.take(await page.engine.seekTime(500));
+    page.applyUpdate(await page.engine.seekTime(500));
     expect(page.state.frame.nodes.map(({ id }) => id)).toEqual(['S1', 'S2', 'S3']);
-    page.take(await page.engine.seekTime(1100));
+    page.applyUpdate(await page.engine.seekTime(1100));
     expect(page.state.frame.nodes.map(({ id }) => id)).toEqual(['S1', 'S2', 'S3', 'S4']);
   });
 });
@@ -38,7 +41,7 @@ it('ends the process of a node that another branch had added', async () => {
   await page.command({ type: 'addNode', node: 'S4' }, 1000);
   await page.play(1100);
   expect(page.host.running).toContain('S4');
-  page.take(await page.engine.seekTime(500));
+  page.applyUpdate(await page.engine.seekTime(500));
   await page.command({ type: 'heal', links: null }, 500);
   expect(page.host.running).toEqual(['S1', 'S2', 'S3']);
 });

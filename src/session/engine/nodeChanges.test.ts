@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import type { RunCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { createInlineWorld } from './inlineWorld.ts';
-import { NodeChangeWatch } from './nodeChanges.ts';
+import { NodeChangeTracker } from './nodeChanges.ts';
 
 it('a cut alone makes a leader an old one, and healing it makes it none again', () => {
   const { simulation, runOne } = createInlineWorld({ seed: 7, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
-  const watch = new NodeChangeWatch(simulation);
+  const watch = new NodeChangeTracker(simulation);
   const told: string[] = [];
   simulation.onEvent((event) => {
-    const changes = watch.after(event);
+    const changes = watch.changesAfter(event);
     if (event.kind === 'command') told.push(`${event.command?.type}: ${changes.map(({ node, old }) => `${node} ${old}`).join()}`);
   });
   const does = (command: RunCommand, ms: number): void => {

@@ -5,39 +5,39 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import { type NodeChange, summarizeNode } from '../contract/foresight.ts';
 import { leadershipOf } from '../facts/whoLeads.ts';
-import { ledNow } from './figureCounter.ts';
+import { leadershipInputOf } from './figureCounter.ts';
 
-const NONE: readonly NodeChange[] = [];
+const NO_CHANGES: readonly NodeChange[] = [];
 
 /** Returns every node's current status, role and term, as the baseline for later changes. */
-export function nodesNow(simulation: Simulation): NodeChange[] {
+export function currentNodeStates(simulation: Simulation): NodeChange[] {
   const old = oldLeaders(simulation);
-  return simulation.observed.map((node) => changeOf(node, old, simulation.eventCount));
+  return simulation.observed.map((node) => toNodeChange(node, old, simulation.eventCount));
 }
 
 /** Reports how each event of a simulation changes the nodes' status, role and term. */
-export class NodeChangeWatch {
+export class NodeChangeTracker {
   readonly #simulation: Simulation;
   /** The last reported state of each node, in cluster order, which never changes. */
-  readonly #stood: NodeChange[];
+  readonly #lastStates: NodeChange[];
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
-    this.#stood = nodesNow(simulation);
+    this.#lastStates = currentNodeStates(simulation);
   }
 
   /** Returns the node changes caused by the event that has just happened. */
-  after({ id, node, kind, command, notes }: TraceEvent): readonly NodeChange[] {
+  changesAfter({ id, node, kind, command, notes }: TraceEvent): readonly NodeChange[] {
     const { observed } = this.#simulation;
     // Most events change nothing, so return early without allocating.
-    const touched = kind === 'command' && command?.type !== 'propose';
-    const mayChange = touched || notes.some(({ what }) => what === 'configInForce' || what === 'configReverted');
-    if (!mayChange && !this.#hasChanged(observed, node)) return NONE;
+    const isNonWriteCommand = kind === 'command' && command?.type !== 'propose';
+    const mayChange = isNonWriteCommand || notes.some(({ what }) => what === 'configInForce' || what === 'configReverted');
+    if (!mayChange && !this.#hasChanged(observed, node)) return NO_CHANGES;
     const old = oldLeaders(this.#simulation);
     const changes: NodeChange[] = [];
-    for (const [at, place] of observed.entries()) {
-      const before = this.#stood[at];
-      const now = changeOf(place, old, id);
+    for (const [at, observedNode] of observed.entries()) {
+      const before = this.#lastStates[at];
+      const now = toNodeChange(observedNode, old, id);
       if (
         before !== undefined &&
         before.status === now.status &&
@@ -46,7 +46,7 @@ export class NodeChangeWatch {
         before.old === now.old
       )
         continue;
-      this.#stood[at] = now;
+      this.#lastStates[at] = now;
       changes.push(now);
     }
     return changes;
@@ -54,10 +54,10 @@ export class NodeChangeWatch {
 
   #hasChanged(observed: readonly ObservedNode[], id: NodeId | null): boolean {
     for (let i = 0; i < observed.length; i += 1) {
-      const place = observed[i];
-      if (place?.id !== id) continue;
-      const before = this.#stood[i];
-      const { node, disk, status } = place;
+      const observedNode = observed[i];
+      if (observedNode?.id !== id) continue;
+      const before = this.#lastStates[i];
+      const { node, disk, status } = observedNode;
       return (
         before?.status !== status ||
         (node === null ? before.term !== disk.currentTerm : before.role !== node.role || before.term !== node.currentTerm)
@@ -67,10 +67,10 @@ export class NodeChangeWatch {
   }
 }
 
-function changeOf(place: ObservedNode, old: ReadonlySet<NodeId>, event: EventId): NodeChange {
-  return { ...summarizeNode(place), old: old.has(place.id), event };
+function toNodeChange(observedNode: ObservedNode, old: ReadonlySet<NodeId>, event: EventId): NodeChange {
+  return { ...summarizeNode(observedNode), old: old.has(observedNode.id), event };
 }
 
 function oldLeaders(simulation: Simulation): ReadonlySet<NodeId> {
-  return leadershipOf(ledNow(simulation)).old;
+  return leadershipOf(leadershipInputOf(simulation)).old;
 }

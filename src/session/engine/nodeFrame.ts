@@ -17,7 +17,7 @@ import type { ConfigChangeFrame, IncomingSnapshotFrame, NodeFrame, SnapshotFrame
  * Builds the display state of a node, reusing the unchanged parts of its previous frame `before`. A node that is down shows the
  * contents of its disk.
  */
-export function nodeFrame(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): NodeFrame {
+export function buildNodeFrame(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): NodeFrame {
   const { id, status, error, node, clockRate, slow } = observed;
   const timers = simulation.timersOf(id);
   const heardAt = node?.leaderHeardAt ?? null;
@@ -25,12 +25,12 @@ export function nodeFrame(simulation: Simulation, observed: ObservedNode, before
     id,
     status,
     error,
-    ...storedFacts(simulation, observed, before),
+    ...persistentStateOf(simulation, observed, before),
     role: node?.role ?? 'follower',
     leaderId: node?.leaderId ?? null,
     votes: { ...node?.votes },
     preVoteRound: node?.preVoteRound ?? 0,
-    progress: progressOf(simulation, observed),
+    progress: peerProgressOf(simulation, observed),
     dict: sameMap(before?.dict, node?.dict) ?? new Map(node?.dict),
     sessions: sameMap(before?.sessions, node?.sessions) ?? new Map(node?.sessions),
     incoming: incomingFrame(simulation, node),
@@ -49,7 +49,7 @@ export function nodeFrame(simulation: Simulation, observed: ObservedNode, before
   };
 }
 
-type StoredFacts = Pick<
+type PersistentState = Pick<
   NodeFrame,
   | 'currentTerm'
   | 'votedFor'
@@ -68,7 +68,7 @@ type StoredFacts = Pick<
 >;
 
 /** Returns the node's term, vote, log and configuration as it has them in memory, or from its disk if it is down. */
-function storedFacts(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): StoredFacts {
+function persistentStateOf(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): PersistentState {
   const { node, disk } = observed;
   const log = node === null ? disk.log : node.log;
   const entries = sameEntries(before?.entries, log.entries);
@@ -84,7 +84,7 @@ function storedFacts(simulation: Simulation, observed: ObservedNode, before: Nod
     snapshotDurable: disk.log.snapshotIndex >= log.snapshotIndex,
     commitIndex: node?.commitIndex ?? log.snapshotIndex,
     lastApplied: node?.lastApplied ?? log.snapshotIndex,
-    durableIndex: node === null ? lastIndex(disk.log) : durableTo(simulation, node, disk.log),
+    durableIndex: node === null ? lastIndex(disk.log) : actualDurableIndex(simulation, node, disk.log),
     diskTerm: disk.currentTerm,
     diskVotedFor: disk.votedFor,
     config,
@@ -96,7 +96,7 @@ function storedFacts(simulation: Simulation, observed: ObservedNode, before: Nod
  * Returns the highest log index that is really on disk. Normally that is the node's own `durableIndex`, but a bug can overwrite
  * an entry in place while the node still believes it to be durable.
  */
-function durableTo(
+function actualDurableIndex(
   { setup }: Simulation,
   { log, durableIndex }: NonNullable<ObservedNode['node']>,
   disk: ObservedNode['disk']['log'],
@@ -118,7 +118,7 @@ function configOf({ setup }: Simulation, { node, disk }: ObservedNode, before: N
   return configAt(disk.log, disk.snapshot, { voters, votersOutgoing: [], learners }, lastIndex(disk.log));
 }
 
-function progressOf(simulation: Simulation, { id, node }: ObservedNode): NodeFrame['progress'] {
+function peerProgressOf(simulation: Simulation, { id, node }: ObservedNode): NodeFrame['progress'] {
   const progress: Record<string, Progress> = {};
   for (const [peer, known] of Object.entries(node?.progress ?? {})) {
     progress[peer] = {
@@ -146,15 +146,15 @@ function sameMap<K, V>(before: ReadonlyMap<K, V> | undefined, now: ReadonlyMap<K
 type Memory = ObservedNode['node'];
 
 /** Snapshots are immutable, so each is decoded only once. */
-const counted = new WeakMap<Snapshot, SnapshotFrame>();
+const snapshotFrameCache = new WeakMap<Snapshot, SnapshotFrame>();
 
 function snapshotFrame(snapshot: Snapshot | null): SnapshotFrame | null {
   if (snapshot === null) return null;
-  const known = counted.get(snapshot);
+  const known = snapshotFrameCache.get(snapshot);
   if (known !== undefined) return known;
   const { dict, sessions, config } = decodeSnapshotState(snapshot);
   const frame = { bytes: snapshot.data.length, keys: dict.size, sessions: sessions.size, config };
-  counted.set(snapshot, frame);
+  snapshotFrameCache.set(snapshot, frame);
   return frame;
 }
 
@@ -172,7 +172,7 @@ function transferFrame(simulation: Simulation, node: Memory): LeaderTransferFram
   const transfer = node?.transfer ?? null;
   if (node === null || transfer === null) return null;
   const { request, target, told, deadline } = transfer;
-  return { request, target, told, until: dueAt(simulation, node, deadline) };
+  return { request, target, told, until: deadlineInVirtualTime(simulation, node, deadline) };
 }
 
 function changeFrame(simulation: Simulation, node: Memory): ConfigChangeFrame | null {
@@ -190,7 +190,7 @@ function changeFrame(simulation: Simulation, node: Memory): ConfigChangeFrame | 
             round: catchUp.round,
             target: catchUp.target,
             beganAt: simulation.virtualTimeOf(node.id, catchUp.beganAt),
-            until: dueAt(simulation, node, catchUp.deadline),
+            until: deadlineInVirtualTime(simulation, node, catchUp.deadline),
           },
   };
 }
@@ -200,7 +200,7 @@ function leaseOf(simulation: Simulation, node: Memory): Pick<NodeFrame, 'leaseSi
   const none = { leaseSince: null, leaseUntil: null, quorumDeadline: null };
   if (node?.role !== 'leader') return none;
   const { quorumDeadline } = node;
-  const quorumAt = quorumDeadline === null ? null : dueAt(simulation, node, quorumDeadline);
+  const quorumAt = quorumDeadline === null ? null : deadlineInVirtualTime(simulation, node, quorumDeadline);
   const { checkQuorum, clockDriftBound, electionTimeoutMs } = node.options;
   const rules = rulesWithBugs(simulation.setup.cluster.bugs);
   const mayRead = rules.mayServeReads(termAt(node.log, node.commitIndex) ?? 0, node.currentTerm);
@@ -209,12 +209,12 @@ function leaseOf(simulation: Simulation, node: Memory): Pick<NodeFrame, 'leaseSi
   if (since === null) return { ...none, quorumDeadline: quorumAt };
   return {
     leaseSince: simulation.virtualTimeOf(node.id, since),
-    leaseUntil: dueAt(simulation, node, since + rules.leaseMs(electionTimeoutMs[0], clockDriftBound)),
+    leaseUntil: deadlineInVirtualTime(simulation, node, since + rules.leaseMs(electionTimeoutMs[0], clockDriftBound)),
     quorumDeadline: quorumAt,
   };
 }
 
 /** Converts a deadline on the node's clock to virtual time. Null in manual mode, where clocks don't advance by themselves. */
-function dueAt(simulation: Simulation, node: NonNullable<Memory>, local: number): number | null {
+function deadlineInVirtualTime(simulation: Simulation, node: NonNullable<Memory>, local: number): number | null {
   return simulation.setup.network.mode === 'manual' ? null : simulation.virtualTimeOf(node.id, local);
 }

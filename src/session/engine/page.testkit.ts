@@ -24,9 +24,9 @@ import type { NodeFrame } from '../contract/frame.ts';
 import { mergeUpdate } from '../page/engineCluster.ts';
 import { bootCluster } from '../page/opening.ts';
 import { Engine } from './engine.ts';
-import { foresee } from './foreseeing.ts';
-import type { History } from './history.ts';
-import { replayPieces } from './replay.ts';
+import { dryRunInput } from './foreseeing.ts';
+import type { BranchHistory } from './history.ts';
+import { replayResumably } from './replay.ts';
 
 /**
  * A node host for tests that runs on this thread but, like the worker host, exposes only a mirrored copy of each node's memory.
@@ -35,7 +35,7 @@ import { replayPieces } from './replay.ts';
 export class MirrorHost implements NodeHost {
   readonly #nodes: InlineHost;
   readonly #mirrors = new Map<NodeId, RaftNode>();
-  readonly #coming = new Map<NodeId, RaftNode[]>();
+  readonly #pendingStates = new Map<NodeId, RaftNode[]>();
   /** Nodes whose process has died, with the reason. */
   readonly #lost = new Map<NodeId, string>();
   /** Nodes whose process fails to start, with the reason. */
@@ -62,18 +62,18 @@ export class MirrorHost implements NodeHost {
   }
 
   start(start: NodeStartParams): RaftNode {
-    return this.#fresh(this.#nodes.start(start));
+    return this.#createMirror(this.#nodes.start(start));
   }
 
   adopt(memory: RaftNode): RaftNode {
-    return this.#fresh(this.#nodes.adopt(memory));
+    return this.#createMirror(this.#nodes.adopt(memory));
   }
 
   step(id: NodeId, input: NodeInput): Outcome {
     const reason = this.#lost.get(id);
     if (reason !== undefined) throw new ProcessLost(id, reason);
     const outcome = this.#nodes.step(id, input);
-    assertDefined(this.#coming.get(id), id).push(cloneNode(this.#nodes.memory(id)));
+    assertDefined(this.#pendingStates.get(id), id).push(cloneNode(this.#nodes.memory(id)));
     return outcome;
   }
 
@@ -88,7 +88,7 @@ export class MirrorHost implements NodeHost {
 
   memory(id: NodeId): RaftNode {
     const mirror = assertDefined(this.#mirrors.get(id), id);
-    const next = this.#coming.get(id)?.shift();
+    const next = this.#pendingStates.get(id)?.shift();
     return next === undefined ? mirror : Object.assign(mirror, next);
   }
 
@@ -103,19 +103,19 @@ export class MirrorHost implements NodeHost {
     this.#mirrors.clear();
   }
 
-  #fresh(node: RaftNode): RaftNode {
+  #createMirror(node: RaftNode): RaftNode {
     const reason = this.broken.get(node.id);
     if (reason !== undefined) throw new ProcessLost(node.id, reason);
     this.#lost.delete(node.id);
     const mirror = cloneNode(node);
     this.#mirrors.set(node.id, mirror);
-    this.#coming.set(node.id, []);
+    this.#pendingStates.set(node.id, []);
     return mirror;
   }
 }
 
 /** A test setup with three nodes and a latency of 10–15 ms. */
-export const trio: RunSetup = {
+export const threeNodeSetup: RunSetup = {
   seed: 3,
   cluster: freshCluster(3),
   network: { mode: 'timed', latencyMs: [10, 15], loss: 0, duplicate: 0, reorder: true },
@@ -126,44 +126,44 @@ export const trio: RunSetup = {
 export class TestPage {
   host = new MirrorHost();
   #ticks = 0;
-  readonly #here = new EngineUpdateCodec();
-  readonly #there = new EngineUpdateCodec();
+  readonly #engineSide = new EngineUpdateCodec();
+  readonly #pageSide = new EngineUpdateCodec();
   // Each reading of the clock advances it by 1/8 ms, so that time budgets run out deterministically.
   readonly engine = new Engine(
     () => (this.host = new MirrorHost()),
     () => (this.#ticks += 0.125),
   );
-  state: ClusterState = { ...bootCluster, setup: trio };
+  state: ClusterState = { ...bootCluster, setup: threeNodeSetup };
 
-  take(update: EngineUpdate): EngineUpdate {
+  applyUpdate(update: EngineUpdate): EngineUpdate {
     // Clone the update as if it had crossed threads, so that page and engine share no objects.
-    const copy = this.#there.decode(structuredClone(this.#here.encode(update)));
+    const copy = this.#pageSide.decode(structuredClone(this.#engineSide.encode(update)));
     this.state = { ...this.state, ...mergeUpdate(this.state, copy) };
     return copy;
   }
 
-  async open(setup: RunSetup = trio): Promise<void> {
-    this.take(await this.engine.open({ setup }));
+  async open(setup: RunSetup = threeNodeSetup): Promise<void> {
+    this.applyUpdate(await this.engine.open({ setup }));
   }
 
   /** Applies one command at virtual time `time`. */
   async command(command: RunCommand, time: VirtualMs): Promise<EngineUpdate> {
-    return this.take(await this.engine.commands([{ command, time }]));
+    return this.applyUpdate(await this.engine.applyCommands([{ command, time }]));
   }
 
   /** Dry-runs each input on the state at the cursor, at virtual time `time`. */
-  foresee(what: readonly Supposition[], time: VirtualMs): (DryRunResult | null)[] {
-    return what.map((each) => foresee(this.engine.simulation, each, time));
+  dryRun(what: readonly Supposition[], time: VirtualMs): (DryRunResult | null)[] {
+    return what.map((each) => dryRunInput(this.engine.simulation, each, time));
   }
 
   async play(until: number): Promise<void> {
-    this.take(await this.engine.advance(until, Infinity));
+    this.applyUpdate(await this.engine.advance(until, Infinity));
   }
 
   /** Replays the run on one thread, and returns the hashes of both traces for comparison. */
-  verify(): Verified {
+  verify(): TraceComparison {
     const { engine } = this;
-    return runToCompletion(compareTraces(engine.played().setup, engine.history));
+    return runToCompletion(compareTraces(engine.playedRun().setup, engine.history));
   }
 
   node(id: string): NodeFrame {
@@ -187,7 +187,7 @@ export class TestPage {
  * The hashes of a run's original trace and of its replay. They are equal if the run is a pure function of its seed, cluster and
  * commands.
  */
-export interface Verified {
+export interface TraceComparison {
   /** Hashes of the original trace: a running hash of all events, then a full hash of the recent events that are still in memory. */
   readonly workers: string;
   /** The same two hashes for the replay on one thread. */
@@ -196,16 +196,16 @@ export interface Verified {
 }
 
 /** Replays an entire branch on this thread, and returns the hashes of the original and the replayed trace. */
-export function* compareTraces(setup: RunSetup, history: History): Resumable<WorkProgress, Verified> {
+export function* compareTraces(setup: RunSetup, history: BranchHistory): Resumable<WorkProgress, TraceComparison> {
   const events = history.endEvents;
   const [marker, made, again] = [new TraceMarker(), createTraceHash(), createTraceHash()];
-  for (const event of history.newest) hashEvent(made, event);
-  const first = history.newest[0]?.id ?? Infinity;
+  for (const event of history.recentEvents) hashEvent(made, event);
+  const first = history.recentEvents[0]?.id ?? Infinity;
   const { simulation, host } = startInlineRun(setup, history.commands);
   simulation.onEvent((event) => {
     marker.add(event);
     if (event.id >= first) hashEvent(again, event);
   });
-  yield* replayPieces(simulation, host, { events, time: Infinity });
+  yield* replayResumably(simulation, host, { events, time: Infinity });
   return { workers: `${history.marker.mark} ${traceDigest(made)}`, inline: `${marker.mark} ${traceDigest(again)}`, events };
 }

@@ -3,15 +3,15 @@ import { startInlineRun, applyCommandNow, type InlineHost, runOneEvent } from '.
 import { defaultClient } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { momentOf, walkTo, type Walker } from './prepare.ts';
-import { FigureCounter } from './figureCounter.ts';
+import { currentMoment, advanceToMoment, type SteppableRun } from './prepare.ts';
+import { MetricsCounter } from './figureCounter.ts';
 
 const cluster = freshCluster(3);
 const setup = { seed: 5, cluster, network: defaultNetwork, disk: defaultDisk };
 
-function walker(commands: readonly RecordedCommand[] = []): Walker & { readonly host: InlineHost } {
+function walker(commands: readonly RecordedCommand[] = []): SteppableRun & { readonly host: InlineHost } {
   const { simulation, host } = startInlineRun(setup, commands);
-  const tally = new FigureCounter();
+  const tally = new MetricsCounter();
   simulation.onEvent((event) => tally.add(event, simulation));
   return { simulation, tally, host, runOne: (until) => runOneEvent(simulation, host, until) };
 }
@@ -25,7 +25,7 @@ it('each event of a run is a moment of its own, also where a client asks, is ans
     await a.runOne(Infinity);
     if (i % 7 !== 0 && i < 380) continue;
     const b = walker(a.simulation.run().commands);
-    await walkTo(b, momentOf(a), a.simulation.run().commands);
+    await advanceToMoment(b, currentMoment(a), a.simulation.run().commands);
     expect([b.simulation.eventCount, b.simulation.now]).toEqual([a.simulation.eventCount, a.simulation.now]);
   }
   expect(a.simulation.operations.length).toBeGreaterThan(2);

@@ -11,13 +11,13 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Moment } from '../contract/comparing.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
-import type { FigureCounter } from './figureCounter.ts';
-import { History } from './history.ts';
-import { nodesNow } from './nodeChanges.ts';
-import { keepCheckpoint, replayPieces, watch, type World } from './replay.ts';
+import type { MetricsCounter } from './figureCounter.ts';
+import { BranchHistory } from './history.ts';
+import { currentNodeStates } from './nodeChanges.ts';
+import { takeCheckpoint, replayResumably, monitorSimulation, type MonitoredSimulation } from './replay.ts';
 
 /** Returns the event id and request id that `command` will get if it is applied now. A command's event is always the very next one. */
-export function resultOf(simulation: Simulation, command: RunCommand): CommandResult {
+export function nextCommandResult(simulation: Simulation, command: RunCommand): CommandResult {
   return { event: simulation.eventCount + 1, request: isRequest(command) ? simulation.requests.length + 1 : null };
 }
 
@@ -33,62 +33,62 @@ export interface RunToOpen {
 /** A run that is being simulated on this thread and recorded into `history`, but isn't shown yet. */
 export interface PreparedRun {
   readonly setup: RunSetup;
-  readonly history: History;
-  readonly world: World;
+  readonly history: BranchHistory;
+  readonly world: MonitoredSimulation;
   readonly host: InlineHost;
 }
 
 /** Starts a run, or one branch of it, on this thread, and takes the checkpoint at its start. */
-export function prepare(setup: RunSetup, commands: readonly RecordedCommand[], history = new History(0, 0, 0, null)): PreparedRun {
+export function prepareRun(setup: RunSetup, commands: readonly RecordedCommand[], history = new BranchHistory(0, 0, 0, null)): PreparedRun {
   const { simulation, host } = startInlineRun(setup, commands);
-  const world = watch(
+  const world = monitorSimulation(
     simulation,
     null,
     () => history,
     () => undefined,
   );
-  history.begin(nodesNow(simulation));
-  keepCheckpoint(world, history);
+  history.setInitialNodes(currentNodeStates(simulation));
+  takeCheckpoint(world, history);
   history.commands = commands;
   return { setup, history, world, host };
 }
 
 /** Plays a prepared run up to its recorded end `until`, which fills its history. */
-export function* playKnown(
+export function* playRecordedRun(
   { world, host, history }: PreparedRun,
   until: { readonly time: VirtualMs; readonly events: EventId },
 ): Resumable<WorkProgress, void> {
   const { simulation } = world;
-  yield* replayPieces(simulation, host, { events: until.events, time: Infinity });
+  yield* replayResumably(simulation, host, { events: until.events, time: Infinity });
   // A different version of the core may produce more events than the one that recorded the run, and so reach the same commands
   // later. Continue by time until they have been applied.
-  const carriedOut = history.commands.filter(({ afterEvents }) => afterEvents < until.events);
-  if (simulation.commandsDone < carriedOut.length)
-    yield* replayPieces(simulation, host, { events: Infinity, time: carriedOut.at(-1)?.time ?? 0 });
+  const expectedCommands = history.commands.filter(({ afterEvents }) => afterEvents < until.events);
+  if (simulation.commandsDone < expectedCommands.length)
+    yield* replayResumably(simulation, host, { events: Infinity, time: expectedCommands.at(-1)?.time ?? 0 });
   history.endTime = Math.max(history.endTime, until.time);
 }
 
 /** A run that can be advanced one event at a time. */
-export interface Walker {
+export interface SteppableRun {
   readonly simulation: Simulation;
-  readonly tally: FigureCounter;
+  readonly tally: MetricsCounter;
   /** Executes the next event if it is due by `until`. Returns false if there is none. */
   readonly runOne: (until: VirtualMs) => boolean | Promise<boolean>;
 }
 
 /** Returns the run's current position in a form that also applies to another run with the same commands. */
-export function momentOf({ simulation, tally }: Omit<Walker, 'runOne'>): Moment {
+export function currentMoment({ simulation, tally }: Omit<SteppableRun, 'runOne'>): Moment {
   const { now, commandsDone } = simulation;
   const more = simulation.nextEventAt() === now;
-  return { time: now, commands: commandsDone, events: more ? tally.inInstant(now) : null };
+  return { time: now, commands: commandsDone, events: more ? tally.eventsInInstant(now) : null };
 }
 
 /** Returns whether `moment` can be reached by playing forwards from the run's current position. */
-export function isAhead({ simulation, tally }: Omit<Walker, 'runOne'>, moment: Moment): boolean {
+export function isMomentAhead({ simulation, tally }: Omit<SteppableRun, 'runOne'>, moment: Moment): boolean {
   const { now, commandsDone } = simulation;
   if (now !== moment.time) return now < moment.time;
   if (commandsDone !== moment.commands) return commandsDone < moment.commands;
-  return moment.events === null || tally.inInstant(now) <= moment.events;
+  return moment.events === null || tally.eventsInInstant(now) <= moment.events;
 }
 
 /**
@@ -100,8 +100,8 @@ export function isAhead({ simulation, tally }: Omit<Walker, 'runOne'>, moment: M
  * commands have been applied, and then executes one more event at 50 ms. If this run has fewer events at that time, it executes
  * all of them.
  */
-export async function walkTo(walker: Walker, moment: Moment, commands: readonly RecordedCommand[]): Promise<void> {
-  const { simulation, tally, runOne } = walker;
+export async function advanceToMoment(run: SteppableRun, moment: Moment, commands: readonly RecordedCommand[]): Promise<void> {
+  const { simulation, tally, runOne } = run;
   const dueAt = (): VirtualMs => simulation.nextEventAt() ?? Infinity;
   const commandIsNext = (): boolean => {
     const next = commands[simulation.commandsDone];
@@ -110,6 +110,6 @@ export async function walkTo(walker: Walker, moment: Moment, commands: readonly 
   while (dueAt() < moment.time && (await runOne(moment.time)));
   while (simulation.commandsDone < moment.commands && dueAt() <= moment.time && (await runOne(moment.time)));
   const wanted = moment.events ?? Infinity;
-  while (dueAt() === moment.time && !commandIsNext() && tally.inInstant(moment.time) < wanted && (await runOne(moment.time)));
+  while (dueAt() === moment.time && !commandIsNext() && tally.eventsInInstant(moment.time) < wanted && (await runOne(moment.time)));
   simulation.waitUntil(moment.time);
 }

@@ -5,17 +5,17 @@
 import { assertDefined } from '../../base/assert.ts';
 import { partingOf, type Parting } from '../../trace/traceMarks.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
-import { History } from './history.ts';
-import { Cancelled, type LongWork, Refusal } from './longWork.ts';
-import { playKnown, prepare } from './prepare.ts';
+import { BranchHistory } from './history.ts';
+import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './longWork.ts';
+import { playRecordedRun, prepareRun } from './prepare.ts';
 
 /** The replayed branches of a saved run, ready to be shown. */
 export interface PreparedBranches {
-  readonly histories: History[];
+  readonly histories: BranchHistory[];
   /** The branch that was being shown when the run was saved. */
-  readonly shown: History;
+  readonly shown: BranchHistory;
   /** Where the replay of that branch diverges from the saved trace hashes. Null if no difference was detected. */
-  readonly parting: Parting | null;
+  readonly divergence: Parting | null;
 }
 
 /**
@@ -23,12 +23,12 @@ export interface PreparedBranches {
  * @throws RequestRefusedError if the run can't be reproduced, which can happen if it comes from a link or from an older version
  * of the core
  */
-export async function prepareKept({ setup, branches, branch }: SavedRun, work: LongWork): Promise<PreparedBranches> {
+export async function prepareSavedRun({ setup, branches, branch }: SavedRun, work: CancellableWork): Promise<PreparedBranches> {
   try {
-    const histories: History[] = [];
+    const histories: BranchHistory[] = [];
     for (const { id, partedAt, partedAfter, begunBy, endTime, endEvents, commands } of branches) {
-      const prepared = prepare(setup, commands, new History(id, partedAt, partedAfter, begunBy));
-      await work.all(playKnown(prepared, { time: endTime, events: endEvents }));
+      const prepared = prepareRun(setup, commands, new BranchHistory(id, partedAt, partedAfter, begunBy));
+      await work.runToEnd(playRecordedRun(prepared, { time: endTime, events: endEvents }));
       histories.push(prepared.history);
     }
     const shown = assertDefined(
@@ -36,9 +36,9 @@ export async function prepareKept({ setup, branches, branch }: SavedRun, work: L
       `branch ${branch}`,
     );
     const marks = branches.find(({ id }) => id === branch)?.marks;
-    return { histories, shown, parting: marks === undefined ? null : partingOf(marks, shown.marker.marks) };
+    return { histories, shown, divergence: marks === undefined ? null : partingOf(marks, shown.marker.marks) };
   } catch (error) {
-    if (error instanceof Cancelled) throw error;
-    throw new Refusal({ kind: 'notMade', error: error instanceof Error ? error.message : String(error) });
+    if (error instanceof WorkCancelledError) throw error;
+    throw new RequestRefusedError({ kind: 'notMade', error: error instanceof Error ? error.message : String(error) });
   }
 }

@@ -7,8 +7,8 @@ import type { Run } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Frame } from '../contract/frame.ts';
 import { deriveSecondRun } from './deriveSecondRun.ts';
-import { Refusal } from './longWork.ts';
-import { openScenario, scenarioText } from './scenarioRun.ts';
+import { RequestRefusedError } from './longWork.ts';
+import { openScenario, exportScenarioText } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 
 /** Both runs are played on for this long, so that differences in state that no view shows come to light too. */
@@ -19,27 +19,27 @@ const ONWARD_BUDGET_MS = 20;
  * Exports the run of `page` up to its cursor, opens the export on a new page, and describes the first difference between the two.
  * Null if there is none.
  */
-export async function differenceWhenReopened(page: TestPage): Promise<string | null> {
+export async function findReimportDifference(page: TestPage): Promise<string | null> {
   const { frame } = page.state;
-  const text = scenarioText(page.engine);
-  const again = new TestPage();
+  const text = exportScenarioText(page.engine);
+  const reopenedPage = new TestPage();
   try {
-    const { remarks = [] } = again.take(await openScenario(again.engine, text, kindOnlyFormatter));
+    const { remarks = [] } = reopenedPage.applyUpdate(await openScenario(reopenedPage.engine, text, kindOnlyFormatter));
     if (remarks.length !== 1) return `opened with remarks: ${remarks.map(({ fact }) => JSON.stringify(fact)).join(' ')}`;
   } catch (error) {
-    if (error instanceof Refusal) return `it can't be opened: ${JSON.stringify(error.reason)}`;
+    if (error instanceof RequestRefusedError) return `it can't be opened: ${JSON.stringify(error.reason)}`;
     throw error;
   }
-  again.take(await again.engine.seekEvent(Infinity, Infinity));
+  reopenedPage.applyUpdate(await reopenedPage.engine.seekEvent(Infinity, Infinity));
   const different =
-    eventDifference(eventsUpTo(page, frame.eventCount), eventsUpTo(again, Infinity)) ??
-    (await hashDifference(page, again)) ??
-    frameDifference(frame, again.state.frame);
+    eventDifference(eventsUpTo(page, frame.eventCount), eventsUpTo(reopenedPage, Infinity)) ??
+    (await hashDifference(page, reopenedPage)) ??
+    frameDifference(frame, reopenedPage.state.frame);
   if (different !== null) return different;
   const rerun = await rerunDifference(page);
   if (rerun !== null) return rerun;
-  if (scenarioText(again.engine) !== text) return 'exported once more it is another document';
-  return onwardDifference(page, again);
+  if (exportScenarioText(reopenedPage.engine) !== text) return 'exported once more it is another document';
+  return onwardDifference(page, reopenedPage);
 }
 
 function eventsUpTo(page: TestPage, last: EventId): readonly TraceEvent[] {
@@ -56,11 +56,11 @@ function eventDifference(was: readonly TraceEvent[], is: readonly TraceEvent[]):
 }
 
 /** Compares trace hashes: the original run against its replay on one thread, then the original against the reopened run. */
-async function hashDifference(page: TestPage, again: TestPage): Promise<string | null> {
+async function hashDifference(page: TestPage, reopenedPage: TestPage): Promise<string | null> {
   const { workers, inline } = page.verify();
   if (workers !== inline) return `its own trace, made again, is another: ${workers} became ${inline}`;
-  const { run, endEvents } = page.engine.exported();
-  const opened = again.engine.played();
+  const { run, endEvents } = page.engine.exportRun();
+  const opened = reopenedPage.engine.playedRun();
   const [recorded, reopened] = [hashOf(run, endEvents), hashOf({ ...run, ...opened.setup, commands: opened.commands }, opened.endEvents)];
   return recorded === reopened ? null : `the hash of its trace was ${recorded} and is ${reopened}`;
 }
@@ -73,7 +73,7 @@ function hashOf(run: Run, events: EventId): string {
   return traceDigest(hash);
 }
 
-const SAME: readonly (keyof Frame)[] = [
+const COMPARED_FIELDS: readonly (keyof Frame)[] = [
   'time',
   'eventCount',
   'nodes',
@@ -90,10 +90,10 @@ const SAME: readonly (keyof Frame)[] = [
   'figures',
 ];
 /** Fields that are only compared at the end of a run. Before the end, the next event may be a recorded command that the export omits. */
-const SAME_AT_END: readonly (keyof Frame)[] = ['nextEventAt', 'moment'];
+const COMPARED_FIELDS_AT_END: readonly (keyof Frame)[] = ['nextEventAt', 'moment'];
 
 function frameDifference(was: Frame, is: Frame): string | null {
-  for (const field of was.eventCount < was.endEvents ? SAME : [...SAME, ...SAME_AT_END]) {
+  for (const field of was.eventCount < was.endEvents ? COMPARED_FIELDS : [...COMPARED_FIELDS, ...COMPARED_FIELDS_AT_END]) {
     const [before, now] = [asText(was[field]), asText(is[field])];
     if (before !== now) return `${field} was ${before} and is ${now}`;
   }
@@ -107,22 +107,22 @@ function asText(value: unknown): string {
 
 /** Checks that deriving a second run with an unchanged setup reproduces the current branch. */
 async function rerunDifference(page: TestPage): Promise<string | null> {
-  const played = page.engine.played();
+  const played = page.engine.playedRun();
   const { commands, refused, endEvents } = await deriveSecondRun(played, played.setup, page.engine.work);
   const was = `${played.endEvents} events, ${JSON.stringify(played.commands)}`;
   const is = `${endEvents} events, ${JSON.stringify(commands)}`;
   return was === is && refused.length === 0 ? null : `opened again without a change, it was ${was} and is ${is}`;
 }
 
-async function onwardDifference(page: TestPage, again: TestPage): Promise<string | null> {
+async function onwardDifference(page: TestPage, reopenedPage: TestPage): Promise<string | null> {
   const after = page.state.frame.eventCount;
-  for (const one of [page, again]) {
+  for (const one of [page, reopenedPage]) {
     const { time } = one.state.frame;
     // The exported run may have recorded events after the cursor. A command starts a new branch without them.
     await one.command({ type: 'heal', links: null }, time);
-    one.take(await one.engine.advance(time + ONWARD_MS, ONWARD_BUDGET_MS));
+    one.applyUpdate(await one.engine.advance(time + ONWARD_MS, ONWARD_BUDGET_MS));
   }
   const onward = (one: TestPage): TraceEvent[] => one.state.events.filter(({ id }) => id > after);
-  const different = eventDifference(onward(page), onward(again)) ?? frameDifference(page.state.frame, again.state.frame);
+  const different = eventDifference(onward(page), onward(reopenedPage)) ?? frameDifference(page.state.frame, reopenedPage.state.frame);
   return different === null ? null : `played on, ${different}`;
 }

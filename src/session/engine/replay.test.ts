@@ -9,7 +9,7 @@ import { freshCluster } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
 import { type NodeChange, summarizeNode } from '../contract/foresight.ts';
 import { applyEventsDelta, trimNodeChanges, eventMemoryWeight, MAX_EVENT_WINDOW_WEIGHT, type RunSegment } from '../contract/runUpdates.ts';
-import { TestPage, trio } from './page.testkit.ts';
+import { TestPage, threeNodeSetup } from './page.testkit.ts';
 
 /** How each node stands after event `event`, by the page's changes. */
 function stands({ changes }: RunSegment, event: number): Record<string, unknown> {
@@ -40,7 +40,7 @@ describe('a window of events', () => {
   it('carries how each node stands, at its beginning and wherever the cursor goes', async () => {
     const page = await played(60_000);
     for (const time of [60_000, 31_000, 200, 45_000, 46_000, 44_000, 59_000]) {
-      page.take(await page.engine.seekTime(time));
+      page.applyUpdate(await page.engine.seekTime(time));
       const { frame, events } = page.state;
       expect(stands(page.state, frame.eventCount)).toEqual(
         Object.fromEntries(frame.nodes.map(({ id, role, currentTerm, status }) => [id, { role, term: currentTerm, status }])),
@@ -63,7 +63,7 @@ describe('a window of events', () => {
     });
     for (const time of [80_000, 5000, 140_000, 60_000]) {
       made.length = 0;
-      page.take(await page.engine.seekTime(time));
+      page.applyUpdate(await page.engine.seekTime(time));
       expect(new Set(made).size).toBe(made.length);
       all += made.length;
     }
@@ -142,7 +142,7 @@ fullOnly(it)('with whole logs in its events the window is shorter, and every mom
   const log = Array.from({ length: 6000 }, (_, i) => ({ index: i + 1, term: 1, command: null }));
   const cluster = freshCluster(3);
   await page.open({
-    ...trio,
+    ...threeNodeSetup,
     cluster: { ...cluster, nodes: cluster.nodes.map((node, i) => (i === 2 ? node : { ...node, term: 1, log })) },
   });
   // S3 has nothing, is down, and is sent all of it again and again.
@@ -152,7 +152,7 @@ fullOnly(it)('with whole logs in its events the window is shorter, and every mom
   const { endEvents } = page.state.frame;
   expect(endEvents).toBeGreaterThan(1500);
   for (const event of [endEvents, 1000, 990, 700, 40, endEvents - 10]) {
-    page.take(await page.engine.seekEvent(event));
+    page.applyUpdate(await page.engine.seekEvent(event));
     expect(weight()).toBeLessThan(1.1 * MAX_EVENT_WINDOW_WEIGHT);
     const { ids } = page;
     expect(ids).toEqual(ids.map((_, i) => (ids[0] ?? 0) + i));

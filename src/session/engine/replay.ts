@@ -14,12 +14,12 @@ import type { TraceMarker } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { NodeChange } from '../contract/foresight.ts';
 import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
-import { FigureCounter } from './figureCounter.ts';
-import type { Checkpoint, History } from './history.ts';
-import { NodeChangeWatch, nodesNow } from './nodeChanges.ts';
+import { MetricsCounter } from './figureCounter.ts';
+import type { Checkpoint, BranchHistory } from './history.ts';
+import { NodeChangeTracker, currentNodeStates } from './nodeChanges.ts';
 
 /** A monitored simulation of a past moment, with its nodes on this thread. */
-export interface Replay extends World {
+export interface Replay extends MonitoredSimulation {
   readonly host: InlineHost;
 }
 
@@ -27,21 +27,21 @@ export interface Replay extends World {
  * Restores a checkpoint on this thread as a replay. Pass the events that led up to it as `earlier` if they are available, so that
  * they needn't be simulated again.
  */
-export function replayFrom(
+export function startReplay(
   { state, checker, tally }: Pick<Checkpoint, 'state' | 'checker' | 'tally'>,
-  history: () => History,
-  heard: (event: TraceEvent) => void,
-  earlier: ReplayedRun | null,
+  history: () => BranchHistory,
+  onEvent: (event: TraceEvent) => void,
+  earlier: ReplayedEvents | null,
 ): Replay {
   const host = InlineHost.of(state.setup.cluster);
   const simulation = restoreInlineRun(state, host, history().commands);
-  const { events = [], changes = nodesNow(simulation) } = earlier ?? {};
-  const made: ReplayedRun = { simulation, events: events.slice(), changes: changes.slice() };
-  return { ...watch(simulation, checker.clone(), history, heard, tally.clone(), made), host };
+  const { events = [], changes = currentNodeStates(simulation) } = earlier ?? {};
+  const replayed: ReplayedEvents = { simulation, events: events.slice(), changes: changes.slice() };
+  return { ...monitorSimulation(simulation, checker.clone(), history, onEvent, tally.clone(), replayed), host };
 }
 
 /** The events that a replay has produced, from its checkpoint up to its current moment. */
-export interface ReplayedRun {
+export interface ReplayedEvents {
   readonly simulation: Simulation;
   readonly events: TraceEvent[];
   /** Each node's state at the checkpoint, followed by the changes since then. */
@@ -52,32 +52,35 @@ export interface ReplayedRun {
  * Returns the events with ids `from` to `to` inclusive, as far as the run has been played. Takes them from the history's recent
  * events or from `replayed` where possible, and simulates only the rest.
  */
-export function segmentOf(history: History, from: EventId, to: EventId, made: ReplayedRun | null): RunSegment {
+export function loadEventRange(history: BranchHistory, from: EventId, to: EventId, replayed: ReplayedEvents | null): RunSegment {
   const last = Math.min(to, history.endEvents);
-  const recent = history.recent(from, last);
+  const recent = history.recentSegment(from, last);
   if (recent !== null) return recent;
-  const first = made?.events[0]?.id ?? Infinity;
-  const end = made?.simulation.eventCount ?? 0;
-  if (made === null || first > last || end < from) {
+  const first = replayed?.events[0]?.id ?? Infinity;
+  const end = replayed?.simulation.eventCount ?? 0;
+  if (replayed === null || first > last || end < from) {
     const { state } = history.checkpointBefore(({ eventCount }) => eventCount < from);
-    return replay(history, state, from, last);
+    return simulateEventRange(history, state, from, last);
   }
   const start = Math.max(from, first);
-  const head = from < first ? segmentOf(history, from, first - 1, null) : null;
-  const body = { events: made.events.slice(start - first, last - first + 1), changes: trimNodeChanges(made.changes, start) };
-  const tail = last > end ? (history.recent(end + 1, last) ?? replay(history, made.simulation.checkpoint(), end + 1, last)) : null;
-  return [body, tail].reduce<RunSegment>((all, next) => join(all, next), head ?? { events: [], changes: [] });
+  const head = from < first ? loadEventRange(history, from, first - 1, null) : null;
+  const body = { events: replayed.events.slice(start - first, last - first + 1), changes: trimNodeChanges(replayed.changes, start) };
+  const tail =
+    last > end
+      ? (history.recentSegment(end + 1, last) ?? simulateEventRange(history, replayed.simulation.checkpoint(), end + 1, last))
+      : null;
+  return [body, tail].reduce<RunSegment>((all, next) => joinSegments(all, next), head ?? { events: [], changes: [] });
 }
 
 /** Recomputes a branch's trace hashes up to its end, starting from the last checkpoint that has them. */
-export function markerUpTo(history: History): TraceMarker {
+export function rebuildTraceMarker(history: BranchHistory): TraceMarker {
   const { marker, eventCount } = history.checkpointBefore((point) => point.marker !== null);
   const onward = assertDefined(marker, 'the marks of a run at its start').clone();
-  for (const event of segmentOf(history, eventCount + 1, history.endEvents, null).events) onward.add(event);
+  for (const event of loadEventRange(history, eventCount + 1, history.endEvents, null).events) onward.add(event);
   return onward;
 }
 
-function join(all: RunSegment, next: RunSegment | null): RunSegment {
+function joinSegments(all: RunSegment, next: RunSegment | null): RunSegment {
   const start = next?.events[0]?.id;
   if (next === null || start === undefined) return all;
   const changes = all.events.length === 0 ? next.changes : [...all.changes, ...next.changes.filter(({ event }) => event >= start)];
@@ -85,14 +88,14 @@ function join(all: RunSegment, next: RunSegment | null): RunSegment {
 }
 
 /** Simulates from `state`, which must precede event `from`, and returns the events `from` to `to`. */
-function replay(history: History, state: SimulationState, from: EventId, to: EventId): RunSegment {
+function simulateEventRange(history: BranchHistory, state: SimulationState, from: EventId, to: EventId): RunSegment {
   const host = InlineHost.of(state.setup.cluster);
   const simulation = restoreInlineRun(state, host, history.commands);
   const events: TraceEvent[] = [];
-  const changes = nodesNow(simulation);
-  const watch = new NodeChangeWatch(simulation);
+  const changes = currentNodeStates(simulation);
+  const watch = new NodeChangeTracker(simulation);
   simulation.onEvent((event) => {
-    changes.push(...watch.after(event));
+    changes.push(...watch.changesAfter(event));
     if (event.id >= from) events.push(event);
   });
   runToEventCount(simulation, host, to);
@@ -100,46 +103,46 @@ function replay(history: History, state: SimulationState, from: EventId, to: Eve
 }
 
 /** A simulation together with the checker and the metrics counter that process its events. */
-export interface World {
+export interface MonitoredSimulation {
   readonly simulation: Simulation;
   readonly checker: Checker;
-  readonly tally: FigureCounter;
+  readonly tally: MetricsCounter;
   /** The events replayed so far. Null for the live simulation, whose new events are in the history. */
-  readonly made: ReplayedRun | null;
+  readonly replayed: ReplayedEvents | null;
 }
 
 /**
  * Subscribes to `simulation`, so that every event is checked, counted, recorded in `history` and passed to `onEvent`. Checkpoints
  * are taken when they are due. A null `checker` creates a fresh one.
  */
-export function watch(
+export function monitorSimulation(
   simulation: Simulation,
   checker: Checker | null,
-  history: () => History,
-  heard: (event: TraceEvent) => void,
-  tally = new FigureCounter(),
-  made: ReplayedRun | null = null,
-): World {
-  const watching = checker ?? createChecker(simulation.setup.cluster, simulation.observed);
-  const world: World = { simulation, checker: watching, tally, made };
-  const changes = new NodeChangeWatch(simulation);
+  history: () => BranchHistory,
+  onEvent: (event: TraceEvent) => void,
+  tally = new MetricsCounter(),
+  replayed: ReplayedEvents | null = null,
+): MonitoredSimulation {
+  const activeChecker = checker ?? createChecker(simulation.setup.cluster, simulation.observed);
+  const world: MonitoredSimulation = { simulation, checker: activeChecker, tally, replayed };
+  const changes = new NodeChangeTracker(simulation);
   simulation.onEvent((event, observed) => {
-    watching.afterEvent(event, observed, simulation.requests);
+    activeChecker.afterEvent(event, observed, simulation.requests);
     tally.add(event, simulation);
     const into = history();
-    const changed = changes.after(event);
-    into.add(event, changed);
-    made?.events.push(event);
-    made?.changes.push(...changed);
-    heard(event);
-    if (into.wantsCheckpoint(event.id)) keepCheckpoint(world, into);
+    const changed = changes.changesAfter(event);
+    into.addEvent(event, changed);
+    replayed?.events.push(event);
+    replayed?.changes.push(...changed);
+    onEvent(event);
+    if (into.isCheckpointDue(event.id)) takeCheckpoint(world, into);
   });
   return world;
 }
 
 /** Stores the simulation's current state in `history` as a checkpoint. */
-export function keepCheckpoint({ simulation, checker, tally }: World, history: History): void {
-  history.keep({
+export function takeCheckpoint({ simulation, checker, tally }: MonitoredSimulation, history: BranchHistory): void {
+  history.addCheckpoint({
     time: simulation.now,
     eventCount: simulation.eventCount,
     state: simulation.checkpoint(),
@@ -150,23 +153,23 @@ export function keepCheckpoint({ simulation, checker, tally }: World, history: H
 }
 
 /** Number of events to simulate between two chances to pause. An event takes a few microseconds. */
-const EVENTS_OF_PIECE = 64;
+const EVENTS_PER_YIELD = 64;
 
 /**
  * The point at which a replay stops: after a total of `events` events or at virtual time `time`, whichever comes first. Infinity
  * means no limit. If no further event is due by `time`, the clock advances to `time`.
  */
-export interface Bound {
+export interface ReplayBound {
   readonly events: EventId;
   readonly time: VirtualMs;
 }
 
 /** Replays up to `bound`, yielding its progress regularly. Stops early, without an error, if the run reaches a simulation limit. */
-export function* replayPieces(simulation: Simulation, host: InlineHost, bound: Bound): Resumable<WorkProgress, void> {
+export function* replayResumably(simulation: Simulation, host: InlineHost, bound: ReplayBound): Resumable<WorkProgress, void> {
   const from = { events: simulation.eventCount, time: simulation.now };
   try {
     for (let done = 1; simulation.eventCount < bound.events && runOneEvent(simulation, host, bound.time); done += 1) {
-      if (done % EVENTS_OF_PIECE === 0) yield progressTo(simulation, from, bound);
+      if (done % EVENTS_PER_YIELD === 0) yield progressTowards(simulation, from, bound);
     }
     simulation.waitUntil(bound.time);
   } catch (error) {
@@ -175,15 +178,15 @@ export function* replayPieces(simulation: Simulation, host: InlineHost, bound: B
 }
 
 /** Returns a progress report with the simulation's event count and time, for work whose total length is unknown. */
-export function progressOf({ eventCount, now }: Simulation): WorkProgress {
+export function simulationProgress({ eventCount, now }: Simulation): WorkProgress {
   return { share: null, step: null, events: eventCount, time: now };
 }
 
-function progressTo(simulation: Simulation, from: Bound, bound: Bound): WorkProgress {
+function progressTowards(simulation: Simulation, from: ReplayBound, bound: ReplayBound): WorkProgress {
   const { eventCount, now } = simulation;
   const share = (at: number, begin: number, end: number): number => (end === Infinity || end <= begin ? 0 : (at - begin) / (end - begin));
   return {
-    ...progressOf(simulation),
+    ...simulationProgress(simulation),
     share: Math.min(1, Math.max(share(eventCount, from.events, bound.events), share(now, from.time, bound.time))),
   };
 }

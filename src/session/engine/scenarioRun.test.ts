@@ -16,7 +16,7 @@ const timed = (steps: object[], chapters: object[]) =>
 
 async function opened(text: string): Promise<TestPage> {
   const page = new TestPage();
-  page.take(await openScenario(page.engine, text, kindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, text, kindOnlyFormatter));
   return page;
 }
 

@@ -20,11 +20,11 @@ import type { RunStory } from '../contract/frame.ts';
 import { hasText } from '../facts/story/storyMoments.ts';
 import type { Engine } from './engine.ts';
 import { createInlineWorld } from './inlineWorld.ts';
-import { Refusal } from './longWork.ts';
-import { prepare, type PreparedRun } from './prepare.ts';
+import { RequestRefusedError } from './longWork.ts';
+import { prepareRun, type PreparedRun } from './prepare.ts';
 
 /** Maximum number of problems with a scenario that are shown to the user. */
-const REMARK_LIMIT = 4;
+const MAX_REMARKS = 4;
 
 /**
  * Runs a scenario document to its end on this thread, then shows the resulting run from its start.
@@ -32,28 +32,33 @@ const REMARK_LIMIT = 4;
  * stays open.
  */
 export async function openScenario(engine: Engine, text: string, wording: ReasonFormatter): Promise<EngineUpdate> {
-  const scenario = decode(text);
-  const prepared = prepare(scenario.setup, []);
+  const scenario = decodeOrRefuse(text);
+  const prepared = prepareRun(scenario.setup, []);
   const { simulation } = prepared.world;
-  const ends = new ChapterEnds(simulation, scenario.story.chapters);
-  const { reports, run } = await engine.work.all(runScenarioResumable(scenario, scenarioWorld(prepared), wording, ends.afterStep));
+  const ends = new ChapterEndTracker(simulation, scenario.story.chapters);
+  const { reports, run } = await engine.work.runToEnd(runScenarioResumable(scenario, scenarioWorld(prepared), wording, ends.afterStep));
   const { name, description } = scenario;
-  const told = { ...scenario.story, name, description, chapters: ends.chapters(), end: ends.now() };
-  const story: RunStory = { ...told, violations: firstOfEach(prepared.world.checker.violations), document: text, changed: false };
+  const narration = { ...scenario.story, name, description, chapters: ends.chapters(), end: ends.now() };
+  const story: RunStory = {
+    ...narration,
+    violations: firstViolationPerProperty(prepared.world.checker.violations),
+    document: text,
+    changed: false,
+  };
   const { history } = prepared;
   history.commands = run.commands;
   history.endTime = Math.max(history.endTime, simulation.now);
   const update = await engine.openPrepared(prepared, { title: scenario.name, known: true });
   // A scenario with a bug switched on is meant to miss its expectations, and playing it shows that, so don't report mismatches.
-  const meant = scenario.setup.cluster.bugs.length > 0 ? reports.filter(({ kind }) => kind !== 'mismatch') : reports;
-  const remarks = meant.flatMap((report) => remarksOf(report)).slice(0, REMARK_LIMIT);
+  const relevantReports = scenario.setup.cluster.bugs.length > 0 ? reports.filter(({ kind }) => kind !== 'mismatch') : reports;
+  const remarks = relevantReports.flatMap((report) => remarksOf(report)).slice(0, MAX_REMARKS);
   const opened: EngineNotice = { tone: 'info', fact: { kind: 'opened', name, events: simulation.eventCount } };
   // A scenario with narration visibly opens, so it needs no "opened" notice.
   return { ...update, story, remarks: hasText(story) ? remarks : [opened, ...remarks] };
 }
 
 /** Returns the first violation of each property, in the original order. */
-function firstOfEach(violations: readonly Violation[]): Violation[] {
+function firstViolationPerProperty(violations: readonly Violation[]): Violation[] {
   return violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);
 }
 
@@ -70,39 +75,39 @@ function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): S
 }
 
 /** Returns the run up to the cursor as the text of a scenario document that reproduces the same trace. */
-export function scenarioText(engine: Engine, told: ToldRun | null = null): string {
-  return formatScenario(exportScenario(engine.exported(), told));
+export function exportScenarioText(engine: Engine, narration: ToldRun | null = null): string {
+  return formatScenario(exportScenario(engine.exportRun(), narration));
 }
 
 /**
  * Maximum length of a run that can be exported as a schedule. A schedule has a step for nearly every event, so a longer one would
  * be unreadable.
  */
-const SCHEDULE_EVENTS_MAX = 20_000;
+const MAX_SCHEDULE_EVENTS = 20_000;
 
 /**
  * Returns the run up to the cursor as a schedule: a manual-mode scenario in which every delivery, timer and disk write is a step.
  * If `event` is given, only the steps that led to that event are included. The schedule writer is loaded on demand.
  * @throws RequestRefusedError if the run is too long, or if `event` lies after the cursor
  */
-export async function scheduleText(engine: Engine, event: EventId | null): Promise<string> {
-  const exported = engine.exported();
+export async function exportScheduleText(engine: Engine, event: EventId | null): Promise<string> {
+  const exported = engine.exportRun();
   const { endEvents } = exported;
-  if (endEvents > SCHEDULE_EVENTS_MAX) {
-    throw new Refusal({ kind: 'longSchedule', events: endEvents, most: SCHEDULE_EVENTS_MAX });
+  if (endEvents > MAX_SCHEDULE_EVENTS) {
+    throw new RequestRefusedError({ kind: 'longSchedule', events: endEvents, most: MAX_SCHEDULE_EVENTS });
   }
-  if (event !== null && event > endEvents) throw new Refusal({ kind: 'notYet', event });
+  if (event !== null && event > endEvents) throw new RequestRefusedError({ kind: 'notYet', event });
   const { buildCausalSchedule: coneScheduleOf, buildSchedule: scheduleOf } = await import('../../scenarios/schedule/schedule.ts');
   const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
   const { document } = event === null ? scheduleOf(exported, makeWorld) : coneScheduleOf(exported, event, makeWorld);
   return formatScenario(document);
 }
 
-function decode(text: string): ReturnType<typeof decodeScenario> {
+function decodeOrRefuse(text: string): ReturnType<typeof decodeScenario> {
   try {
     return decodeScenario(text);
   } catch (error) {
-    if (error instanceof ScenarioError) throw new Refusal({ kind: 'document', defect: error.message });
+    if (error instanceof ScenarioError) throw new RequestRefusedError({ kind: 'document', defect: error.message });
     throw error;
   }
 }
@@ -126,7 +131,7 @@ function remarksOf(report: StepReport): EngineNotice[] {
 }
 
 /** Records the moment at which each chapter of a story ends, while its scenario is being run. */
-export class ChapterEnds {
+export class ChapterEndTracker {
   readonly #simulation: Simulation;
   readonly #chapters: readonly ChapterText[];
   /** Indexed by chapter. Undefined until that chapter's end has been reached. */
@@ -172,8 +177,8 @@ export class ChapterEnds {
     let before: StoryMoment = { event: 0, time: 0 };
     return this.#chapters.map((chapter, i) => {
       const { until } = chapter;
-      const asked = until !== null && 'time' in until ? { event: end.event, time: Math.min(end.time, toMicros(until.time)) } : end;
-      const found = this.#ends[i] ?? asked;
+      const fallback = until !== null && 'time' in until ? { event: end.event, time: Math.min(end.time, toMicros(until.time)) } : end;
+      const found = this.#ends[i] ?? fallback;
       if (found.event > before.event || (found.event === before.event && found.time > before.time)) before = found;
       return { ...chapter, until: before };
     });

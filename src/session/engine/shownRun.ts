@@ -15,15 +15,24 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { LostNodeProcess } from '../contract/engineProtocol.ts';
 import type { RefusalReason } from '../contract/refused.ts';
 import { FrameBuilder } from './frameBuilder.ts';
-import { type Checkpoint, History } from './history.ts';
-import type { LongWork } from './longWork.ts';
-import { type Bound, markerUpTo, type Replay, type ReplayedRun, replayFrom, replayPieces, watch, type World } from './replay.ts';
+import { type Checkpoint, BranchHistory } from './history.ts';
+import type { CancellableWork } from './longWork.ts';
+import {
+  type ReplayBound,
+  rebuildTraceMarker,
+  type Replay,
+  type ReplayedEvents,
+  startReplay,
+  replayResumably,
+  monitorSimulation,
+  type MonitoredSimulation,
+} from './replay.ts';
 
 /**
  * A forward seek over more events than this may take long enough to be cancelled, so it works on a copy and the previous moment
  * can be restored.
  */
-const FAR_EVENTS = 5000;
+const MAX_SYNC_SEEK_EVENTS = 5000;
 
 /**
  * The branches of a run and the cursor, the moment being shown. Seeks to any recorded moment by replaying on this thread from the
@@ -31,40 +40,40 @@ const FAR_EVENTS = 5000;
  */
 export class ShownRun {
   readonly frames = new FrameBuilder();
-  branches: readonly History[] = [];
+  branches: readonly BranchHistory[] = [];
   /** The history of the branch being shown. */
-  history: History = new History(0, 0, 0, null);
+  history: BranchHistory = new BranchHistory(0, 0, 0, null);
   /** The simulation whose nodes run on the host. It is out of date while `replay` is set. */
-  live: World | null = null;
+  live: MonitoredSimulation | null = null;
   /** The replayed moment that is shown instead of the live simulation. Null while the run is live. */
   replay: Replay | null = null;
-  lastHeard: TraceEvent | null = null;
+  lastEvent: TraceEvent | null = null;
   /** Nodes that were added in any branch. Their processes must be stopped when the run resumes from a moment before they were added. */
-  readonly added = new Set<NodeId>();
-  readonly #work: LongWork;
+  readonly addedNodes = new Set<NodeId>();
+  readonly #work: CancellableWork;
 
-  constructor(work: LongWork) {
+  constructor(work: CancellableWork) {
     this.#work = work;
   }
 
   /** The simulation at the cursor, whether replayed or live. */
-  get world(): World {
+  get world(): MonitoredSimulation {
     return assertDefined(this.replay ?? this.live, 'a run');
   }
 
   /** Listener for the events of the simulation being shown. */
-  readonly heard = (event: TraceEvent): void => {
-    this.lastHeard = event;
-    if (event.command?.type === 'addNode') this.added.add(event.command.node);
-    this.frames.heard(event);
+  readonly onEvent = (event: TraceEvent): void => {
+    this.lastEvent = event;
+    if (event.command?.type === 'addNode') this.addedNodes.add(event.command.node);
+    this.frames.noteEvent(event);
   };
 
   /** Switches to another run. No moment is shown until the caller seeks to one. */
-  begin(branches: readonly History[], shown: History): void {
+  begin(branches: readonly BranchHistory[], shown: BranchHistory): void {
     this.live = this.replay = null;
     this.branches = branches;
     this.history = shown;
-    this.added.clear();
+    this.addedNodes.clear();
     this.frames.reset(false);
   }
 
@@ -73,7 +82,7 @@ export class ShownRun {
     const { simulation } = this.world;
     const id = Math.max(...this.branches.map((branch) => branch.id)) + 1;
     this.history = this.history.branch(id, simulation, begunBy);
-    this.history.marker = markerUpTo(this.history);
+    this.history.marker = rebuildTraceMarker(this.history);
     this.branches = [...this.branches, this.history];
     this.frames.forgetAfter(simulation.eventCount);
   }
@@ -82,7 +91,7 @@ export class ShownRun {
    * Switches to another branch and shows its end.
    * @throws WorkCancelledError, in which case the previous branch and moment are restored
    */
-  async switchTo(history: History): Promise<void> {
+  async switchTo(history: BranchHistory): Promise<void> {
     const before = { history: this.history, live: this.live, replay: this.replay };
     this.history = history;
     this.frames.reset(false);
@@ -97,13 +106,13 @@ export class ShownRun {
   }
 
   /** Moves the cursor to the latest checkpoint that satisfies `isWanted`. */
-  show(isWanted: Parameters<History['checkpointBefore']>[0]): void {
-    this.#showAt(this.history.checkpointBefore(isWanted), null);
+  showCheckpoint(isWanted: Parameters<BranchHistory['checkpointBefore']>[0]): void {
+    this.#startReplayAt(this.history.checkpointBefore(isWanted), null);
   }
 
   /** Starts a replay at `point`. `earlier` holds the events that led up to it, if they are available. */
-  #showAt(point: Pick<Checkpoint, 'state' | 'checker' | 'tally'>, earlier: ReplayedRun | null): void {
-    this.replay = replayFrom(point, () => this.history, this.heard, earlier);
+  #startReplayAt(point: Pick<Checkpoint, 'state' | 'checker' | 'tally'>, earlier: ReplayedEvents | null): void {
+    this.replay = startReplay(point, () => this.history, this.onEvent, earlier);
     this.frames.reset(true);
   }
 
@@ -112,16 +121,16 @@ export class ShownRun {
     const at = this.replay?.simulation.eventCount;
     const point = this.history.checkpointBefore((candidate) => candidate.eventCount <= event);
     // Restart from the checkpoint even if the cursor is already at `event`, because time may have advanced since that event.
-    const onward = at !== undefined && at < event && at >= point.eventCount;
-    await this.#goTo(onward ? null : point, { events: event, time: Infinity }, event - (at ?? 0));
-    this.runReplay({ events: event, time: Math.min(time, this.history.endTime) });
+    const canContinue = at !== undefined && at < event && at >= point.eventCount;
+    await this.#replayTo(canContinue ? null : point, { events: event, time: Infinity }, event - (at ?? 0));
+    this.replaySync({ events: event, time: Math.min(time, this.history.endTime) });
   }
 
   /** Moves the cursor to just after `event` and to virtual time `time`, synchronously and without a chance to cancel. */
-  standAt(event: EventId, time: VirtualMs): void {
-    this.show((point) => point.eventCount <= event);
-    this.runReplay({ events: event, time: Infinity });
-    this.runReplay({ events: event, time });
+  seekSync(event: EventId, time: VirtualMs): void {
+    this.showCheckpoint((point) => point.eventCount <= event);
+    this.replaySync({ events: event, time: Infinity });
+    this.replaySync({ events: event, time });
   }
 
   /** Moves the cursor to virtual time `time`, clamped to the part of the run that has been played. */
@@ -129,27 +138,27 @@ export class ShownRun {
     const until = Math.max(0, Math.min(time, this.history.endTime));
     const shown = this.replay?.simulation;
     const point = this.history.checkpointBefore((candidate) => candidate.time <= until);
-    const onward = shown !== undefined && shown.now <= until && shown.now >= point.time;
-    const most = this.history.eventsBy(until) - (shown?.eventCount ?? 0);
-    return this.#goTo(onward ? null : point, { events: this.history.endEvents, time: until }, most);
+    const canContinue = shown !== undefined && shown.now <= until && shown.now >= point.time;
+    const maxEvents = this.history.maxEventsBy(until) - (shown?.eventCount ?? 0);
+    return this.#replayTo(canContinue ? null : point, { events: this.history.endEvents, time: until }, maxEvents);
   }
 
   /**
    * Replays to `bound` from the checkpoint `from`, or from the cursor if that is null. `events` estimates the distance. If the
    * replay is cancelled, the cursor stays where it was.
    */
-  async #goTo(from: Checkpoint | null, bound: Bound, events: number): Promise<void> {
+  async #replayTo(from: Checkpoint | null, bound: ReplayBound, events: number): Promise<void> {
     const before = this.replay;
-    const near = from === null && events <= FAR_EVENTS;
-    if (from !== null) this.#showAt(from, null);
-    else if (!near && before !== null) this.#showAt({ ...before, state: before.simulation.checkpoint() }, before.made);
+    const near = from === null && events <= MAX_SYNC_SEEK_EVENTS;
+    if (from !== null) this.#startReplayAt(from, null);
+    else if (!near && before !== null) this.#startReplayAt({ ...before, state: before.simulation.checkpoint() }, before.replayed);
     if (near) {
-      this.runReplay(bound);
+      this.replaySync(bound);
       return;
     }
     const { simulation, host } = assertDefined(this.replay, 'a replay');
     try {
-      await this.#work.all(replayPieces(simulation, host, bound));
+      await this.#work.runToEnd(replayResumably(simulation, host, bound));
     } catch (error) {
       this.replay = before;
       this.frames.reset(true);
@@ -158,9 +167,9 @@ export class ShownRun {
   }
 
   /** Advances the current replay to `bound` synchronously. The run must not be live. */
-  runReplay(bound: Bound): void {
+  replaySync(bound: ReplayBound): void {
     const { simulation, host } = assertDefined(this.replay, 'a replay');
-    runToCompletion(replayPieces(simulation, host, bound));
+    runToCompletion(replayResumably(simulation, host, bound));
   }
 }
 
@@ -196,12 +205,12 @@ export class LiveNodes {
   }
 
   /** Records a crash for every node whose process died while it was idle. */
-  crashLost(): void {
+  crashLostNodes(): void {
     // A replay doesn't use the processes. They are started again when the run resumes.
     const loss = this.#shown.replay === null ? this.host.lostWhileIdle() : null;
     if (loss === null) return;
     const { now: time, eventCount: events, commandsDone: commands } = this.#shown.world.simulation;
-    this.crashOf(new EventLost(loss, { time, events, commands }));
+    this.replaceEventWithCrash(new EventLost(loss, { time, events, commands }));
   }
 
   /**
@@ -209,11 +218,11 @@ export class LiveNodes {
    * lost with the process. This rewinds to just before the event and records a crash command in its place, which keeps the run
    * reproducible.
    */
-  crashOf({ loss, position }: EventLost): void {
+  replaceEventWithCrash({ loss, position }: EventLost): void {
     const commands = assertDefined(this.#shown.live, 'a run').simulation.run().commands.slice(0, position.commands);
     this.#shown.live = null;
     if (position.events >= this.#shown.history.endEvents) this.#shown.history.commands = commands;
-    this.#shown.standAt(position.events, position.time);
+    this.#shown.seekSync(position.events, position.time);
     // Crash any other nodes that died in the meantime too, or resuming would replace their processes silently.
     for (let next: ProcessLost | null = loss; next !== null; next = this.host.lostWhileIdle()) this.#crash(next);
   }
@@ -228,8 +237,8 @@ export class LiveNodes {
     // The process failed while starting, so the node just stays down.
     if (!wasUp) return;
     if (simulation.eventCount < this.#shown.history.endEvents) this.#shown.branch(command);
-    this.#shown.history.record(simulation, command);
-    this.#shown.runReplay({ events: Infinity, time: simulation.now });
+    this.#shown.history.recordCommand(simulation, command);
+    this.#shown.replaySync({ events: Infinity, time: simulation.now });
   }
 
   /**
@@ -253,27 +262,27 @@ export class LiveNodes {
    * Plays the live nodes until virtual time `until`, or until `shouldStop` returns true. Returns the simulation limit that
    * stopped the run, or null.
    */
-  drive(simulation: Simulation, until: VirtualMs, enough: () => boolean): Promise<RefusalReason | null> {
+  drive(simulation: Simulation, until: VirtualMs, shouldStop: () => boolean): Promise<RefusalReason | null> {
     return unlessAtLimit<RefusalReason | null>(async () => {
-      await driveUntil(simulation, this.host, until, enough);
+      await driveUntil(simulation, this.host, until, shouldStop);
       return null;
     });
   }
 
   /** Makes the run live by transferring the state at the cursor to the host's nodes. Does nothing if it is already live. */
-  async resume(): Promise<World> {
+  async resume(): Promise<MonitoredSimulation> {
     const replay = this.#shown.replay;
     if (replay === null) return this.#shown.world;
-    const there = new Set(replay.simulation.observed.map(({ id }) => id));
-    for (const id of this.#shown.added) if (!there.has(id)) this.host.stop(id);
-    const simulation = await this.#handOver(replay);
-    this.#shown.live = watch(simulation, replay.checker, () => this.#shown.history, this.#shown.heard, replay.tally);
+    const existingNodes = new Set(replay.simulation.observed.map(({ id }) => id));
+    for (const id of this.#shown.addedNodes) if (!existingNodes.has(id)) this.host.stop(id);
+    const simulation = await this.#restoreOnHost(replay);
+    this.#shown.live = monitorSimulation(simulation, replay.checker, () => this.#shown.history, this.#shown.onEvent, replay.tally);
     this.#shown.replay = null;
     return this.#shown.live;
   }
 
   /** Restores the replayed state on the host. A node whose process fails to start is recorded as crashed, and the restore is retried. */
-  async #handOver({ simulation }: Replay): Promise<Simulation> {
+  async #restoreOnHost({ simulation }: Replay): Promise<Simulation> {
     for (;;) {
       try {
         return await restoreOnHost(simulation.checkpoint(), this.host, this.#shown.history.commands);

@@ -12,8 +12,8 @@ async function atEnd(name: string, bugs: readonly string[]): Promise<{ page: Tes
   const document = JSON.parse(zooScenarios.find(({ id }) => id === name)?.text ?? '{}') as { cluster: object };
   // What to try at its end speaks of the bug, which may be off here.
   const text = JSON.stringify({ ...document, ending: undefined, cluster: { ...document.cluster, bugs } });
-  const update = page.take(await openScenario(page.engine, text, kindOnlyFormatter));
-  page.take(await page.engine.seekEvent(Infinity, Infinity));
+  const update = page.applyUpdate(await openScenario(page.engine, text, kindOnlyFormatter));
+  page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   return { page, told: (update.remarks ?? []).map(({ tone }) => tone) };
 }
 

@@ -20,11 +20,11 @@ it('marks Linearizability as undecided from the event at which its check gives u
   ];
   const page = new TestPage();
   const text = JSON.stringify({ version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps });
-  page.take(await openScenario(page.engine, text, kindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, text, kindOnlyFormatter));
   const undecided = (): string[] => page.state.frame.invariants.filter((each) => each.undecided).map(({ property }) => property);
   expect(undecided()).toEqual([]);
-  page.take(await page.engine.seekEvent(Infinity));
+  page.applyUpdate(await page.engine.seekEvent(Infinity));
   expect(undecided()).toEqual(['Linearizability']);
-  page.take(await page.engine.seekEvent(1));
+  page.applyUpdate(await page.engine.seekEvent(1));
   expect(undecided()).toEqual([]);
 });

@@ -88,7 +88,7 @@ it('a client that waits hears what the run has for it; where that is open, what 
   const crash = page.state.frame.eventCount;
   const now = page.state.frame.requests.find((each) => each.id === request.id);
   expect(now?.status).toBe('unknown');
-  page.take(await page.engine.seekEvent(asked));
+  page.applyUpdate(await page.engine.seekEvent(asked));
   const [before] = askersOf(id, index, page.state);
   expect(before && answerAhead(before, page.state)).toEqual({ kind: 'comes', status: 'unknown', event: crash });
 });

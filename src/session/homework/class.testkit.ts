@@ -14,8 +14,8 @@ import { writeAnswer, writeTask } from './taskLinks.ts';
 export class Desk extends TestPage {
   readonly #keeper = new RunKeeper();
 
-  override take(update: EngineUpdate): EngineUpdate {
-    const taken = super.take(update);
+  override applyUpdate(update: EngineUpdate): EngineUpdate {
+    const taken = super.applyUpdate(update);
     this.#keeper.take(taken, this.state.frame.branch);
     return taken;
   }
@@ -30,7 +30,7 @@ export class Desk extends TestPage {
   /** Opens the task for the student called `name`. */
   static async begin(task: Task, name: string): Promise<Desk> {
     const desk = new Desk();
-    desk.take(await desk.engine.reopen(assertDefined(keptTask(task, writeTask(task), name), 'its beginning')));
+    desk.applyUpdate(await desk.engine.reopen(assertDefined(keptTask(task, writeTask(task), name), 'its beginning')));
     return desk;
   }
 

@@ -96,7 +96,7 @@ describe('an answer that isn’t one', () => {
     expect(judge(changed)).toEqual({ kind: 'otherStart' });
 
     const before = await Desk.begin(task, 'Ada Lovelace');
-    before.take(await before.engine.seekTime(100));
+    before.applyUpdate(await before.engine.seekTime(100));
     await before.act({ type: 'crash', node: 'S1' });
     await before.play(2000);
     expect(judge({ ...ada, run: before.run })).toEqual({ kind: 'otherStart' });

@@ -14,7 +14,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
-import { nodeFrame } from '../engine/nodeFrame.ts';
+import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { markOf } from '../links/linkContents.ts';
 import { BEGINNING_EVENTS_MAX, beginningWith, isSeedOf } from './beginning.ts';
@@ -211,7 +211,7 @@ class NodeWatch {
       const before = this.#stood[i];
       if (before !== undefined && stands.every((each, at) => each === before[at])) return;
       this.#stood[i] = stands;
-      this.nodes[i] = nodeFrame(this.#simulation, observed, this.nodes[i] ?? null);
+      this.nodes[i] = buildNodeFrame(this.#simulation, observed, this.nodes[i] ?? null);
       changed = true;
     });
     return changed;

@@ -11,7 +11,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { createInlineWorld } from '../engine/inlineWorld.ts';
-import { nodeFrame } from '../engine/nodeFrame.ts';
+import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import { untold } from '../facts/story/untold.ts';
 import type { SeenMoment } from './holds.ts';
 
@@ -65,7 +65,7 @@ function play(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: read
   runTo(world, until);
   const { reports } = runToCompletion(runScenarioResumable({ ...scenario, steps }, world, kindOnlyFormatter));
   return {
-    nodes: simulation.observed.map((observed) => nodeFrame(simulation, observed, null)),
+    nodes: simulation.observed.map((observed) => buildNodeFrame(simulation, observed, null)),
     events: events.slice(first),
     requests: simulation.requests,
     broken: world.violations().map(({ property }) => property),

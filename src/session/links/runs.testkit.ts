@@ -22,8 +22,8 @@ export const documents = [...libraryScenarios, ...zooScenarios, ...comparisonPre
 export class KeepingPage extends TestPage {
   readonly #keeper = new RunKeeper();
 
-  override take(update: EngineUpdate): EngineUpdate {
-    const taken = super.take(update);
+  override applyUpdate(update: EngineUpdate): EngineUpdate {
+    const taken = super.applyUpdate(update);
     this.#keeper.take(taken, this.state.frame.branch);
     return taken;
   }
@@ -47,8 +47,8 @@ export class KeepingPage extends TestPage {
 /** Plays a scenario document to its end, and returns the contents of a link to that run. */
 export async function linkOf(text: string): Promise<LinkContents> {
   const page = new KeepingPage();
-  page.take(await openScenario(page.engine, text, kindOnlyFormatter));
-  page.take(await page.engine.seekEvent(Infinity, Infinity));
+  page.applyUpdate(await openScenario(page.engine, text, kindOnlyFormatter));
+  page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   return page.link;
 }
 
@@ -62,7 +62,7 @@ export async function linkOfLesson(): Promise<LinkContents> {
   for (let act = 1; act <= acts; act += 1) {
     await page.play((lastsMs * (act - nextIntBelow(prng, 1000) / 1000)) / acts);
     // The lecturer goes back in time once, half-way through.
-    if (act === acts / 2) page.take(await page.engine.seekEvent(page.state.frame.eventCount - 40));
+    if (act === acts / 2) page.applyUpdate(await page.engine.seekEvent(page.state.frame.eventCount - 40));
     await page.command(nextAct(page, prng, act), page.state.frame.time);
   }
   return page.link;
@@ -97,7 +97,7 @@ export async function differenceWhenLinked(page: KeepingPage): Promise<string | 
   const different = textDifference(JSON.stringify(link), JSON.stringify(read));
   if (different !== null) return `of its link ${written} ${different}`;
   const again = new TestPage();
-  again.take(await again.engine.reopen(read.run));
+  again.applyUpdate(await again.engine.reopen(read.run));
   const seen = ({ state: { frame, events } }: TestPage): string =>
     JSON.stringify([frame.eventCount, frame.time, frame.branch, seenOf(frame, events), frame.branches]);
   const shown = textDifference(seen(page), seen(again));

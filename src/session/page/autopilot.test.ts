@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { sweep } from '../../testing/sweep.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import { TestPage, trio } from '../engine/page.testkit.ts';
+import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
 import { Autopilot, autopilotPaces } from './autopilot.ts';
 
 /** Some virtual seconds with trouble, and what was done. */
 async function troubled(seed: number, ms = sweep(3000, 20_000)): Promise<{ page: TestPage; done: RunCommand[] }> {
   const page = new TestPage();
   await page.open();
-  const pilot = new Autopilot(seed, 'wild', trio.cluster.options.electionTimeoutMs[1]);
+  const pilot = new Autopilot(seed, 'wild', threeNodeSetup.cluster.options.electionTimeoutMs[1]);
   const done: RunCommand[] = [];
   while (page.state.frame.time < ms) {
     await page.play(page.state.frame.time + 50);
@@ -36,7 +36,7 @@ it('does the same for the same seed, and something else for another', async () =
 
 it('keeps its hands off a future that is known', async () => {
   const { page } = await troubled(1);
-  page.take(await page.engine.seekEvent(10));
+  page.applyUpdate(await page.engine.seekEvent(10));
   const pilot = new Autopilot(1, 'wild', 300);
   const far = { ...page.state.frame, time: 1e9 };
   expect(pilot.at(page.state.frame)).toEqual([]);

@@ -2,8 +2,8 @@
 import { kindOnlyFormatter, type ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { EngineReply, EngineCall, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
-import { createHandler } from '../engine/handle.ts';
-import { answerAboutCode } from '../engine/handlerRun.ts';
+import { createRequestHandler } from '../engine/handle.ts';
+import { createUserCodeHandler } from '../engine/handlerRun.ts';
 import { MirrorHost } from '../engine/page.testkit.ts';
 import { FrameLoop } from './frameLoop.ts';
 import type { PageParts } from './playgroundPage.ts';
@@ -52,13 +52,13 @@ export class TestLine implements EngineChannel {
     (bugs) => (this.host = new MirrorHost({ bugs })),
     () => (this.#ticks += this.tickMs),
   );
-  #answer = createHandler(
+  #answer = createRequestHandler(
     this.#engine,
     (said) => {
       this.#heard(structuredClone(said));
     },
     () => Promise.resolve(this.wording),
-    answerAboutCode(this.#engine),
+    createUserCodeHandler(this.#engine),
   );
   #heard: (answer: EngineReply) => void = () => undefined;
   #died: (reason: string) => void = () => undefined;

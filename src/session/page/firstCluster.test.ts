@@ -5,7 +5,7 @@
 
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';
-import { trio } from '../engine/page.testkit.ts';
+import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { newestLeader } from '../facts/clusterFacts.ts';
 import { SILENT_BEATS } from './channel/engineClient.ts';
 import { createPageWith } from './playgroundPage.ts';
@@ -42,7 +42,7 @@ async function live(): Promise<void> {
 beforeEach(async () => {
   bench = new Bench();
   page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await page.rerun({}, 'a run of mine');
   await live();
 });
@@ -107,7 +107,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
 
   it('is given up for a new run', async () => {
     await beats(SILENT_BEATS);
-    await page.newRun({ ...trio, seed: 4 });
+    await page.newRun({ ...threeNodeSetup, seed: 4 });
     expect(bench.line.closed).toBe(true);
     expect(state()).toMatchObject({ trouble: null, pending: 0, setup: { seed: 4 } });
     expect(state().frame.branches).toHaveLength(1);
@@ -125,7 +125,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
 });
 
 it('an engine is given up at the time that the clock shows, between two events', async () => {
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   page.setSpeed(1 / 20);
   page.play();
   await bench.frame();

@@ -93,7 +93,7 @@ export class FirstCluster extends EngineCluster {
 
   override async exportScenario(): Promise<string> {
     const kept = this.#care.isTroubled ? this.kept() : null;
-    return kept === null ? super.exportScenario() : (await import('../engine/keptText.ts')).keptText(kept);
+    return kept === null ? super.exportScenario() : (await import('../engine/keptText.ts')).exportSavedRun(kept);
   }
 
   /**

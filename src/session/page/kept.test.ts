@@ -1,7 +1,7 @@
 /** Tests that a run saved by one page opens identically on another. */
 import { beforeEach, expect, it } from 'vitest';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
-import { trio } from '../engine/page.testkit.ts';
+import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { newestLeader } from '../facts/clusterFacts.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
@@ -27,7 +27,7 @@ function stored(of: Page): SavedRun {
 beforeEach(async () => {
   const bench = new Bench();
   page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   page.setSpeed(Infinity);
   page.play();
   for (let i = 0; i < 40 && newestLeader(page.first.store.getState().frame) === null; i += 1) await bench.frame();

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { trio } from '../engine/page.testkit.ts';
+import { threeNodeSetup } from '../engine/page.testkit.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { Bench } from './bench.testkit.ts';
@@ -7,7 +7,7 @@ import { firstRun, openFirst, type Source } from './opening.ts';
 
 const nothing: Source = () => Promise.resolve(false);
 const run: Source = async (page) => {
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   return true;
 };
 let page: Page;
@@ -22,7 +22,7 @@ it('a page opens with what the first source has, and asks no other', async () =>
     throw new Error('asked for nothing');
   };
   await openFirst(page, [nothing, run, never]);
-  expect(opened()).toEqual(trio);
+  expect(opened()).toEqual(threeNodeSetup);
 });
 
 it('with nothing anywhere it is the run for a newcomer', async () => {

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { findBug } from '../../bugs/zoo.ts';
 import { type ZooScenario, zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
-import { trio } from '../engine/page.testkit.ts';
+import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { canPlay, newestLeader } from '../facts/clusterFacts.ts';
 import type { Page } from '../contract/page.ts';
 import { crashLeader } from './pageActs.ts';
@@ -23,7 +23,7 @@ async function openManual(): Promise<void> {
 beforeEach(async () => {
   bench = new Bench();
   page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
 });
 
 describe('playing', () => {
@@ -142,7 +142,7 @@ describe('notices', () => {
     page.notify('bad', 'Something of this run.');
     await page.openScenario('{', 'broken.json');
     expect(page.store.getState().notices.map(({ message }) => message)).toContain('Something of this run.');
-    await page.newRun(trio);
+    await page.newRun(threeNodeSetup);
     expect(page.store.getState().notices).toEqual([]);
   });
 });
@@ -344,7 +344,7 @@ describe('bad input and bad luck', () => {
   it('an engine that never comes up is said, with its reason', async () => {
     const other = new Bench();
     const unborn = createPageWith(other);
-    const asked = unborn.newRun(trio);
+    const asked = unborn.newRun(threeNodeSetup);
     other.die('the network worker could not be loaded');
     await asked;
     expect(unborn.store.getState()).toMatchObject({

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { trio } from '../engine/page.testkit.ts';
+import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { Bench } from './bench.testkit.ts';
 
 it('makes trouble while time plays, until it is stopped or another run is shown', async () => {
   const bench = new Bench();
   const page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   const given = () => bench.calls.filter(({ request }) => request.op === 'commands').length;
   page.setSpeed(10);
   page.setAutopilot('wild');
@@ -21,13 +21,13 @@ it('makes trouble while time plays, until it is stopped or another run is shown'
   expect(given()).toBe(before);
 
   page.setAutopilot('calm');
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   expect(page.store.getState().autopilot).toBeNull();
 });
 
 it('has no moment to act where time stands still', async () => {
   const page = createPageWith(new Bench());
-  await page.newRun({ ...trio, network: { ...trio.network, mode: 'manual' } });
+  await page.newRun({ ...threeNodeSetup, network: { ...threeNodeSetup.network, mode: 'manual' } });
   page.setAutopilot('wild');
   expect(page.store.getState().autopilot).toBeNull();
   expect(page.store.getState().notices.map(({ message }) => message)).toEqual([{ kind: 'autopilotNeedsTime' }]);

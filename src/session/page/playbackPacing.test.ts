@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';
-import { trio } from '../engine/page.testkit.ts';
+import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { Bench } from './bench.testkit.ts';
 
@@ -15,7 +15,7 @@ interface Screen {
 async function playing(hertz: number, speed: number): Promise<Screen> {
   const bench = new Bench();
   const page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   page.setSpeed(speed);
   page.play();
   await bench.frame();

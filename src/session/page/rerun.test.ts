@@ -3,7 +3,7 @@ import { bugZoo } from '../../bugs/zoo.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { trio } from '../engine/page.testkit.ts';
+import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { Bench, settled } from './bench.testkit.ts';
 
 async function violatedAtEnd(page: ReturnType<typeof createPageWith>): Promise<string[]> {
@@ -38,7 +38,7 @@ it.each(
 
 it('ends where the run ended, though more was due in that instant', async () => {
   const page = createPageWith(new Bench());
-  await page.newRun({ ...trio, seed: 103, network: { ...trio.network, latencyMs: [10, 10] } });
+  await page.newRun({ ...threeNodeSetup, seed: 103, network: { ...threeNodeSetup.network, latencyMs: [10, 10] } });
   for (let i = 0; i < 12; i += 1) {
     page.stepForward();
     await settled();

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { RunCommand } from '../../trace/command.ts';
-import { trio } from '../engine/page.testkit.ts';
+import { threeNodeSetup } from '../engine/page.testkit.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { Bench, settled } from './bench.testkit.ts';
@@ -32,7 +32,7 @@ async function steps(count: number): Promise<void> {
 
 beforeEach(async () => {
   page = createPageWith(new Bench());
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await steps(4);
 });
 
@@ -119,7 +119,7 @@ it('opens the run again that another took the place of, and that one again', asy
   await give({ type: 'crash', node: 'S1' });
   page.first.select({ kind: 'node', node: 'S2' });
   const left = page.first.store.getState();
-  await page.newRun({ ...trio, seed: 4 });
+  await page.newRun({ ...threeNodeSetup, seed: 4 });
   await steps(2);
   await press('undo');
   expect(said()).toEqual({ kind: 'backIn', title: null });

@@ -23,7 +23,7 @@ it.each([
   const { run, made } = readLink(address);
   const commands = run.branches[0]?.commands ?? [];
   const page = new TestPage();
-  page.take(await page.engine.reopen(run));
+  page.applyUpdate(await page.engine.reopen(run));
   const { frame, events } = page.state;
   expect(page.engine.simulation.run().commands).toEqual(commands);
   expect(page.engine.simulation.commandsDone).toBe(commands.length);
@@ -56,7 +56,7 @@ it('a saved run opens where it was left, with a remark only if it now plays diff
     const kept = readKept(text);
     if (!('run' in kept)) throw new Error(JSON.stringify(kept));
     const page = new TestPage();
-    const { remarks = [] } = page.take(await page.engine.reopen(kept.run));
+    const { remarks = [] } = page.applyUpdate(await page.engine.reopen(kept.run));
     expect(page.state.frame.eventCount).toBe(kept.run.events);
     remarked.push(remarks.map(({ fact }) => fact.kind));
   }

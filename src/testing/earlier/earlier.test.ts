@@ -72,7 +72,7 @@ afterAll(() => {
 /** Opens a run where it was left, and gives the mark of what it did last. */
 async function markOf({ run }: HeldRun): Promise<string> {
   const page = new TestPage();
-  page.take(await page.engine.reopen(run));
+  page.applyUpdate(await page.engine.reopen(run));
   const { frame, events } = page.state;
   expect([frame.time, frame.branches.length]).toEqual([run.time, run.branches.length]);
   return seenOf(frame, events).mark;
@@ -141,10 +141,10 @@ it.each([
     if (branch === undefined || run.branches.length > 1) continue;
     const commands = branch.commands.map((recorded, i) => (i === 0 ? recorded : { ...recorded, afterEvents: recorded.afterEvents + by }));
     const page = new TestPage();
-    page.take(
+    page.applyUpdate(
       await page.engine.reopen({ ...run, branches: [{ ...branch, commands, endEvents: branch.endEvents + by }], events: 0, time: 0 }),
     );
-    page.take(await page.engine.seekEvent(Infinity));
+    page.applyUpdate(await page.engine.seekEvent(Infinity));
     const came: number[] = [];
     replayRun({ ...page.engine.simulation.run(), commands }, page.engine.simulation.eventCount, ({ kind, command, time }) => {
       if (kind === 'command' && commands.some((recorded) => recorded.command === command)) came.push(time);
@@ -181,7 +181,7 @@ it('a run that the browser kept goes on where it was left', async () => {
     if (!('run' in kept)) throw new Error(JSON.stringify(kept));
     const { run } = kept;
     const page = new TestPage();
-    const { remarks } = page.take(await page.engine.reopen(run));
+    const { remarks } = page.applyUpdate(await page.engine.reopen(run));
     expect(remarks).toEqual([]);
     expect(page.state.frame).toMatchObject({ time: run.time, eventCount: run.events, branch: run.branch });
   }

@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { trio } from '../../session/engine/page.testkit.ts';
+import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench } from '../../session/page/bench.testkit.ts';
@@ -54,7 +54,7 @@ beforeAll(async () => {
 beforeEach(async () => {
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined, removeEventListener: () => undefined }));
   page = createPageWith(new Bench());
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
 });
 
 afterEach(() => {

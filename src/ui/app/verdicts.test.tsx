@@ -11,7 +11,7 @@ import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import type { EngineCall } from '../../session/contract/engineProtocol.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
-import { trio } from '../../session/engine/page.testkit.ts';
+import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import { codeBatchOf, type CodeRow } from '../../session/homework/codeBatch.ts';
 import { writeCodeAnswer } from '../../session/homework/codeHomework.ts';
 import { trustCode } from '../../session/page/code/consent.ts';
@@ -104,12 +104,12 @@ describe('the invariants', () => {
   const pills = async (): Promise<string[]> => [await html(<InvariantsPill />), await html(<InvariantsPill short />)];
 
   it('don’t read as holding once the linearizability check has given up', async () => {
-    await page.newRun(trio);
+    await page.newRun(threeNodeSetup);
     for (const pill of await pills()) expect(pill).toContain(CHECK_MARK);
     expect(await html(<GrainChoice />)).toContain(englishWords.transport.grain.noViolation);
 
     vi.spyOn(ClientHistory.prototype, 'verdict', 'get').mockReturnValue('unknown');
-    await page.newRun(trio);
+    await page.newRun(threeNodeSetup);
     for (const pill of await pills())
       expect([pill, textOf(pill)]).toEqual([expect.not.stringMatching(HOLDS), expect.stringMatching(/unknown/)]);
     expect(await html(<GrainChoice />)).not.toContain(englishWords.transport.grain.noViolation);
@@ -118,7 +118,7 @@ describe('the invariants', () => {
   });
 
   it('don’t read as holding when any one is violated, also outside the paper’s five', async () => {
-    await page.newRun(trio);
+    await page.newRun(threeNodeSetup);
     const { invariants } = page.first.store.getState().frame;
     expect(invariants.filter(({ figure3 }) => !figure3).length).toBeGreaterThan(5);
     for (const { property } of invariants) {

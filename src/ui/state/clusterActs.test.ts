@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { trio } from '../../session/engine/page.testkit.ts';
+import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import { Bench, settled } from '../../session/page/bench.testkit.ts';
 import { addNode } from './clusterActs.ts';
 
 it('nodes without a place are told in one hint, and other notices stay', async () => {
   const page = createPageWith(new Bench());
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   page.notify('info', 'Of something else.');
   const told = () => page.store.getState().notices.map((notice) => [notice.message, notice.action]);
   await addNode(page, page.first);

@@ -11,7 +11,7 @@ import { renderPlainExplanation } from './said.testkit.ts';
 function why({ page }: Stage, envelope: Envelope) {
   const { frame, events } = page.state;
   const fate = fateOf(frame, events, envelope);
-  const [arrival = null, again = null] = page.foresee(toForesee(events, envelope, fate), frame.time);
+  const [arrival = null, again = null] = page.dryRun(toForesee(events, envelope, fate), frame.time);
   const found = whyMessage(frame, events, envelope, fate, { arrival, again });
   return found === null ? null : renderPlainExplanation(found);
 }

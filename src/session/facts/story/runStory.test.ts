@@ -3,7 +3,7 @@ import { libraryScenarios } from '../../../scenarios/library.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createPageWith } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
-import { trio } from '../../engine/page.testkit.ts';
+import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import { Bench, settled } from '../../page/bench.testkit.ts';
 import { placeIn, suitableSpeed } from './storyFacts.ts';
 
@@ -46,7 +46,7 @@ const timed = JSON.stringify({
 beforeEach(async () => {
   bench = new Bench();
   page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
 });
 
 describe('a run that tells a story', () => {

@@ -23,7 +23,7 @@ it('has a lane for a node that is added, from then on', async () => {
 
 it('keeps the lane when the cursor goes back to before it', async () => {
   const { page, builder } = await grown();
-  page.take(await page.engine.seekTime(500));
+  page.applyUpdate(await page.engine.seekTime(500));
   expect(page.state.frame.nodes).toHaveLength(3);
   expect(builder.update(page.state).lanes).toHaveLength(4);
 });

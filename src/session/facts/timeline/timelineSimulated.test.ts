@@ -9,8 +9,8 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
 import type { NodeFrame } from '../../contract/frame.ts';
-import { ledNow } from '../../engine/figureCounter.ts';
-import { NodeChangeWatch, nodesNow } from '../../engine/nodeChanges.ts';
+import { leadershipInputOf } from '../../engine/figureCounter.ts';
+import { NodeChangeTracker, currentNodeStates } from '../../engine/nodeChanges.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
 import { trimNodeChanges } from '../../contract/runUpdates.ts';
 import { leadershipOf } from '../whoLeads.ts';
@@ -33,12 +33,12 @@ function wildRun(seed: number): { events: TraceEvent[]; changes: NodeChange[]; s
   const { simulation, host } = startInlineRun(setup(seed));
   const events: TraceEvent[] = [];
   const seen: Seen[] = [];
-  const changes = nodesNow(simulation);
-  const watch = new NodeChangeWatch(simulation);
+  const changes = currentNodeStates(simulation);
+  const watch = new NodeChangeTracker(simulation);
   simulation.onEvent((event, observed) => {
     events.push(event);
-    changes.push(...watch.after(event));
-    const { old } = leadershipOf(ledNow(simulation));
+    changes.push(...watch.changesAfter(event));
+    const { old } = leadershipOf(leadershipInputOf(simulation));
     seen.push(
       observed.map(({ id, status, node, disk }) => ({
         old: old.has(id),

@@ -76,7 +76,7 @@ export class Stage {
   }
 
   #foresees(what: Supposition): Why {
-    const [foresight = null] = this.page.foresee([what], 0);
+    const [foresight = null] = this.page.dryRun([what], 0);
     if (foresight === null) throw new Error('it can’t happen now');
     return whyWhatIf(this.page.state.frame, foresight);
   }

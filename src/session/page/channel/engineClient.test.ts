@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LongWorkStatus } from '../../contract/pageState.ts';
-import { trio } from '../../engine/page.testkit.ts';
+import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import { createPageWith } from '../playgroundPage.ts';
 import { Bench } from '../bench.testkit.ts';
 import { Latest } from './engineClient.ts';
@@ -56,7 +56,7 @@ it('what takes long is on show until it is called off, which changes nothing but
   // Each look at the engine's clock takes longer than a piece of its work.
   bench.line.tickMs = 60;
   const page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   page.stepForward();
   await bench.frame();
   const before = page.first.store.getState();

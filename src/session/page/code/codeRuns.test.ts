@@ -10,7 +10,7 @@ import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import type { EngineReply, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';
-import { trio } from '../../engine/page.testkit.ts';
+import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { StartThread } from '../../sandbox/sandboxThread.ts';
 import { createPageWith } from '../playgroundPage.ts';
 import { Bench, settled, TestLine } from '../bench.testkit.ts';
@@ -29,7 +29,11 @@ const STANDS = 'export function onElectionTimeout(node) {';
 const without = (id: string): string => changed(STANDS, `${STANDS} if (node.id === '${id}') return;`);
 const NEVER_STANDS = changed(STANDS, `${STANDS} return;`);
 
-const setupWith = (text: string): RunSetup => ({ ...trio, disk: { fsyncMs: [2, 6] }, cluster: { ...trio.cluster, code: { text } } });
+const setupWith = (text: string): RunSetup => ({
+  ...threeNodeSetup,
+  disk: { fsyncMs: [2, 6] },
+  cluster: { ...threeNodeSetup.cluster, code: { text } },
+});
 
 class CodeBench extends Bench {
   readonly sandboxed: TestLine[] = [];
@@ -108,7 +112,7 @@ describe('which engine plays', () => {
     expect([bench.leader !== '', bench.line.calls, bench.engines]).toEqual([true, [], [0, 1]]);
     expect(await bench.page.compare({ options: { heartbeatMs: 20 } })).toBe(true);
     expect(bench.engines).toEqual([0, 2]);
-    await bench.page.newRun(trio);
+    await bench.page.newRun(threeNodeSetup);
     expect(bench.engines).toEqual([1, 0]);
     bench.page.undo();
     await settled();
@@ -118,7 +122,7 @@ describe('which engine plays', () => {
   it('changes when a plain run gets code, at first for no node and from now on for one, and it stays the same run', async () => {
     const bench = new CodeBench();
     const { page } = bench;
-    await page.newRun(trio);
+    await page.newRun(threeNodeSetup);
     await page.playTo(1000);
     await page.compare({ options: { heartbeatMs: 20 } });
     page.watchRuns({ beforeSwitch: () => (bench.opened += 1) });
@@ -156,7 +160,7 @@ describe('consent', () => {
     expect([await declined, bench.opened]).toEqual([{ kind: 'codeNotRun' }, 0]);
     const left = bench.page.first.command({ type: 'code', text });
     const held = await bench.held();
-    await bench.page.newRun(trio);
+    await bench.page.newRun(threeNodeSetup);
     held?.run();
     expect([await left, await bench.held(), isTrusted(text), bench.commands]).toEqual([null, null, false, []]);
   });
@@ -285,7 +289,7 @@ describe('code that gets stuck', () => {
 describe('what the sandbox says', () => {
   it('can’t open another run, claim homework or speak for the page', async () => {
     const bench = await CodeBench.playing();
-    const forged = { setup: trio, story: { task: {} }, remarks: [{ tone: 'good', fact: { kind: 'newerVersion' } }] };
+    const forged = { setup: threeNodeSetup, story: { task: {} }, remarks: [{ tone: 'good', fact: { kind: 'newerVersion' } }] };
     bench.forges = (answer) => ('update' in answer ? { ...answer, update: { ...answer.update, ...forged } } : answer);
     await bench.page.playTo(1100);
     expect([bench.opened, bench.shown.story, bench.notices, bench.shown.frame.time]).toEqual([0, null, [], 1100]);

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { trio } from '../../engine/page.testkit.ts';
+import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
 import { newestLeader } from '../../facts/clusterFacts.ts';
 import { createPageWith } from '../playgroundPage.ts';
@@ -27,7 +27,7 @@ async function playTo(time: number): Promise<void> {
 beforeEach(async () => {
   bench = new Bench();
   page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
 });
 
 /** Everything that a viewer sees of a moment, without what an option alone changes. */
@@ -331,7 +331,7 @@ describe('the page’s hands', () => {
   it('ends with another run, and its workers with it', async () => {
     await page.compare({});
     expect(a().second).not.toBeNull();
-    await page.newRun(trio);
+    await page.newRun(threeNodeSetup);
     expect(page.store.getState().second).toBeNull();
     expect(bench.others.map(({ closed }) => closed)).toEqual([true]);
   });

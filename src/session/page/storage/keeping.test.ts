@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { assertDefined } from '../../../base/assert.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
-import { trio } from '../../engine/page.testkit.ts';
+import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
 import { firstRun } from '../opening.ts';
 import { createPageWith } from '../playgroundPage.ts';
@@ -112,7 +112,7 @@ afterEach(() => vi.useRealTimers());
 
 it('a page that was closed comes back where it was: branches, moment, selection, speed, second cluster', async () => {
   const { page, close } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await act(page);
   page.first.seekEvent(1);
   await settled();
@@ -140,7 +140,7 @@ it.each([
   ['just before the page unloads', 1000],
 ])('a reload restores a save that the browser aborted, made %s', async (_when, restMs) => {
   const { page, close } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await act(page);
   await pass(1000);
   browser.dropsWrites = true;
@@ -157,7 +157,7 @@ it.each([
 
 it('the backup of an aborted save doesn’t replace a newer save of another tab', async () => {
   const first = browser.tab();
-  await first.page.newRun(trio);
+  await first.page.newRun(threeNodeSetup);
   await act(first.page);
   await pass(1000);
   browser.dropsWrites = true;
@@ -180,7 +180,7 @@ it('the backup of an aborted save doesn’t replace a newer save of another tab'
 
 it('writes once things have come to rest, and now and then while time plays', async () => {
   const { page, bench } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await pass(1000);
   const before = browser.writes;
   for (let i = 0; i < 5; i += 1) {
@@ -200,12 +200,12 @@ it('writes once things have come to rest, and now and then while time plays', as
 
 it('another run has another row, the same run the same, and what was left is kept as it was left', async () => {
   const { page, keeping } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await pass(1000);
   await act(page);
   const left = shown(page);
   const id = keeping.runs.store.getState().own ?? '';
-  await page.newRun({ ...trio, seed: 4 });
+  await page.newRun({ ...threeNodeSetup, seed: 4 });
   await pass(1000);
   expect(browser.rows.size).toBe(2);
   expect(await keeping.open(id)).toBeNull();
@@ -216,7 +216,7 @@ it('another run has another row, the same run the same, and what was left is kep
 
 it('of two tabs with one run the later one goes on with a copy', async () => {
   const first = browser.tab();
-  await first.page.newRun(trio);
+  await first.page.newRun(threeNodeSetup);
   await pass(1000);
   const second = browser.tab();
   await second.keeping.openLast(browser.last ?? '');
@@ -240,7 +240,7 @@ it('the run of a first visit isn’t kept until something happens', async () => 
 
 it('a run that can’t be made again is said, and stays', async () => {
   const { page } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await pass(1000);
   const id = browser.last ?? '';
   browser.texts.set(id, (browser.texts.get(id) ?? '').replace('"branch":0', '"branch":7'));
@@ -253,7 +253,7 @@ it('a run that can’t be made again is said, and stays', async () => {
 
 it('a name, a pin and what was taken out stay so', async () => {
   const { page, keeping } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await pass(1000);
   const id = browser.last ?? '';
   await keeping.change(id, { name: 'for Tuesday', pinned: true });
@@ -270,7 +270,7 @@ it('a name, a pin and what was taken out stay so', async () => {
 it('a browser that keeps nothing is said to, and the page goes on', async () => {
   browser.refuses = new DOMException('no', 'SecurityError');
   const { page, keeping } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await pass(1000);
   await act(page);
   await pass(1000);
@@ -282,7 +282,7 @@ it('a browser that keeps nothing is said to, and the page goes on', async () => 
 async function filled(others: number) {
   const tab = browser.tab();
   for (let seed = 1; seed <= others; seed += 1) {
-    await tab.page.newRun({ ...trio, seed });
+    await tab.page.newRun({ ...threeNodeSetup, seed });
     await pass(1000);
   }
   const size = KEPT_MOST / others;
@@ -294,7 +294,7 @@ it('on a full disk everything stays that was kept before', async () => {
   const { page, keeping } = await filled(3);
   const before = [...browser.rows.keys()];
   browser.refuses = new DOMException('full', 'QuotaExceededError');
-  await page.newRun({ ...trio, seed: 9 });
+  await page.newRun({ ...threeNodeSetup, seed: 9 });
   await pass(1000);
   expect([...browser.rows.keys()]).toEqual(before);
   expect([...browser.texts.keys()]).toEqual(before);
@@ -309,7 +309,7 @@ it('what had to go for another run is named, and had back by Undo for good', asy
   const { page } = await filled(3);
   const [oldest = ''] = browser.rows.keys();
   const text = browser.texts.get(oldest);
-  await page.newRun({ ...trio, seed: 9 });
+  await page.newRun({ ...threeNodeSetup, seed: 9 });
   await pass(1000);
   expect([browser.rows.size, browser.rows.has(oldest)]).toEqual([3, false]);
   const notice = assertDefined(page.store.getState().notices.at(-1), 'notice');
@@ -324,7 +324,7 @@ it('what had to go for another run is named, and had back by Undo for good', asy
 
 it('a name and a pin that another tab gives stay when the run goes on, and a list that is open shows them', async () => {
   const first = browser.tab();
-  await first.page.newRun(trio);
+  await first.page.newRun(threeNodeSetup);
   await pass(1000);
   const second = browser.tab();
   await second.keeping.runs.refresh();
@@ -342,7 +342,7 @@ it('a name and a pin that another tab gives stay when the run goes on, and a lis
 
 it('what another version has written is listed apart, and can be saved, deleted and had back; the others stay as they are', async () => {
   const { page, keeping } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   await pass(1000);
   const id = browser.last ?? '';
   const later = { id: 'z', title: 'later', usedAt: 1, size: 10, contents: 'x' };
@@ -368,7 +368,7 @@ it('what another version has written is listed apart, and can be saved, deleted 
 
 it('says from where on a run plays differently than when it was kept', async () => {
   const { page, close } = browser.tab();
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   for (let steps = 0; steps < 100; steps += 1) {
     page.stepForward();
     await settled();
@@ -399,7 +399,7 @@ it('says from where on a run plays differently than when it was kept', async () 
 
 it('a page that comes back from the browser’s memory leaves its run to the tab that has taken it meanwhile', async () => {
   const first = browser.tab();
-  await first.page.newRun(trio);
+  await first.page.newRun(threeNodeSetup);
   await act(first.page);
   await pass(1000);
   const id = assertDefined(browser.last, 'the run is kept');

@@ -110,7 +110,7 @@ export class KeptRuns {
   async file(id: string): Promise<string | null> {
     const kept = await this.read(id);
     if (kept !== null && 'run' in kept) {
-      const { keptText } = await import('../../engine/keptText.ts');
+      const { exportSavedRun: keptText } = await import('../../engine/keptText.ts');
       try {
         return keptText(kept.run);
       } catch {

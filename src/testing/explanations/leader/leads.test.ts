@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
-import { NodeChangeWatch, nodesNow } from '../../../session/engine/nodeChanges.ts';
+import { NodeChangeTracker, currentNodeStates } from '../../../session/engine/nodeChanges.ts';
 import type { NodeChange } from '../../../session/contract/foresight.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
@@ -43,13 +43,13 @@ function untrue(run: MadeRun): string[] {
   };
   const changes: NodeChange[] = [];
   const moments: Told[] = [];
-  let watch: NodeChangeWatch | null = null;
+  let watch: NodeChangeTracker | null = null;
   let last = '';
   for (const { frame, simulation } of momentsOf(run, () => true)) {
     if (watch === null) {
-      const watching = (watch = new NodeChangeWatch(simulation));
-      changes.push(...nodesNow(simulation));
-      simulation.onEvent((event) => changes.push(...watching.after(event)));
+      const watching = (watch = new NodeChangeTracker(simulation));
+      changes.push(...currentNodeStates(simulation));
+      simulation.onEvent((event) => changes.push(...watching.changesAfter(event)));
     }
     const event = simulation.eventCount;
     const { leader, hindrance, old } = leadership(frame);

@@ -1,5 +1,5 @@
 /** Every question that the page can be asked at a moment, with its answer. */
-import { foresee } from '../../../session/engine/foreseeing.ts';
+import { dryRunInput } from '../../../session/engine/foreseeing.ts';
 import { fateOf, type MessageFate } from '../../../session/facts/requestAttempts.ts';
 import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
 import { whyEvent } from '../../../session/facts/why/chain.ts';
@@ -32,7 +32,7 @@ export function* askedOfWhatMayCome(frame: Frame, events: Events, simulation: Si
   for (const node of frame.nodes) {
     for (const step of supposableSteps(node)) {
       const what = supposing(node.id, step, messagesTo(frame, node.id)[0] ?? null);
-      const foresight = what === null ? null : foresee(simulation, what, frame.time);
+      const foresight = what === null ? null : dryRunInput(simulation, what, frame.time);
       if (foresight !== null) yield whyWhatIf(frame, foresight);
     }
   }
@@ -63,7 +63,7 @@ export function* askedOfMessages(frame: Frame, events: Events, simulation: Simul
     if (seen.has(envelope.id)) continue;
     seen.add(envelope.id);
     const fate = fateOf(frame, events, envelope);
-    const told = (what: Supposition) => foresee(simulation, what, frame.time);
+    const told = (what: Supposition) => dryRunInput(simulation, what, frame.time);
     const [arrival = null, again = null] = toForesee(events, envelope, fate).map(told);
     yield { envelope, fate, why: whyMessage(frame, events, envelope, fate, { arrival, again }) };
   }

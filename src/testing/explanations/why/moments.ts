@@ -2,8 +2,8 @@
 import { startInlineRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import { bootCluster } from '../../../session/page/opening.ts';
 import { FrameBuilder } from '../../../session/engine/frameBuilder.ts';
-import { History } from '../../../session/engine/history.ts';
-import { watch } from '../../../session/engine/replay.ts';
+import { BranchHistory } from '../../../session/engine/history.ts';
+import { monitorSimulation } from '../../../session/engine/replay.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { mergeUpdate } from '../../../session/page/engineCluster.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
@@ -29,17 +29,17 @@ export interface RunMoment {
 export function* momentsOf({ setup, commands, events }: MadeRun, wanted: (event: number) => boolean): Generator<RunMoment> {
   const { simulation, host } = startInlineRun(setup, commands);
   const frames = new FrameBuilder();
-  const history = new History(0, 0, 0, null);
-  const world = watch(
+  const history = new BranchHistory(0, 0, 0, null);
+  const world = monitorSimulation(
     simulation,
     null,
     () => history,
-    (event) => frames.heard(event),
+    (event) => frames.noteEvent(event),
   );
   let state = { ...bootCluster, setup };
   do {
     if (!wanted(simulation.eventCount)) continue;
-    const update = frames.update(world, history, [history]);
+    const update = frames.buildUpdate(world, history, [history]);
     state = { ...state, ...mergeUpdate(state, { ...update, events: null }) };
     yield { frame: state.frame, simulation };
   } while (simulation.eventCount < events && runOneEvent(simulation, host, Infinity));

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { trio } from '../../../session/engine/page.testkit.ts';
+import { threeNodeSetup } from '../../../session/engine/page.testkit.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { createPageWith } from '../../../session/page/playgroundPage.ts';
 import { Bench, settled } from '../../../session/page/bench.testkit.ts';
@@ -24,7 +24,7 @@ async function playTo(time: number): Promise<void> {
 beforeEach(async () => {
   bench = new Bench();
   page = createPageWith(bench);
-  await page.newRun(trio);
+  await page.newRun(threeNodeSetup);
   page.setSpeed(1);
   await playTo(400);
 });
