@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from './support/test.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
-import { askAddress, askingOf } from '../src/session/experiments/asking.ts';
+import { experimentHash, createExperimentInput } from '../src/session/experiments/asking.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { keys, predict } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
@@ -218,7 +218,7 @@ async function drop(page: Page, names: readonly string[]): Promise<void> {
 }
 
 test('an operator enters a round trip, gets a timeout, and looks at one failure', { tag: '@full' }, async ({ page }) => {
-  const playground = await Playground.openCalm(page, `./${askAddress(askingOf(ownQuestion))}`);
+  const playground = await Playground.openCalm(page, `./${experimentHash(createExperimentInput(ownQuestion))}`);
   const desk = new NumbersDesk(page);
   await desk.answered();
   await desk.type('round trip', '2');

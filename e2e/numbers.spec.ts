@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { runTrials } from '../src/experiments/askDots.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { runIn } from '../src/session/links/runInPicture.ts';
-import { askAddress, askingOf, planOf } from '../src/session/experiments/asking.ts';
+import { experimentHash, createExperimentInput, planForPage } from '../src/session/experiments/asking.ts';
 import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { keys, predict, readOn } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
@@ -12,7 +12,7 @@ import { Playground } from './support/playground.ts';
 
 test.use({ everything: true });
 
-const ownAddress = askAddress(askingOf(ownQuestion));
+const ownAddress = experimentHash(createExperimentInput(ownQuestion));
 
 test(
   'a dropped question is answered; a dot plays and tells why; Back and Esc lead to the reader’s own run',
@@ -31,7 +31,9 @@ test(
 
     await desk.plot.focus();
     for (const key of ['ArrowRight', 'ArrowRight', 'End', 'Enter']) await page.keyboard.press(key);
-    const longest = [...runTrials(planOf(askingOf(ownQuestion)))].reduce((a, b) => (b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a));
+    const longest = [...runTrials(planForPage(createExperimentInput(ownQuestion)))].reduce((a, b) =>
+      b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a,
+    );
     await expect(desk.run).toContainText(`failure ${longest.number} of 60 at 1,000 ms`);
     await playground.idle();
     await expect(desk.run).toContainText(/S\d won term \d/);
@@ -70,7 +72,9 @@ test('a link gives the same dots on any number of workers, and its pictures hold
   await expect(page.getByRole('textbox', { name: 'round trip' })).toHaveValue('150 ms');
   await desk.answered();
 
-  const dots = [...runTrials(planOf({ ...askingOf(ownQuestion), values: { roundTripMs: 150 } }))].sort((a, b) => a.column - b.column);
+  const dots = [...runTrials(planForPage({ ...createExperimentInput(ownQuestion), values: { roundTripMs: 150 } }))].sort(
+    (a, b) => a.column - b.column,
+  );
   const rows = String(await desk.save('CSV'))
     .trim()
     .split(/\r?\n/)
@@ -87,7 +91,7 @@ test('a link gives the same dots on any number of workers, and its pictures hold
 });
 
 test('a question with a control character gives a well-formed picture, and its numbers go on to the next question', async ({ page }) => {
-  await Playground.openCalm(page, `./${askAddress(askingOf({ ...ownQuestion, name: 'a \u001b b' }))}`);
+  await Playground.openCalm(page, `./${experimentHash(createExperimentInput({ ...ownQuestion, name: 'a \u001b b' }))}`);
   const desk = new NumbersDesk(page);
   await desk.type('round trip', '7');
   await page.getByRole('combobox', { name: 'system' }).selectOption('Consul');

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from './support/test.ts';
-import { askAddress, askingOf } from '../src/session/experiments/asking.ts';
+import { experimentHash, createExperimentInput } from '../src/session/experiments/asking.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
@@ -91,7 +91,7 @@ test('in every view what is to be touched is large enough, and axe finds nothing
 });
 
 test('a question’s fields fold to their labelled values, and a tap on a dot tells its run', { tag: '@full' }, async ({ page }) => {
-  await Playground.openCalm(page, `./${askAddress(askingOf(ownQuestion))}`);
+  await Playground.openCalm(page, `./${experimentHash(createExperimentInput(ownQuestion))}`);
   const desk = new NumbersDesk(page);
   await desk.answered();
   await expect(page.getByRole('textbox', { name: 'round trip' })).toBeHidden();

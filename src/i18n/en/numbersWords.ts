@@ -7,9 +7,9 @@ import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberText.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
-import type { LogQuestionWords } from '../../session/experiments/askOfLogs.ts';
-import type { ValueOrigin } from '../../session/experiments/asking.ts';
-import type { DotPlace } from '../../session/experiments/dotCalls.ts';
+import type { LogExperimentWords } from '../../session/experiments/askOfLogs.ts';
+import type { FieldValueOrigin } from '../../session/experiments/asking.ts';
+import type { TrialId } from '../../session/experiments/dotCalls.ts';
 import { type AdviceText, experimentWords } from './askWords.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
 import { systemConfigWarnings } from './systemWords.ts';
@@ -66,7 +66,7 @@ export const experimentPageWords = {
     }),
     system: { label: 'system', none: 'the paper’s Raft' },
     onlyPauses: 'How long the whole process stands still. A slow disk doesn’t hold up its heartbeats.',
-    origins: { logs: 'from your logs', assumed: 'assumed' } satisfies Record<ValueOrigin, string>,
+    origins: { logs: 'from your logs', assumed: 'assumed' } satisfies Record<FieldValueOrigin, string>,
     loggedRoundTrip: 'The quickest election in your logs took this long, so a round trip takes no longer.',
     choices: { disk: 'its disk', pauses: 'its process', busy: 'its machine', leader: 'the leader' } as Partial<Record<string, string>>,
   },
@@ -93,7 +93,7 @@ export const experimentPageWords = {
     const flags = advisedSystemConfig(plan, answer);
     return flags === null ? [] : systemConfigWarnings(flags);
   },
-  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderReport): LogQuestionWords => ({
+  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderReport): LogExperimentWords => ({
     timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',
     caveat: `These logs ${isTimed && until > from ? `cover ${formatLogSpan(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
   }),
@@ -134,7 +134,7 @@ export const experimentPageWords = {
         : `${time(dot.ms)} ${SPANS[plan.question.measure]}${spans.length > 1 ? ', in all' : ''}`,
     whole: 'Open on the stage',
   },
-  runTitle: (plan: ExperimentPlan, dot: DotPlace) => capitalize(experimentWords.whichDot(plan, dot)),
+  runTitle: (plan: ExperimentPlan, dot: TrialId) => capitalize(experimentWords.whichDot(plan, dot)),
   flags: {
     button: (system: ModelledSystem) => `For ${system}…`,
     buttonTitle: 'Settings for etcd, Consul, Vault, Nomad or TiKV',

@@ -7,9 +7,9 @@ import type { ExperimentSettingName } from '../../experiments/askSettings.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
 import type { LeaderReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { type Asking, askingOf, FIRST_QUESTION, type ValueOrigin } from './asking.ts';
+import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type FieldValueOrigin } from './asking.ts';
 
-export interface LogQuestionWords {
+export interface LogExperimentWords {
   /** The label under the column for the cluster's current timeout. */
   readonly timeout: string;
   /** A sentence about what these logs can't show. It comes first in the list of what the model leaves out. */
@@ -24,40 +24,46 @@ const SYSTEMS: Partial<Record<ServerProduct, ModelledSystem>> = {
   tikv: 'TiKV',
 };
 /** A leader that was lost for one of these causes stalled for about an election timeout or longer, whatever durations the logs report. */
-const STALLING: ReadonlySet<LeaderLossCause> = new Set(['disk', 'cpu', 'stalled', 'blocked']);
+const STALL_CAUSES: ReadonlySet<LeaderLossCause> = new Set(['disk', 'cpu', 'stalled', 'blocked']);
 /** The values used where the logs say nothing: a single data centre with healthy disks. */
-const ASSUMED = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as const;
+const ASSUMED_VALUES = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as const;
 
 /**
  * Returns the election-timeout experiment with its fields filled in from a report on a cluster's logs. The cluster's own timeout
  * becomes the baseline column.
  */
-export function askOfLogs({ members, electionTimeout, changes, timing, program }: LeaderReport, words: LogQuestionWords): Asking {
-  const usual = experimentDocuments[FIRST_QUESTION] as { readonly vary: { readonly timeoutMs: number[] }; readonly leavesOut: string[] };
+export function experimentFromLogs(
+  { members, electionTimeout, changes, timing, program }: LeaderReport,
+  words: LogExperimentWords,
+): ExperimentInput {
+  const builtIn = experimentDocuments[DEFAULT_EXPERIMENT_ID] as {
+    readonly vary: { readonly timeoutMs: number[] };
+    readonly leavesOut: string[];
+  };
   const timeoutMs = Math.min(120_000, Math.max(1, Math.round(electionTimeout.ms)));
   const document: Json = {
-    ...usual,
-    vary: { timeoutMs: [...new Set([...usual.vary.timeoutMs, timeoutMs])].sort((a, b) => a - b) },
+    ...builtIn,
+    vary: { timeoutMs: [...new Set([...builtIn.vary.timeoutMs, timeoutMs])].sort((a, b) => a - b) },
     usual: { label: words.timeout, timeoutMs },
     // Replace the first built-in sentence: it explains what a stall is, and so does the caveat.
-    leavesOut: [words.caveat, ...usual.leavesOut.slice(1)],
+    leavesOut: [words.caveat, ...builtIn.leavesOut.slice(1)],
   };
-  const asking = askingOf(document);
-  const hasStalled = changes.some(({ cause, wanted }) => !wanted && STALLING.has(cause));
+  const input = createExperimentInput(document);
+  const hasStalled = changes.some(({ cause, wanted }) => !wanted && STALL_CAUSES.has(cause));
   const stallMs = Math.max(timing.longestStallMs ?? 0, hasStalled ? timeoutMs : 0);
   const logged: Partial<Record<ExperimentSettingName, number | null>> = {
     // If the logs name fewer than three members, they most likely cover only part of the cluster.
     nodes: members.length >= 3 ? members.length : null,
     roundTripMs: timing.quickestVoteMs,
-    stallMs: stallMs > ASSUMED.stallMs ? stallMs : null,
+    stallMs: stallMs > ASSUMED_VALUES.stallMs ? stallMs : null,
   };
-  const values: Record<string, unknown> = { ...ASSUMED };
-  const origins: Partial<Record<ExperimentSettingName, ValueOrigin>> = {};
-  for (const field of asking.question.fields) {
+  const values: Record<string, unknown> = { ...ASSUMED_VALUES };
+  const origins: Partial<Record<ExperimentSettingName, FieldValueOrigin>> = {};
+  for (const field of input.question.fields) {
     const value = logged[field.name] ?? null;
     if (value !== null && 'range' in field) values[field.name] = Math.min(field.range.high, Math.max(field.range.low, Math.ceil(value)));
     origins[field.name] = value === null ? 'assumed' : 'logs';
   }
   const system = SYSTEMS[program];
-  return { ...asking, values, origins, ...(system && { system }) };
+  return { ...input, values, origins, ...(system && { system }) };
 }

@@ -19,9 +19,9 @@ import type { CardExperimentLink } from '../../scenarios/lesson/lessonDocument.t
 import type { Json } from '../../trace/scenario.ts';
 import { kindOf, packLink, unpackLink } from '../links/link.ts';
 import { elements, trimmed } from '../links/version1.ts';
-import type { DotPlace } from './dotCalls.ts';
+import type { TrialId } from './dotCalls.ts';
 
-export interface Asking {
+export interface ExperimentInput {
   /** The name of a built-in experiment, or the whole JSON document of a custom one. */
   readonly source: Json;
   /** The definition that `source` names or contains. */
@@ -32,43 +32,43 @@ export interface Asking {
    * Says for each field whether its value came from a cluster's logs or was assumed. Fields that the user has edited since aren't
    * listed. Null if no logs were used.
    */
-  readonly origins: Partial<Record<ExperimentSettingName, ValueOrigin>> | null;
+  readonly origins: Partial<Record<ExperimentSettingName, FieldValueOrigin>> | null;
   /** The trial that the user has selected in the plot, if any. */
-  readonly dot: DotPlace | null;
+  readonly trial: TrialId | null;
   /** The real system to model: the user's choice, or the system that wrote the imported logs. */
   readonly system?: ModelledSystem;
   /** The user's values from earlier experiments, including settings for which this experiment has no field. */
-  readonly carried?: Pick<Asking, 'values' | 'origins'>;
+  readonly carried?: Pick<ExperimentInput, 'values' | 'origins'>;
 }
 
 const valueOrigins = ['logs', 'assumed'] as const;
-export type ValueOrigin = (typeof valueOrigins)[number];
+export type FieldValueOrigin = (typeof valueOrigins)[number];
 
-export const FIRST_QUESTION = 'election-timeout';
+export const DEFAULT_EXPERIMENT_ID = 'election-timeout';
 
 /**
  * Returns the input for an experiment with all fields at their presets. `source` is the name of a built-in experiment or a JSON
  * document.
  * @throws `ScenarioDefect` for an unknown name or an invalid document
  */
-export function askingOf(source: Json): Asking {
+export function createExperimentInput(source: Json): ExperimentInput {
   const question =
     typeof source === 'string'
       ? assertDefined(builtInExperiment(readEnum({ path: 'question', value: source }, Object.keys(experimentDocuments))), 'the question')
       : readExperiment(source);
-  return { source, question, values: {}, origins: null, dot: null };
+  return { source, question, values: {}, origins: null, trial: null };
 }
 
 /**
  * Returns the input for the built-in experiment `id`, carrying over the field values and the system that the user has entered so
  * far. An experiment that reproduces a publication keeps its own values, and doesn't pass them on.
  */
-export function askingAfter(before: Asking, id: string): Asking {
+export function switchExperiment(before: ExperimentInput, id: string): ExperimentInput {
   const { values: earlier = {}, origins: earlierOrigins = null } = before.carried ?? {};
-  const own = reproducesPublication(before.question) ? null : before;
-  const elsewhere = Object.entries(earlierOrigins ?? {}).filter(([name]) => own?.values[name as ExperimentSettingName] === undefined);
-  const carried = { values: { ...earlier, ...own?.values }, origins: { ...Object.fromEntries(elsewhere), ...own?.origins } };
-  const next = { ...askingOf(id), carried, ...(before.system && { system: before.system }) };
+  const current = reproducesPublication(before.question) ? null : before;
+  const elsewhere = Object.entries(earlierOrigins ?? {}).filter(([name]) => current?.values[name as ExperimentSettingName] === undefined);
+  const carried = { values: { ...earlier, ...current?.values }, origins: { ...Object.fromEntries(elsewhere), ...current?.origins } };
+  const next = { ...createExperimentInput(id), carried, ...(before.system && { system: before.system }) };
   if (reproducesPublication(next.question)) return next;
   const fitting = next.question.fields.flatMap((field) => {
     const value = validateFieldValue(field, carried.values[field.name] ?? null);
@@ -82,28 +82,28 @@ export function askingAfter(before: Asking, id: string): Asking {
  * Returns the input for the experiment that a lesson card refers to, with the card's field values.
  * @throws `ScenarioDefect` for an unknown experiment or an invalid value
  */
-export function askingOfCard({ question, values }: CardExperimentLink): Asking {
-  const asking = askingOf(question);
-  return { ...asking, values: readFieldValues(asking.question, { path: 'values', value: values }) };
+export function experimentFromLessonCard({ question, values }: CardExperimentLink): ExperimentInput {
+  const input = createExperimentInput(question);
+  return { ...input, values: readFieldValues(input.question, { path: 'values', value: values }) };
 }
 
 /**
  * The most trials that the page runs for one experiment, because it redraws all of them several times a second. The command line
  * can run more.
  */
-const PAGE_DOTS_MAX = 100_000;
+const MAX_PAGE_TRIALS = 100_000;
 
 /** Plans the experiment, lowering its trials per column so that the total stays within `MAX_PAGE_TRIALS`. */
-export function planOf({ question, values, system }: Pick<Asking, 'question' | 'values' | 'system'>): ExperimentPlan {
+export function planForPage({ question, values, system }: Pick<ExperimentInput, 'question' | 'values' | 'system'>): ExperimentPlan {
   const plan = planExperiment(question, values, system);
-  const times = Math.min(question.times, Math.floor(PAGE_DOTS_MAX / plan.columns.length));
+  const times = Math.min(question.times, Math.floor(MAX_PAGE_TRIALS / plan.columns.length));
   return { ...plan, question: { ...question, times } };
 }
 
-const NAMED = /^#ask(?:=(.*))?$/;
+const NAMED_EXPERIMENT_HASH = /^#ask(?:=(.*))?$/;
 
-export function isAskAddress(hash: string): boolean {
-  return NAMED.test(hash) || kindOf(hash) === 'q';
+export function isExperimentHash(hash: string): boolean {
+  return NAMED_EXPERIMENT_HASH.test(hash) || kindOf(hash) === 'q';
 }
 
 /**
@@ -113,21 +113,21 @@ export function isAskAddress(hash: string): boolean {
  * Version 1 of the link holds `[name or document, values, [column, number], fields from logs, assumed fields, system]`, and must
  * always remain readable.
  */
-export function askAddress(asking: Asking): string {
-  const { source, values, origins, dot } = asking;
-  const isPlain = Object.keys(values).length === 0 && origins === null && dot === null && planOf(asking).system === null;
-  return typeof source === 'string' && isPlain ? `#ask=${source}` : askLink(asking);
+export function experimentHash(input: ExperimentInput): string {
+  const { source, values, origins, trial } = input;
+  const isPlain = Object.keys(values).length === 0 && origins === null && trial === null && planForPage(input).system === null;
+  return typeof source === 'string' && isPlain ? `#ask=${source}` : experimentLink(input);
 }
 
 /**
  * Returns the URL hash of a packed link to an experiment. The link holds the value of every field, so it still opens the same
  * experiment after the built-in presets have changed.
  */
-export function askLink(asking: Asking): string {
-  const { source, origins, dot } = asking;
+export function experimentLink(input: ExperimentInput): string {
+  const { source, origins, trial } = input;
   const named = valueOrigins.map((origin) => origins && Object.entries(origins).flatMap(([name, is]) => (is === origin ? [name] : [])));
-  const { values, system } = planOf(asking);
-  return packLink('q', trimmed([source, values, dot && [dot.column, dot.number], ...named, system], null));
+  const { values, system } = planForPage(input);
+  return packLink('q', trimmed([source, values, trial && [trial.column, trial.number], ...named, system], null));
 }
 
 /**
@@ -135,18 +135,18 @@ export function askLink(asking: Asking): string {
  * @throws `LinkDefect` for a malformed link
  * @throws `ScenarioDefect` for an unknown experiment name
  */
-export function readAskAddress(hash: string): Asking {
-  const named = NAMED.exec(hash);
-  return named === null ? unpackLink(hash, 'q', readAsking1) : askingOf(named[1] ?? FIRST_QUESTION);
+export function parseExperimentHash(hash: string): ExperimentInput {
+  const named = NAMED_EXPERIMENT_HASH.exec(hash);
+  return named === null ? unpackLink(hash, 'q', readInputV1) : createExperimentInput(named[1] ?? DEFAULT_EXPERIMENT_ID);
 }
 
-function readAsking1(place: DocumentValue): Asking {
+function readInputV1(place: DocumentValue): ExperimentInput {
   const { at } = elements(place, 'a question', 6);
   const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_SYSTEMS));
-  const asking = { ...askingOf(at(0, 'question').value ?? null), ...(system && { system }) };
-  const values = readFieldValues(asking.question, at(1, 'fields'));
-  const { columns, question } = planOf({ ...asking, values });
-  const dot = readNullable(at(2, 'dot'), (given) => {
+  const input = { ...createExperimentInput(at(0, 'question').value ?? null), ...(system && { system }) };
+  const values = readFieldValues(input.question, at(1, 'fields'));
+  const { columns, question } = planForPage({ ...input, values });
+  const trial = readNullable(at(2, 'dot'), (given) => {
     const parts = elements(given, 'a dot', 2);
     return {
       column: readInteger(parts.at(0, 'column'), 'a column', { low: 0, high: columns.length - 1 }),
@@ -161,6 +161,6 @@ function readAsking1(place: DocumentValue): Asking {
   );
   const origins = lists.every((list) => list === null)
     ? null
-    : (Object.fromEntries(lists.flatMap((list) => list ?? [])) as Asking['origins']);
-  return { ...asking, values, dot, origins };
+    : (Object.fromEntries(lists.flatMap((list) => list ?? [])) as ExperimentInput['origins']);
+  return { ...input, values, trial, origins };
 }

@@ -7,19 +7,19 @@ import {
   type ReplayableTrial,
 } from '../../experiments/askDots.ts';
 import '../page/channel/ownScripts.ts';
-import type { DotAnswer, DotCall, DotPlace } from './dotCalls.ts';
+import type { TrialResponse, TrialRequest, TrialId } from './dotCalls.ts';
 
-export interface DotThread {
-  call(call: DotCall): void;
+export interface TrialWorker {
+  call(call: TrialRequest): void;
   end(): void;
 }
 
 /** Starts a worker that runs trials. Tests pass their own implementation in place of a Web Worker. */
-export type StartDotThread = (hear: (answer: DotAnswer) => void, fail: (reason: string) => void) => DotThread;
+export type StartTrialWorker = (onResponse: (response: TrialResponse) => void, fail: (reason: string) => void) => TrialWorker;
 
-const startWorker: StartDotThread = (hear, fail) => {
+const startWorker: StartTrialWorker = (onResponse, fail) => {
   const worker = new Worker(new URL('./worker/dotWorker.ts', import.meta.url), { type: 'module', name: 'dots' });
-  worker.onmessage = ({ data }: MessageEvent<DotAnswer>) => hear(data);
+  worker.onmessage = ({ data }: MessageEvent<TrialResponse>) => onResponse(data);
   worker.onerror = (event) => {
     // The error is shown in place of the result, so stop it from also being reported as an uncaught error of the page.
     event.preventDefault();
@@ -32,15 +32,15 @@ const startWorker: StartDotThread = (hear, fail) => {
   return { call: (call) => worker.postMessage(call), end };
 };
 
-const THREADS_MAX = 8;
+const MAX_WORKERS = 8;
 
 /** Returns the number of workers to start. Leaves one CPU core for the page if there are more than two. */
-function usualThreads(): number {
+function defaultWorkerCount(): number {
   const cores = navigator.hardwareConcurrency || 2;
-  return Math.min(THREADS_MAX, cores > 2 ? cores - 1 : cores);
+  return Math.min(MAX_WORKERS, cores > 2 ? cores - 1 : cores);
 }
 
-export interface DotListener {
+export interface TrialListener {
   /** Called when more trials have finished. `isComplete` is true once all have. */
   more(isComplete: boolean): void;
   /** Called if a worker fails. The runner has already stopped. */
@@ -51,49 +51,49 @@ export interface DotListener {
  * Runs all trials of one plan in parallel and collects them. Each worker takes the next batch when it finishes one. The runner
  * can be stopped at any time; starting it again continues with the unfinished batches.
  */
-export class DotCount {
+export class ExperimentRunner {
   readonly #plan: ExperimentPlan;
-  readonly #start: StartDotThread;
+  readonly #startWorker: StartTrialWorker;
   /** Keyed by trial number and column, so that running an interrupted batch again adds no duplicates. */
-  readonly #dots = new Map<number, ExperimentTrial>();
-  readonly #open: Set<TrialBatch>;
-  #threads: DotThread[] = [];
+  readonly #trials = new Map<number, ExperimentTrial>();
+  readonly #unfinishedBatches: Set<TrialBatch>;
+  #threads: TrialWorker[] = [];
 
   constructor(plan: ExperimentPlan, start = startWorker) {
     this.#plan = plan;
-    this.#start = start;
-    this.#open = new Set(trialBatches(plan));
+    this.#startWorker = start;
+    this.#unfinishedBatches = new Set(trialBatches(plan));
   }
 
   /** The trials that have finished so far, in no particular order. */
-  get dots(): ExperimentTrial[] {
-    return [...this.#dots.values()];
+  get trials(): ExperimentTrial[] {
+    return [...this.#trials.values()];
   }
 
   get size(): number {
-    return this.#dots.size;
+    return this.#trials.size;
   }
 
-  go(listener: DotListener, threads = usualThreads()): void {
+  start(listener: TrialListener, threads = defaultWorkerCount()): void {
     this.stop();
     const plan = this.#plan;
-    const waiting = [...this.#open];
+    const waiting = [...this.#unfinishedBatches];
     const fail = (reason: string): void => {
       this.stop();
       listener.failed(reason);
     };
     this.#threads = waiting.splice(0, threads).map((first) => {
       let batch: TrialBatch | undefined = first;
-      const thread = this.#start((answer) => {
-        if (!('dots' in answer) || batch === undefined) return;
-        for (const dot of answer.dots) this.#dots.set(dot.number * plan.columns.length + dot.column, dot);
-        if (answer.isLast) {
-          this.#open.delete(batch);
+      const thread = this.#startWorker((response) => {
+        if (!('dots' in response) || batch === undefined) return;
+        for (const trial of response.dots) this.#trials.set(trial.number * plan.columns.length + trial.column, trial);
+        if (response.isLast) {
+          this.#unfinishedBatches.delete(batch);
           batch = waiting.shift();
           if (batch !== undefined) thread.call({ plan, batch });
         }
-        if (this.#open.size === 0) this.stop();
-        listener.more(this.#open.size === 0);
+        if (this.#unfinishedBatches.size === 0) this.stop();
+        listener.more(this.#unfinishedBatches.size === 0);
       }, fail);
       thread.call({ plan, batch });
       return thread;
@@ -106,22 +106,22 @@ export class DotCount {
 }
 
 /** Loads the recorded run of one trial at a time, by simulating the trial again in a worker. The worker is reused until `end` is called. */
-export class DotPlayer {
-  #thread: DotThread | null = null;
-  #waiting: { resolve(played: ReplayableTrial | null): void; reject(error: Error): void } | null = null;
+export class TrialRunLoader {
+  #thread: TrialWorker | null = null;
+  #pending: { resolve(played: ReplayableTrial | null): void; reject(error: Error): void } | null = null;
 
   /** Resolves to the trial with its run. Resolves to null if another trial is requested, or `end` is called, before it finishes. */
-  play(plan: ExperimentPlan, { column, number }: DotPlace): Promise<ReplayableTrial | null> {
-    if (this.#waiting !== null) this.end();
+  load(plan: ExperimentPlan, { column, number }: TrialId): Promise<ReplayableTrial | null> {
+    if (this.#pending !== null) this.end();
     return new Promise((resolve, reject) => {
-      this.#waiting = { resolve, reject };
+      this.#pending = { resolve, reject };
       this.#thread ??= startWorker(
-        (answer) => {
-          if ('played' in answer) this.#waiting?.resolve(answer.played);
-          this.#waiting = null;
+        (response) => {
+          if ('played' in response) this.#pending?.resolve(response.played);
+          this.#pending = null;
         },
         (reason) => {
-          this.#waiting?.reject(new Error(reason));
+          this.#pending?.reject(new Error(reason));
           this.end();
         },
       );
@@ -131,8 +131,8 @@ export class DotPlayer {
 
   end(): void {
     this.#thread?.end();
-    this.#waiting?.resolve(null);
+    this.#pending?.resolve(null);
     this.#thread = null;
-    this.#waiting = null;
+    this.#pending = null;
   }
 }

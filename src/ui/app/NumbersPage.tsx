@@ -115,7 +115,7 @@ function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: bool
   const isAtEnd = useClusterState(({ frame }) => frame.eventCount === played.endEvents);
   const reason = words.why(played);
   const line = useRef<HTMLDivElement>(null);
-  const isChosen = useAsk(({ asking }) => asking.dot !== null);
+  const isChosen = useAsk(({ asking }) => asking.trial !== null);
   useEffect(() => {
     if (isPhone && isChosen) line.current?.scrollIntoView({ block: 'nearest' });
   }, [played, isPhone, isChosen]);

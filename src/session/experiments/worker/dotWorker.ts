@@ -2,17 +2,17 @@
  * The entry point of the Web Worker that runs an experiment's trials. The page cancels work by terminating the worker, so the
  * worker never pauses to check for messages.
  */
-import { answerCall, type DotCall } from '../dotCalls.ts';
+import { handleTrialRequest, type TrialRequest } from '../dotCalls.ts';
 
 /** Finished trials are sent at this interval, so that the page shows progress during a slow batch. */
-const TOLD_EVERY_MS = 100;
+const FLUSH_INTERVAL_MS = 100;
 
-self.onmessage = ({ data }: MessageEvent<DotCall>) => {
+self.onmessage = ({ data }: MessageEvent<TrialRequest>) => {
   let last = performance.now();
-  const isDue = (): boolean => {
-    if (performance.now() - last < TOLD_EVERY_MS) return false;
+  const shouldFlush = (): boolean => {
+    if (performance.now() - last < FLUSH_INTERVAL_MS) return false;
     last = performance.now();
     return true;
   };
-  for (const answer of answerCall(data, isDue)) self.postMessage(answer);
+  for (const response of handleTrialRequest(data, shouldFlush)) self.postMessage(response);
 };

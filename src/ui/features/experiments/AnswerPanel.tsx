@@ -2,7 +2,7 @@
 import { Copy, Download, Link } from 'lucide-react';
 import { Suspense, useState } from 'react';
 import { advisesTimeout, reproducesPublication } from '../../../experiments/askQuestion.ts';
-import { askLink } from '../../../session/experiments/asking.ts';
+import { experimentLink } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -108,7 +108,7 @@ function TakeAlong({ form }: { form: PlotForm }) {
       <Button
         icon={<Link size={14} />}
         disabled={isInvalid}
-        onClick={() => setOpen({ link: location.origin + location.pathname + askLink(askStore.getState().asking) })}
+        onClick={() => setOpen({ link: location.origin + location.pathname + experimentLink(askStore.getState().asking) })}
       >
         {words.link.button}
       </Button>

@@ -1,6 +1,6 @@
 /** Shows an experiment's trials as a plot in which each dot can be selected by pointer or keyboard, and its statistics as a table. */
 import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
+import type { TrialId } from '../../../session/experiments/dotCalls.ts';
 import { Spoken } from '../../components/Said.tsx';
 import { useNumbersWords } from '../../state/language.tsx';
 import { chooseDot, useAsk } from '../../state/experiments/askStore.ts';
@@ -48,7 +48,7 @@ function Picture({ geometry }: { geometry: PlotGeometry }) {
   const played = useAsk((state) => state.played?.dot ?? null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const keys = useId();
-  const [pointed, setPointed] = useState<(DotPlace & { readonly byKey: boolean }) | null>(null);
+  const [pointed, setPointed] = useState<(TrialId & { readonly byKey: boolean }) | null>(null);
   const { width, height, plan } = geometry;
   useEffect(() => setPointed(null), [plan]);
   useLayoutEffect(() => {

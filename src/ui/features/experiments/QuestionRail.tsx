@@ -9,7 +9,7 @@ import { advisesTimeout, type ExperimentField, reproducesPublication, parseField
 import type { SettingValue } from '../../../experiments/askSettings.ts';
 import { MODELLED_SYSTEMS } from '../../../experiments/systems.ts';
 import { assertDefined } from '../../../base/assert.ts';
-import { askingAfter } from '../../../session/experiments/asking.ts';
+import { switchExperiment } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
@@ -23,7 +23,7 @@ export function QuestionHead({ onFile }: { onFile: () => void }) {
   const entries = (): MenuEntry[] => {
     const all = Object.keys(experimentDocuments).flatMap((id) => {
       const other = assertDefined(builtInExperiment(id), id);
-      const run = (): void => ask(askingAfter(askStore.getState().asking, id));
+      const run = (): void => ask(switchExperiment(askStore.getState().asking, id));
       return { published: reproducesPublication(other), label: pageTranslation(other.name), checked: id === source, run };
     });
     return [

@@ -4,7 +4,7 @@
  */
 import { experimentDocuments } from '../../../experiments/askLibrary.ts';
 import { withRun } from '../../../session/links/runInPicture.ts';
-import { askLink } from '../../../session/experiments/asking.ts';
+import { experimentLink } from '../../../session/experiments/asking.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { runFileName, saveFile, saveText } from '../../state/files.ts';
@@ -37,7 +37,7 @@ export async function saveAnswer(format: (typeof answerFormats)[number], form: P
   if (ctx === null) throw new Error('the browser has no canvas');
   const palette = lightPalette();
   const sheet = sheetOf(state, form, { pen: ctx, palette, words });
-  const link = askLink(asking);
+  const link = experimentLink(asking);
   const { headline } = words.advice(plan, answer);
   if (format === 'svg') {
     const pen = new SvgPen((text, font) => Object.assign(ctx, { font }).measureText(text).width);

@@ -4,7 +4,7 @@
  */
 import { scaleLinear, scaleLog } from 'd3';
 import type { ExperimentTrial } from '../../../experiments/askDots.ts';
-import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
+import type { TrialId } from '../../../session/experiments/dotCalls.ts';
 import { advisedColumn, type AskState } from '../../state/experiments/askStore.ts';
 import type { Box, Point } from '../../viz/plane.ts';
 
@@ -143,7 +143,7 @@ export function placedAt(geometry: PlotGeometry, column: number, rank: number): 
 }
 
 /** Returns the dot of a trial, with its position. Null if the trial hasn't finished yet or its column isn't drawn. */
-export function placed(geometry: PlotGeometry, { column, number }: DotPlace): PlacedDot | null {
+export function placed(geometry: PlotGeometry, { column, number }: TrialId): PlacedDot | null {
   return placedAt(geometry, column, geometry.columns[column]?.findIndex((dot) => dot.number === number) ?? -1);
 }
 

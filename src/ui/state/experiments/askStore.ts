@@ -11,24 +11,24 @@ import type { ExperimentSettingName, SettingValue } from '../../../experiments/a
 import type { ModelledSystem } from '../../../experiments/systems.ts';
 import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
 import type { CardExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';
-import { askOfLogs } from '../../../session/experiments/askOfLogs.ts';
+import { experimentFromLogs } from '../../../session/experiments/askOfLogs.ts';
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { untold } from '../../../session/facts/story/untold.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
 import {
-  askAddress,
-  type Asking,
-  askingOf,
-  askingOfCard,
-  FIRST_QUESTION,
-  isAskAddress,
-  planOf,
-  readAskAddress,
+  experimentHash,
+  type ExperimentInput,
+  createExperimentInput,
+  experimentFromLessonCard,
+  DEFAULT_EXPERIMENT_ID,
+  isExperimentHash,
+  planForPage,
+  parseExperimentHash,
 } from '../../../session/experiments/asking.ts';
-import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
-import { DotCount, DotPlayer } from '../../../session/experiments/dotCount.ts';
+import type { TrialId } from '../../../session/experiments/dotCalls.ts';
+import { ExperimentRunner, TrialRunLoader } from '../../../session/experiments/dotCount.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
@@ -36,7 +36,7 @@ import { timelineStore } from '../timelineStore.ts';
 import { showOverRun, uiStore } from '../uiStore.ts';
 
 export interface AskState {
-  readonly asking: Asking;
+  readonly asking: ExperimentInput;
   readonly plan: ExperimentPlan;
   /** The finished trials of each column, sorted by time. Trials that never ended come last. */
   readonly columns: readonly (readonly ExperimentTrial[])[];
@@ -55,8 +55,8 @@ export interface AskState {
   readonly invalid: readonly ExperimentSettingName[];
 }
 
-function fresh(asking: Asking): Omit<AskState, 'invalid'> {
-  const plan = planOf(asking);
+function fresh(asking: ExperimentInput): Omit<AskState, 'invalid'> {
+  const plan = planForPage(asking);
   return { asking, plan, ...resultOf(plan, []), count: 'waiting', tookMs: 0, played: null };
 }
 
@@ -67,14 +67,14 @@ function resultOf(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): Pick<
   return { columns, answer: summarizeTrials(plan, dots) };
 }
 
-export const askStore = createStore<AskState>(() => ({ ...fresh(askingOf(FIRST_QUESTION)), invalid: [] }));
+export const askStore = createStore<AskState>(() => ({ ...fresh(createExperimentInput(DEFAULT_EXPERIMENT_ID)), invalid: [] }));
 
 export function useAsk<T>(selector: (state: AskState) => T): T {
   return useStore(askStore, selector);
 }
 
-let counter = new DotCount(askStore.getState().plan);
-const player = new DotPlayer();
+let counter = new ExperimentRunner(askStore.getState().plan);
+const player = new TrialRunLoader();
 /** The page, while it shows the experiment. Null otherwise. */
 let shownOn: Page | null = null;
 /** The `performance.now()` up to which `tookMs` has been counted. The timer below publishes the next finished trials. */
@@ -89,11 +89,11 @@ let isNewer = false;
  * Replaces the current experiment and discards its trials. The new trials start at once if the experiments page is visible,
  * otherwise when it opens.
  */
-export function ask(asking: Asking): void {
+export function ask(asking: ExperimentInput): void {
   halt();
   player.end();
   askStore.setState(fresh(asking));
-  counter = new DotCount(askStore.getState().plan);
+  counter = new ExperimentRunner(askStore.getState().plan);
   if (shownOn === null) isNewer = true;
   else begin(shownOn);
 }
@@ -102,12 +102,12 @@ export function setField(name: ExperimentSettingName, value: SettingValue): void
   const { asking, plan } = askStore.getState();
   if (JSON.stringify(plan.values[name]) === JSON.stringify(value)) return;
   const origins = asking.origins && Object.fromEntries(Object.entries(asking.origins).filter(([field]) => field !== name));
-  ask({ ...asking, values: { ...asking.values, [name]: value }, origins, dot: null });
+  ask({ ...asking, values: { ...asking.values, [name]: value }, origins, trial: null });
 }
 
 export function setSystem(system: ModelledSystem | null): void {
   const { system: before = null, ...asking } = askStore.getState().asking;
-  if (system !== before) ask({ ...asking, dot: null, ...(system && { system }) });
+  if (system !== before) ask({ ...asking, trial: null, ...(system && { system }) });
 }
 
 /** Marks a field as holding invalid text. Returns a function that removes the mark. */
@@ -118,9 +118,9 @@ export function markInvalid(name: ExperimentSettingName): () => void {
 
 function begin(page: Page): void {
   const { asking, count } = askStore.getState();
-  addressBar.rename(askAddress(asking));
+  addressBar.rename(experimentHash(asking));
   if (count === 'waiting') countOn();
-  if (asking.dot !== null) void showDot(page, asking.dot, false);
+  if (asking.trial !== null) void showDot(page, asking.trial, false);
   else if (count !== 'waiting') showExample();
 }
 
@@ -131,7 +131,7 @@ const SHOWN_EVERY = { ms: 120, msPerDot: 0.012 };
 export function countOn(): void {
   since = performance.now();
   askStore.setState({ count: 'counting' });
-  counter.go({
+  counter.start({
     more(isComplete) {
       if (isComplete) {
         showDots('complete');
@@ -158,7 +158,7 @@ function showDots(count: AskState['count']): void {
   timer = undefined;
   const { plan, tookMs } = askStore.getState();
   const now = performance.now();
-  askStore.setState({ ...resultOf(plan, counter.dots), count, tookMs: tookMs + now - since });
+  askStore.setState({ ...resultOf(plan, counter.trials), count, tookMs: tookMs + now - since });
   since = now;
 }
 
@@ -170,7 +170,7 @@ export function advisedColumn({ advice }: ExperimentResult): number | null {
 /** Opens a slow trial from the most informative column, unless the user has selected one. This shows the user that each dot is a run. */
 function showExample(): void {
   const { asking, answer, columns, plan } = askStore.getState();
-  if (shownOn === null || asking.dot !== null) return;
+  if (shownOn === null || asking.trial !== null) return;
   const { advice } = answer;
   const telling = advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : advisedColumn(answer);
   const own = columns[telling ?? (advice.kind === 'belowMinimum' ? advice.best : 0)] ?? [];
@@ -180,10 +180,10 @@ function showExample(): void {
 }
 
 /** Selects a trial, records it in the URL hash and opens its run. With `autoplay`, a short run also starts playing. */
-export function chooseDot(page: Page, { column, number }: DotPlace, plays: boolean): Promise<void> {
+export function chooseDot(page: Page, { column, number }: TrialId, plays: boolean): Promise<void> {
   const asking = { ...askStore.getState().asking, dot: { column, number } };
   askStore.setState({ asking });
-  addressBar.rename(askAddress(asking));
+  addressBar.rename(experimentHash(asking));
   return showDot(page, asking.dot, plays);
 }
 
@@ -192,12 +192,12 @@ const PLAYED_MS = 1500;
 /** A run with more events than this is opened at its end instead of being played. */
 const PLAYED_EVENTS = 2000;
 
-function showDot(page: Page, place: DotPlace, plays: boolean): Promise<void> {
+function showDot(page: Page, place: TrialId, plays: boolean): Promise<void> {
   const { plan } = askStore.getState();
   const isWanted = (): boolean => shownOn !== null && askStore.getState().plan === plan;
   return whileBusy(page.store, async () => {
     const words = await loadWords('numbers');
-    const played = await player.play(plan, place).catch((error: unknown) => {
+    const played = await player.load(plan, place).catch((error: unknown) => {
       page.notify('bad', words.notPlayed(error instanceof Error ? error.message : String(error)));
       return null;
     });
@@ -256,7 +256,7 @@ export async function openOnStage(page: Page): Promise<void> {
 export function attend(page: Page): () => void {
   // After Back, Forward or a reload, the URL hash may name a different experiment.
   const { hash } = addressBar;
-  if (!isNewer && isAskAddress(hash) && hash !== askAddress(askStore.getState().asking)) void askAt(page, hash);
+  if (!isNewer && isExperimentHash(hash) && hash !== experimentHash(askStore.getState().asking)) void askAt(page, hash);
   isNewer = false;
   shownOn = page;
   begin(page);
@@ -281,7 +281,7 @@ export function attend(page: Page): () => void {
 /** Starts the experiment in a URL hash and returns true. If the hash is invalid, notifies the user and returns false. */
 async function askAt(page: Page, hash: string): Promise<boolean> {
   try {
-    ask(readAskAddress(hash));
+    ask(parseExperimentHash(hash));
     return true;
   } catch (error) {
     if (error instanceof LinkDefect) page.notify('bad', (await loadWords('asked')).share.trouble(error.trouble));
@@ -301,17 +301,17 @@ export async function openAskAddress(page: Page, hash: string): Promise<boolean>
   return page.toSavedRun() !== null;
 }
 
-function showQuestion(asking: Asking): void {
+function showQuestion(asking: ExperimentInput): void {
   ask(asking);
   showOverRun('numbers');
 }
 
 export async function askAboutLogs(report: LeaderReport): Promise<void> {
-  showQuestion(askOfLogs(report, (await loadWords('numbers')).ofLogs(report)));
+  showQuestion(experimentFromLogs(report, (await loadWords('numbers')).ofLogs(report)));
 }
 
 export function askFromLesson(card: CardExperimentLink): void {
-  showQuestion(askingOfCard(card));
+  showQuestion(experimentFromLessonCard(card));
 }
 
 /** Opens the experiment defined in a file, or tells the user what is wrong with the file. */
@@ -319,7 +319,7 @@ export async function openQuestionFile(page: Page, name: string, text: string): 
   try {
     const document = parseExperimentJson(text);
     // A file that holds only a JSON string would be taken for the name of a built-in experiment. Wrap it so that it is rejected.
-    showQuestion(askingOf(typeof document === 'string' ? [document] : document));
+    showQuestion(createExperimentInput(typeof document === 'string' ? [document] : document));
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     page.notify('bad', (await loadWords('numbers')).noQuestion(name, error.message));
