@@ -4,7 +4,7 @@ import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../src/scenarios/runner.ts';
 import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
 import { leadershipInputOf } from '../../src/session/engine/figureCounter.ts';
-import { leadershipOf } from '../../src/session/facts/whoLeads.ts';
+import { computeLeadership } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
 import { englishReasonFormatter } from '../../src/i18n/en/steps.ts';
 
@@ -77,13 +77,13 @@ function placesIn(text: string): Moment[] {
   }
   return [...events].map((event) => {
     while (shown.simulation.eventCount < event && shown.runOne(Infinity));
-    const { leader, rivals, hindrance, old } = leadershipOf({ ...leadershipInputOf(shown.simulation), ledTerm });
+    const { leader, rivals, blockedBy, old } = computeLeadership({ ...leadershipInputOf(shown.simulation), ledTerm });
     return {
       event,
       before: event < last,
       nodes: shown.simulation.observed.map((node) => nodeTruth(node, old.has(node.id))),
       leaders: leader === null ? [] : [leader, ...rivals].map(({ id }) => id),
-      hindered: hindrance !== null,
+      hindered: blockedBy !== null,
       committed: new Map(committed),
       broken: shown.violations().map(({ property }) => property),
     };

@@ -14,23 +14,23 @@ import { ChapterEndTracker } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChanges.ts';
 import type { NodeChange } from '../session/contract/foresight.ts';
-import { type SketchedRun, type SketchPath, type SketchPlace, sketchOf, sketchSize } from '../session/facts/sketch.ts';
+import { type RunPreview, type ThumbnailPath, type ThumbnailArea, drawThumbnail, thumbnailSize } from '../session/facts/sketch.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
-import { minutesOf } from '../session/facts/story/storyFacts.ts';
+import { estimateStoryMinutes } from '../session/facts/story/storyFacts.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { englishReasonFormatter } from '../i18n/en/steps.ts';
 
-const whole: SketchPlace = { top: 0, height: sketchSize.height };
-const upper: SketchPlace = { top: 0, height: sketchSize.height / 2 };
-const lower: SketchPlace = { ...upper, top: upper.height };
+const whole: ThumbnailArea = { top: 0, height: thumbnailSize.height };
+const upper: ThumbnailArea = { top: 0, height: thumbnailSize.height / 2 };
+const lower: ThumbnailArea = { ...upper, top: upper.height };
 
 /** A world that is watched, and its picture when the run is over. */
 function watched(
   setup: RunSetup,
   commands: readonly RecordedCommand[] = [],
-): { world: ScenarioWorld; sketch: (place: SketchPlace) => SketchPath[] } {
+): { world: ScenarioWorld; sketch: (place: ThumbnailArea) => ThumbnailPath[] } {
   const events: TraceEvent[] = [];
   const changes: NodeChange[] = [];
   const world = createInlineWorld(setup, { commands });
@@ -41,21 +41,21 @@ function watched(
     events.push(event);
     changes.push(...watch.changesAfter(event));
   });
-  const sketch = (place: SketchPlace): SketchPath[] => {
+  const sketch = (place: ThumbnailArea): ThumbnailPath[] => {
     const timeline = new TimelineBuilder().update({ events, changes, setup, frame: { nodes: simulation.observed } });
-    return sketchOf(timeline, timeline.axis === 'time' ? simulation.now : simulation.eventCount, place);
+    return drawThumbnail(timeline, timeline.axis === 'time' ? simulation.now : simulation.eventCount, place);
   };
   return { world, sketch };
 }
 
 /** `options`: what is different in a second cluster, which is drawn below the first. */
-function sketched(text: string, options: Partial<RaftOptions> | null): SketchedRun {
+function sketched(text: string, options: Partial<RaftOptions> | null): RunPreview {
   const scenario = decodeScenario(text);
   const { setup, story } = scenario;
   const { world, sketch } = watched(setup);
   const ends = new ChapterEndTracker(world.simulation, story.chapters);
   const { run } = runToCompletion(runScenarioResumable(scenario, world, englishReasonFormatter, ends.afterStep));
-  const minutes = minutesOf(setup, story, ends.now());
+  const minutes = estimateStoryMinutes(setup, story, ends.now());
   if (options === null) return { minutes, paths: sketch(whole) };
   const { cluster } = setup;
   const second = watched({ ...setup, cluster: { ...cluster, options: { ...cluster.options, ...options } } }, run.commands);

@@ -4,16 +4,16 @@
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { challenges, courseLessons } from '../scenarios/course.ts';
-import { answerAhead } from '../session/facts/requestAttempts.ts';
-import { believersOf, documentTitle } from '../session/facts/clusterFacts.ts';
+import { predictClientReply } from '../session/facts/requestAttempts.ts';
+import { nodesAssumingCommit, documentTitleFacts } from '../session/facts/clusterFacts.ts';
 import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
-import { nodeView } from '../session/facts/stageFacts.ts';
+import { buildNodeView } from '../session/facts/stageFacts.ts';
 import { keptStep, lessonSegment } from '../session/lessons/lessonRun.ts';
 import { createPageWith } from '../session/page/playgroundPage.ts';
 import { Bench } from '../session/page/bench.testkit.ts';
 import type { Page } from '../session/contract/page.ts';
-import { commitNeed } from '../session/facts/entryCopies.ts';
-import { dictSummary, dictTable, doomedRuns } from '../session/facts/logFacts.ts';
+import { findCommitBlocker } from '../session/facts/entryCopies.ts';
+import { summarizeDictTable, buildDictTable, findDoomedEntryBlocks } from '../session/facts/logFacts.ts';
 import { latestViolation } from '../session/facts/brokenInvariants.ts';
 import { appWords } from '../i18n/en/appWords.ts';
 import { dictWords } from '../i18n/en/sideWords.ts';
@@ -29,17 +29,17 @@ function saidOn({ first, store }: Page): string[] {
   const state = first.store.getState();
   const { frame, setup } = state;
   const { title, detail } = buildHeadline(headlineFacts(frame, setup.cluster.options), latestViolation(frame), true);
-  const views = frame.nodes.map((node) => nodeView(frame, node, null));
+  const views = frame.nodes.map((node) => buildNodeView(frame, node, null));
   return [
     ...title.map(({ text }) => plainText(text)),
     plainText(detail),
-    appWords.documentTitle(documentTitle({ ...store.getState(), frame })),
+    appWords.documentTitle(documentTitleFacts({ ...store.getState(), frame })),
     ...views.flatMap((view) => [stageNodeWords.spoken(view), stageNodeWords.doing(view.doing, frame.time)]),
-    logMatrixWords.committed(believersOf(frame)),
-    ...(['leader', 'disks'] as const).map((view) => logMatrixWords.need(commitNeed(frame, view))),
-    ...doomedRuns(frame).map((run) => logMatrixWords.doom(run)),
-    plainText(dictWords.summary(dictSummary(dictTable(frame.nodes, null, frame.hidesConclusions)))),
-    ...state.frame.requests.map((request) => JSON.stringify(answerAhead(request, state))),
+    logMatrixWords.committed(nodesAssumingCommit(frame)),
+    ...(['leader', 'disks'] as const).map((view) => logMatrixWords.need(findCommitBlocker(frame, view))),
+    ...findDoomedEntryBlocks(frame).map((run) => logMatrixWords.doom(run)),
+    plainText(dictWords.summary(summarizeDictTable(buildDictTable(frame.nodes, null, frame.hidesConclusions)))),
+    ...state.frame.requests.map((request) => JSON.stringify(predictClientReply(request, state))),
   ];
 }
 

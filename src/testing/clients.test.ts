@@ -4,7 +4,7 @@ import { createChecker } from '../checking/checker.ts';
 import { startInlineRun, applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
 import { leadershipInputOf } from '../session/engine/figureCounter.ts';
-import { leadershipOf } from '../session/facts/whoLeads.ts';
+import { computeLeadership } from '../session/facts/whoLeads.ts';
 import { defaultClient, type ClientSettings, type ClientStep } from '../trace/client.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -241,8 +241,8 @@ describe('a leader that can commit', () => {
       const { bench, lost } = withLosses(seed);
       const { simulation } = bench;
       const leads = (): string | null => {
-        const { leader, hindrance } = leadershipOf(leadershipInputOf(simulation));
-        return hindrance === null && leader !== null ? `${leader.id} of ${leader.currentTerm}` : null;
+        const { leader, blockedBy } = computeLeadership(leadershipInputOf(simulation));
+        return blockedBy === null && leader !== null ? `${leader.id} of ${leader.currentTerm}` : null;
       };
       const started = simulation.now;
       while (leads() === null && simulation.now < started + 20_000) bench.run(10);

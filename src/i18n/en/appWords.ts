@@ -4,7 +4,7 @@ import { formatWithCommas } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { LongWorkStatus } from '../../session/contract/pageState.ts';
 import type { FailureReason } from '../../session/contract/refused.ts';
-import type { DocumentTitle } from '../../session/facts/clusterFacts.ts';
+import type { DocumentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import { plainText } from '../text.ts';
@@ -152,7 +152,7 @@ export const appWords = {
 };
 
 /** Formats the browser tab's title. The cluster's state comes first, so that it stays visible in a narrow tab. */
-function formatDocumentTitle(title: DocumentTitle): string {
+function formatDocumentTitle(title: DocumentTitleFacts): string {
   switch (title.is) {
     case 'starting':
       return name;

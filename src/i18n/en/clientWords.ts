@@ -3,7 +3,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientId, ClientRequest, DictCommand, LogIndex, NodeId } from '../../raft/types.ts';
-import type { ClientAnswer } from '../../session/facts/requestAttempts.ts';
+import type { PredictedClientReply } from '../../session/facts/requestAttempts.ts';
 import type { ClientOperation } from '../../trace/client.ts';
 import type { DictRefusal } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
@@ -49,7 +49,7 @@ function describeOutcome(request: RequestRecord, index: LogIndex | null): string
 }
 
 /** Describes the reply that a waiting client will eventually get. */
-function describeExpectedReply(answer: ClientAnswer): string {
+function describeExpectedReply(answer: PredictedClientReply): string {
   if (answer.kind === 'doomed') {
     return `Entry ${answer.index} on ${answer.node} will never be committed. The client will hear “outcome unknown” once ${answer.node} stops leading.`;
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { comparedFigures, differencesOf } from '../../session/facts/comparedFigures.ts';
+import { compareMetrics, diffSetups } from '../../session/facts/comparedFigures.ts';
 import { emptyRunMetrics } from '../../session/contract/comparing.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
@@ -9,8 +9,8 @@ const { figures } = compareWords;
 
 it('tells the figures that differ in one sentence', () => {
   const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
-  expect(figures.spoken(comparedFigures(emptyFrame, emptyFrame))).toBe('No figure differs so far.');
-  expect(figures.spoken(comparedFigures(emptyFrame, busy))).toBe(
+  expect(figures.spoken(compareMetrics(emptyFrame, emptyFrame))).toBe('No figure differs so far.');
+  expect(figures.spoken(compareMetrics(emptyFrame, busy))).toBe(
     'Elections held: 0 and 2; Without a majority: 0 ms and 187 ms; Messages sent: 0 and 1,234.',
   );
 });
@@ -25,7 +25,7 @@ it('calls the sides by what they differ in', () => {
   const cluster = freshCluster(3);
   const a: RunSetup = { seed: 1, cluster, network: defaultNetwork, disk: defaultDisk };
   const named = (b: RunSetup) => {
-    const all = differencesOf(a, b);
+    const all = diffSetups(a, b);
     return [compareWords.subject(all), compareWords.side(all, a, 0), compareWords.side(all, b, 1)];
   };
   const with_ = (is: Partial<RunSetup['cluster']>): RunSetup => ({ ...a, cluster: { ...cluster, ...is } });

@@ -1,6 +1,6 @@
 /** Defines the messages for comparing two clusters side by side: the setup dialog, the panel, and the table of metrics. */
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
-import type { ComparedFigure, Differences, FigureId, FigureValue } from '../../session/facts/comparedFigures.ts';
+import type { ComparedMetric, SetupDifferences, MetricId, MetricValue } from '../../session/facts/comparedFigures.ts';
 import type { RefusalReason } from '../../session/contract/refused.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { appWords } from './appWords.ts';
@@ -49,7 +49,7 @@ export const compareWords = {
       refusals: { label: 'Appends refused', title: 'AppendEntries that a follower refused' },
       rollbacks: { label: 'Steps back', title: 'How often a leader moved a nextIndex back' },
       committed: { label: 'Entries committed', title: 'The highest index that was ever committed' },
-    } satisfies Record<FigureId, { label: string; title: string }>,
+    } satisfies Record<MetricId, { label: string; title: string }>,
     value: formatMetric,
     spoken: announceMetrics,
   },
@@ -65,13 +65,13 @@ export const compareWords = {
 };
 
 /** Lists what differs between the two clusters, such as `PreVote` or `PreVote, Bugs`. */
-function listDifferences({ options, bugs, code }: Differences): string {
+function listDifferences({ options, bugs, code }: SetupDifferences): string {
   const all = [...options.map(({ key }) => optionWords.table[key].label), ...(bugs ? ['Bugs'] : []), ...(code ? ['Code'] : [])];
   return all.length === 0 ? 'nothing' : all.join(', ');
 }
 
 /** Names one cluster by its values of the settings that differ. `which` is 0 for the first cluster and 1 for the second. */
-function clusterLabel({ options, bugs, code }: Differences, { cluster }: RunSetup, which: 0 | 1): string {
+function clusterLabel({ options, bugs, code }: SetupDifferences, { cluster }: RunSetup, which: 0 | 1): string {
   const values = options.map((entry) => `${optionWords.table[entry.key].label} ${optionWords.value(entry, cluster.options)}`);
   if (bugs) values.push(cluster.bugs.length === 0 ? 'no bug' : cluster.bugs.join(', '));
   if (code) values.push(cluster.code?.nodes?.length === 0 ? 'the paper' : 'your code');
@@ -84,7 +84,7 @@ function differs(names: readonly string[]): string {
   return more.length === 0 ? `Differs in ${first}.` : `Differs in ${names.length} options. With only one, it’s easier to see what it does.`;
 }
 
-function formatMetric(value: FigureValue): string {
+function formatMetric(value: MetricValue): string {
   switch (value.kind) {
     case 'count':
       return formatWithCommas(value.count);
@@ -100,7 +100,7 @@ function formatMetric(value: FigureValue): string {
 }
 
 /** Lists the metrics that differ in one sentence, for screen readers. */
-function announceMetrics(figures: readonly ComparedFigure[]): string {
+function announceMetrics(figures: readonly ComparedMetric[]): string {
   const differing = figures
     .filter((figure) => figure.differs)
     .map(({ id, a, b }) => `${compareWords.figures.rows[id].label}: ${formatMetric(a)} and ${formatMetric(b)}`);

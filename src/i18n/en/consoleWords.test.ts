@@ -3,18 +3,18 @@ import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { envelopeOf, preVoteReply, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
 import {
-  CONSOLE_LINES,
+  MAX_CONSOLE_LINES,
   type ConsoleLine,
   createConsoleReader,
-  fileOf,
-  fileText as textOf,
+  buildNodeFile,
+  formatNodeFile as textOf,
   type NodeFile,
 } from '../../session/facts/console/consoleLines.ts';
-import { entriesOf, frameOf, nodeFrame } from '../../session/facts/frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import { plainText } from '../text.ts';
 import { consoleWords } from './consoleWords.ts';
 
-const read = (line: ConsoleLine): string => plainText(consoleWords.line(line.says));
+const read = (line: ConsoleLine): string => plainText(consoleWords.line(line.fact));
 const fileText = (file: NodeFile): string => textOf(file, consoleWords.notOnDisk);
 
 const heard = (id: number, leader: string): TraceEvent =>
@@ -24,12 +24,12 @@ const campaign = (id: number): TraceEvent =>
 const command = (id: number, type: 'crash' | 'restart'): TraceEvent =>
   traceEvent({ id, time: id * 10, kind: 'command', command: { type, node: 'S2' } });
 
-const log = entriesOf([1, 1, 2], 0, [{ set: ['x', '3'] }, null, { delete: 'x' }]);
-const node = nodeFrame('S2', { entries: log, commitIndex: 3 });
+const log = makeEntries([1, 1, 2], 0, [{ set: ['x', '3'] }, null, { delete: 'x' }]);
+const node = makeNodeFrame('S2', { entries: log, commitIndex: 3 });
 const textsOf = (events: readonly TraceEvent[], eventCount = events.length) =>
   (
     createConsoleReader()
-      .read(events, frameOf([node], { eventCount }))
+      .read(events, makeFrame([node], { eventCount }))
       .get('S2') ?? []
   ).map(read);
 
@@ -126,7 +126,7 @@ describe('reading on', () => {
     const events = [heard(1, 'S3'), campaign(2), heard(3, 'S1'), command(4, 'crash'), command(5, 'restart'), heard(6, 'S1')];
     const reader = createConsoleReader();
     for (const count of [0, 1, 2, 4, 6]) {
-      const bySteps = reader.read(events, frameOf([node], { eventCount: count })).get('S2') ?? [];
+      const bySteps = reader.read(events, makeFrame([node], { eventCount: count })).get('S2') ?? [];
       expect(bySteps.map(read)).toEqual(textsOf(events, count));
     }
   });
@@ -134,7 +134,7 @@ describe('reading on', () => {
   it('goes back with the cursor, and forgets another branch', () => {
     const reader = createConsoleReader();
     const readTo = (events: readonly TraceEvent[], eventCount: number) =>
-      (reader.read(events, frameOf([node], { eventCount })).get('S2') ?? []).map(read);
+      (reader.read(events, makeFrame([node], { eventCount })).get('S2') ?? []).map(read);
     const events = [heard(1, 'S3'), campaign(2)];
     expect(readTo(events, 2)).toHaveLength(3);
     expect(readTo(events, 1)).toEqual(['Leader is now: S3']);
@@ -143,15 +143,15 @@ describe('reading on', () => {
 
   it('says where its window begins in the middle of a run, and who led then', () => {
     const quiet = createConsoleReader();
-    const nodes = [{ ...node, leaderId: 'S3' }, nodeFrame('S1', { leaderId: null })];
+    const nodes = [{ ...node, leaderId: 'S3' }, makeNodeFrame('S1', { leaderId: null })];
     const texts = (events: readonly TraceEvent[], id: string, eventCount = 99) =>
-      (quiet.read(events, frameOf(nodes, { eventCount })).get(id) ?? []).map(read);
+      (quiet.read(events, makeFrame(nodes, { eventCount })).get(id) ?? []).map(read);
     const beat = traceEvent({ id: 50, node: 'S3', kind: 'timer' });
     expect(texts([beat], 'S2')).toEqual(['… earlier lines aren’t shown', 'Leader is now: S3']);
     expect(texts([beat, campaign(51)], 'S2').slice(2)).toEqual(['Election timeout: candidate for term 51', 'Leader is now: None']);
     const again =
       createConsoleReader()
-        .read([campaign(51)], frameOf(nodes, { eventCount: 51 }))
+        .read([campaign(51)], makeFrame(nodes, { eventCount: 51 }))
         .get('S2') ?? [];
     expect(again.map(read)).toEqual(['… earlier lines aren’t shown', 'Election timeout: candidate for term 51', 'Leader is now: None']);
   });
@@ -159,41 +159,41 @@ describe('reading on', () => {
   it('keeps a quiet console’s array, and only the newest lines', () => {
     const reader = createConsoleReader();
     const other = traceEvent({ id: 2, node: 'S1', notes: [note('leaderKnown', 'recognisesLeader', { leader: 'S1', term: 1 })] });
-    const first = reader.read([heard(1, 'S3')], frameOf([node], { eventCount: 1 })).get('S2');
+    const first = reader.read([heard(1, 'S3')], makeFrame([node], { eventCount: 1 })).get('S2');
     // The window's events are the same objects from frame to frame.
     const events = [heard(1, 'S3'), other];
     const again = createConsoleReader();
-    const before = again.read(events, frameOf([node], { eventCount: 1 })).get('S2');
-    expect(again.read(events, frameOf([node], { eventCount: 2 })).get('S2')).toBe(before);
+    const before = again.read(events, makeFrame([node], { eventCount: 1 })).get('S2');
+    expect(again.read(events, makeFrame([node], { eventCount: 2 })).get('S2')).toBe(before);
     expect(first).toHaveLength(1);
-    const many = Array.from({ length: CONSOLE_LINES + 20 }, (_, i) => heard(i + 1, i % 2 === 0 ? 'S3' : 'S1'));
-    const lines = reader.read(many, frameOf([node], { eventCount: many.length })).get('S2');
-    expect(lines).toHaveLength(CONSOLE_LINES);
+    const many = Array.from({ length: MAX_CONSOLE_LINES + 20 }, (_, i) => heard(i + 1, i % 2 === 0 ? 'S3' : 'S1'));
+    const lines = reader.read(many, makeFrame([node], { eventCount: many.length })).get('S2');
+    expect(lines).toHaveLength(MAX_CONSOLE_LINES);
     expect(lines?.at(-1)?.event).toBe(many.length);
   });
 });
 
 describe('a node’s files', () => {
   it('part what is on disk from what a crash would take', () => {
-    const file = fileOf({ ...node, durableIndex: 2 }, '.log');
+    const file = buildNodeFile({ ...node, durableIndex: 2 }, '.log');
     expect(file.durable).toEqual(['{"index":1,"term":1,"command":{"set":["x","3"]}}', '{"index":2,"term":1,"command":null}']);
     expect(file.volatile).toEqual(['{"index":3,"term":2,"command":{"delete":"x"}}']);
     expect(fileText(file)).toBe([...file.durable, consoleWords.notOnDisk, ...file.volatile, ''].join('\n'));
   });
 
   it('count from the snapshot', () => {
-    const file = fileOf(nodeFrame('S2', { snapshotIndex: 12, entries: entriesOf([1, 2], 12), durableIndex: 13 }), '.log');
+    const file = buildNodeFile(makeNodeFrame('S2', { snapshotIndex: 12, entries: makeEntries([1, 2], 12), durableIndex: 13 }), '.log');
     expect([file.durable.length, file.volatile.length]).toEqual([1, 1]);
     expect(file.remark).toEqual({ kind: 'snapshot', upTo: 12 });
     expect(consoleWords.remark({ kind: 'snapshot', upTo: 12 })).toBe('Entries up to 12 are in the snapshot.');
   });
 
   it('show a new term in memory beside the old one on disk', () => {
-    const campaigning = nodeFrame('S2', { currentTerm: 5, votedFor: 'S2', diskTerm: 4, diskVotedFor: 'S1' });
-    const file = fileOf(campaigning, '.storage');
+    const campaigning = makeNodeFrame('S2', { currentTerm: 5, votedFor: 'S2', diskTerm: 4, diskVotedFor: 'S1' });
+    const file = buildNodeFile(campaigning, '.storage');
     expect(file.durable).toEqual(['{"currentTerm":4,"votedFor":"S1"}']);
     expect(file.volatile).toEqual(['{"currentTerm":5,"votedFor":"S2"}']);
-    expect(fileOf({ ...campaigning, status: 'down' }, '.storage').volatile).toEqual([]);
+    expect(buildNodeFile({ ...campaigning, status: 'down' }, '.storage').volatile).toEqual([]);
   });
 
   it('are JSON for the dict, whatever its keys', () => {
@@ -201,9 +201,9 @@ describe('a node’s files', () => {
       ['a"b', '</script>'],
       ['list', ['1', '2']],
     ]);
-    const text = fileText(fileOf({ ...node, dict }, '.state_machine'));
+    const text = fileText(buildNodeFile({ ...node, dict }, '.state_machine'));
     expect(JSON.parse(text)).toEqual({ 'a"b': '</script>', list: ['1', '2'] });
-    expect(JSON.parse(fileText(fileOf({ ...node, dict: new Map() }, '.state_machine')))).toEqual({});
-    expect(fileOf({ ...node, status: 'down' }, '.state_machine')).toMatchObject({ volatile: [], durable: [] });
+    expect(JSON.parse(fileText(buildNodeFile({ ...node, dict: new Map() }, '.state_machine')))).toEqual({});
+    expect(buildNodeFile({ ...node, status: 'down' }, '.state_machine')).toMatchObject({ volatile: [], durable: [] });
   });
 });

@@ -3,7 +3,7 @@
 import type { Note } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { ConsoleFact, FileRemark, NodeFile } from '../../session/facts/console/consoleLines.ts';
+import type { ConsoleFact, NodeFileRemark, NodeFile } from '../../session/facts/console/consoleLines.ts';
 import { say, type RichText } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
 import {
@@ -97,7 +97,7 @@ function entriesLine({ did, from, to, commands, more }: Extract<ConsoleFact, { k
 }
 
 /** Explains why a node's file is empty, or which state is kept outside it. */
-function remark(fact: FileRemark): string {
+function remark(fact: NodeFileRemark): string {
   switch (fact.kind) {
     case 'snapshot':
       return `Entries up to ${fact.upTo} are in the snapshot.`;

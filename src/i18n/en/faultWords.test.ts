@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pillStatus } from '../../session/facts/invariantsPill.ts';
+import { summarizeInvariants } from '../../session/facts/invariantsPill.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
 import { invariantWords } from './faultWords.ts';
 
@@ -13,7 +13,7 @@ const invariant = (number: number, property: string, is: Partial<InvariantStatus
   violation: null,
   ...is,
 });
-const text = (list: InvariantStatus[], short = false) => invariantWords.pill(pillStatus(list, false), short);
+const text = (list: InvariantStatus[], short = false) => invariantWords.pill(summarizeInvariants(list, false), short);
 
 test('only the five properties of Figure 3 are counted', () => {
   const list = [invariant(1, 'A', { figure3: true }), invariant(2, 'B'), invariant(3, 'C', { figure3: true })];
@@ -25,14 +25,14 @@ test('any violated invariant is named, the paper’s own first', () => {
   const list = [invariant(2, 'One Vote', { violation }), invariant(4, 'Log Matching', { figure3: true, violation })];
   expect(text(list)).toBe('Log Matching +1');
   expect(text(list.slice(0, 1))).toBe('One Vote');
-  expect(pillStatus(list, false)).toMatchObject({ state: 'violated', holding: 0, of: 1 });
+  expect(summarizeInvariants(list, false)).toMatchObject({ state: 'violated', holding: 0, of: 1 });
 });
 
 test('where nobody leads though somebody could, it is no green mark', () => {
   const holds = [invariant(1, 'A', { figure3: true })];
-  expect(pillStatus(holds, true).state).toBe('stuck');
-  expect(invariantWords.pill(pillStatus(holds, true), false)).toBe('no leader');
-  expect(pillStatus([invariant(1, 'A', { violation })], true).state).toBe('violated');
+  expect(summarizeInvariants(holds, true).state).toBe('stuck');
+  expect(invariantWords.pill(summarizeInvariants(holds, true), false)).toBe('no leader');
+  expect(summarizeInvariants([invariant(1, 'A', { violation })], true).state).toBe('violated');
 });
 
 test('before the first verdict nothing is promised', () => {

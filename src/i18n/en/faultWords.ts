@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../raft/types.ts';
 import type { AutopilotPace } from '../../session/contract/pageState.ts';
-import type { PillStatus } from '../../session/facts/invariantsPill.ts';
-import type { NoShape, PartitionShape } from '../../session/facts/partitionShapes.ts';
+import type { InvariantsSummary } from '../../session/facts/invariantsPill.ts';
+import type { PartitionShapeError, PartitionShape } from '../../session/facts/partitionShapes.ts';
 import { pluralize } from './nouns.ts';
 
 // Labels of the controls for crashes, the autopilot, partitions, and network and disk settings.
@@ -69,7 +69,7 @@ export const faultWords = {
       nobodyLeads: 'no node leads now',
       tooFew: 'too few nodes',
       sameAsHalves: 'same as halves here',
-    } satisfies Record<NoShape | 'sameAsHalves', string>,
+    } satisfies Record<PartitionShapeError | 'sameAsHalves', string>,
     healAll: 'Heal all',
     noneCut: 'no link is cut',
     title: 'Partition',
@@ -134,7 +134,7 @@ export const invariantWords = {
 };
 
 /** Returns the text of the status badge: `5/5 properties hold`, or `Log Matching +1` if two are violated. */
-function statusBadge({ state, first, more, holding, of }: PillStatus, short: boolean): string {
+function statusBadge({ state, first, more, holding, of }: InvariantsSummary, short: boolean): string {
   if (state === 'checking') return 'checking';
   if (state === 'stuck') return short ? 'stuck' : 'no leader';
   if (state === 'undecided') return short ? 'unknown' : 'Linearizability unknown';

@@ -2,26 +2,26 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
 import type { Configuration } from '../../raft/types.ts';
 import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
-import { progressOf } from '../../session/facts/why/stage.testkit.ts';
+import { makeProgress } from '../../session/facts/why/stage.testkit.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from '../../session/facts/frame.testkit.ts';
-import { earlierViolation } from '../../session/facts/brokenInvariants.ts';
+import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from '../../session/facts/frame.testkit.ts';
+import { violationBeforeCursor } from '../../session/facts/brokenInvariants.ts';
 import type { Envelope } from '../../trace/event.ts';
 import { defaultOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { buildHeadline as sentences } from './headline.ts';
 
-const headline = (frame: Frame) => sentences(headlineFacts(frame, defaultOptions), earlierViolation(frame));
+const headline = (frame: Frame) => sentences(headlineFacts(frame, defaultOptions), violationBeforeCursor(frame));
 
-const config = votersOf(5);
+const config = makeVoterConfig(5);
 
 /** Five followers of term 4, each with its timer, changed as told. */
 function five(changes: Record<string, Partial<NodeFrame>>, is: Partial<Frame> = {}): Frame {
-  const entries = entriesOf([1, 4]);
+  const entries = makeEntries([1, 4]);
   const nodes = config.voters.map((id, i) =>
-    nodeFrame(id, { config, currentTerm: 4, entries, commitIndex: 2, electionAt: 200 + i, ...changes[id] }),
+    makeNodeFrame(id, { config, currentTerm: 4, entries, commitIndex: 2, electionAt: 200 + i, ...changes[id] }),
   );
-  return frameOf(nodes, is);
+  return makeFrame(nodes, is);
 }
 
 const leader = { role: 'leader', electionAt: null } as const;
@@ -99,11 +99,11 @@ describe('with a leader', () => {
   });
 
   it('says what an entry still lacks', () => {
-    const progress = { S1: progressOf(4, 3) };
-    const frame = five({ S5: { ...leader, entries: entriesOf([1, 4, 4]), progress } });
+    const progress = { S1: makeProgress(4, 3) };
+    const frame = five({ S5: { ...leader, entries: makeEntries([1, 4, 4]), progress } });
     expect(text(frame)).toBe('S5 leads term 4. | Entry 3 needs 2 more copies to commit.');
-    const copies = { entries: entriesOf([1, 4, 4]), durableIndex: 3 };
-    expect(text(five({ S1: copies, S2: copies, S5: { ...leader, entries: entriesOf([1, 4, 4]), progress } }))).toContain(
+    const copies = { entries: makeEntries([1, 4, 4]), durableIndex: 3 };
+    expect(text(five({ S1: copies, S2: copies, S5: { ...leader, entries: makeEntries([1, 4, 4]), progress } }))).toContain(
       'the leader hasn’t heard yet',
     );
   });
@@ -194,7 +194,7 @@ describe('with a leader', () => {
   it('promises nothing of a later term that the leader need not hear of', () => {
     const config = members(['S1', 'S2', 'S3', 'S5']);
     const S4 = { role: 'candidate', currentTerm: 7, votes: { S4: true } } as const;
-    const frame = frameOf(five({ S5: leader, S4 }).nodes.map((node) => (node.id === 'S4' ? node : { ...node, config })));
+    const frame = makeFrame(five({ S5: leader, S4 }).nodes.map((node) => (node.id === 'S4' ? node : { ...node, config })));
     const { detail } = sentences(headlineFacts(frame, { ...defaultOptions, checkQuorum: true }));
     expect(plainText(detail)).toBe('All running members have the committed log, up to entry 2.');
     expect(text(frame)).toContain('S4’s higher term will make S5 step down.');
@@ -246,16 +246,16 @@ describe('without a leader', () => {
     expect(text(five({}))).toBe(
       'No node leads term 4. | The followers hear no leader. S1 will time out first and ask for votes in term 5.',
     );
-    const fresh = frameOf(config.voters.map((id) => nodeFrame(id, { config, currentTerm: 0, electionAt: 170 })));
+    const fresh = makeFrame(config.voters.map((id) => makeNodeFrame(id, { config, currentTerm: 0, electionAt: 170 })));
     expect(text(fresh)).toContain('No node leads yet. | The followers hear no leader. S1 will time out first and ask for votes in term 1.');
   });
 
   it('before anything has happened, says when the first timer runs out, unless something comes before it', () => {
-    const nodes = config.voters.map((id, i) => nodeFrame(id, { config, currentTerm: 0, electionAt: 170 + i }));
-    expect(text(frameOf(nodes, { eventCount: 0, nextEventAt: 170 }))).toBe(
+    const nodes = config.voters.map((id, i) => makeNodeFrame(id, { config, currentTerm: 0, electionAt: 170 + i }));
+    expect(text(makeFrame(nodes, { eventCount: 0, nextEventAt: 170 }))).toBe(
       'No node leads yet. S1’s timer runs out first, at 0.170 s. | Then S1 asks for votes in term 1.',
     );
-    expect(text(frameOf(nodes, { eventCount: 0, nextEventAt: 100 }))).toBe('No node leads yet. | The followers hear no leader.');
+    expect(text(makeFrame(nodes, { eventCount: 0, nextEventAt: 100 }))).toBe('No node leads yet. | The followers hear no leader.');
   });
 
   it('says when too few are up', () => {
@@ -303,7 +303,7 @@ describe('with the whole of Raft', () => {
 
   it('says that two majorities have to agree, and which', () => {
     const joint = members(['S4', 'S5'], ['S1', 'S2', 'S3']);
-    const frame = five({ S5: { ...leader, config: joint, configIndex: 3, entries: entriesOf([1, 4, 4]) } });
+    const frame = five({ S5: { ...leader, config: joint, configIndex: 3, entries: makeEntries([1, 4, 4]) } });
     expect(text(frame)).toBe(
       'S5 leads term 4. Two majorities have to agree. | Until entry 3 is committed, a majority of S1, S2 and S3 and a majority of S4 and S5 have to agree.',
     );
@@ -319,11 +319,11 @@ describe('with the whole of Raft', () => {
 
   it('says who catches up, and who gets a snapshot', () => {
     const change = { request: 1, voters: config.voters, learners: [], catchUp: { round: 1, target: 2, beganAt: 0, until: null } };
-    const catching = { ...leader, config: members(['S2', 'S3', 'S4', 'S5']), change, progress: { S1: progressOf(2, 1) } };
+    const catching = { ...leader, config: members(['S2', 'S3', 'S4', 'S5']), change, progress: { S1: makeProgress(2, 1) } };
     expect(text(five({ S5: catching }))).toBe(
       'S5 leads term 4. S1 catches up to become a voter. | New voters get the log before they count: S1 has 1 of 2.',
     );
-    const sending = { ...progressOf(1, 0), state: 'snapshot', snapshotIndex: 2 } as const;
+    const sending = { ...makeProgress(1, 0), state: 'snapshot', snapshotIndex: 2 } as const;
     const incoming = { leader: 'S5', lastIncludedIndex: 2, lastIncludedTerm: 4, bytes: 40, total: 84 };
     const S1 = { entries: [], commitIndex: 0, incoming };
     expect(text(five({ S5: { ...leader, progress: { S1: sending } }, S1 }))).toBe(

@@ -1,9 +1,22 @@
 /** Builds the headline above the stage: a title that states what the cluster is doing, and a detail line that explains it. */
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { Absent, CandidateFacts, Challenge, Deposing, Vote } from '../../session/facts/headline/electionFacts.ts';
-import type { ElectionDetail, HeadlineFacts, LedOnce, QuietDetail } from '../../session/facts/headline/headlineFacts.ts';
-import type { LeaderDetail, LeaderTask, LogState, OldLeader, PlainLog, SnapshotState } from '../../session/facts/headline/leaderFacts.ts';
-import type { Hindrance } from '../../session/facts/whoLeads.ts';
+import type {
+  UnavailableNodes,
+  CandidateFacts,
+  LeaderChallenge,
+  PredictedStepDown,
+  ElectionTally,
+} from '../../session/facts/headline/electionFacts.ts';
+import type { ElectionDetail, HeadlineFacts, LeaderClaim, NoElectionDetail } from '../../session/facts/headline/headlineFacts.ts';
+import type {
+  LeaderDetail,
+  LeaderActivity,
+  ReplicationStatus,
+  StaleLeaderFacts,
+  LastWriteStatus,
+  SnapshotTransferStatus,
+} from '../../session/facts/headline/leaderFacts.ts';
+import type { LeaderBlockReason } from '../../session/facts/whoLeads.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import {
@@ -45,13 +58,18 @@ const MAX_NAMED_CANDIDATES = 3;
  * @param waits whether playback is waiting for the user to press play
  * @param log the status of the latest write; if given, the detail names that write instead of log indexes
  */
-export function buildHeadline(facts: HeadlineFacts, broken: Violation | null = null, waits = false, log: PlainLog | null = null): Headline {
+export function buildHeadline(
+  facts: HeadlineFacts,
+  broken: Violation | null = null,
+  waits = false,
+  log: LastWriteStatus | null = null,
+): Headline {
   const { title, detail } = describeMoment(facts, waits, log);
   if (broken === null) return { title, detail };
   return { title: [...title, sentence(say`${broken.property} was violated at event ${broken.event}.`, null, 'bad')], detail };
 }
 
-function describeMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): Headline {
+function describeMoment(facts: HeadlineFacts, waits: boolean, log: LastWriteStatus | null): Headline {
   switch (facts.kind) {
     case 'starting':
       return { title: [sentence(say`Starting the nodes.`)], detail: [] };
@@ -130,7 +148,7 @@ function noLeaderTitle(inTerm: Term): TitleSentence {
   return inTerm === 0 ? sentence(say`No node leads yet.`) : sentence(say`No node leads ${term(inTerm)}.`, inTerm);
 }
 
-const blockedClauses: Readonly<Record<Hindrance, string>> = {
+const blockedClauses: Readonly<Record<LeaderBlockReason, string>> = {
   paused: ', but is paused',
   reach: ', but can’t reach a majority',
   terms: ', but can’t commit',
@@ -154,11 +172,11 @@ function leaderTitle({ leader, rivals, term: own, hindrance, followed, replaced,
   return title;
 }
 
-function staleLeaderTitle({ node: old, term: led, commits = false }: LedOnce): TitleSentence {
+function staleLeaderTitle({ node: old, term: led, commits = false }: LeaderClaim): TitleSentence {
   return sentence(commits ? say`${node(old)} leads ${term(led)}.` : say`${node(old)} still thinks it leads ${term(led)}.`, led);
 }
 
-function challengeTitle(challenge: Challenge): TitleSentence {
+function challengeTitle(challenge: LeaderChallenge): TitleSentence {
   switch (challenge.kind) {
     case 'hopeless': {
       const { candidates } = challenge;
@@ -179,7 +197,7 @@ function challengeTitle(challenge: Challenge): TitleSentence {
   }
 }
 
-function election({ candidates, needed, split, joint }: Vote): RichText {
+function election({ candidates, needed, split, joint }: ElectionTally): RichText {
   const [first] = candidates;
   const need = spellNumber(needed);
   if (first === undefined) return [];
@@ -214,7 +232,7 @@ function preVoteTitle({ askers, promised }: HeadlineOf<'asking'>): RichText {
   return say`${nodes(askers)} asks whether it could win. So far it would get ${describeTally(promised, 'votes')}.`;
 }
 
-function taskTitle(task: LeaderTask): RichText {
+function taskTitle(task: LeaderActivity): RichText {
   switch (task.kind) {
     case 'transfer':
       return say`It hands over to ${node(task.target)}.`;
@@ -229,7 +247,7 @@ function taskTitle(task: LeaderTask): RichText {
   }
 }
 
-function leaderDetail(detail: LeaderDetail, leader: NodeId, log: PlainLog | null): RichText {
+function leaderDetail(detail: LeaderDetail, leader: NodeId, log: LastWriteStatus | null): RichText {
   switch (detail.kind) {
     case 'deposed':
       return deposed(detail);
@@ -253,7 +271,7 @@ function leaderDetail(detail: LeaderDetail, leader: NodeId, log: PlainLog | null
 }
 
 /** Explains that a node in a later term will depose a leader that still has its majority. */
-function deposed({ leader, by, behindCut }: Deposing): RichText {
+function deposed({ leader, by, behindCut }: PredictedStepDown): RichText {
   const end = say`${node(by)}’s higher term will make ${node(leader)} step down.`;
   return behindCut === null ? end : say`${node(by)} reaches ${fewPeers(behindCut)}. When the cut heals, ${end}`;
 }
@@ -273,14 +291,14 @@ function fewPeers(peers: readonly NodeId[]): RichText {
 }
 
 /** Describes one stale leader. Prefers one that can still commit, then one that has just learnt of the newer term, then the first. */
-function oldLeader(olds: readonly OldLeader[]): RichText {
+function oldLeader(olds: readonly StaleLeaderFacts[]): RichText {
   const old = olds.find(({ because }) => because === 'commits') ?? olds.find(({ because }) => because === 'told') ?? olds[0];
   if (old === undefined) return [];
   if (old.because === 'commits') return say`and ${node(old.node)} can commit too.`;
   return say`but only one has a majority. ${whyStaleLeaderIsHarmless(old)}`;
 }
 
-function whyStaleLeaderIsHarmless(old: Exclude<OldLeader, { readonly because: 'commits' }>): RichText {
+function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly because: 'commits' }>): RichText {
   switch (old.because) {
     case 'told':
       return say`${node(old.by)} has just told ${node(old.node)} that its term is over.`;
@@ -293,7 +311,7 @@ function whyStaleLeaderIsHarmless(old: Exclude<OldLeader, { readonly because: 'c
   }
 }
 
-function taskDetail(task: LeaderTask, leader: NodeId): RichText {
+function taskDetail(task: LeaderActivity, leader: NodeId): RichText {
   switch (task.kind) {
     case 'transfer': {
       const state = task.told ? 'has everything and was told to start an election' : 'first gets the entries it’s missing';
@@ -312,13 +330,13 @@ function taskDetail(task: LeaderTask, leader: NodeId): RichText {
   }
 }
 
-function snapshotState(snapshot: SnapshotState): RichText {
+function snapshotState(snapshot: SnapshotTransferStatus): RichText {
   if (snapshot.kind === 'several') return say`${nodes(snapshot.nodes)} get a snapshot.`;
   const { node: receiver, through, bytes, total } = snapshot;
   return say`${node(receiver)} gets the snapshot through ${index(through)}${total === null ? '' : `: ${bytes} of ${total} characters`}.`;
 }
 
-function describeLastWrite(log: PlainLog, leader: NodeId): RichText {
+function describeLastWrite(log: LastWriteStatus, leader: NodeId): RichText {
   switch (log.kind) {
     case 'elected':
       return say`A majority voted for ${node(leader)}. As long as the others hear its heartbeats, none of them asks for votes.`;
@@ -331,7 +349,7 @@ function describeLastWrite(log: PlainLog, leader: NodeId): RichText {
   }
 }
 
-function logState(log: LogState): RichText {
+function logState(log: ReplicationStatus): RichText {
   switch (log.kind) {
     case 'ownTerm':
       return say`Entries from older terms are committed together with the first one from ${term(log.term)}.`;
@@ -365,7 +383,7 @@ function electionDetail({ next, absent, hopeless, replaced }: ElectionDetail, sp
   return sentences.length > 0 ? sentences : say`A node votes once a term, and only if the candidate’s log is at least as new as its own.`;
 }
 
-function noElectionDetail(detail: QuietDetail): RichText {
+function noElectionDetail(detail: NoElectionDetail): RichText {
   if (detail.kind === 'manual') {
     const { inFlight, recorded } = detail;
     if (recorded) return say`The rest of this run is recorded.`;
@@ -383,7 +401,7 @@ function noElectionDetail(detail: QuietDetail): RichText {
 }
 
 /** Lists the unavailable nodes: `S1 is down.` or `S1 is down, S2 is paused.` */
-function describeUnavailable({ down, paused }: Absent): RichText {
+function describeUnavailable({ down, paused }: UnavailableNodes): RichText {
   const clause = (ids: readonly NodeId[], word: string) =>
     ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, 'is', 'are')} ${word}`;
   const clauses = joinTexts([clause(down, 'down'), clause(paused, 'paused')], ', ');

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf, frameOf, nodeFrame } from '../../session/facts/frame.testkit.ts';
-import { progressOf } from '../../session/facts/why/stage.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from '../../session/facts/frame.testkit.ts';
+import { makeProgress } from '../../session/facts/why/stage.testkit.ts';
 import { formatRoundAcks, formatThousands, formatLogInMemory, formatLogOnDisk, nodeTitle, formatTimeUntil } from './inspectorWords.ts';
 
 describe('the inspector’s words', () => {
   it('part a log at what is durable', () => {
-    const node = nodeFrame('S1', { snapshotIndex: 12, entries: entriesOf([1, 2, 2], 12), durableIndex: 14 });
+    const node = makeNodeFrame('S1', { snapshotIndex: 12, entries: makeEntries([1, 2, 2], 12), durableIndex: 14 });
     expect([formatLogOnDisk(node), formatLogInMemory(node)]).toEqual(['≤12, 13–14', '15']);
-    const fresh = nodeFrame('S1', { entries: entriesOf([1, 1]), durableIndex: 0 });
+    const fresh = makeNodeFrame('S1', { entries: makeEntries([1, 1]), durableIndex: 0 });
     expect([formatLogOnDisk(fresh), formatLogInMemory(fresh)]).toEqual(['none', '1–2']);
-    const settled = nodeFrame('S1', { snapshotIndex: 12 });
+    const settled = makeNodeFrame('S1', { snapshotIndex: 12 });
     expect([formatLogOnDisk(settled), formatLogInMemory(settled)]).toEqual(['≤12', 'none']);
   });
 
   it('name a node by its role in the cluster, not by its own belief alone', () => {
-    const old = nodeFrame('S3', { role: 'leader', currentTerm: 2 });
-    const frame = frameOf([old, nodeFrame('S5', { role: 'leader', currentTerm: 4 })]);
+    const old = makeNodeFrame('S3', { role: 'leader', currentTerm: 2 });
+    const frame = makeFrame([old, makeNodeFrame('S5', { role: 'leader', currentTerm: 4 })]);
     expect(nodeTitle(old, frame)).toBe('S3, old leader of term 2');
     expect(nodeTitle({ ...old, status: 'paused' }, frame)).toBe('S3, paused old leader of term 2');
     expect(nodeTitle({ ...old, status: 'down', role: 'follower' }, frame)).toBe('S3, crashed in term 2');
-    expect(nodeTitle(nodeFrame('S1', { role: 'candidate', currentTerm: 5 }), frame)).toBe('S1, candidate for term 5');
+    expect(nodeTitle(makeNodeFrame('S1', { role: 'candidate', currentTerm: 5 }), frame)).toBe('S1, candidate for term 5');
   });
 
   it('count down to a moment', () => {
@@ -32,9 +32,9 @@ describe('the inspector’s words', () => {
 });
 
 it('counts who has confirmed a read, in each half', () => {
-  const known = { ...progressOf(1, 0), ackedRound: 7 };
+  const known = { ...makeProgress(1, 0), ackedRound: 7 };
   const config = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] };
-  const leader = nodeFrame('S1', {
+  const leader = makeNodeFrame('S1', {
     role: 'leader',
     config,
     progress: { S2: known, S3: { ...known, ackedRound: 6 }, S4: { ...known, ackedRound: 6 } },

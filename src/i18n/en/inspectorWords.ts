@@ -4,8 +4,8 @@
 import type { Progress } from '../../raft/state.ts';
 import type { ClientId, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
-import { isOldLeader, lastLogIndex } from '../../session/facts/clusterFacts.ts';
-import { halvesOf } from '../../session/facts/members/memberFacts.ts';
+import { isStaleLeader, lastLogIndex } from '../../session/facts/clusterFacts.ts';
+import { voterSetsOf } from '../../session/facts/members/memberFacts.ts';
 import type { Slowness } from '../../trace/command.ts';
 import type { MessageId } from '../../trace/names.ts';
 import { formatCommand, formatMsRange } from './commandWords.ts';
@@ -29,7 +29,7 @@ export function formatTimeUntil(at: number, now: number): string {
 /** Names a node's role and status: `follower`, `old leader`, `crashed`, `paused leader`. */
 function roleWord(node: NodeFrame, frame: Frame): string {
   if (node.status === 'down') return node.error === null ? 'crashed' : 'stopped';
-  const role = isOldLeader(node, frame) ? 'old leader' : node.role === 'preCandidate' ? 'pre-candidate' : node.role;
+  const role = isStaleLeader(node, frame) ? 'old leader' : node.role === 'preCandidate' ? 'pre-candidate' : node.role;
   return node.status === 'paused' ? `paused ${role}` : role;
 }
 
@@ -62,7 +62,7 @@ function ranges(snapshot: number, from: number, to: number): string {
  */
 export function formatRoundAcks(node: NodeFrame, round: number): string {
   const has = (id: string) => id === node.id || (node.progress[id]?.ackedRound ?? 0) >= round;
-  return halvesOf(node.config)
+  return voterSetsOf(node.config)
     .map(({ voters, majority }) => `${voters.filter(has).length} of ${majority}`)
     .join(' and ');
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeFrame } from '../../session/facts/frame.testkit.ts';
+import { makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import { logCellBadge, logCellText, logCellTooltip, logMatrixWords } from './logWords.ts';
 
 describe('a cell', () => {
@@ -57,7 +57,7 @@ describe('around the log matrix', () => {
   });
 
   it('names a node by what is most to be known of it', () => {
-    const node = nodeFrame('S1', { role: 'leader' });
+    const node = makeNodeFrame('S1', { role: 'leader' });
     expect(logMatrixWords.role(node, false, 'voter')).toBe('leader');
     expect(logMatrixWords.role(node, true, 'voter')).toBe('old leader');
     expect(logMatrixWords.role({ ...node, status: 'paused' }, true, 'voter')).toBe('paused');

@@ -3,10 +3,10 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Command, Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { CellFate } from '../../session/facts/clusterFacts.ts';
-import type { CommitNeed } from '../../session/facts/entryCopies.ts';
-import type { DoomedRun } from '../../session/facts/logFacts.ts';
-import type { Half, Membership } from '../../session/facts/members/memberFacts.ts';
+import type { LogCellStatus } from '../../session/facts/clusterFacts.ts';
+import type { CommitBlocker } from '../../session/facts/entryCopies.ts';
+import type { DoomedEntryBlock } from '../../session/facts/logFacts.ts';
+import type { VoterSet, MembershipStatus } from '../../session/facts/members/memberFacts.ts';
 import { plainText } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
 import { pluralize, countWithNoun, nodes } from './nouns.ts';
@@ -58,7 +58,7 @@ function shortKey(key: string): string {
   return key.length > 8 ? `${key.slice(0, 7)}…` : key;
 }
 
-const statusWords: Record<CellFate, string> = {
+const statusWords: Record<LogCellStatus, string> = {
   committed: 'committed',
   committedHere: 'committed, though not yet on this node’s disk',
   believed: 'believed committed: with a bug on, nothing is promised',
@@ -68,7 +68,7 @@ const statusWords: Record<CellFate, string> = {
 };
 
 /** Returns a cell's tooltip, which shows the whole entry without truncating its values. */
-export function logCellTooltip(node: NodeId, entry: Entry, fate: CellFate, down: boolean): string {
+export function logCellTooltip(node: NodeId, entry: Entry, fate: LogCellStatus, down: boolean): string {
   const where = down ? `${node} (crashed)` : node;
   return `${where}, index ${entry.index}, term ${entry.term}: ${formatCommand(entry.command)}\n${statusWords[fate]}`;
 }
@@ -103,7 +103,7 @@ export const logMatrixWords = {
   copiesTitle,
   noEntry: (index: LogIndex) => `index ${index}: no entry yet`,
   need: describeCommitBlocker,
-  doomCopies: ({ copies, voters }: Pick<DoomedRun, 'copies' | 'voters'>) => `${copies} of ${voters} copies:`,
+  doomCopies: ({ copies, voters }: Pick<DoomedEntryBlock, 'copies' | 'voters'>) => `${copies} of ${voters} copies:`,
   doom: describeDoomedEntries,
   role,
   rowLabel: (node: Pick<NodeFrame, 'id' | 'currentTerm'>, role: string) => `${node.id}, ${role}, term ${node.currentTerm}`,
@@ -144,7 +144,7 @@ export const logMatrixWords = {
  * Formats the quorum size: `majority = 3 of 5`. For a joint configuration, lists the old voters' majority and then the new
  * voters' (paper §6).
  */
-function majority(halves: readonly Half[]): string {
+function majority(halves: readonly VoterSet[]): string {
   const parts = halves.map(({ voters, majority }) => `${majority} of ${voters.length}`);
   return halves.length > 1 ? `joint: ${parts.join(' and ')}` : `majority = ${parts.join('')}`;
 }
@@ -177,7 +177,7 @@ function committed(believers: readonly NodeId[] | null): string {
 }
 
 /** Says what the next entry still needs to be committed. Shown to the right of the commit line. */
-function describeCommitBlocker(fact: CommitNeed): string {
+function describeCommitBlocker(fact: CommitBlocker): string {
   switch (fact.kind) {
     case 'none':
       return '';
@@ -193,7 +193,7 @@ function describeCommitBlocker(fact: CommitNeed): string {
 }
 
 /** Says why a block of entries will be overwritten, which is usually `never a majority`. */
-function describeDoomedEntries({ why, leader, believers }: Pick<DoomedRun, 'why' | 'leader' | 'believers'>): string {
+function describeDoomedEntries({ why, leader, believers }: Pick<DoomedEntryBlock, 'why' | 'leader' | 'believers'>): string {
   switch (why) {
     case 'never':
       return 'never a majority';
@@ -207,7 +207,7 @@ function describeDoomedEntries({ why, leader, believers }: Pick<DoomedRun, 'why'
 }
 
 /** Returns the role or status shown under a node's name. */
-function role(node: Pick<NodeFrame, 'status' | 'error' | 'role'>, oldLeader: boolean, membership: Membership): string {
+function role(node: Pick<NodeFrame, 'status' | 'error' | 'role'>, oldLeader: boolean, membership: MembershipStatus): string {
   if (node.status === 'down') return node.error === null ? 'crashed' : 'stopped';
   if (node.status === 'paused') return 'paused';
   if (oldLeader) return 'old leader';

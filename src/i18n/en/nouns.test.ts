@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { votersOf } from '../../session/facts/frame.testkit.ts';
+import { makeVoterConfig } from '../../session/facts/frame.testkit.ts';
 import { countVotes } from '../../session/facts/entryCopies.ts';
 import { describeTally, formatTally } from './nouns.ts';
 
@@ -9,9 +9,9 @@ const among =
     ids.includes(id);
 
 it('says how many agree of those that are needed, in each half', () => {
-  const plain = countVotes(votersOf(5), among('S1', 'S2'));
+  const plain = countVotes(makeVoterConfig(5), among('S1', 'S2'));
   expect([describeTally(plain, 'votes'), formatTally(plain)]).toEqual(['2 of the 3 votes it needs', '2 < 3']);
-  expect(describeTally(countVotes(votersOf(1), among('S1')), 'copies')).toBe('1 of the 1 copy it needs');
+  expect(describeTally(countVotes(makeVoterConfig(1), among('S1')), 'copies')).toBe('1 of the 1 copy it needs');
   const joint = countVotes({ voters: ['S3', 'S4', 'S5'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] }, among('S1', 'S2', 'S3'));
   expect([describeTally(joint, 'votes'), formatTally(joint)]).toEqual([
     'a majority of the old half, 1 of the 2 votes it needs from the new',

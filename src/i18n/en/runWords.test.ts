@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { optionBook } from '../../session/facts/optionBook.ts';
+import { clusterOptionTable } from '../../session/facts/optionBook.ts';
 import { defaultOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { memberWords, optionWords } from './runWords.ts';
@@ -38,12 +38,12 @@ describe('a change of members, in words', () => {
 });
 
 test('each option is told in a sentence or two', () => {
-  for (const { key } of optionBook) expect(optionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
+  for (const { key } of clusterOptionTable) expect(optionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
 });
 
 test('values are told as a reader says them', () => {
   const changed = { ...defaultOptions, membership: 'single', maxInflightAppends: 4 } as const;
-  const told = Object.fromEntries(optionBook.map((entry) => [entry.key, optionWords.value(entry, changed)]));
+  const told = Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, optionWords.value(entry, changed)]));
   expect(told).toMatchObject({
     preVote: 'off',
     fastBacktracking: 'on',
@@ -53,7 +53,7 @@ test('values are told as a reader says them', () => {
     clockDriftBound: '10 %',
     hashicorpTimers: 'off',
   });
-  const threshold = optionBook.find(({ key }) => key === 'snapshotThreshold');
+  const threshold = clusterOptionTable.find(({ key }) => key === 'snapshotThreshold');
   const every = (entries: number) => threshold && optionWords.value(threshold, { ...defaultOptions, snapshotThreshold: entries });
   expect([every(8), every(1)]).toEqual(['8 entries', '1 entry']);
 });

@@ -2,8 +2,8 @@
 
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import type { FailureReason } from '../../session/contract/refused.ts';
-import type { ActiveConfiguration, Consequences, Plan } from '../../session/facts/members/memberFacts.ts';
-import type { OptionEntry } from '../../session/facts/optionBook.ts';
+import type { ActiveConfiguration, ConfigChangeEffects, ConfigChangePlan } from '../../session/facts/members/memberFacts.ts';
+import type { OptionDescriptor } from '../../session/facts/optionBook.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import { pluralize, capitalize, configClause, countWithNoun, spellNumber, node, nodes } from './nouns.ts';
 import { formatFailureReason, describeRequestRefusal } from './refusals.ts';
@@ -151,7 +151,7 @@ export const optionWords = {
       label: 'Clock drift bound',
       sentence: 'How far apart the nodes’ clocks may run. A leader’s lease for reads ends earlier by this share.',
     },
-  } satisfies Record<OptionEntry['key'], { label: string; sentence: string }>,
+  } satisfies Record<OptionDescriptor['key'], { label: string; sentence: string }>,
   choices,
   /** Labels for a numeric option that is set to null. */
   none,
@@ -161,7 +161,7 @@ export const optionWords = {
 };
 
 /** Formats an option's value: `on`, `8 entries`, `never`, `one by one`, `10 %`. */
-function optionValue(entry: OptionEntry, values: RaftOptions): string {
+function optionValue(entry: OptionDescriptor, values: RaftOptions): string {
   switch (entry.kind) {
     case 'switch':
       return values[entry.key] ? 'on' : 'off';
@@ -219,7 +219,7 @@ function describeCurrentConfig({ config, index, committed }: ActiveConfiguration
   return say`Now ${configClause(config)}. ${since}`;
 }
 
-function describePlan(fact: Plan): RichText {
+function describePlan(fact: ConfigChangePlan): RichText {
   switch (fact.kind) {
     case 'none':
       return say`Nothing changes yet. Make a node a voter or a learner, or take it out.`;
@@ -244,7 +244,7 @@ function describePlan(fact: Plan): RichText {
   }
 }
 
-function consequences({ catchUp, stepsDown }: Consequences): RichText[] {
+function consequences({ catchUp, stepsDown }: ConfigChangeEffects): RichText[] {
   return [
     catchUp.length === 0 ? [] : say`${nodes(catchUp)} ${pluralize(catchUp.length, 'catches', 'catch')} up first (T4.2.1).`,
     stepsDown === null ? [] : say`${node(stepsDown)} leads, but won’t be a voter. It will step down when the change is committed (T4.2.2).`,

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { TestPage } from '../../session/engine/page.testkit.ts';
 import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
-import { plainLog } from '../../session/facts/headline/leaderFacts.ts';
-import { whyEntry } from '../../session/facts/why/whyEntry.ts';
-import { questionOf, whysOf } from '../../session/facts/why/whyNode.ts';
-import { offeredQuestion, turnOffers } from '../../session/facts/yourTurn.ts';
+import { lastWriteStatus } from '../../session/facts/headline/leaderFacts.ts';
+import { explainEntry } from '../../session/facts/why/whyEntry.ts';
+import { questionKeyOf, explainNode } from '../../session/facts/why/whyNode.ts';
+import { suggestQuestion, suggestActions } from '../../session/facts/yourTurn.ts';
 import { sweep } from '../../testing/sweep.ts';
 import { defaultDisk, defaultNetwork, defaultOptions, freshCluster } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
@@ -51,18 +51,18 @@ class Reader {
   }
 
   async clicks(row: number): Promise<void> {
-    const command = turnOffers(this.page.state.frame)[row]?.command ?? null;
+    const command = suggestActions(this.page.state.frame)[row]?.command ?? null;
     if (command !== null) await this.page.command(command, this.time);
   }
 
   get buttons(): string[] {
-    return turnOffers(this.page.state.frame).map((offer) => spaced(suggestionWords.offer(offer)));
+    return suggestActions(this.page.state.frame).map((offer) => spaced(suggestionWords.offer(offer)));
   }
 
   get words(): string {
     const { frame } = this.page.state;
-    const { title, detail } = buildHeadline(headlineFacts(frame, defaultOptions), null, false, plainLog(frame));
-    const question = offeredQuestion(frame);
+    const { title, detail } = buildHeadline(headlineFacts(frame, defaultOptions), null, false, lastWriteStatus(frame));
+    const question = suggestQuestion(frame);
     return spaced(
       [...title.map(({ text }) => plainText(text)), plainText(detail), question === null ? '' : suggestionWords.question(question)].join(
         ' ',
@@ -81,7 +81,7 @@ it('follows a value from its write to the next leader, and undoes each fault in 
   await reader.waits(200);
   expect(reader.words).toContain('every later leader will have it too. Why is x = 1 committed?');
   await reader.clicks(1);
-  expect(turnOffers(reader.page.state.frame)[0]?.command).toBeNull();
+  expect(suggestActions(reader.page.state.frame)[0]?.command).toBeNull();
   await reader.waits(2000);
   expect(reader.words).toContain(`${id} is down. x = 1 is still there.`);
   await reader.clicks(2);
@@ -120,12 +120,12 @@ it('offers only questions that the inspector answers', async () => {
       for (let ms = 0; ms < 300 * seed; ms += 15) {
         await reader.waits(15);
         const { frame, events } = reader.page.state;
-        const question = offeredQuestion(frame);
+        const question = suggestQuestion(frame);
         if (question === null) continue;
         const { about, kind } = question;
         const node = reader.page.node(about.node);
-        const answers = about.kind === 'node' ? whysOf(frame, events, node) : [whyEntry(frame, events, node, about.index)];
-        expect(answers.map((why) => (why === null ? null : questionOf(why)))).toContain(kind);
+        const answers = about.kind === 'node' ? explainNode(frame, events, node) : [explainEntry(frame, events, node, about.index)];
+        expect(answers.map((why) => (why === null ? null : questionKeyOf(why)))).toContain(kind);
         seen.add(kind);
       }
     }

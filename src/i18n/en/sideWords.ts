@@ -3,7 +3,7 @@
 
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
 import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/logFacts.ts';
-import type { OfferedQuestion, TurnOffer } from '../../session/facts/yourTurn.ts';
+import type { SuggestedQuestion, SuggestedAction } from '../../session/facts/yourTurn.ts';
 import { say, type RichText } from '../text.ts';
 import { pluralize, formatAssignment, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
 
@@ -102,7 +102,7 @@ export const suggestionWords = {
     restart: 'Switch this node on again',
     cut: 'Split the nodes into two groups that can’t reach each other',
     heal: 'Let all nodes reach each other again',
-  } satisfies Record<TurnOffer['kind'], string>,
+  } satisfies Record<SuggestedAction['kind'], string>,
   noLeader: 'There’s no leader right now.',
   otherRequest: 'Send another request',
   request: { title: 'Your request', close: 'Close the request' },
@@ -116,7 +116,7 @@ export const suggestionWords = {
   allFields: (node: NodeId) => `Everything that ${node} stores`,
 };
 
-function suggestionLabel(what: TurnOffer): string {
+function suggestionLabel(what: SuggestedAction): string {
   switch (what.kind) {
     case 'write':
       return `Write ${formatAssignment(what)}`;
@@ -130,7 +130,7 @@ function suggestionLabel(what: TurnOffer): string {
   }
 }
 
-function question({ kind, about: { node }, hopeless = false, write }: OfferedQuestion): string {
+function question({ kind, about: { node }, hopeless = false, write }: SuggestedQuestion): string {
   const entry = write === undefined ? 'this entry' : formatAssignment(write);
   return {
     thinksItLeads: `Why does ${node} still think it leads?`,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
-import { messageLabel, nodeView } from '../../session/facts/stageFacts.ts';
+import { messageLabelFacts, buildNodeView } from '../../session/facts/stageFacts.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
 import type { ClientView } from '../../session/facts/clientFacts.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from '../../session/facts/frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from '../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import {
   appendEntries,
@@ -17,24 +17,24 @@ import {
 import { stageWords } from './stageWords.ts';
 
 describe('a node', () => {
-  const config = votersOf(5);
+  const config = makeVoterConfig(5);
   const told = (is: Partial<NodeFrame>, others: readonly NodeFrame[] = [], now = 0) => {
-    const node = nodeFrame('S1', { config, ...is });
-    const view = nodeView(frameOf([node, ...others]), node, null);
+    const node = makeNodeFrame('S1', { config, ...is });
+    const view = buildNodeView(makeFrame([node, ...others]), node, null);
     return [stageWords.node.role(view), stageWords.node.doing(view.doing, now)];
   };
 
   it('is called by its role, and says what it is about', () => {
-    const leader = nodeFrame('S5', { role: 'leader', currentTerm: 4, config });
+    const leader = makeNodeFrame('S5', { role: 'leader', currentTerm: 4, config });
     expect(told({ role: 'leader', currentTerm: 4, heartbeatAt: 42 })).toEqual(['leader', 'heartbeat in 42 ms']);
     expect(told({ role: 'leader', currentTerm: 2 }, [leader])).toEqual(['old leader', 'S5 leads now']);
-    const gone = (...ids: string[]) => ids.map((id) => nodeFrame(id, { currentTerm: 4, config }));
+    const gone = (...ids: string[]) => ids.map((id) => makeNodeFrame(id, { currentTerm: 4, config }));
     expect(told({ role: 'leader', currentTerm: 2, heartbeatAt: 42 }, gone('S2', 'S3', 'S4'))).toEqual(['old leader', 'can’t commit']);
     expect(
       told({ role: 'leader', currentTerm: 2, heartbeatAt: 42 }, [
         ...gone('S4', 'S5'),
-        nodeFrame('S2', { config, currentTerm: 2 }),
-        nodeFrame('S3', { config, currentTerm: 2 }),
+        makeNodeFrame('S2', { config, currentTerm: 2 }),
+        makeNodeFrame('S3', { config, currentTerm: 2 }),
       ]),
     ).toEqual(['leader', 'heartbeat in 42 ms']);
     expect(told({ role: 'candidate', votes: { S1: true, S2: false } })).toEqual(['candidate', '1 vote, needs 3']);
@@ -54,11 +54,11 @@ describe('a node', () => {
   it('says which half it votes in, that it only listens, or that it is outside', () => {
     const joint = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2'], learners: ['S3'] };
     const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) =>
-      nodeFrame(id, { config: joint, electionAt: null, role: id === 'S1' ? 'leader' : 'follower' }),
+      makeNodeFrame(id, { config: joint, electionAt: null, role: id === 'S1' ? 'leader' : 'follower' }),
     );
     const view = (at: number, is: Partial<NodeFrame> = {}) => {
-      const node = { ...(nodes[at] ?? nodeFrame('S1')), ...is };
-      return nodeView(frameOf(nodes.with(at, node)), node, null);
+      const node = { ...(nodes[at] ?? makeNodeFrame('S1')), ...is };
+      return buildNodeView(makeFrame(nodes.with(at, node)), node, null);
     };
     expect(nodes.map((_, at) => stageWords.node.role(view(at)))).toEqual(['leader', 'leaving', 'learner', 'joining', 'outside']);
     expect(stageWords.node.role(view(1, { role: 'candidate' }))).toBe('candidate, leaving');
@@ -76,8 +76,8 @@ describe('a node', () => {
   });
 
   it('is said aloud', () => {
-    const node = nodeFrame('S2', { currentTerm: 2, config, entries: entriesOf([1, 1, 2]) });
-    expect(stageWords.node.spoken(nodeView(frameOf([node]), node, null))).toBe('S2, follower, term 2, log up to 3');
+    const node = makeNodeFrame('S2', { currentTerm: 2, config, entries: makeEntries([1, 1, 2]) });
+    expect(stageWords.node.spoken(buildNodeView(makeFrame([node]), node, null))).toBe('S2, follower, term 2, log up to 3');
     expect([true, false, null].map((granted) => stageWords.node.answer('S3', granted, true))).toEqual([
       'S3: would vote for it',
       'S3: wouldn’t vote for it',
@@ -87,7 +87,7 @@ describe('a node', () => {
 });
 
 describe('a message', () => {
-  const frame = frameOf([nodeFrame('S2', { currentTerm: 4 }), nodeFrame('S3', { currentTerm: 2 })]);
+  const frame = makeFrame([makeNodeFrame('S2', { currentTerm: 4 }), makeNodeFrame('S3', { currentTerm: 2 })]);
   const refusal: Message = {
     type: 'AppendEntriesReply',
     from: 'S2',
@@ -106,7 +106,7 @@ describe('a message', () => {
     { index: 17, term: 2, command: null },
   ];
   const label = (message: Message) => {
-    const told = messageLabel(frame, message, true, false);
+    const told = messageLabelFacts(frame, message, true, false);
     return told === null
       ? null
       : [stageWords.message.name(told.message), told.detail === null ? null : stageWords.message.detail(told.detail)];

@@ -3,10 +3,10 @@
 import { formatMsAsSeconds } from '../../base/numberText.ts';
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
-import type { ClientDoing, ClientView } from '../../session/facts/clientFacts.ts';
+import type { ClientActivity, ClientView } from '../../session/facts/clientFacts.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import { type LegendMark, messageKind } from '../../session/facts/messageKind.ts';
-import type { MessageDetail, NodeDoing, NodeForm, NodeView } from '../../session/facts/stageFacts.ts';
+import type { MessageDetail, NodeActivity, NodeAppearance, NodeView } from '../../session/facts/stageFacts.ts';
 import type { Envelope, RequestRecord } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { formatRequest, formatRequestShort as askedFor, formatResultShort } from './clientWords.ts';
@@ -28,7 +28,7 @@ export const stageNodeWords = {
   startsLabel: (id: NodeId) => `${id}: starting up`,
 };
 
-const forms: Record<Exclude<NodeForm, 'crashed'>, string> = {
+const forms: Record<Exclude<NodeAppearance, 'crashed'>, string> = {
   follower: 'follower',
   preCandidate: 'pre-candidate',
   candidate: 'candidate',
@@ -56,7 +56,7 @@ function rateText(rate: number): string {
 }
 
 /** Describes what a node is doing at virtual time `now`, for the line below its name. `plain` selects the wording for beginners. */
-function describeActivity(what: NodeDoing, now: VirtualMs, plain = false): string {
+function describeActivity(what: NodeActivity, now: VirtualMs, plain = false): string {
   switch (what.kind) {
     case 'crashed':
       return 'disk intact';
@@ -103,7 +103,7 @@ function countdown(what: string, left: VirtualMs): string {
   return `${what} ${formatCountdown(left)}`;
 }
 
-type VotesDoing = Extract<NodeDoing, { kind: 'votes' | 'preVotes' }>;
+type VotesDoing = Extract<NodeActivity, { kind: 'votes' | 'preVotes' }>;
 
 /**
  * Formats a candidate's votes: `1 vote, needs 3`. In a joint configuration, counts the missing votes of each set of voters:
@@ -416,6 +416,6 @@ function describeClientActivity({ doing: what, operation }: ClientView): string 
   }
 }
 
-function attemptSuffix({ attempt }: Extract<ClientDoing, { attempt: number }>): string {
+function attemptSuffix({ attempt }: Extract<ClientActivity, { attempt: number }>): string {
   return attempt > 1 ? `, try ${attempt}` : '';
 }

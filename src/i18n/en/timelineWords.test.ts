@@ -6,9 +6,9 @@ import { envelopeOf, requestVote, traceEvent } from '../../trace/event.testkit.t
 import type { NodeChange } from '../../session/contract/foresight.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
-import { nodeFrame } from '../../session/facts/frame.testkit.ts';
-import type { FlagMark, Timeline } from '../../session/facts/timeline/timelineData.ts';
-import { summaryFacts, tipFacts } from '../../session/facts/timeline/timelineCauses.ts';
+import { makeNodeFrame } from '../../session/facts/frame.testkit.ts';
+import type { CommandMark, Timeline } from '../../session/facts/timeline/timelineData.ts';
+import { summarizeTimeline, tooltipFacts } from '../../session/facts/timeline/timelineCauses.ts';
 import { timelineWords as words } from './timelineWords.ts';
 
 const cut = envelopeOf(requestVote(), { id: 4, sentAt: 120, deliverAt: 140, lost: 'cut' });
@@ -46,11 +46,11 @@ const change = (event: number, node: string, role: NodeChange['role'], term: num
   term,
   old: node === 'S1' && event === 4,
 });
-const tipOf = (...at: Parameters<typeof tipFacts>) => {
-  const facts = tipFacts(...at);
+const tipOf = (...at: Parameters<typeof tooltipFacts>) => {
+  const facts = tooltipFacts(...at);
   return facts === null ? null : words.tip(facts);
 };
-const summary = (of: Timeline, cursor: number) => words.summary(summaryFacts(of, cursor));
+const summary = (of: Timeline, cursor: number) => words.summary(summarizeTimeline(of, cursor));
 const timeline: Timeline = new TimelineBuilder().update({
   events,
   changes: [
@@ -150,7 +150,7 @@ describe('a node that is added', () => {
 });
 
 describe('a flag', () => {
-  const flag = (command: FlagMark['command'], is: Partial<FlagMark> = {}) =>
+  const flag = (command: CommandMark['command'], is: Partial<CommandMark> = {}) =>
     words.flag({ at: 0, command, toLeader: false, link: null, refused: false, event: 1, ...is });
   const propose = { type: 'propose', to: 'S3', command: { set: ['x', '9'] } } as const;
 
@@ -164,7 +164,7 @@ describe('a flag', () => {
 });
 
 it('names a node and what it is at the end of its lane', () => {
-  expect(words.lane(nodeFrame('S1', { role: 'preCandidate', currentTerm: 2 }), false)).toBe('S1, pre-candidate in term 2');
-  expect(words.lane(nodeFrame('S1', { role: 'leader', currentTerm: 2 }), true)).toBe('S1, old leader in term 2');
-  expect(words.lane(nodeFrame('S1', { status: 'down', currentTerm: 2 }), false)).toBe('S1, down in term 2');
+  expect(words.lane(makeNodeFrame('S1', { role: 'preCandidate', currentTerm: 2 }), false)).toBe('S1, pre-candidate in term 2');
+  expect(words.lane(makeNodeFrame('S1', { role: 'leader', currentTerm: 2 }), true)).toBe('S1, old leader in term 2');
+  expect(words.lane(makeNodeFrame('S1', { status: 'down', currentTerm: 2 }), false)).toBe('S1, down in term 2');
 });

@@ -2,8 +2,8 @@
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { LaneState, SummaryFacts, TipFacts } from '../../session/facts/timeline/timelineCauses.ts';
-import type { FlagMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
+import type { LaneState, TimelineSummary, TooltipFacts } from '../../session/facts/timeline/timelineCauses.ts';
+import type { CommandMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { plainText } from '../text.ts';
 import { describeRunCommand, formatCommand } from './commandWords.ts';
@@ -38,7 +38,7 @@ export const timelineWords = {
  * Returns the short label of a command's flag. A write to the leader shows only the command, and an action on a message shows the
  * message's link.
  */
-function flag({ command, toLeader, link, refused }: FlagMark): string {
+function flag({ command, toLeader, link, refused }: CommandMark): string {
   const act =
     command.type === 'propose' && toLeader
       ? truncateText(formatCommand(command.command))
@@ -60,7 +60,7 @@ export interface TimelineTooltip {
   readonly what: string;
 }
 
-function tooltip(facts: TipFacts): TimelineTooltip {
+function tooltip(facts: TooltipFacts): TimelineTooltip {
   const { axis } = facts;
   switch (facts.kind) {
     case 'event':
@@ -89,7 +89,7 @@ function tooltip(facts: TipFacts): TimelineTooltip {
   }
 }
 
-function messageTooltip({ axis, message, endEvent }: Extract<TipFacts, { kind: 'message' }>): TimelineTooltip {
+function messageTooltip({ axis, message, endEvent }: Extract<TooltipFacts, { kind: 'message' }>): TimelineTooltip {
   const { envelope, from, to, end } = message;
   const what = plainText(messageWithRoute(envelope));
   const left = formatTimelinePosition(axis, from);
@@ -117,7 +117,7 @@ function messageTooltip({ axis, message, endEvent }: Extract<TipFacts, { kind: '
 function describeLaneState(id: NodeId, state: LaneState): string {
   if (state.kind === 'down') return `${id} is down`;
   if (state.kind === 'notYet') return `${id} isn’t in the cluster yet`;
-  const { segment, untouched, replaced } = state;
+  const { segment, beforeFirstElection, replaced } = state;
   const { role, term, paused, old } = segment;
   const rest = paused ? ', paused' : '';
   if (role === 'leader') {
@@ -126,7 +126,7 @@ function describeLaneState(id: NodeId, state: LaneState): string {
       : `${id} leads term ${term}${old ? ', but can’t commit' : ''}${rest}`;
   }
   if (term === 0 && role === 'follower')
-    return `${id} ${untouched ? 'is waiting for the first election' : 'hasn’t heard of any term yet'}${rest}`;
+    return `${id} ${beforeFirstElection ? 'is waiting for the first election' : 'hasn’t heard of any term yet'}${rest}`;
   return `${id} is a ${roleWord(role)} in term ${term}${rest}`;
 }
 
@@ -139,7 +139,7 @@ function span(axis: TimelineAxis, state: LaneState): string {
     : ` (${formatTimelinePosition(axis, from)} – ${formatTimelinePosition(axis, to)})`;
 }
 
-function summary({ axis, cursor, nodes, elections, commits, flags }: SummaryFacts): string {
+function summary({ axis, cursor, nodes, elections, commits, flags }: TimelineSummary): string {
   const at = (place: number) => `at ${formatTimelinePosition(axis, place)}`;
   const held = elections.map((each) => `${each.node} for term ${each.term} ${at(each.at)}`);
   const committed = commits.map((each) => `${each.node} up to ${each.to} ${at(each.at)}`);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientSession } from '../../raft/state.ts';
-import { entriesOf, nodeFrame } from '../facts/frame.testkit.ts';
+import { makeEntries, makeNodeFrame } from '../facts/frame.testkit.ts';
 import type { NodeFrame } from './frame.ts';
 import { applyNodeDelta, diffNodeFrames } from './runUpdates.ts';
 
@@ -12,8 +12,8 @@ function passed(before: NodeFrame | null, after: NodeFrame): NodeFrame {
 }
 
 describe('what is posted of a node', () => {
-  const entries = entriesOf([1, 1, 2, 2]);
-  const before = nodeFrame('S1', { entries, dict: new Map([['x', '1']]), sessions: new Map([['alice', session(1)]]) });
+  const entries = makeEntries([1, 1, 2, 2]);
+  const before = makeNodeFrame('S1', { entries, dict: new Map([['x', '1']]), sessions: new Map([['alice', session(1)]]) });
 
   it('is nothing when nothing changed', () => {
     expect(diffNodeFrames(before, { ...before })).toBeNull();
@@ -21,7 +21,7 @@ describe('what is posted of a node', () => {
 
   it('is only the entries that a compacted log had not', () => {
     const [, , third, fourth] = entries;
-    const more = entriesOf([2], 4);
+    const more = makeEntries([2], 4);
     const after = { ...before, snapshotIndex: 2, snapshotTerm: 1, entries: [third, fourth, ...more] as typeof entries };
     expect(diffNodeFrames(before, after)?.log).toEqual({ drop: 2, keep: 2, append: more });
     expect(passed(before, after)).toEqual(after);
@@ -33,7 +33,7 @@ describe('what is posted of a node', () => {
   });
 
   it('replaces a conflicting end', () => {
-    const after = { ...before, entries: [...entries.slice(0, 2), ...entriesOf([3], 2)] };
+    const after = { ...before, entries: [...entries.slice(0, 2), ...makeEntries([3], 2)] };
     expect(diffNodeFrames(before, after)?.log).toMatchObject({ drop: 0, keep: 2 });
     expect(passed(before, after)).toEqual(after);
   });

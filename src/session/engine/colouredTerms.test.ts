@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { newestLeader } from '../facts/clusterFacts.ts';
-import { colouredAtStart, colouredByNumber, colouredForBoth } from '../facts/colouredTerms.ts';
+import { currentLeader } from '../facts/clusterFacts.ts';
+import { initialTermColorSlots, colorTermsInOrder, mergeTermColorSlots } from '../facts/colouredTerms.ts';
 import { TestPage } from './page.testkit.ts';
 
 it('through 30 elections, the newest seven terms with a leader have a colour each, and keep it', async () => {
@@ -17,7 +17,7 @@ it('through 30 elections, the newest seven terms with a leader have a colour eac
     await page.command({ type: 'campaign', node }, page.state.frame.time);
     expect(coloured()).toEqual(before);
     page.applyUpdate(await page.engine.stepTo('election'));
-    const term = newestLeader(page.state.frame)?.currentTerm ?? 0;
+    const term = currentLeader(page.state.frame)?.currentTerm ?? 0;
     expect(coloured()).toEqual(before.with(led.length % 7, term));
     led.push(term);
     seen.push({ event: page.state.frame.eventCount, terms: coloured() });
@@ -35,11 +35,11 @@ it('terms of prepared logs come first, by number', async () => {
   await page.open();
   const { cluster } = page.state.setup;
   const nodes = cluster.nodes.map((node, i) => ({ ...node, log: [{ index: 1, term: i === 0 ? 10 : 2, command: null }] }));
-  expect(colouredAtStart({ ...cluster, nodes })).toEqual({ terms: [2, 10, 0, 0, 0, 0, 0], next: 2 });
+  expect(initialTermColorSlots({ ...cluster, nodes })).toEqual({ terms: [2, 10, 0, 0, 0, 0, 0], next: 2 });
 });
 
 it('the first of two clusters decides, and the second gets what is left for its newest leaders', () => {
-  const both = (first: number[], second: number[]) => colouredForBoth(colouredByNumber(first).terms, colouredByNumber(second).terms);
+  const both = (first: number[], second: number[]) => mergeTermColorSlots(colorTermsInOrder(first).terms, colorTermsInOrder(second).terms);
   expect(both([1, 4], [2, 4, 5])).toEqual([1, 4, 0, 0, 0, 5, 2]);
   expect(both([1, 2, 3, 4, 5, 6], [8, 9])).toEqual([1, 2, 3, 4, 5, 6, 9]);
 });

@@ -12,8 +12,8 @@ import { NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { firedBy, type Firing, type Firings } from '../../trace/reasonRanks.ts';
 import type { RunMetrics } from '../contract/comparing.ts';
-import { colouredAtStart, type ColouredTerms, withLeader } from '../facts/colouredTerms.ts';
-import { isMajority, leadershipOf, type LedCluster, type Ranked } from '../facts/whoLeads.ts';
+import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/colouredTerms.ts';
+import { isMajority, computeLeadership, type LeadershipInput, type NodeWithRole } from '../facts/whoLeads.ts';
 
 /** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */
 export class MetricsCounter {
@@ -24,7 +24,7 @@ export class MetricsCounter {
   #refusals = 0;
   #rollbacks = 0;
   #highestLeaderTerm: Term = 0;
-  #coloredTerms: ColouredTerms | null = null;
+  #coloredTerms: TermColorSlots | null = null;
   #leaderlessMs: VirtualMs = 0;
   /** Start of the current period without a leader that a majority follows. Null while there is such a leader. */
   #leaderlessSince: VirtualMs | null = 0;
@@ -58,7 +58,7 @@ export class MetricsCounter {
         case 'becameLeader':
           this.#leaders += 1;
           this.#highestLeaderTerm = Math.max(this.#highestLeaderTerm, note.values.term);
-          this.#coloredTerms = withLeader(this.coloredTerms(simulation), note.values.term);
+          this.#coloredTerms = assignTermColor(this.coloredTerms(simulation), note.values.term);
           mayChangeLeader = true;
           break;
         case 'appendRefused':
@@ -101,8 +101,8 @@ export class MetricsCounter {
   }
 
   /** Returns the current assignment of colours to terms. */
-  coloredTerms({ setup }: Simulation): ColouredTerms {
-    return (this.#coloredTerms ??= colouredAtStart(setup.cluster));
+  coloredTerms({ setup }: Simulation): TermColorSlots {
+    return (this.#coloredTerms ??= initialTermColorSlots(setup.cluster));
   }
 
   /** Returns the metrics at virtual time `now`, assuming that no event has happened since the last one added. */
@@ -165,8 +165,8 @@ export class MetricsCounter {
 /** Returns whether a majority can communicate with the leader and recognises it as leader (paper §5.2, §6). */
 function hasFollowedLeader(simulation: Simulation): boolean {
   const now = leadershipInputOf(simulation);
-  const { leader, hindrance } = leadershipOf(now);
-  if (leader === null || hindrance !== null) return false;
+  const { leader, blockedBy } = computeLeadership(now);
+  if (leader === null || blockedBy !== null) return false;
   const { id, currentTerm, config } = leader;
   const followers = simulation.observed.filter(
     ({ status, node }) => status === 'up' && node?.leaderId === id && node.currentTerm === currentTerm,
@@ -180,12 +180,12 @@ function hasFollowedLeader(simulation: Simulation): boolean {
 const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
 
 /** Returns the simulation's current state in the form needed to determine the leader and majorities. */
-export function leadershipInputOf({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LedCluster {
+export function leadershipInputOf({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LeadershipInput {
   const quorumSizes = quorumSizesFor(setup.cluster.bugs);
   return { nodes: observed.map(toLeadershipNode), cuts: conditions.cuts, ...(quorumSizes === null ? null : { enough: quorumSizes }) };
 }
 
-function toLeadershipNode({ id, status, node, disk }: ObservedNode): Ranked {
+function toLeadershipNode({ id, status, node, disk }: ObservedNode): NodeWithRole {
   return {
     id,
     status,

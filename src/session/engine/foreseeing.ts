@@ -28,7 +28,7 @@ import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { type DryRunResult, type CrashImpact, summarizeNode, type DryRunElection, type DryRunNodeState } from '../contract/foresight.ts';
-import { leadershipOf } from '../facts/whoLeads.ts';
+import { computeLeadership } from '../facts/whoLeads.ts';
 import { leadershipInputOf } from './figureCounter.ts';
 import type { BranchHistory } from './history.ts';
 
@@ -165,10 +165,10 @@ function predictCrashLoss(
 
 /** Predicts who would lead the cluster in `copy`, and whether it could make progress. Holds trial elections if it has no working leader. */
 function predictLeadership(copy: Simulation, rules: Rules): Pick<CrashImpact, 'leader' | 'goesOn'> & { polls: readonly DryRunElection[] } {
-  const { leader, hindrance } = leadershipOf(leadershipInputOf(copy));
+  const { leader, blockedBy } = computeLeadership(leadershipInputOf(copy));
   const deposed = leader === null ? null : afterStepDown(copy, leader.id, rules);
   if (deposed !== null) return predictLeadership(deposed, rules);
-  if (leader !== null && hindrance === null) return { leader: leader.id, goesOn: true, polls: [] };
+  if (leader !== null && blockedBy === null) return { leader: leader.id, goesOn: true, polls: [] };
   // Hold the elections one maximum timeout later, when no node still refuses votes just because it recently heard from a leader
   // (thesis §4.2.3).
   const state = copy.checkpoint();

@@ -4,7 +4,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import { type NodeChange, summarizeNode } from '../contract/foresight.ts';
-import { leadershipOf } from '../facts/whoLeads.ts';
+import { computeLeadership } from '../facts/whoLeads.ts';
 import { leadershipInputOf } from './figureCounter.ts';
 
 const NO_CHANGES: readonly NodeChange[] = [];
@@ -72,5 +72,5 @@ function toNodeChange(observedNode: ObservedNode, old: ReadonlySet<NodeId>, even
 }
 
 function oldLeaders(simulation: Simulation): ReadonlySet<NodeId> {
-  return leadershipOf(leadershipInputOf(simulation)).old;
+  return computeLeadership(leadershipInputOf(simulation)).old;
 }

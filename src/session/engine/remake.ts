@@ -19,7 +19,7 @@ import { translateCommand } from '../contract/likeMessage.ts';
 import type { Moment } from '../contract/comparing.ts';
 import type { BranchPlan, PlannedCommand } from '../contract/pageCode.ts';
 import type { RefusalReason } from '../contract/refused.ts';
-import { claimedBy } from '../facts/whoLeads.ts';
+import { claimedLeadership } from '../facts/whoLeads.ts';
 import { createSteppableRun } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './longWork.ts';
@@ -90,7 +90,7 @@ function similarMessagesInFlight(simulation: Simulation, id: number): PlannedCom
 }
 
 function leaderOf(simulation: Simulation): NodeId | null {
-  return claimedBy(leadershipInputOf(simulation)).leader?.id ?? null;
+  return claimedLeadership(leadershipInputOf(simulation)).leader?.id ?? null;
 }
 
 /** For each type of command that users typically aim at the leader, the field that names the target node. */

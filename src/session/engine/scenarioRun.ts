@@ -17,7 +17,7 @@ import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.t
 import type { Violation } from '../../trace/verdict.ts';
 import type { EngineNotice, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { RunStory } from '../contract/frame.ts';
-import { hasText } from '../facts/story/storyMoments.ts';
+import { hasNarration } from '../facts/story/storyMoments.ts';
 import type { Engine } from './engine.ts';
 import { createInlineWorld } from './inlineWorld.ts';
 import { RequestRefusedError } from './longWork.ts';
@@ -54,7 +54,7 @@ export async function openScenario(engine: Engine, text: string, wording: Reason
   const remarks = relevantReports.flatMap((report) => remarksOf(report)).slice(0, MAX_REMARKS);
   const opened: EngineNotice = { tone: 'info', fact: { kind: 'opened', name, events: simulation.eventCount } };
   // A scenario with narration visibly opens, so it needs no "opened" notice.
-  return { ...update, story, remarks: hasText(story) ? remarks : [opened, ...remarks] };
+  return { ...update, story, remarks: hasNarration(story) ? remarks : [opened, ...remarks] };
 }
 
 /** Returns the first violation of each property, in the original order. */

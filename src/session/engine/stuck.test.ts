@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import { stuck } from '../facts/stuck.ts';
+import { detectStuckElection } from '../facts/stuck.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 
@@ -22,7 +22,7 @@ const otherwiseStalled = ['keeps-timer-on-refusal', 'new-voters-count-at-once'];
 
 it.each(otherwiseStalled)('%s isn’t said to lack a leader that it could have', async (name) => {
   const { page } = await atEnd(name, [name]);
-  expect(stuck(page.state.frame, page.state.setup.cluster.options)).toBeNull();
+  expect(detectStuckElection(page.state.frame, page.state.setup.cluster.options)).toBeNull();
 });
 
 describe.each(bugZoo.filter(({ name, breaks }) => breaks === 'Liveness' && !otherwiseStalled.includes(name)).map(({ name }) => [name]))(
@@ -30,7 +30,7 @@ describe.each(bugZoo.filter(({ name, breaks }) => breaks === 'Liveness' && !othe
   (name) => {
     it('ends with nobody leading although somebody could, and is not told beforehand', async () => {
       const { page, told } = await atEnd(name, [name]);
-      const found = stuck(page.state.frame, page.state.setup.cluster.options);
+      const found = detectStuckElection(page.state.frame, page.state.setup.cluster.options);
       expect(found?.could).not.toEqual([]);
       expect(found?.timeouts).toBeGreaterThanOrEqual(8);
       expect(told).toEqual([]);
@@ -38,7 +38,7 @@ describe.each(bugZoo.filter(({ name, breaks }) => breaks === 'Liveness' && !othe
 
     it('is not stuck by the paper’s rules', async () => {
       const { page } = await atEnd(name, []);
-      expect(stuck(page.state.frame, page.state.setup.cluster.options)).toBeNull();
+      expect(detectStuckElection(page.state.frame, page.state.setup.cluster.options)).toBeNull();
     });
   },
 );

@@ -6,12 +6,12 @@ import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { ruleExamples } from '../../scenarios/ruleRuns.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { isOldLeader } from './clusterFacts.ts';
-import { bookId } from './why/askedRules.ts';
+import { isStaleLeader } from './clusterFacts.ts';
+import { documentedRuleId } from './why/askedRules.ts';
 
 // The rules of Figure 2 of the Raft paper, grouped into its boxes.
 
-export const figure2 = [
+export const figure2Boxes = [
   { box: 'keeps', rules: ['persistsFirst', 'voteAfterTermChange', 'appliesInOrder'] },
   { box: 'askedForVote', rules: ['mayVoteFor', 'logIsUpToDate'] },
   { box: 'sentEntries', rules: ['matchesPrevious', 'truncationPoint', 'ackedIndex', 'followerCommit'] },
@@ -21,40 +21,40 @@ export const figure2 = [
   { box: 'leaders', rules: ['sendsHeartbeats', 'leaderAppends', 'backtrack', 'matchAfterAck', 'mayCommit'] },
 ] as const satisfies readonly { readonly box: string; readonly rules: readonly RuleId[] }[];
 
-export type Figure2Box = (typeof figure2)[number]['box'];
-export type Figure2Rule = (typeof figure2)[number]['rules'][number];
+export type Figure2Box = (typeof figure2Boxes)[number]['box'];
+export type Figure2Rule = (typeof figure2Boxes)[number]['rules'][number];
 
-const inFigure2: ReadonlySet<RuleId> = new Set(figure2.flatMap(({ rules }) => rules));
+const inFigure2: ReadonlySet<RuleId> = new Set(figure2Boxes.flatMap(({ rules }) => rules));
 
 /** The documented Raft rules for which the page has a run that demonstrates them. */
-export const seeable = (Object.keys(ruleDescriptions) as RuleId[]).filter((rule) => rule in ruleExamples);
+export const rulesWithExampleRun = (Object.keys(ruleDescriptions) as RuleId[]).filter((rule) => rule in ruleExamples);
 
 /** The rules with an example run that are not in Figure 2, but in the rest of the Raft paper or in the dissertation. */
-export const beyondFigure2: readonly RuleId[] = seeable.filter((rule) => !inFigure2.has(rule));
+export const rulesBeyondFigure2: readonly RuleId[] = rulesWithExampleRun.filter((rule) => !inFigure2.has(rule));
 
-export function isOfFigure2(rule: RuleId): rule is Figure2Rule {
+export function isFigure2Rule(rule: RuleId): rule is Figure2Rule {
   return inFigure2.has(rule);
 }
 
 /** Returns the known bugs that work by overriding this rule. */
-export function bugsOf(rule: RuleId): readonly Bug[] {
-  return bugZoo.filter((bug) => bookId(bug.rule) === rule);
+export function bugsOverridingRule(rule: RuleId): readonly Bug[] {
+  return bugZoo.filter((bug) => documentedRuleId(bug.rule) === rule);
 }
 
-type Is = (node: NodeFrame, frame: Frame) => boolean;
+type NodePredicate = (node: NodeFrame, frame: Frame) => boolean;
 
 const inRole =
-  (role: NodeFrame['role']): Is =>
+  (role: NodeFrame['role']): NodePredicate =>
   (node, frame) =>
-    node.status !== 'down' && node.role === role && !isOldLeader(node, frame);
+    node.status !== 'down' && node.role === role && !isStaleLeader(node, frame);
 
-const said: Readonly<Record<string, Is>> = {
+const glossaryPredicates: Readonly<Record<string, NodePredicate>> = {
   leader: inRole('leader'),
   follower: inRole('follower'),
   candidate: inRole('candidate'),
   preCandidate: inRole('preCandidate'),
   learner: inRole('learner'),
-  oldLeader: (node, frame) => node.status !== 'down' && isOldLeader(node, frame),
+  oldLeader: (node, frame) => node.status !== 'down' && isStaleLeader(node, frame),
   paused: ({ status }) => status === 'paused',
   crash: ({ status }) => status === 'down',
   snapshot: ({ snapshot }) => snapshot !== null,
@@ -65,7 +65,7 @@ const said: Readonly<Record<string, Is>> = {
  * Returns the nodes that a glossary term such as `candidate` applies to in this frame, in cluster order. Null if the term does
  * not describe individual nodes.
  */
-export function nodesThatAre(term: string, frame: Frame): readonly NodeId[] | null {
-  const is = said[term];
+export function nodesForGlossaryTerm(term: string, frame: Frame): readonly NodeId[] | null {
+  const is = glossaryPredicates[term];
   return is === undefined ? null : frame.nodes.filter((node) => is(node, frame)).map(({ id }) => id);
 }

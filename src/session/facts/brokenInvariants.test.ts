@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Frame } from '../contract/frame.ts';
-import { frameOf } from './frame.testkit.ts';
-import { latestViolation, stopsForViolation } from './brokenInvariants.ts';
+import { makeFrame } from './frame.testkit.ts';
+import { latestViolation, shouldPauseForViolation } from './brokenInvariants.ts';
 
 /** The events at which these were broken; null: they hold. */
 function found(events: { vote: number | null; commit: number | null }, is: Partial<Frame> = {}): Frame {
@@ -16,7 +16,7 @@ function found(events: { vote: number | null; commit: number | null }, is: Parti
         ? null
         : { property, time: event, event, detail: { kind: 'noVoter', node: 'S1', index: 2 } as const, nodes: [], index: null },
   });
-  return frameOf([], {
+  return makeFrame([], {
     eventCount: 5,
     endEvents: 20,
     invariants: [status(6, 'One Vote', events.vote), status(9, 'Commit Rule', events.commit)],
@@ -32,24 +32,24 @@ it('the latest is the one of the highest event', () => {
 });
 
 it('stops at whatever breaks, and once', () => {
-  expect(stopsForViolation(clean, found({ vote: 5, commit: null }))).toBe(true);
-  expect(stopsForViolation(found({ vote: 5, commit: null }), found({ vote: 5, commit: null }))).toBe(false);
-  expect(stopsForViolation(clean, clean)).toBe(false);
+  expect(shouldPauseForViolation(clean, found({ vote: 5, commit: null }))).toBe(true);
+  expect(shouldPauseForViolation(found({ vote: 5, commit: null }), found({ vote: 5, commit: null }))).toBe(false);
+  expect(shouldPauseForViolation(clean, clean)).toBe(false);
 });
 
 it('goes on to what its bug is there to break, as far as the run is known', () => {
   const before = found({ vote: null, commit: null }, { expectedViolations: awaited });
-  expect(stopsForViolation(before, found({ vote: 5, commit: null }, { expectedViolations: awaited }))).toBe(false);
-  expect(stopsForViolation(before, found({ vote: 5, commit: null }, { expectedViolations: awaited, endEvents: 5 }))).toBe(true);
+  expect(shouldPauseForViolation(before, found({ vote: 5, commit: null }, { expectedViolations: awaited }))).toBe(false);
+  expect(shouldPauseForViolation(before, found({ vote: 5, commit: null }, { expectedViolations: awaited, endEvents: 5 }))).toBe(true);
   expect(
-    stopsForViolation(
+    shouldPauseForViolation(
       found({ vote: 5, commit: null }, { expectedViolations: awaited }),
       found({ vote: 5, commit: 5 }, { expectedViolations: awaited }),
     ),
   ).toBe(true);
   // After that one there is nothing to wait for.
   expect(
-    stopsForViolation(
+    shouldPauseForViolation(
       found({ vote: null, commit: 4 }, { expectedViolations: awaited }),
       found({ vote: 5, commit: 4 }, { expectedViolations: awaited }),
     ),

@@ -7,15 +7,15 @@ import type { Frame } from '../contract/frame.ts';
  * a recorded run whose bugs are expected to violate certain properties, playback continues past other violations until one of
  * those occurs.
  */
-export function stopsForViolation(before: Frame, frame: Frame): boolean {
+export function shouldPauseForViolation(before: Frame, frame: Frame): boolean {
   const broken = (of: Frame): string[] =>
     (of.unmaskedInvariants ?? of.invariants).flatMap(({ property, violation }) => (violation === null ? [] : [property]));
   const known = broken(before);
   const fresh = broken(frame).filter((property) => !known.includes(property));
   if (fresh.length === 0) return false;
   const { expectedViolations } = frame;
-  const toCome = expectedViolations.length > 0 && !broken(frame).some((property) => expectedViolations.includes(property));
-  return !(toCome && frame.eventCount < frame.endEvents);
+  const isExpectedAhead = expectedViolations.length > 0 && !broken(frame).some((property) => expectedViolations.includes(property));
+  return !(isExpectedAhead && frame.eventCount < frame.endEvents);
 }
 
 /**
@@ -31,7 +31,7 @@ export function latestViolation({ invariants }: Pick<Frame, 'invariants'>): Viol
 }
 
 /** Like `latestViolation`, but returns null if the violation happened in the event at the cursor, which the page shows elsewhere. */
-export function earlierViolation(frame: Pick<Frame, 'invariants' | 'eventCount'>): Violation | null {
+export function violationBeforeCursor(frame: Pick<Frame, 'invariants' | 'eventCount'>): Violation | null {
   const latest = latestViolation(frame);
   return latest?.event === frame.eventCount ? null : latest;
 }

@@ -3,8 +3,8 @@ import type { RequestFailureReason } from '../../raft/notes.ts';
 import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
 import type { RequestFate, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { automaticRequestIds } from '../contract/operations.ts';
-import { clientViews } from './clientFacts.ts';
-import { frameOf } from './frame.testkit.ts';
+import { buildClientViews } from './clientFacts.ts';
+import { makeFrame } from './frame.testkit.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;
 const operation = (is: Partial<ClientOperation> = {}): ClientOperation => ({
@@ -60,14 +60,14 @@ const step = (id: number, is: Partial<ClientStep>): TraceEvent => ({
 });
 
 function view(client: Partial<ClientActor>, at: Partial<ClientOperation> = {}, requests: RequestRecord[] = [], events: TraceEvent[] = []) {
-  const frame = frameOf([], {
+  const frame = makeFrame([], {
     time: 905,
     eventCount: events.length,
     clients: [actor(client)],
     operations: { first: 7, list: [operation(at)] },
     requests,
   });
-  return clientViews(frame, events)[0];
+  return buildClientViews(frame, events)[0];
 }
 
 describe('a client on the stage', () => {
@@ -92,8 +92,8 @@ describe('a client on the stage', () => {
     const events = [step(1, { did: 'hears', node: 'S1', reply }), step(2, { attempt: 2 })];
     expect(view({}, { attempts: 2 }, [], events)?.doing).toEqual({ kind: 'asks', node: 'S2', attempt: 2, redirected: true });
     const later = [...events, step(3, { did: 'timesOut' })];
-    const frame = frameOf([], { eventCount: 2, clients: [actor({})], operations: { first: 7, list: [operation({ attempts: 2 })] } });
-    expect(clientViews(frame, later)[0]?.doing).toEqual({ kind: 'asks', node: 'S2', attempt: 2, redirected: true });
+    const frame = makeFrame([], { eventCount: 2, clients: [actor({})], operations: { first: 7, list: [operation({ attempts: 2 })] } });
+    expect(buildClientViews(frame, later)[0]?.doing).toEqual({ kind: 'asks', node: 'S2', attempt: 2, redirected: true });
   });
 
   it('waits, and hears: the answer travels from when it was given', () => {

@@ -10,7 +10,7 @@ import type { VirtualMs } from '../../trace/names.ts';
 import type { Frame } from '../contract/frame.ts';
 
 /** A request or a reply travelling between a client and a node. `from` and `to` are its departure and arrival times in virtual ms. */
-export interface Journey {
+export interface ClientMessageTrip {
   readonly what: 'request' | 'answer';
   readonly from: VirtualMs;
   readonly to: VirtualMs;
@@ -21,7 +21,7 @@ export interface Journey {
 }
 
 /** The current activity of an automatic client. `attempt` counts from 1. */
-export type ClientDoing =
+export type ClientActivity =
   | { readonly kind: 'begins' | 'done' | 'stopped' | 'sessionExpired' }
   /** The client is waiting to retry at `node`. `late` means that its last attempt timed out. */
   | { readonly kind: 'next'; readonly node: NodeId; readonly late: boolean }
@@ -38,22 +38,22 @@ export interface ClientView {
   readonly operation: ClientOperation | null;
   /** The node that the client is currently talking to, if any. */
   readonly asking: NodeId | null;
-  readonly doing: ClientDoing;
+  readonly doing: ClientActivity;
   /** `late` means that no reply came in time; the client cannot know whether a message was lost. */
   readonly tone: 'plain' | 'done' | 'late' | 'lost';
-  readonly journey: Journey | null;
+  readonly journey: ClientMessageTrip | null;
 }
 
 /** The number of events searched backwards for a client's last steps. */
-const LOOK_BACK = 3000;
+const MAX_LOOK_BACK_EVENTS = 3000;
 
 /** Returns a view of every automatic client that has started, in starting order. */
-export function clientViews(frame: Frame, events: readonly TraceEvent[]): ClientView[] {
+export function buildClientViews(frame: Frame, events: readonly TraceEvent[]): ClientView[] {
   if (frame.clients.length === 0) return [];
-  return frame.clients.map((client) => clientView(client, frame, stepsBefore(client.id, frame, events)));
+  return frame.clients.map((client) => buildClientView(client, frame, lastTwoSteps(client.id, frame, events)));
 }
 
-function clientView(client: ClientActor, frame: Frame, [last, before]: readonly ClientStep[]): ClientView {
+function buildClientView(client: ClientActor, frame: Frame, [last, before]: readonly ClientStep[]): ClientView {
   const { id, phase, target } = client;
   const { first, list } = frame.operations;
   const operation = client.operation === null ? null : (list[client.operation - first] ?? null);
@@ -65,11 +65,11 @@ function clientView(client: ClientActor, frame: Frame, [last, before]: readonly 
         doing: { kind: last?.did === 'hears' && last.reply?.reason?.kind === 'sessionExpired' ? 'sessionExpired' : 'stopped' },
       };
     case 'thinks':
-      return { ...view, ...resting(operation, last, target) };
+      return { ...view, ...restingState(operation, last, target) };
     case 'sends':
-      return { ...view, asking: target, doing: sending(client, operation, before), journey: sent(client, false) };
+      return { ...view, asking: target, doing: sendingActivity(client, operation, before), journey: requestTrip(client, false) };
     case 'waits':
-      return { ...view, asking: target, ...waiting(client, operation, requestOf(client, frame)) };
+      return { ...view, asking: target, ...waitingState(client, operation, requestOf(client, frame)) };
     case 'hears': {
       const request = requestOf(client, frame);
       const good = request?.status === 'ok';
@@ -87,27 +87,27 @@ function clientView(client: ClientActor, frame: Frame, [last, before]: readonly 
   }
 }
 
-function resting(operation: ClientOperation | null, last: ClientStep | undefined, next: NodeId): Pick<ClientView, 'doing' | 'tone'> {
+function restingState(operation: ClientOperation | null, last: ClientStep | undefined, next: NodeId): Pick<ClientView, 'doing' | 'tone'> {
   if (operation === null) return { doing: { kind: 'begins' }, tone: 'plain' };
   if (operation.outcome !== 'open') return { doing: { kind: 'done' }, tone: 'done' };
   const late = last?.did === 'timesOut';
   return { doing: { kind: 'next', node: next, late }, tone: late ? 'late' : 'plain' };
 }
 
-function sending({ target }: ClientActor, operation: ClientOperation | null, before: ClientStep | undefined): ClientDoing {
+function sendingActivity({ target }: ClientActor, operation: ClientOperation | null, before: ClientStep | undefined): ClientActivity {
   const attempt = operation?.attempts ?? 1;
   const redirected = before?.did === 'hears' && before.reply?.status === 'refused' && before.reply.leader === target;
   return { kind: 'asks', node: target, attempt, redirected: redirected && attempt > 1 };
 }
 
-function waiting(
+function waitingState(
   client: ClientActor,
   operation: ClientOperation | null,
   request: RequestRecord | null,
 ): Pick<ClientView, 'doing' | 'tone' | 'journey'> {
   const { target } = client;
   const attempt = operation?.attempts ?? 1;
-  if (client.request === null) return { doing: { kind: 'requestLost', attempt }, tone: 'lost', journey: sent(client, true) };
+  if (client.request === null) return { doing: { kind: 'requestLost', attempt }, tone: 'lost', journey: requestTrip(client, true) };
   if (request === null || request.resolvedAt === null)
     return { doing: { kind: 'waits', node: target, attempt }, tone: 'plain', journey: null };
   const to = request.resolvedAt + meanLatency(client);
@@ -115,7 +115,7 @@ function waiting(
   return { doing: { kind: 'answerLost', attempt }, tone: 'lost', journey };
 }
 
-function sent(client: ClientActor, lost: boolean): Journey {
+function requestTrip(client: ClientActor, lost: boolean): ClientMessageTrip {
   const from = client.timeoutAt - client.settings.timeoutMs;
   return { what: 'request', from, to: lost || client.wakeAt === null ? from + meanLatency(client) : client.wakeAt, lost, good: false };
 }
@@ -130,10 +130,10 @@ function requestOf({ request }: ClientActor, { requests }: Frame): RequestRecord
 }
 
 /** Returns the client's last two steps up to the cursor, newest first. */
-function stepsBefore(id: ClientId, { eventCount }: Frame, events: readonly TraceEvent[]): ClientStep[] {
+function lastTwoSteps(id: ClientId, { eventCount }: Frame, events: readonly TraceEvent[]): ClientStep[] {
   const found: ClientStep[] = [];
   const last = Math.min(events.length - 1, eventCount - (events[0]?.id ?? 1));
-  for (let i = last; i >= Math.max(0, last - LOOK_BACK) && found.length < 2; i -= 1) {
+  for (let i = last; i >= Math.max(0, last - MAX_LOOK_BACK_EVENTS) && found.length < 2; i -= 1) {
     const step = events[i]?.client;
     if (step?.client === id) found.push(step);
   }

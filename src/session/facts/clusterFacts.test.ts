@@ -3,56 +3,56 @@ import type { NodeFrame } from '../contract/frame.ts';
 import {
   committedIndex,
   committedTermAt,
-  documentTitle,
-  doomedFrom,
+  documentTitleFacts,
+  firstDoomedIndex,
   entryAt,
-  entryFate,
+  entryStatus,
   highestTerm,
-  isOldLeader,
+  isStaleLeader,
   lastLogIndex,
-  leadersOf,
-  newestLeader,
+  currentLeaders,
+  currentLeader,
   termAt,
-  termOnShow,
+  displayedTerm,
   votesNeeded,
 } from './clusterFacts.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
 describe('who leads', () => {
   it('is the leader of the highest term, not the first one in the cluster', () => {
-    const old = nodeFrame('S1', { role: 'leader', currentTerm: 2 });
-    const now = nodeFrame('S2', { role: 'leader', currentTerm: 4 });
-    const frame = frameOf([old, now, nodeFrame('S3', { currentTerm: 4 })]);
-    expect(newestLeader(frame)?.id).toBe('S2');
-    expect(isOldLeader(old, frame)).toBe(true);
-    expect(isOldLeader(now, frame)).toBe(false);
-    expect(leadersOf(frame)).toEqual([now]);
+    const old = makeNodeFrame('S1', { role: 'leader', currentTerm: 2 });
+    const now = makeNodeFrame('S2', { role: 'leader', currentTerm: 4 });
+    const frame = makeFrame([old, now, makeNodeFrame('S3', { currentTerm: 4 })]);
+    expect(currentLeader(frame)?.id).toBe('S2');
+    expect(isStaleLeader(old, frame)).toBe(true);
+    expect(isStaleLeader(now, frame)).toBe(false);
+    expect(currentLeaders(frame)).toEqual([now]);
   });
 
   it('is nobody when the leader is down; a paused one still leads', () => {
-    const down = frameOf([nodeFrame('S1', { role: 'leader', status: 'down' })]);
-    const paused = frameOf([nodeFrame('S1', { role: 'leader', status: 'paused' })]);
-    expect(newestLeader(down)).toBeNull();
-    expect(newestLeader(paused)?.id).toBe('S1');
+    const down = makeFrame([makeNodeFrame('S1', { role: 'leader', status: 'down' })]);
+    const paused = makeFrame([makeNodeFrame('S1', { role: 'leader', status: 'paused' })]);
+    expect(currentLeader(down)).toBeNull();
+    expect(currentLeader(paused)?.id).toBe('S1');
   });
 
   it('is spoken of with its own term, although others are in a later one', () => {
-    const leader = nodeFrame('S1', { role: 'leader', currentTerm: 2 });
-    const frame = frameOf([leader, nodeFrame('S2', { currentTerm: 2 }), nodeFrame('S3', { role: 'candidate', currentTerm: 3 })]);
-    expect(isOldLeader(leader, frame)).toBe(false);
-    expect([termOnShow(frame), highestTerm(frame)]).toEqual([2, 3]);
-    expect(termOnShow(frameOf([nodeFrame('S3', { currentTerm: 3 })]))).toBe(3);
+    const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 2 });
+    const frame = makeFrame([leader, makeNodeFrame('S2', { currentTerm: 2 }), makeNodeFrame('S3', { role: 'candidate', currentTerm: 3 })]);
+    expect(isStaleLeader(leader, frame)).toBe(false);
+    expect([displayedTerm(frame), highestTerm(frame)]).toEqual([2, 3]);
+    expect(displayedTerm(makeFrame([makeNodeFrame('S3', { currentTerm: 3 })]))).toBe(3);
   });
 
   it('asks for more than half of the voters, and of both halves when joint', () => {
-    expect([1, 2, 3, 4, 5, 9].map((size) => votesNeeded(votersOf(size)))).toEqual([1, 2, 2, 3, 3, 5]);
+    expect([1, 2, 3, 4, 5, 9].map((size) => votesNeeded(makeVoterConfig(size)))).toEqual([1, 2, 2, 3, 3, 5]);
     const joint = { voters: ['S1', 'S2', 'S3'], votersOutgoing: ['S1', 'S2', 'S3', 'S4', 'S5'], learners: [] };
     expect(votesNeeded(joint)).toBe(3);
   });
 });
 
 describe('reading a log', () => {
-  const node = nodeFrame('S1', { snapshotIndex: 12, snapshotTerm: 1, entries: entriesOf([1, 2], 12) });
+  const node = makeNodeFrame('S1', { snapshotIndex: 12, snapshotTerm: 1, entries: makeEntries([1, 2], 12) });
 
   it('counts from the snapshot', () => {
     expect(lastLogIndex(node)).toBe(14);
@@ -71,35 +71,35 @@ function pictures(): { nodes: NodeFrame[]; fates(id: string, from: number, to: n
   const settled = { snapshotIndex: 12, snapshotTerm: 1 };
   const majority = [1, 2, 2, 3, 3, 4];
   const nodes = [
-    nodeFrame('S1', { ...settled, currentTerm: 4, entries: entriesOf(majority, 12), commitIndex: 18 }),
-    nodeFrame('S2', {
+    makeNodeFrame('S1', { ...settled, currentTerm: 4, entries: makeEntries(majority, 12), commitIndex: 18 }),
+    makeNodeFrame('S2', {
       ...settled,
       currentTerm: 4,
-      entries: entriesOf([...majority, 4], 12),
+      entries: makeEntries([...majority, 4], 12),
       commitIndex: 18,
       durableIndex: 18,
     }),
-    nodeFrame('S3', {
+    makeNodeFrame('S3', {
       ...settled,
       role: 'leader',
       currentTerm: 2,
-      entries: entriesOf([1, 2, 2, 2, 2, 2], 12),
+      entries: makeEntries([1, 2, 2, 2, 2, 2], 12),
       commitIndex: 15,
     }),
-    nodeFrame('S4', { ...settled, currentTerm: 2, entries: entriesOf([1, 2, 2, 2, 2], 12), commitIndex: 15 }),
-    nodeFrame('S5', {
+    makeNodeFrame('S4', { ...settled, currentTerm: 2, entries: makeEntries([1, 2, 2, 2, 2], 12), commitIndex: 15 }),
+    makeNodeFrame('S5', {
       ...settled,
       role: 'leader',
       currentTerm: 4,
-      entries: entriesOf([...majority, 4], 12),
+      entries: makeEntries([...majority, 4], 12),
       commitIndex: 18,
     }),
   ];
-  const frame = frameOf(nodes);
+  const frame = makeFrame(nodes);
   const fates = (id: string, from: number, to: number) => {
     const node = nodes.find((each) => each.id === id);
     if (node === undefined) throw new Error(id);
-    return Array.from({ length: to - from + 1 }, (_, i) => entryFate(frame, node, from + i));
+    return Array.from({ length: to - from + 1 }, (_, i) => entryStatus(frame, node, from + i));
   };
   return { nodes, fates };
 }
@@ -107,7 +107,7 @@ function pictures(): { nodes: NodeFrame[]; fates(id: string, from: number, to: n
 describe('what becomes of an entry', () => {
   it('is what the design pictures show', () => {
     const { nodes, fates } = pictures();
-    expect(committedIndex(frameOf(nodes))).toBe(18);
+    expect(committedIndex(makeFrame(nodes))).toBe(18);
     expect(fates('S5', 18, 19)).toEqual(['committed', 'durable']);
     expect(fates('S2', 18, 19)).toEqual(['committed', 'memory']);
     expect(fates('S3', 15, 18)).toEqual(['committed', 'doomed', 'doomed', 'doomed']);
@@ -115,93 +115,93 @@ describe('what becomes of an entry', () => {
   });
 
   it('is committed even where the node itself does not know yet', () => {
-    const knows = nodeFrame('S1', { entries: entriesOf([1, 1]), commitIndex: 2 });
-    const lags = nodeFrame('S2', { entries: entriesOf([1, 1]), commitIndex: 0 });
-    expect(entryFate(frameOf([knows, lags]), lags, 2)).toBe('committed');
+    const knows = makeNodeFrame('S1', { entries: makeEntries([1, 1]), commitIndex: 2 });
+    const lags = makeNodeFrame('S2', { entries: makeEntries([1, 1]), commitIndex: 0 });
+    expect(entryStatus(makeFrame([knows, lags]), lags, 2)).toBe('committed');
   });
 
   it('is doomed once another entry is committed there, and so is all that follows; a leader that has another is no promise', () => {
-    const hopes = nodeFrame('S1', { role: 'leader', currentTerm: 3, entries: entriesOf([1, 3]) });
-    const leader = nodeFrame('S1', { role: 'leader', currentTerm: 3, entries: entriesOf([1, 3]), commitIndex: 2 });
-    const other = nodeFrame('S2', { currentTerm: 3, entries: entriesOf([1, 2, 2, 2]) });
-    expect(entryFate(frameOf([hopes, other]), other, 2)).toBe('durable');
-    const frame = frameOf([leader, other]);
-    expect([1, 2, 3, 4].map((index) => entryFate(frame, other, index))).toEqual(['committed', 'doomed', 'doomed', 'doomed']);
-    expect(doomedFrom(frame, leader)).toBe(Infinity);
+    const hopes = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]) });
+    const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 2 });
+    const other = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2, 2, 2]) });
+    expect(entryStatus(makeFrame([hopes, other]), other, 2)).toBe('durable');
+    const frame = makeFrame([leader, other]);
+    expect([1, 2, 3, 4].map((index) => entryStatus(frame, other, index))).toEqual(['committed', 'doomed', 'doomed', 'doomed']);
+    expect(firstDoomedIndex(frame, leader)).toBe(Infinity);
   });
 
   it('is undecided where the log is merely longer than the leader’s', () => {
-    const leader = nodeFrame('S1', { role: 'leader', currentTerm: 3, entries: entriesOf([1]) });
-    const longer = nodeFrame('S2', { currentTerm: 3, entries: entriesOf([1, 2]) });
-    expect(entryFate(frameOf([leader, longer]), longer, 2)).toBe('durable');
+    const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1]) });
+    const longer = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2]) });
+    expect(entryStatus(makeFrame([leader, longer]), longer, 2)).toBe('durable');
   });
 
   it('is doomed by a committed entry although the only leader left is the one that will lose it', () => {
-    const old = nodeFrame('S1', { role: 'leader', currentTerm: 2, entries: entriesOf([1, 2]) });
-    const knows = nodeFrame('S2', { currentTerm: 3, entries: entriesOf([1, 3]), commitIndex: 2 });
-    expect(entryFate(frameOf([old, knows]), old, 2)).toBe('doomed');
-    expect(entryFate(frameOf([old, knows]), knows, 2)).toBe('committed');
+    const old = makeNodeFrame('S1', { role: 'leader', currentTerm: 2, entries: makeEntries([1, 2]) });
+    const knows = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 2 });
+    expect(entryStatus(makeFrame([old, knows]), old, 2)).toBe('doomed');
+    expect(entryStatus(makeFrame([old, knows]), knows, 2)).toBe('committed');
   });
 
   it('counts an unfsynced doomed entry as doomed, and an unfsynced other one as memory', () => {
-    const leader = nodeFrame('S1', { role: 'leader', currentTerm: 3, entries: entriesOf([1, 3]), commitIndex: 2 });
-    const doomed = nodeFrame('S2', { entries: entriesOf([1, 2]), durableIndex: 0 });
-    const frame = frameOf([leader, doomed]);
-    expect(entryFate(frame, doomed, 2)).toBe('doomed');
-    expect(entryFate(frameOf([doomed]), doomed, 1)).toBe('memory');
+    const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 2 });
+    const doomed = makeNodeFrame('S2', { entries: makeEntries([1, 2]), durableIndex: 0 });
+    const frame = makeFrame([leader, doomed]);
+    expect(entryStatus(frame, doomed, 2)).toBe('doomed');
+    expect(entryStatus(makeFrame([doomed]), doomed, 1)).toBe('memory');
   });
 
   it('forgets nothing when a log changes: another frame is another answer', () => {
-    const leader = nodeFrame('S1', { role: 'leader', currentTerm: 2, entries: entriesOf([2]), commitIndex: 1 });
-    const before = nodeFrame('S2', { entries: entriesOf([1]) });
-    const after = nodeFrame('S2', { entries: entriesOf([2]) });
-    expect(entryFate(frameOf([leader, before]), before, 1)).toBe('doomed');
-    expect(entryFate(frameOf([leader, after]), after, 1)).toBe('committed');
+    const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 2, entries: makeEntries([2]), commitIndex: 1 });
+    const before = makeNodeFrame('S2', { entries: makeEntries([1]) });
+    const after = makeNodeFrame('S2', { entries: makeEntries([2]) });
+    expect(entryStatus(makeFrame([leader, before]), before, 1)).toBe('doomed');
+    expect(entryStatus(makeFrame([leader, after]), after, 1)).toBe('committed');
   });
 });
 
 describe('what was committed when those who knew have crashed', () => {
-  const holds = nodeFrame('S2', { entries: entriesOf([1, 3, 3]), commitIndex: 1 });
-  const stray = nodeFrame('S3', { entries: entriesOf([1, 2]), commitIndex: 1 });
-  const frame = frameOf([nodeFrame('S1', { status: 'down' }), holds, stray], { committedEver: { index: 2, term: 3 } });
+  const holds = makeNodeFrame('S2', { entries: makeEntries([1, 3, 3]), commitIndex: 1 });
+  const stray = makeNodeFrame('S3', { entries: makeEntries([1, 2]), commitIndex: 1 });
+  const frame = makeFrame([makeNodeFrame('S1', { status: 'down' }), holds, stray], { committedEver: { index: 2, term: 3 } });
 
   it('is still committed, and what conflicts with it is still doomed', () => {
     expect(committedIndex(frame)).toBe(2);
     expect(committedTermAt(frame, 2)).toBe(3);
-    expect([1, 2, 3].map((index) => entryFate(frame, holds, index))).toEqual(['committed', 'committed', 'durable']);
-    expect([1, 2].map((index) => entryFate(frame, stray, index))).toEqual(['committed', 'doomed']);
+    expect([1, 2, 3].map((index) => entryStatus(frame, holds, index))).toEqual(['committed', 'committed', 'durable']);
+    expect([1, 2].map((index) => entryStatus(frame, stray, index))).toEqual(['committed', 'doomed']);
   });
 
   it('is forgotten only where nobody tells', () => {
-    expect(committedIndex(frameOf([holds, stray]))).toBe(1);
-    expect(entryFate(frameOf([holds, stray]), holds, 2)).toBe('durable');
+    expect(committedIndex(makeFrame([holds, stray]))).toBe(1);
+    expect(entryStatus(makeFrame([holds, stray]), holds, 2)).toBe('durable');
   });
 });
 
 describe('with snapshots of different ages', () => {
   it('asks the node that reaches furthest back', () => {
-    const compacted = nodeFrame('S1', { snapshotIndex: 3, snapshotTerm: 2, commitIndex: 3 });
-    const whole = nodeFrame('S2', { entries: entriesOf([1, 2, 2]), commitIndex: 2 });
-    const stray = nodeFrame('S3', { entries: entriesOf([1, 1]) });
-    const frame = frameOf([compacted, whole, stray]);
+    const compacted = makeNodeFrame('S1', { snapshotIndex: 3, snapshotTerm: 2, commitIndex: 3 });
+    const whole = makeNodeFrame('S2', { entries: makeEntries([1, 2, 2]), commitIndex: 2 });
+    const stray = makeNodeFrame('S3', { entries: makeEntries([1, 1]) });
+    const frame = makeFrame([compacted, whole, stray]);
     expect([1, 2, 3, 4].map((index) => committedTermAt(frame, index))).toEqual([1, 2, 2, null]);
-    expect(entryFate(frame, stray, 1)).toBe('committed');
-    expect(entryFate(frame, stray, 2)).toBe('doomed');
+    expect(entryStatus(frame, stray, 1)).toBe('committed');
+    expect(entryStatus(frame, stray, 2)).toBe('doomed');
   });
 
   it('trusts Log Matching where all who knew have compacted', () => {
-    const compacted = nodeFrame('S1', { snapshotIndex: 3, snapshotTerm: 2, commitIndex: 3 });
-    const agrees = nodeFrame('S2', { entries: entriesOf([1, 2, 2]) });
-    const differs = nodeFrame('S3', { entries: entriesOf([1, 1, 1]) });
-    const frame = frameOf([compacted, agrees, differs]);
-    expect(entryFate(frame, agrees, 1)).toBe('committed');
-    expect(entryFate(frame, differs, 3)).toBe('doomed');
-    expect(entryFate(frame, compacted, 2)).toBe('committed');
+    const compacted = makeNodeFrame('S1', { snapshotIndex: 3, snapshotTerm: 2, commitIndex: 3 });
+    const agrees = makeNodeFrame('S2', { entries: makeEntries([1, 2, 2]) });
+    const differs = makeNodeFrame('S3', { entries: makeEntries([1, 1, 1]) });
+    const frame = makeFrame([compacted, agrees, differs]);
+    expect(entryStatus(frame, agrees, 1)).toBe('committed');
+    expect(entryStatus(frame, differs, 3)).toBe('doomed');
+    expect(entryStatus(frame, compacted, 2)).toBe('committed');
   });
 });
 
-const config = votersOf(3);
-const leads = nodeFrame('S2', { role: 'leader', currentTerm: 4, config });
+const config = makeVoterConfig(3);
+const leads = makeNodeFrame('S2', { role: 'leader', currentTerm: 4, config });
 const invariant = { number: 4, property: 'Log Matching', section: 'P5.3', sentence: '', figure3: true };
 const violation = {
   property: 'Log Matching',
@@ -213,8 +213,8 @@ const violation = {
 };
 
 test('the title follows the cluster', () => {
-  const title = (frame: Parameters<typeof frameOf>[0]) => documentTitle({ phase: 'ready', trouble: null, frame: frameOf(frame) });
-  const [S1, later] = [nodeFrame('S1', { currentTerm: 4 }), nodeFrame('S3', { currentTerm: 5 })];
+  const title = (frame: Parameters<typeof makeFrame>[0]) => documentTitleFacts({ phase: 'ready', trouble: null, frame: makeFrame(frame) });
+  const [S1, later] = [makeNodeFrame('S1', { currentTerm: 4 }), makeNodeFrame('S3', { currentTerm: 5 })];
   expect(title([S1, leads])).toEqual({ is: 'leads', leaders: ['S2'], term: 4, hindered: false });
   expect(title([later])).toEqual({ is: 'leaderless', term: 5 });
   // Nobody else was elected: a higher term alone changes nothing.
@@ -223,11 +223,11 @@ test('the title follows the cluster', () => {
 });
 
 test('a violation comes before everything else', () => {
-  const frame = frameOf([leads], { invariants: [{ ...invariant, violation }] });
-  expect(documentTitle({ phase: 'ready', trouble: null, frame })).toEqual({ is: 'violated', property: 'Log Matching' });
+  const frame = makeFrame([leads], { invariants: [{ ...invariant, violation }] });
+  expect(documentTitleFacts({ phase: 'ready', trouble: null, frame })).toEqual({ is: 'violated', property: 'Log Matching' });
 });
 
 test('before the workers are up, and without an engine, the frame is not looked at', () => {
-  expect(documentTitle({ phase: 'boot', trouble: null, frame: frameOf([leads]) })).toEqual({ is: 'starting' });
-  expect(documentTitle({ phase: 'ready', trouble: { is: 'died', reason: '' }, frame: frameOf([leads]) })).toEqual({ is: 'stopped' });
+  expect(documentTitleFacts({ phase: 'boot', trouble: null, frame: makeFrame([leads]) })).toEqual({ is: 'starting' });
+  expect(documentTitleFacts({ phase: 'ready', trouble: { is: 'died', reason: '' }, frame: makeFrame([leads]) })).toEqual({ is: 'stopped' });
 });

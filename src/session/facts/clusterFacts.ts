@@ -10,7 +10,7 @@ import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/ty
 import type { ClusterState } from '../contract/cluster.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import type { PageState } from '../contract/pageState.ts';
-import { claimedBy, type Counting, type Leadership, leadershipOf, majorityOf } from './whoLeads.ts';
+import { claimedLeadership, type QuorumSizes, type Leadership, computeLeadership, majoritySize } from './whoLeads.ts';
 
 /**
  * The status of one log entry on one node, as an outside observer sees it (paper §5.3).
@@ -20,18 +20,18 @@ import { claimedBy, type Counting, type Leadership, leadershipOf, majorityOf } f
  * - `memory`: it is only in memory, so a crash would lose it.
  * - `doomed`: it conflicts with the committed log at this index or an earlier one, so a leader will remove it.
  */
-export type EntryFate = 'committed' | 'believed' | 'durable' | 'memory' | 'doomed';
+export type EntryStatus = 'committed' | 'believed' | 'durable' | 'memory' | 'doomed';
 
 /** An entry's status in the log view. `committedHere` means committed, but not yet on this node's own disk. */
-export type CellFate = EntryFate | 'committedHere';
+export type LogCellStatus = EntryStatus | 'committedHere';
 
 /** Returns the node with this id, or null if the cluster has none. */
-export function nodeOf(frame: Frame, id: NodeId): NodeFrame | null {
+export function findNode(frame: Frame, id: NodeId): NodeFrame | null {
   return frame.nodes.find((node) => node.id === id) ?? null;
 }
 
 /** Returns whether the link is cut in the direction from `from` to `to`. */
-export function isCut(frame: Frame, from: NodeId, to: NodeId): boolean {
+export function isLinkCut(frame: Frame, from: NodeId, to: NodeId): boolean {
   return frame.cuts.some((cut) => cut.from === from && cut.to === to);
 }
 
@@ -58,48 +58,48 @@ export function termAt(node: NodeFrame, index: LogIndex): Term | null {
  * Returns the frame's leader, what keeps it from committing, and any stale leaders. The result is cached; whoLeads.ts explains
  * how it is decided.
  */
-export function leadership(frame: Frame): Leadership<NodeFrame> {
-  return factsOf(frame).leadership;
+export function leadershipInFrame(frame: Frame): Leadership<NodeFrame> {
+  return cachedFactsOf(frame).leadership;
 }
 
 /** Returns the leader of the latest term, or null if there is none. It may be unable to commit; `leadershipInFrame` gives the reason. */
-export function newestLeader(frame: Frame): NodeFrame | null {
-  return leadership(frame).leader;
+export function currentLeader(frame: Frame): NodeFrame | null {
+  return leadershipInFrame(frame).leader;
 }
 
 /**
  * Returns the current leader, followed by any other leaders of the same term. There is more than one only if Election Safety is
  * violated.
  */
-export function leadersOf(frame: Frame): readonly NodeFrame[] {
-  const { leader, rivals } = leadership(frame);
+export function currentLeaders(frame: Frame): readonly NodeFrame[] {
+  const { leader, rivals } = leadershipInFrame(frame);
   return leader === null ? [] : [leader, ...rivals];
 }
 
 /** Returns whether there is a leader that cannot commit. Always false while a lesson hides conclusions. */
-export function isHindered(frame: Frame): boolean {
-  return frame.hidesConclusions !== true && leadership(frame).hindrance !== null;
+export function isLeaderBlocked(frame: Frame): boolean {
+  return frame.hidesConclusions !== true && leadershipInFrame(frame).blockedBy !== null;
 }
 
 /**
  * Returns the term to display for the cluster as a whole: the leader's term, even if other nodes are in a later one, or else the
  * highest term.
  */
-export function termOnShow(frame: Frame): Term {
-  return newestLeader(frame)?.currentTerm ?? highestTerm(frame);
+export function displayedTerm(frame: Frame): Term {
+  return currentLeader(frame)?.currentTerm ?? highestTerm(frame);
 }
 
 /**
  * Returns whether the node considers itself leader but can no longer commit, because it was replaced, or has lost its majority
  * while others are in a later term.
  */
-export function isOldLeader({ id }: NodeFrame, frame: Frame): boolean {
-  return leadership(frame).old.has(id);
+export function isStaleLeader({ id }: NodeFrame, frame: Frame): boolean {
+  return leadershipInFrame(frame).old.has(id);
 }
 
 /** Returns the highest term of any node, including nodes that are down. */
 export function highestTerm(frame: Frame): Term {
-  return factsOf(frame).highestTerm;
+  return cachedFactsOf(frame).highestTerm;
 }
 
 /**
@@ -107,16 +107,16 @@ export function highestTerm(frame: Frame): Term {
  * commit has crashed.
  */
 export function committedIndex(frame: Frame): LogIndex {
-  return factsOf(frame).committedIndex;
+  return cachedFactsOf(frame).committedIndex;
 }
 
 /**
  * Returns the live nodes whose commitIndex is `committedIndex`, for runs in which Raft's guarantees do not apply, so that the
  * commit may be wrong. Null if the guarantees apply or nothing is committed.
  */
-export function believersOf(frame: Frame): NodeId[] | null {
+export function nodesAssumingCommit(frame: Frame): NodeId[] | null {
   const upTo = committedIndex(frame);
-  if (upTo === 0 || isSound(frame)) return null;
+  if (upTo === 0 || raftGuaranteesApply(frame)) return null;
   return frame.nodes.filter(({ commitIndex, status }) => status !== 'down' && commitIndex === upTo).map(({ id }) => id);
 }
 
@@ -125,7 +125,7 @@ export function believersOf(frame: Frame): NodeId[] | null {
  * have all compacted it.
  */
 export function committedTermAt(frame: Frame, index: LogIndex): Term | null {
-  for (const { node, upTo } of factsOf(frame).witnesses) {
+  for (const { node, upTo } of cachedFactsOf(frame).witnesses) {
     if (upTo < index) return null;
     const term = termAt(node, index);
     if (term !== null) return term;
@@ -134,17 +134,17 @@ export function committedTermAt(frame: Frame, index: LogIndex): Term | null {
 }
 
 /** Returns the status of the entry that `node` holds at `index`. An index beyond the end of its log counts as `memory`. */
-export function entryFate(frame: Frame, node: NodeFrame, index: LogIndex): EntryFate {
+export function entryStatus(frame: Frame, node: NodeFrame, index: LogIndex): EntryStatus {
   if (index <= node.snapshotIndex) return 'committed';
   const entry = entryAt(node, index);
   if (entry === null) return 'memory';
-  if (isCommittedEntry(frame, node, entry)) return isSound(frame) ? 'committed' : 'believed';
-  if (index >= doomedFrom(frame, node)) return 'doomed';
+  if (isCommittedEntry(frame, node, entry)) return raftGuaranteesApply(frame) ? 'committed' : 'believed';
+  if (index >= firstDoomedIndex(frame, node)) return 'doomed';
   return index > node.durableIndex ? 'memory' : 'durable';
 }
 
 /** Returns whether Raft's guarantees can be assumed: no bug is switched on, no user code runs, and no invariant has been violated. */
-export function isSound({ bugs = [], hasCode, invariants }: Frame): boolean {
+export function raftGuaranteesApply({ bugs = [], hasCode, invariants }: Frame): boolean {
   return bugs.length === 0 && !hasCode && invariants.every(({ violation }) => violation === null);
 }
 
@@ -152,8 +152,8 @@ export function isSound({ bugs = [], hasCode, invariants }: Frame): boolean {
  * Returns whether the page may predict what will happen, for example to an entry. This requires that Raft's guarantees apply and
  * that no lesson is hiding conclusions.
  */
-export function foretells(frame: Frame): boolean {
-  return frame.hidesConclusions !== true && isSound(frame);
+export function canPredictOutcome(frame: Frame): boolean {
+  return frame.hidesConclusions !== true && raftGuaranteesApply(frame);
 }
 
 /**
@@ -163,22 +163,22 @@ export function foretells(frame: Frame): boolean {
  * A conflict with the current leader's uncommitted entries does not count: that leader may fail before overwriting them, and this
  * node may then be elected (paper, Figure 8).
  */
-export function doomedFrom(frame: Frame, node: NodeFrame): LogIndex {
-  return foretells(frame) ? overruledFrom(frame, node) : Infinity;
+export function firstDoomedIndex(frame: Frame, node: NodeFrame): LogIndex {
+  return canPredictOutcome(frame) ? firstConflictWithCommitted(frame, node) : Infinity;
 }
 
 /**
  * Returns the first index at which the node's log conflicts with the committed log or with the current leader's log. Infinity if
  * there is none.
  */
-export function conflictFrom(frame: Frame, node: NodeFrame): LogIndex {
-  const leader = newestLeader(frame);
-  const withLeader = leader === null || leader === node ? Infinity : firstConflict(node.entries, leader.entries);
-  return Math.min(overruledFrom(frame, node), withLeader);
+export function firstConflictIndex(frame: Frame, node: NodeFrame): LogIndex {
+  const leader = currentLeader(frame);
+  const withLeader = leader === null || leader === node ? Infinity : cachedFirstConflict(node.entries, leader.entries);
+  return Math.min(firstConflictWithCommitted(frame, node), withLeader);
 }
 
-function overruledFrom(frame: Frame, node: NodeFrame): LogIndex {
-  const { witnesses, overruled } = factsOf(frame);
+function firstConflictWithCommitted(frame: Frame, node: NodeFrame): LogIndex {
+  const { witnesses, overruled } = cachedFactsOf(frame);
   const known = overruled.get(node);
   if (known !== undefined) return known;
   const from = conflictWithCommitted(witnesses, node);
@@ -190,14 +190,14 @@ function overruledFrom(frame: Frame, node: NodeFrame): LogIndex {
  * Returns the number of votes or copies that make a majority of the voters. A joint configuration needs a majority of both the
  * old and the new voters; the larger of the two is returned (paper §5.2, §6).
  */
-export function votesNeeded(config: Configuration, counting: Counting = {}): number {
-  const majority = (voters: readonly unknown[]) => majorityOf(voters.length, counting);
+export function votesNeeded(config: Configuration, counting: QuorumSizes = {}): number {
+  const majority = (voters: readonly unknown[]) => majoritySize(voters.length, counting);
   if (config.votersOutgoing.length === 0) return majority(config.voters);
   return Math.max(majority(config.voters), majority(config.votersOutgoing));
 }
 
 /** A node whose log is known to equal the committed log up to index `upTo`. */
-interface Witness {
+interface CommittedLogSource {
   readonly node: NodeFrame;
   readonly upTo: LogIndex;
 }
@@ -207,14 +207,14 @@ interface ClusterFacts {
   readonly highestTerm: Term;
   readonly committedIndex: LogIndex;
   /** The nodes from which the committed log can be read, sorted by the highest `upTo` and then by the least compaction. */
-  readonly witnesses: readonly Witness[];
+  readonly witnesses: readonly CommittedLogSource[];
   /** Caches, per node, the first index at which its log conflicts with the committed log. */
   readonly overruled: Map<NodeFrame, LogIndex>;
 }
 
 const factsByFrame = new WeakMap<Frame, ClusterFacts>();
 
-function factsOf(frame: Frame): ClusterFacts {
+function cachedFactsOf(frame: Frame): ClusterFacts {
   const known = factsByFrame.get(frame);
   if (known !== undefined) return known;
   let highest = 0;
@@ -229,7 +229,7 @@ function factsOf(frame: Frame): ClusterFacts {
     .sort((a, b) => b.upTo - a.upTo || a.node.snapshotIndex - b.node.snapshotIndex);
   committed = Math.max(committed, frame.committedEver?.index ?? 0);
   const facts = {
-    leadership: frame.hidesConclusions === true ? claimedBy(frame) : leadershipOf(frame),
+    leadership: frame.hidesConclusions === true ? claimedLeadership(frame) : computeLeadership(frame),
     highestTerm: highest,
     committedIndex: committed,
     witnesses,
@@ -254,7 +254,7 @@ function isCommittedEntry(frame: Frame, node: NodeFrame, entry: Entry): boolean 
   if (term !== null) return term === entry.term;
   // Every node that knows of the commit has compacted this entry. If this log contains the last entry of such a snapshot, all
   // earlier entries match as well (Log Matching, paper §5.3).
-  const witness = factsOf(frame).witnesses[0]?.node;
+  const witness = cachedFactsOf(frame).witnesses[0]?.node;
   if (node.commitIndex >= entry.index || witness === undefined) return true;
   return termAt(node, witness.snapshotIndex) === witness.snapshotTerm;
 }
@@ -263,7 +263,7 @@ function isCommittedEntry(frame: Frame, node: NodeFrame, entry: Entry): boolean 
  * Returns the first index at which `node` conflicts with the committed log, or Infinity. A source is consulted only if it has
  * compacted less than the earlier ones, because otherwise it adds no information.
  */
-function conflictWithCommitted(witnesses: readonly Witness[], node: NodeFrame): LogIndex {
+function conflictWithCommitted(witnesses: readonly CommittedLogSource[], node: NodeFrame): LogIndex {
   let from = Infinity;
   let reachesBackTo = Infinity;
   for (const { node: witness, upTo: knows } of witnesses) {
@@ -271,7 +271,7 @@ function conflictWithCommitted(witnesses: readonly Witness[], node: NodeFrame): 
     const upTo = Math.min(knows, reachesBackTo);
     reachesBackTo = witness.snapshotIndex;
     if (witness === node) continue;
-    const conflict = firstConflict(node.entries, witness.entries);
+    const conflict = cachedFirstConflict(node.entries, witness.entries);
     if (conflict <= upTo) from = Math.min(from, conflict);
     else if (node.snapshotIndex < witness.snapshotIndex && !agreesAt(node, witness)) {
       from = Math.min(from, witness.snapshotIndex);
@@ -287,13 +287,13 @@ function agreesAt(node: NodeFrame, witness: NodeFrame): boolean {
 }
 
 // Logs change much less often than frames, so each pair of logs is compared only once.
-const conflicts = new WeakMap<readonly Entry[], WeakMap<readonly Entry[], LogIndex>>();
+const conflictCache = new WeakMap<readonly Entry[], WeakMap<readonly Entry[], LogIndex>>();
 
 /** Returns the first index at which both logs have an entry and the terms differ, or Infinity if there is none. */
-function firstConflict(a: readonly Entry[], b: readonly Entry[]): LogIndex {
+function cachedFirstConflict(a: readonly Entry[], b: readonly Entry[]): LogIndex {
   if (a === b) return Infinity;
-  let known = conflicts.get(a);
-  if (known === undefined) conflicts.set(a, (known = new WeakMap()));
+  let known = conflictCache.get(a);
+  if (known === undefined) conflictCache.set(a, (known = new WeakMap()));
   const before = known.get(b);
   if (before !== undefined) return before;
   const found = findConflict(a, b);
@@ -321,23 +321,23 @@ export function canPlay({ frame }: Pick<ClusterState, 'frame'>): boolean {
 }
 
 /** The cluster status that is shown in the title of the browser tab. */
-export type DocumentTitle =
+export type DocumentTitleFacts =
   | { readonly is: 'starting' | 'stopped' }
   | { readonly is: 'violated'; readonly property: string }
   /** `hindered` means that the leader cannot commit. */
   | { readonly is: 'leads'; readonly leaders: readonly NodeId[]; readonly term: Term; readonly hindered: boolean }
   | { readonly is: 'leaderless'; readonly term: Term };
 
-export function documentTitle({
+export function documentTitleFacts({
   phase,
   trouble,
   frame,
-}: Pick<PageState, 'phase' | 'trouble'> & Pick<ClusterState, 'frame'>): DocumentTitle {
+}: Pick<PageState, 'phase' | 'trouble'> & Pick<ClusterState, 'frame'>): DocumentTitleFacts {
   if (phase === 'boot') return { is: 'starting' };
   if (phase === 'failed' || trouble?.is === 'died') return { is: 'stopped' };
   const violated = frame.invariants.find((invariant) => invariant.violation !== null);
   if (violated !== undefined) return { is: 'violated', property: violated.property };
-  const leaders = leadersOf(frame).map(({ id }) => id);
-  const term = termOnShow(frame);
-  return leaders.length === 0 ? { is: 'leaderless', term } : { is: 'leads', leaders, term, hindered: isHindered(frame) };
+  const leaders = currentLeaders(frame).map(({ id }) => id);
+  const term = displayedTerm(frame);
+  return leaders.length === 0 ? { is: 'leaderless', term } : { is: 'leads', leaders, term, hindered: isLeaderBlocked(frame) };
 }

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { emptyRunMetrics } from '../contract/comparing.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 import type { Frame } from '../contract/frame.ts';
-import { frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
-import { comparedFigures } from './comparedFigures.ts';
+import { makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
+import { compareMetrics } from './comparedFigures.ts';
 
 it('shows every figure of both and marks what differs', () => {
   const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
-  const rows = comparedFigures(emptyFrame, busy);
+  const rows = compareMetrics(emptyFrame, busy);
   expect(rows.map(({ id }) => id)).toEqual([
     'term',
     'leader',
@@ -28,10 +28,12 @@ it('shows every figure of both and marks what differs', () => {
 
 it('compares who leads and whether it can commit, and not in which term', () => {
   const led = (leader: string, term: number, status: 'up' | 'down' = 'up') =>
-    frameOf(
-      votersOf(3).voters.map((id) => nodeFrame(id, id === leader ? { role: 'leader', currentTerm: term } : { currentTerm: term, status })),
+    makeFrame(
+      makeVoterConfig(3).voters.map((id) =>
+        makeNodeFrame(id, id === leader ? { role: 'leader', currentTerm: term } : { currentTerm: term, status }),
+      ),
     );
-  const differs = (a: Frame, b: Frame) => comparedFigures(a, b).find(({ id }) => id === 'leader')?.differs;
+  const differs = (a: Frame, b: Frame) => compareMetrics(a, b).find(({ id }) => id === 'leader')?.differs;
   expect([differs(led('S1', 1), led('S1', 2)), differs(led('S1', 1), led('S2', 2)), differs(led('S1', 1), led('S1', 1, 'down'))]).toEqual([
     false,
     true,

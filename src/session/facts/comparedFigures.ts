@@ -3,13 +3,13 @@
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { Frame } from '../contract/frame.ts';
-import { committedIndex, highestTerm, isHindered, leadersOf, termOnShow } from './clusterFacts.ts';
-import { differingOptions, type OptionEntry } from './optionBook.ts';
+import { committedIndex, highestTerm, isLeaderBlocked, currentLeaders, displayedTerm } from './clusterFacts.ts';
+import { differingOptions, type OptionDescriptor } from './optionBook.ts';
 
 /** Identifies a row of the comparison table. The ids are listed in table order. */
-export type FigureId = 'term' | 'leader' | 'elections' | 'leaders' | 'leaderless' | 'messages' | 'refusals' | 'rollbacks' | 'committed';
+export type MetricId = 'term' | 'leader' | 'elections' | 'leaders' | 'leaderless' | 'messages' | 'refusals' | 'rollbacks' | 'committed';
 
-export type FigureValue =
+export type MetricValue =
   | { readonly kind: 'count'; readonly count: number }
   /** A duration in whole virtual ms. */
   | { readonly kind: 'ms'; readonly ms: number }
@@ -18,20 +18,22 @@ export type FigureValue =
   | { readonly kind: 'leader'; readonly leaders: readonly NodeId[]; readonly term: Term; readonly hindered: boolean }
   | { readonly kind: 'nobody' };
 
-export interface ComparedFigure {
-  readonly id: FigureId;
-  readonly a: FigureValue;
-  readonly b: FigureValue;
+export interface ComparedMetric {
+  readonly id: MetricId;
+  readonly a: MetricValue;
+  readonly b: MetricValue;
   readonly differs: boolean;
 }
 
-const count = (value: number): FigureValue => ({ kind: 'count', count: value });
+const count = (value: number): MetricValue => ({ kind: 'count', count: value });
 
-const figures: Readonly<Record<FigureId, (frame: Frame) => FigureValue>> = {
+const metricReaders: Readonly<Record<MetricId, (frame: Frame) => MetricValue>> = {
   term: (frame) => ({ kind: 'term', term: highestTerm(frame) }),
   leader: (frame) => {
-    const leaders = leadersOf(frame).map(({ id }) => id);
-    return leaders.length === 0 ? { kind: 'nobody' } : { kind: 'leader', leaders, term: termOnShow(frame), hindered: isHindered(frame) };
+    const leaders = currentLeaders(frame).map(({ id }) => id);
+    return leaders.length === 0
+      ? { kind: 'nobody' }
+      : { kind: 'leader', leaders, term: displayedTerm(frame), hindered: isLeaderBlocked(frame) };
   },
   elections: ({ metrics: { elections } }) => count(elections),
   leaders: ({ metrics: { leaders } }) => count(leaders),
@@ -42,18 +44,18 @@ const figures: Readonly<Record<FigureId, (frame: Frame) => FigureValue>> = {
   committed: (frame) => count(committedIndex(frame)),
 };
 
-const ids = Object.keys(figures) as FigureId[];
+const ids = Object.keys(metricReaders) as MetricId[];
 
 /** Serialises one cluster's metrics into a string that changes exactly when they do, so that the table is re-rendered only then. */
-export function figuresKey(frame: Frame): string {
-  return JSON.stringify(ids.map((id) => figures[id](frame)));
+export function metricsCacheKey(frame: Frame): string {
+  return JSON.stringify(ids.map((id) => metricReaders[id](frame)));
 }
 
 /** Returns the rows of the comparison table: every metric for both clusters, and whether the values differ. */
-export function comparedFigures(a: Frame, b: Frame): ComparedFigure[] {
+export function compareMetrics(a: Frame, b: Frame): ComparedMetric[] {
   return ids.map((id) => {
-    const [left, right] = [figures[id](a), figures[id](b)];
-    return { id, a: left, b: right, differs: measure(left) !== measure(right) };
+    const [left, right] = [metricReaders[id](a), metricReaders[id](b)];
+    return { id, a: left, b: right, differs: comparableValue(left) !== comparableValue(right) };
   });
 }
 
@@ -61,7 +63,7 @@ export function comparedFigures(a: Frame, b: Frame): ComparedFigure[] {
  * Reduces a metric to the value that decides whether two clusters differ. Leaders are compared by id and ability to commit,
  * ignoring the term.
  */
-function measure(value: FigureValue): number | string | null {
+function comparableValue(value: MetricValue): number | string | null {
   switch (value.kind) {
     case 'count':
       return value.count;
@@ -78,15 +80,15 @@ function measure(value: FigureValue): number | string | null {
 
 // The settings in which the two clusters of a comparison differ.
 
-export interface Differences {
-  readonly options: readonly OptionEntry[];
+export interface SetupDifferences {
+  readonly options: readonly OptionDescriptor[];
   /** True if they have different bugs switched on. */
   readonly bugs: boolean;
   /** True if they run user code on different sets of nodes. */
   readonly code: boolean;
 }
 
-export function differencesOf(a: RunSetup, b: RunSetup): Differences {
+export function diffSetups(a: RunSetup, b: RunSetup): SetupDifferences {
   return {
     options: differingOptions(a.cluster.options, b.cluster.options),
     bugs: a.cluster.bugs.join() !== b.cluster.bugs.join(),

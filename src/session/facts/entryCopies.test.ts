@@ -1,89 +1,89 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeFrame } from '../contract/frame.ts';
-import { progressOf } from './why/stage.testkit.ts';
-import { commitNeed, copiesAt, type CopiesView, votersOf } from './entryCopies.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf as voters } from './frame.testkit.ts';
+import { makeProgress } from './why/stage.testkit.ts';
+import { findCommitBlocker, votersHoldingEntry, type CopyCountSource, votersOf } from './entryCopies.ts';
+import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig as voters } from './frame.testkit.ts';
 
-const match = (matchIndex: number) => progressOf(matchIndex + 1, matchIndex);
+const match = (matchIndex: number) => makeProgress(matchIndex + 1, matchIndex);
 
 function leaderS1(is: Partial<NodeFrame>): NodeFrame {
-  return nodeFrame('S1', { role: 'leader', currentTerm: 2, ...is });
+  return makeNodeFrame('S1', { role: 'leader', currentTerm: 2, ...is });
 }
 
 describe('copies of an entry', () => {
-  const leader = leaderS1({ entries: entriesOf([1, 2]), durableIndex: 1, progress: { S2: match(2), S3: match(0) } });
-  const onDisk = nodeFrame('S2', { entries: entriesOf([1, 2]) });
-  const frame = frameOf([leader, onDisk, nodeFrame('S3', { entries: entriesOf([1, 2]), durableIndex: 1 })]);
+  const leader = leaderS1({ entries: makeEntries([1, 2]), durableIndex: 1, progress: { S2: match(2), S3: match(0) } });
+  const onDisk = makeNodeFrame('S2', { entries: makeEntries([1, 2]) });
+  const frame = makeFrame([leader, onDisk, makeNodeFrame('S3', { entries: makeEntries([1, 2]), durableIndex: 1 })]);
 
   it('are what matchIndex says for the leader, its own disk included', () => {
-    expect(copiesAt(frame, 1, 'leader')).toEqual([true, true, false]);
-    expect(copiesAt(frame, 2, 'leader')).toEqual([false, true, false]);
+    expect(votersHoldingEntry(frame, 1, 'leader')).toEqual([true, true, false]);
+    expect(votersHoldingEntry(frame, 2, 'leader')).toEqual([false, true, false]);
   });
 
   it('are what the disks hold, which the leader may not know', () => {
-    expect(copiesAt(frame, 1, 'disks')).toEqual([true, true, true]);
-    expect(copiesAt(frame, 2, 'disks')).toEqual([false, true, false]);
+    expect(votersHoldingEntry(frame, 1, 'disks')).toEqual([true, true, true]);
+    expect(votersHoldingEntry(frame, 2, 'disks')).toEqual([false, true, false]);
   });
 
   it('do not count another entry at the same index', () => {
-    const other = frameOf([leaderS1({ entries: entriesOf([2]) }), nodeFrame('S2', { entries: entriesOf([1]) })]);
-    expect(copiesAt(other, 1, 'disks')).toEqual([true, false]);
+    const other = makeFrame([leaderS1({ entries: makeEntries([2]) }), makeNodeFrame('S2', { entries: makeEntries([1]) })]);
+    expect(votersHoldingEntry(other, 1, 'disks')).toEqual([true, false]);
   });
 
   it('are of the committed entry even when the newest leader has another', () => {
-    const broken = frameOf([
-      leaderS1({ entries: entriesOf([2]) }),
-      nodeFrame('S2', { entries: entriesOf([1]), commitIndex: 1 }),
-      nodeFrame('S3', { entries: entriesOf([1]) }),
+    const broken = makeFrame([
+      leaderS1({ entries: makeEntries([2]) }),
+      makeNodeFrame('S2', { entries: makeEntries([1]), commitIndex: 1 }),
+      makeNodeFrame('S3', { entries: makeEntries([1]) }),
     ]);
-    expect(copiesAt(broken, 1, 'disks')).toEqual([false, true, true]);
+    expect(votersHoldingEntry(broken, 1, 'disks')).toEqual([false, true, true]);
   });
 
   it('are in snapshots too', () => {
-    const snapshot = nodeFrame('S2', { snapshotIndex: 5, snapshotTerm: 2, commitIndex: 5 });
-    expect(copiesAt(frameOf([leaderS1({}), snapshot]), 3, 'disks')).toEqual([false, true]);
+    const snapshot = makeNodeFrame('S2', { snapshotIndex: 5, snapshotTerm: 2, commitIndex: 5 });
+    expect(votersHoldingEntry(makeFrame([leaderS1({}), snapshot]), 3, 'disks')).toEqual([false, true]);
   });
 
   it('count voters only', () => {
     const config = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
-    const nodes = ['S1', 'S2', 'S3'].map((id) => nodeFrame(id, { config }));
-    expect(votersOf(frameOf(nodes)).map((node) => node.id)).toEqual(['S1', 'S2']);
+    const nodes = ['S1', 'S2', 'S3'].map((id) => makeNodeFrame(id, { config }));
+    expect(votersOf(makeFrame(nodes)).map((node) => node.id)).toEqual(['S1', 'S2']);
   });
 });
 
 describe('what the next entry needs', () => {
   it('is so many more copies', () => {
     const config = voters(5);
-    const leader = leaderS1({ config, entries: entriesOf([1, 2]), commitIndex: 1, progress: { S2: match(1) } });
-    const rest = ['S2', 'S3', 'S4', 'S5'].map((id) => nodeFrame(id, { config }));
-    expect(commitNeed(frameOf([leader, ...rest]), 'leader')).toEqual({ kind: 'copies', missing: 2 });
+    const leader = leaderS1({ config, entries: makeEntries([1, 2]), commitIndex: 1, progress: { S2: match(1) } });
+    const rest = ['S2', 'S3', 'S4', 'S5'].map((id) => makeNodeFrame(id, { config }));
+    expect(findCommitBlocker(makeFrame([leader, ...rest]), 'leader')).toEqual({ kind: 'copies', missing: 2 });
   });
 
   it('is nothing but that the leader hears of it, once enough disks have it', () => {
-    const leader = leaderS1({ entries: entriesOf([2]), progress: { S2: match(0), S3: match(0) } });
-    const frame = frameOf([leader, nodeFrame('S2', { entries: entriesOf([2]), durableIndex: 1 }), nodeFrame('S3')]);
-    expect(['leader', 'disks'].map((view) => commitNeed(frame, view as CopiesView))).toEqual([
+    const leader = leaderS1({ entries: makeEntries([2]), progress: { S2: match(0), S3: match(0) } });
+    const frame = makeFrame([leader, makeNodeFrame('S2', { entries: makeEntries([2]), durableIndex: 1 }), makeNodeFrame('S3')]);
+    expect(['leader', 'disks'].map((view) => findCommitBlocker(frame, view as CopyCountSource))).toEqual([
       { kind: 'copies', missing: 1 },
       { kind: 'copies', missing: 0 },
     ]);
   });
 
   it('is an entry of the leader’s own term, however many copies the old ones have (Figure 8)', () => {
-    const leader = leaderS1({ currentTerm: 4, entries: entriesOf([1, 2]), progress: { S2: match(2), S3: match(2) } });
-    const frame = frameOf([leader, nodeFrame('S2'), nodeFrame('S3')]);
-    expect(commitNeed(frame, 'leader')).toEqual({ kind: 'ownTerm', term: 4 });
+    const leader = leaderS1({ currentTerm: 4, entries: makeEntries([1, 2]), progress: { S2: match(2), S3: match(2) } });
+    const frame = makeFrame([leader, makeNodeFrame('S2'), makeNodeFrame('S3')]);
+    expect(findCommitBlocker(frame, 'leader')).toEqual({ kind: 'ownTerm', term: 4 });
   });
 
   it('counts copies of the first entry of the own term behind old ones', () => {
-    const leader = leaderS1({ entries: entriesOf([1, 1, 2]), progress: { S2: match(2), S3: match(2) } });
-    const frame = frameOf([leader, nodeFrame('S2'), nodeFrame('S3')]);
-    expect(commitNeed(frame, 'leader')).toEqual({ kind: 'copies', missing: 1, of: 3 });
+    const leader = leaderS1({ entries: makeEntries([1, 1, 2]), progress: { S2: match(2), S3: match(2) } });
+    const frame = makeFrame([leader, makeNodeFrame('S2'), makeNodeFrame('S3')]);
+    expect(findCommitBlocker(frame, 'leader')).toEqual({ kind: 'copies', missing: 1, of: 3 });
   });
 
   it('is a leader when there is none, and nothing when all is committed', () => {
-    const waits = nodeFrame('S1', { entries: entriesOf([1]) });
-    expect(commitNeed(frameOf([waits]), 'leader')).toEqual({ kind: 'leader' });
-    expect(commitNeed(frameOf([leaderS1({ entries: entriesOf([2]), commitIndex: 1 })]), 'leader')).toEqual({ kind: 'none' });
-    expect(commitNeed(frameOf([nodeFrame('S1')]), 'leader')).toEqual({ kind: 'none' });
+    const waits = makeNodeFrame('S1', { entries: makeEntries([1]) });
+    expect(findCommitBlocker(makeFrame([waits]), 'leader')).toEqual({ kind: 'leader' });
+    expect(findCommitBlocker(makeFrame([leaderS1({ entries: makeEntries([2]), commitIndex: 1 })]), 'leader')).toEqual({ kind: 'none' });
+    expect(findCommitBlocker(makeFrame([makeNodeFrame('S1')]), 'leader')).toEqual({ kind: 'none' });
   });
 });

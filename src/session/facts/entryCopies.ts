@@ -2,9 +2,9 @@
 
 import type { Configuration, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { committedIndex, committedTermAt, lastLogIndex, newestLeader, termAt } from './clusterFacts.ts';
-import { clusterConfig, type Half, halvesOf } from './members/memberFacts.ts';
-import type { Counting } from './whoLeads.ts';
+import { committedIndex, committedTermAt, lastLogIndex, currentLeader, termAt } from './clusterFacts.ts';
+import { clusterConfig, type VoterSet, voterSetsOf } from './members/memberFacts.ts';
+import type { QuorumSizes } from './whoLeads.ts';
 
 // Counting the copies of an entry (paper §5.3, §5.4.2).
 
@@ -12,19 +12,19 @@ import type { Counting } from './whoLeads.ts';
  * Selects how an entry's copies are counted: by the current leader's matchIndex values (`leader`), or by what is really on the
  * nodes' disks (`disks`), which no node knows.
  */
-export type CopiesView = 'leader' | 'disks';
+export type CopyCountSource = 'leader' | 'disks';
 
 /**
  * Returns, for each voter in cluster order, whether it counts as holding the entry at `index`. If logs disagree there, the entry
  * meant is the committed one, else the leader's, else the one with the highest term. With `leader` as the source and no leader,
  * every element is false.
  */
-export function copiesAt(frame: Frame, index: LogIndex, view: CopiesView): boolean[] {
+export function votersHoldingEntry(frame: Frame, index: LogIndex, view: CopyCountSource): boolean[] {
   if (view === 'leader') {
-    const leader = newestLeader(frame);
+    const leader = currentLeader(frame);
     return votersOf(frame).map((node) => leader !== null && knownMatch(leader, node.id) >= index);
   }
-  const term = leadingTermAt(frame, index);
+  const term = referenceTermAt(frame, index);
   return votersOf(frame).map((node) => holdsDurably(node, index, term));
 }
 
@@ -39,7 +39,7 @@ export function votersOf(frame: Frame): NodeFrame[] {
 }
 
 /** Describes what is still needed before the next log entry can be committed. */
-export type CommitNeed =
+export type CommitBlocker =
   | { readonly kind: 'none' }
   /** A lesson is hiding conclusions, so the reason is not given. */
   | { readonly kind: 'asked' }
@@ -57,21 +57,21 @@ export type CommitNeed =
   | { readonly kind: 'ownTerm'; readonly term: Term };
 
 /** Works out what the current leader still needs to advance the commit index. `view` selects how copies are counted. */
-export function commitNeed(frame: Frame, view: CopiesView): CommitNeed {
+export function findCommitBlocker(frame: Frame, view: CopyCountSource): CommitBlocker {
   const commit = committedIndex(frame);
-  const leader = newestLeader(frame);
+  const leader = currentLeader(frame);
   if (frame.hidesConclusions === true) return { kind: frame.nodes.some((node) => lastLogIndex(node) > commit) ? 'asked' : 'none' };
   if (leader === null) {
     return frame.nodes.some((node) => lastLogIndex(node) > commit) ? { kind: 'leader' } : { kind: 'none' };
   }
-  const next = firstOwnEntry(leader, commit);
+  const next = firstCurrentTermIndex(leader, commit);
   if (next === null) {
     return lastLogIndex(leader) > commit ? { kind: 'ownTerm', term: leader.currentTerm } : { kind: 'none' };
   }
-  const copies = copiesAt(frame, next, view);
+  const copies = votersHoldingEntry(frame, next, view);
   const holders = votersOf(frame).filter((_, i) => copies[i]);
   // In a joint configuration, the old and the new voters each need their own majority (paper §6).
-  const missing = halvesOf(leader.config, frame).map(
+  const missing = voterSetsOf(leader.config, frame).map(
     ({ voters, majority }) => majority - holders.filter(({ id }) => voters.includes(id)).length,
   );
   return { kind: 'copies', missing: Math.max(0, ...missing), ...(next > commit + 1 ? { of: next } : {}) };
@@ -81,7 +81,7 @@ export function commitNeed(frame: Frame, view: CopiesView): CommitNeed {
  * Returns the first index above `commit` whose entry has the leader's current term, or null. Terms never decrease along a log, so
  * the last entry shows whether there is one.
  */
-function firstOwnEntry(leader: NodeFrame, commit: LogIndex): LogIndex | null {
+function firstCurrentTermIndex(leader: NodeFrame, commit: LogIndex): LogIndex | null {
   const last = lastLogIndex(leader);
   if (last <= commit || termAt(leader, last) !== leader.currentTerm) return null;
   let index = last;
@@ -97,10 +97,10 @@ function knownMatch(leader: NodeFrame, id: NodeId): LogIndex {
  * Returns the term of the entry at `index` whose copies are counted: the committed entry, else the leader's, else the one with
  * the highest term. Null if no node has an entry there.
  */
-function leadingTermAt(frame: Frame, index: LogIndex): Term | null {
+function referenceTermAt(frame: Frame, index: LogIndex): Term | null {
   const committed = committedTermAt(frame, index);
   if (committed !== null) return committed;
-  const leader = newestLeader(frame);
+  const leader = currentLeader(frame);
   const led = leader === null ? null : termAt(leader, index);
   if (led !== null) return led;
   let highest: Term | null = null;
@@ -120,20 +120,20 @@ function holdsDurably(node: NodeFrame, index: LogIndex, term: Term | null): bool
 // Counting votes (paper §5.2, §6).
 
 /** A set of voters that needs its own majority, with the number of them (`have`) that agree. */
-export interface HalfCount extends Half {
+export interface VoterSetCount extends VoterSet {
   readonly have: number;
 }
 
 /** The result of counting votes or acknowledgements in a configuration. */
 export interface VoteCount {
   /** One count for a normal configuration. For a joint configuration, the old voters and then the new. */
-  readonly halves: readonly HalfCount[];
+  readonly halves: readonly VoterSetCount[];
   /** True if every set of voters has a majority. */
   readonly reached: boolean;
 }
 
 /** Counts the voters of `config` for which `agrees` is true, and reports whether they form a quorum. */
-export function countVotes(config: Configuration, agrees: (voter: NodeId) => boolean, counting: Counting = {}): VoteCount {
-  const halves = halvesOf(config, counting).map((half) => ({ ...half, have: half.voters.filter(agrees).length }));
+export function countVotes(config: Configuration, agrees: (voter: NodeId) => boolean, counting: QuorumSizes = {}): VoteCount {
+  const halves = voterSetsOf(config, counting).map((half) => ({ ...half, have: half.voters.filter(agrees).length }));
   return { halves, reached: halves.every(({ have, majority }) => have >= majority) };
 }

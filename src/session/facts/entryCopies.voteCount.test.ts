@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { votersOf } from './frame.testkit.ts';
+import { makeVoterConfig } from './frame.testkit.ts';
 import { countVotes } from './entryCopies.ts';
 
 const joint = { voters: ['S3', 'S4', 'S5'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] };
@@ -9,7 +9,7 @@ const among =
     ids.includes(id);
 
 it('counts one majority', () => {
-  const tally = countVotes(votersOf(5), among('S1', 'S2'));
+  const tally = countVotes(makeVoterConfig(5), among('S1', 'S2'));
   expect(tally.reached).toBe(false);
   expect(tally.halves).toMatchObject([{ name: 'voters', have: 2, majority: 3 }]);
 });

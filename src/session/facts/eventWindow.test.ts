@@ -3,7 +3,7 @@ import { note } from '../../raft/notes.ts';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { RequestFate, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { eventAt, findAhead, findBack, requestIndex, requestStory } from './eventWindow.ts';
+import { eventAt, findEventForward, findEventBackward, logIndexOfRequest, summarizeRequest } from './eventWindow.ts';
 
 describe('finding an event', () => {
   // The window need not begin with the first event of the run.
@@ -16,11 +16,11 @@ describe('finding an event', () => {
   });
 
   it('looks back from the cursor, and ahead of it, never at the wrong side', () => {
-    expect(findBack(events, 15, ofS1)?.id).toBe(14);
-    expect(findBack(events, 13, ofS1)?.id).toBe(12);
-    expect(findBack(events, 99, (event) => event.id === 11)?.id).toBe(11);
-    expect(findAhead(events, 12, ofS1)?.id).toBe(14);
-    expect(findAhead(events, 14, ofS1)).toBeNull();
+    expect(findEventBackward(events, 15, ofS1)?.id).toBe(14);
+    expect(findEventBackward(events, 13, ofS1)?.id).toBe(12);
+    expect(findEventBackward(events, 99, (event) => event.id === 11)?.id).toBe(11);
+    expect(findEventForward(events, 12, ofS1)?.id).toBe(14);
+    expect(findEventForward(events, 14, ofS1)).toBeNull();
   });
 });
 
@@ -59,17 +59,17 @@ function event(time: number, of: number | null): TraceEvent {
 
 describe('how a request stands', () => {
   it('waits, or is done in its time', () => {
-    expect(requestStory(request({}))).toEqual({ state: 'waiting', tookMs: null, redirect: null });
-    expect(requestStory(request({ status: 'ok', resolvedAt: 134.5 }))).toEqual({ state: 'done', tookMs: 34.5, redirect: null });
-    expect(requestStory(request({ status: 'unknown', resolvedAt: 134.5 })).state).toBe('unknown');
+    expect(summarizeRequest(request({}))).toEqual({ state: 'waiting', tookMs: null, redirect: null });
+    expect(summarizeRequest(request({ status: 'ok', resolvedAt: 134.5 }))).toEqual({ state: 'done', tookMs: 34.5, redirect: null });
+    expect(summarizeRequest(request({ status: 'unknown', resolvedAt: 134.5 })).state).toBe('unknown');
   });
 
   it('names whom to ask, unless that is whom was asked', () => {
     const refused = { status: 'refused', resolvedAt: 100 } as const;
-    expect(requestStory(request({ ...refused, leader: 'S5' }))).toEqual({ state: 'refused', redirect: 'S5', tookMs: 0 });
-    expect(requestStory(request({ ...refused, leader: null })).redirect).toBeNull();
-    expect(requestStory(request({ ...refused, leader: 'S2' })).redirect).toBeNull();
-    expect(requestStory(request({ status: 'unknown', leader: 'S5' })).redirect).toBeNull();
+    expect(summarizeRequest(request({ ...refused, leader: 'S5' }))).toEqual({ state: 'refused', redirect: 'S5', tookMs: 0 });
+    expect(summarizeRequest(request({ ...refused, leader: null })).redirect).toBeNull();
+    expect(summarizeRequest(request({ ...refused, leader: 'S2' })).redirect).toBeNull();
+    expect(summarizeRequest(request({ status: 'unknown', leader: 'S5' })).redirect).toBeNull();
   });
 });
 
@@ -77,12 +77,12 @@ describe('the index a request got', () => {
   const events = [event(50, 7), event(100, null), event(100, 6), event(100, 7), event(101, 8)];
 
   it('is in the note of the event that took it, at the moment of asking', () => {
-    expect(requestIndex(request({}), events)).toBe(19);
+    expect(logIndexOfRequest(request({}), events)).toBe(19);
   });
 
   it('is unknown for a request nobody took, and outside of the window', () => {
-    expect(requestIndex(request({ id: 9 }), events)).toBeNull();
-    expect(requestIndex(request({ id: 8 }), events)).toBeNull();
-    expect(requestIndex(request({}), [])).toBeNull();
+    expect(logIndexOfRequest(request({ id: 9 }), events)).toBeNull();
+    expect(logIndexOfRequest(request({ id: 8 }), events)).toBeNull();
+    expect(logIndexOfRequest(request({}), [])).toBeNull();
   });
 });

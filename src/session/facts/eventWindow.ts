@@ -6,13 +6,13 @@ import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 
 /** The number of events that a search looks through. Events further away are unlikely to explain what is on screen. */
-const SEARCH_EVENTS = 4000;
+const MAX_SEARCHED_EVENTS = 4000;
 
 /** A range of a run's events with consecutive ids, oldest first. */
-export type Events = readonly TraceEvent[];
+export type EventWindow = readonly TraceEvent[];
 
 /** Returns the event with this id, or null if it lies outside the window. */
-export function eventAt(events: Events, id: EventId | null): TraceEvent | null {
+export function eventAt(events: EventWindow, id: EventId | null): TraceEvent | null {
   const first = events[0];
   if (id === null || first === undefined) return null;
   return events[id - first.id] ?? null;
@@ -22,37 +22,37 @@ export function eventAt(events: Events, id: EventId | null): TraceEvent | null {
  * Returns the newest event that matches `predicate`, searching backwards from event `until` (inclusive). Returns null on reaching
  * an event before the time `since`, or after `MAX_SEARCHED_EVENTS`.
  */
-export function findBack(
-  events: Events,
+export function findEventBackward(
+  events: EventWindow,
   until: EventId,
-  wanted: (event: TraceEvent) => boolean,
+  predicate: (event: TraceEvent) => boolean,
   since: VirtualMs = -Infinity,
 ): TraceEvent | null {
   const first = events[0];
   if (first === undefined) return null;
   const start = Math.min(until - first.id, events.length - 1);
-  for (let at = start; at >= Math.max(0, start - SEARCH_EVENTS); at -= 1) {
+  for (let at = start; at >= Math.max(0, start - MAX_SEARCHED_EVENTS); at -= 1) {
     const event = events[at];
     if (event === undefined || event.time < since) return null;
-    if (wanted(event)) return event;
+    if (predicate(event)) return event;
   }
   return null;
 }
 
 /** Returns the first recorded event after `after` that matches `predicate`. Null if none of the next `MAX_SEARCHED_EVENTS` does. */
-export function findAhead(events: Events, after: EventId, wanted: (event: TraceEvent) => boolean): TraceEvent | null {
+export function findEventForward(events: EventWindow, after: EventId, predicate: (event: TraceEvent) => boolean): TraceEvent | null {
   const first = events[0];
   if (first === undefined) return null;
   const start = Math.max(0, after + 1 - first.id);
-  for (let at = start; at < Math.min(events.length, start + SEARCH_EVENTS); at += 1) {
+  for (let at = start; at < Math.min(events.length, start + MAX_SEARCHED_EVENTS); at += 1) {
     const event = events[at];
-    if (event !== undefined && wanted(event)) return event;
+    if (event !== undefined && predicate(event)) return event;
   }
   return null;
 }
 
 /** Returns the event's first note of the given kind, or null. A note records a decision that a node made. */
-export function noteOf<K extends NoteKind>(
+export function findNote<K extends NoteKind>(
   event: TraceEvent,
   what: K,
 ): { readonly rule: Note['rule']; readonly values: NoteValues[K] } | null {
@@ -61,23 +61,23 @@ export function noteOf<K extends NoteKind>(
 }
 
 /** Returns the newest event of `node`, up to event `until`, whose first note of kind `what` matches `predicate`. */
-export function lastNote<K extends NoteKind>(
-  events: Events,
+export function lastEventWithNote<K extends NoteKind>(
+  events: EventWindow,
   until: EventId,
   node: NodeId,
   what: K,
-  fits: (values: NoteValues[K]) => boolean = () => true,
+  predicate: (values: NoteValues[K]) => boolean = () => true,
 ): TraceEvent | null {
-  return findBack(events, until, (event) => {
+  return findEventBackward(events, until, (event) => {
     if (event.node !== node) return false;
-    const found = noteOf(event, what);
-    return found !== null && fits(found.values);
+    const found = findNote(event, what);
+    return found !== null && predicate(found.values);
   });
 }
 
 // The state of a client request, as the UI displays it.
 
-export interface RequestStory {
+export interface RequestSummary {
   readonly state: 'waiting' | 'done' | 'refused' | 'unknown';
   /** The virtual time from request to reply, or null while the request is pending. */
   readonly tookMs: VirtualMs | null;
@@ -87,7 +87,7 @@ export interface RequestStory {
 
 const states = { pending: 'waiting', ok: 'done', refused: 'refused', unknown: 'unknown' } as const;
 
-export function requestStory({ status, to, leader, submittedAt, resolvedAt }: RequestRecord): RequestStory {
+export function summarizeRequest({ status, to, leader, submittedAt, resolvedAt }: RequestRecord): RequestSummary {
   return {
     state: states[status],
     tookMs: resolvedAt === null ? null : resolvedAt - submittedAt,
@@ -99,7 +99,7 @@ export function requestStory({ status, to, leader, submittedAt, resolvedAt }: Re
  * Returns the log index at which a leader appended the request. Null if the node was not the leader, handled the request only
  * later because it was paused, or if that event is no longer in `events`.
  */
-export function requestIndex(request: RequestRecord, events: readonly TraceEvent[]): LogIndex | null {
+export function logIndexOfRequest(request: RequestRecord, events: readonly TraceEvent[]): LogIndex | null {
   for (let i = firstEventAt(events, request.submittedAt); i < events.length; i += 1) {
     const event = events[i];
     if (event === undefined || event.time > request.submittedAt) return null;

@@ -7,22 +7,22 @@ import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 
 /** Builds one entry per term in `terms`, starting at index `after + 1`. Entries without a command in `commands` are no-ops. */
-export function entriesOf(terms: readonly Term[], after = 0, commands: readonly Command[] = []): Entry[] {
+export function makeEntries(terms: readonly Term[], after = 0, commands: readonly Command[] = []): Entry[] {
   return terms.map((term, i) => ({ index: after + 1 + i, term, command: commands[i] ?? null }));
 }
 
 /** Builds a configuration with the voters S1…Sn. */
-export function votersOf(size: number): Configuration {
-  return { voters: namesOf(size), votersOutgoing: [], learners: [] };
+export function makeVoterConfig(size: number): Configuration {
+  return { voters: nodeNames(size), votersOutgoing: [], learners: [] };
 }
 
-function namesOf(size: number): NodeId[] {
+function nodeNames(size: number): NodeId[] {
   return Array.from({ length: size }, (_, i) => `S${i + 1}`);
 }
 
 /** Builds a node frame. By default, the node is a running follower whose whole log is on disk. */
-export function nodeFrame(id: NodeId, is: Partial<NodeFrame> = {}): NodeFrame {
-  const entries = is.entries ?? [];
+export function makeNodeFrame(id: NodeId, overrides: Partial<NodeFrame> = {}): NodeFrame {
+  const entries = overrides.entries ?? [];
   return {
     id,
     status: 'up',
@@ -35,11 +35,11 @@ export function nodeFrame(id: NodeId, is: Partial<NodeFrame> = {}): NodeFrame {
     snapshotIndex: 0,
     snapshotTerm: 0,
     commitIndex: 0,
-    lastApplied: is.commitIndex ?? 0,
-    durableIndex: (is.snapshotIndex ?? 0) + entries.length,
-    diskTerm: is.currentTerm ?? 1,
+    lastApplied: overrides.commitIndex ?? 0,
+    durableIndex: (overrides.snapshotIndex ?? 0) + entries.length,
+    diskTerm: overrides.currentTerm ?? 1,
     diskVotedFor: null,
-    config: votersOf(3),
+    config: makeVoterConfig(3),
     configIndex: 0,
     snapshot: null,
     snapshotDurable: true,
@@ -61,11 +61,11 @@ export function nodeFrame(id: NodeId, is: Partial<NodeFrame> = {}): NodeFrame {
     electionTimeoutMs: 200,
     heartbeatAt: null,
     clockRate: 1,
-    ...is,
+    ...overrides,
   };
 }
 
 /** Builds a frame with these nodes. By default it has no messages, requests or cut links. */
-export function frameOf(nodes: readonly NodeFrame[], is: Partial<Frame> = {}): Frame {
-  return { ...emptyFrame, nodes, ...is };
+export function makeFrame(nodes: readonly NodeFrame[], overrides: Partial<Frame> = {}): Frame {
+  return { ...emptyFrame, nodes, ...overrides };
 }

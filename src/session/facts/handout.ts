@@ -3,7 +3,7 @@ import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { applyWrite, preparedDisk } from '../../simulation/clock.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { NodeChange } from '../contract/foresight.ts';
-import { colouredAtStart, withLeader } from './colouredTerms.ts';
+import { initialTermColorSlots, assignTermColor } from './colouredTerms.ts';
 import type { TimelineSource } from './timeline/timelineData.ts';
 
 /** One node's state and on-disk log, as printed on the handout. */
@@ -14,7 +14,7 @@ export interface PrintedLog extends Omit<NodeChange, 'event'> {
 }
 
 /** Returns every node's on-disk log just after event `until`. Null if `events` does not reach back to the start of the run. */
-export function logsAt(
+export function printedLogsAt(
   { events, changes, setup }: Pick<TimelineSource, 'events' | 'changes' | 'setup'>,
   until: EventId,
 ): PrintedLog[] | null {
@@ -35,7 +35,7 @@ export function logsAt(
     const write = events[cause - 1]?.persist[at];
     if (write !== undefined) applyWrite(disk, write);
   }
-  const stood = (id: NodeId): Omit<NodeChange, 'event'> =>
+  const stateOf = (id: NodeId): Omit<NodeChange, 'event'> =>
     changes.findLast(({ node, event }) => node === id && event <= until) ?? {
       node: id,
       status: 'up',
@@ -48,16 +48,16 @@ export function logsAt(
     commit,
   );
   return [...disks].map(([id, { log, snapshot }]) => ({
-    ...stood(id),
+    ...stateOf(id),
     compacted: snapshot?.lastIncludedIndex ?? 0,
     entries: log.entries.map(({ index, term }) => ({ index, term, committed: terms.get(index) === term })),
   }));
 }
 
 /** Returns, for each colour, the term that had it just after event `until`. */
-export function colouredAt({ changes, setup }: Pick<TimelineSource, 'changes' | 'setup'>, until: EventId): readonly Term[] {
+export function termColorsAt({ changes, setup }: Pick<TimelineSource, 'changes' | 'setup'>, until: EventId): readonly Term[] {
   const led = changes.filter(({ event, role }) => event <= until && role === 'leader').map(({ term }) => term);
-  return [...new Set(led)].reduce(withLeader, colouredAtStart(setup.cluster)).terms;
+  return [...new Set(led)].reduce(assignTermColor, initialTermColorSlots(setup.cluster)).terms;
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Summarises the status of all invariants for the small badge (the pill) that shows whether Raft's properties hold. */
 import type { InvariantStatus } from '../contract/frame.ts';
 
-export interface PillStatus {
+export interface InvariantsSummary {
   /** `stuck`: all invariants hold, but no leader is elected although one could be. `undecided`: a check gave up. */
   readonly state: 'checking' | 'holds' | 'violated' | 'stuck' | 'undecided';
   /** How many of the five properties in the paper's Figure 3 hold. `of` is their total. */
@@ -17,7 +17,7 @@ export interface PillStatus {
  * Summarises the invariants for the status badge. Only the five properties of the paper's Figure 3 are counted, but any violated
  * or undecided invariant affects `state`.
  */
-export function pillStatus(invariants: readonly InvariantStatus[], isStuck: boolean): PillStatus {
+export function summarizeInvariants(invariants: readonly InvariantStatus[], isStuck: boolean): InvariantsSummary {
   const five = invariants.filter((invariant) => invariant.figure3);
   const violated = invariants
     .filter((invariant) => invariant.violation !== null)

@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import { believersOf, entryFate } from './clusterFacts.ts';
-import { doomedRuns } from './logFacts.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
+import { nodesAssumingCommit, entryStatus } from './clusterFacts.ts';
+import { findDoomedEntryBlocks } from './logFacts.ts';
+import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
-const config = votersOf(5);
-const node = (id: string, terms: number[], is = {}) => nodeFrame(id, { config, entries: entriesOf(terms), ...is });
+const config = makeVoterConfig(5);
+const node = (id: string, terms: number[], is = {}) => makeNodeFrame(id, { config, entries: makeEntries(terms), ...is });
 
 describe('runs of doomed entries', () => {
   it('join neighbours that lose the same entry, as in the design picture', () => {
-    const frame = frameOf([
+    const frame = makeFrame([
       node('S1', [1, 3], { commitIndex: 2 }),
       node('S2', [1, 3]),
       node('S3', [1, 2, 2, 2]),
       node('S4', [1, 2, 2]),
       node('S5', [1, 3], { role: 'leader', currentTerm: 4 }),
     ]);
-    expect(doomedRuns(frame)).toEqual([
+    expect(findDoomedEntryBlocks(frame)).toEqual([
       { fromRow: 2, toRow: 3, from: 2, to: 4, copies: 2, voters: 5, why: 'never', leader: 'S5', believers: [] },
     ]);
   });
 
   it('stay apart when a row lies between, or when the entries differ', () => {
-    const frame = frameOf([node('S1', [2]), node('S2', [4], { commitIndex: 1 }), node('S3', [2]), node('S4', [3]), node('S5', [4])]);
-    expect(doomedRuns(frame).map(({ fromRow, toRow, copies }) => [fromRow, toRow, copies])).toEqual([
+    const frame = makeFrame([node('S1', [2]), node('S2', [4], { commitIndex: 1 }), node('S3', [2]), node('S4', [3]), node('S5', [4])]);
+    expect(findDoomedEntryBlocks(frame).map(({ fromRow, toRow, copies }) => [fromRow, toRow, copies])).toEqual([
       [0, 0, 2],
       [2, 2, 2],
       [3, 3, 1],
@@ -41,31 +41,31 @@ describe('runs of doomed entries', () => {
     };
     const invariants = [{ number: 9, property: 'Commit Rule', section: 'P5.4.2', sentence: '', figure3: false, violation }];
     for (const unsound of [{ bugs: ['commits-old-term'] }, { invariants }]) {
-      const frame = frameOf(nodes, unsound);
-      expect(doomedRuns(frame).at(-1)).toMatchObject({ from: 2, why: 'believed', believers: ['S1'] });
+      const frame = makeFrame(nodes, unsound);
+      expect(findDoomedEntryBlocks(frame).at(-1)).toMatchObject({ from: 2, why: 'believed', believers: ['S1'] });
       // S1 alone goes by its entry; of the others' nothing is said.
-      expect(frame.nodes.map((each) => entryFate(frame, each, 2))).toEqual(['believed', 'durable', 'durable']);
-      expect(believersOf(frame)).toEqual(['S1']);
+      expect(frame.nodes.map((each) => entryStatus(frame, each, 2))).toEqual(['believed', 'durable', 'durable']);
+      expect(nodesAssumingCommit(frame)).toEqual(['S1']);
     }
   });
 
   it('do not claim “never” while nothing is committed there', () => {
-    const frame = frameOf([node('S1', [3], { role: 'leader', currentTerm: 3 }), node('S2', [2])]);
-    expect(doomedRuns(frame)[0]).toMatchObject({ why: 'leader', leader: 'S1' });
+    const frame = makeFrame([node('S1', [3], { role: 'leader', currentTerm: 3 }), node('S2', [2])]);
+    expect(findDoomedEntryBlocks(frame)[0]).toMatchObject({ why: 'leader', leader: 'S1' });
   });
 
   it('know the majority that lost (Figure 8)', () => {
-    const frame = frameOf([
+    const frame = makeFrame([
       node('S1', [1, 2]),
       node('S2', [1, 2]),
       node('S3', [1, 2]),
       node('S4', [1, 3], { commitIndex: 2 }),
       node('S5', [1, 3], { role: 'leader', currentTerm: 5 }),
     ]);
-    expect(doomedRuns(frame)[0]).toMatchObject({ why: 'many', copies: 3, voters: 5 });
+    expect(findDoomedEntryBlocks(frame)[0]).toMatchObject({ why: 'many', copies: 3, voters: 5 });
   });
 
   it('are none in a cluster that agrees', () => {
-    expect(doomedRuns(frameOf([node('S1', [1, 2], { commitIndex: 2 }), node('S2', [1])]))).toEqual([]);
+    expect(findDoomedEntryBlocks(makeFrame([node('S1', [1, 2], { commitIndex: 2 }), node('S2', [1])]))).toEqual([]);
   });
 });

@@ -1,44 +1,44 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration, DictValue } from '../../raft/types.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { dictMark, dictSummary, dictTable, formatDictValue, spareNodes } from './logFacts.ts';
-import { frameOf, nodeFrame } from './frame.testkit.ts';
+import { dictValueStatus, summarizeDictTable, buildDictTable, formatDictValue, tolerableNodeFailures } from './logFacts.ts';
+import { makeFrame, makeNodeFrame } from './frame.testkit.ts';
 
 function node(id: string, lastApplied: number, values: Record<string, DictValue>, is = {}) {
-  return nodeFrame(id, { lastApplied, dict: new Map(Object.entries(values)), ...is });
+  return makeNodeFrame(id, { lastApplied, dict: new Map(Object.entries(values)), ...is });
 }
 
 function marks(nodes: ReturnType<typeof node>[], key: string) {
-  const table = dictTable(nodes);
-  return table.columns.map((column) => dictMark(table, column, key));
+  const table = buildDictTable(nodes);
+  return table.columns.map((column) => dictValueStatus(table, column, key));
 }
 
 describe('dicts side by side', () => {
   it('lists every key once, sorted, and compares with the newest', () => {
     const nodes = [node('S1', 2, { b: '1' }), node('S2', 3, { b: '1', a: '2' })];
-    expect(dictTable(nodes).keys).toEqual(['a', 'b']);
-    expect(dictTable(nodes).newest?.node).toBe('S2');
+    expect(buildDictTable(nodes).keys).toEqual(['a', 'b']);
+    expect(buildDictTable(nodes).newest?.node).toBe('S2');
     expect(marks(nodes, 'a')).toEqual(['older', 'same']);
     expect(marks(nodes, 'b')).toEqual(['same', 'same']);
   });
 
   it('calls a lower lastApplied behind, not wrong', () => {
-    const table = dictTable([node('S1', 18, { y: '8' }), node('S3', 15, { y: '5' }), node('S4', 15, { y: '5' })]);
+    const table = buildDictTable([node('S1', 18, { y: '8' }), node('S3', 15, { y: '5' }), node('S4', 15, { y: '5' })]);
     expect(table.columns.map((column) => column.behind)).toEqual([0, 3, 3]);
-    expect(dictSummary(table)).toEqual({ kind: 'behind', nodes: ['S3', 'S4'] });
+    expect(summarizeDictTable(table)).toEqual({ kind: 'behind', nodes: ['S3', 'S4'] });
   });
 
   it('says so when all agree, leaving out those that are down', () => {
     const agree = [node('S1', 5, { x: '1' }), node('S2', 5, { x: '1' })];
-    expect(dictSummary(dictTable(agree))).toEqual({ kind: 'agree', all: true });
+    expect(summarizeDictTable(buildDictTable(agree))).toEqual({ kind: 'agree', all: true });
     const oneDown = [...agree, node('S3', 0, {}, { status: 'down' })];
-    expect(dictSummary(dictTable(oneDown))).toEqual({ kind: 'agree', all: false });
+    expect(summarizeDictTable(buildDictTable(oneDown))).toEqual({ kind: 'agree', all: false });
   });
 
   it('shows it when two that applied as much differ, even if both are behind', () => {
     const nodes = [node('S1', 9, { y: '8' }), node('S2', 5, { y: '1' }), node('S3', 5, { y: '2' })];
     expect(marks(nodes, 'y')).toEqual(['same', 'wrong', 'wrong']);
-    expect(dictSummary(dictTable(nodes))).toEqual({ kind: 'wrong', nodes: ['S2', 'S3'] });
+    expect(summarizeDictTable(buildDictTable(nodes))).toEqual({ kind: 'wrong', nodes: ['S2', 'S3'] });
   });
 
   it('finds a difference that is a missing key, or an item of a list', () => {
@@ -51,15 +51,15 @@ describe('dicts side by side', () => {
   it('leaves nodes that are down out of every comparison', () => {
     const nodes = [node('S1', 5, { x: '1' }), node('S2', 5, {}, { status: 'down' })];
     expect(marks(nodes, 'x')).toEqual(['same', 'same']);
-    expect(dictTable(nodes).columns[1]?.behind).toBe(0);
-    expect(dictSummary(dictTable([node('S1', 0, {}, { status: 'down' })]))).toEqual({ kind: 'nothing' });
-    expect(dictTable([node('S1', 0, {}, { status: 'down' })]).newest).toBeNull();
+    expect(buildDictTable(nodes).columns[1]?.behind).toBe(0);
+    expect(summarizeDictTable(buildDictTable([node('S1', 0, {}, { status: 'down' })]))).toEqual({ kind: 'nothing' });
+    expect(buildDictTable([node('S1', 0, {}, { status: 'down' })]).newest).toBeNull();
   });
 
   it('keeps the sorted keys while they stay the same, and only then', () => {
-    const before = dictTable([node('S1', 1, { a: '1', b: '1' })]);
-    expect(dictTable([node('S1', 2, { a: '2', b: '1' })], before).keys).toBe(before.keys);
-    expect(dictTable([node('S1', 2, { a: '2', c: '1' })], before).keys).toEqual(['a', 'c']);
+    const before = buildDictTable([node('S1', 1, { a: '1', b: '1' })]);
+    expect(buildDictTable([node('S1', 2, { a: '2', b: '1' })], before).keys).toBe(before.keys);
+    expect(buildDictTable([node('S1', 2, { a: '2', c: '1' })], before).keys).toEqual(['a', 'c']);
   });
 
   it('writes values for the eye', () => {
@@ -70,8 +70,8 @@ describe('dicts side by side', () => {
 const plain = (...voters: string[]): Configuration => ({ voters, votersOutgoing: [], learners: [] });
 const names = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const cluster = (config: Configuration, other: Record<string, Partial<NodeFrame>> = {}, cuts: string[] = []) =>
-  frameOf(
-    names.map((id) => nodeFrame(id, { config, ...other[id] })),
+  makeFrame(
+    names.map((id) => makeNodeFrame(id, { config, ...other[id] })),
     {
       cuts: cuts.flatMap((way) => [
         { from: way.slice(0, 2), to: way.slice(3) },
@@ -82,22 +82,22 @@ const cluster = (config: Configuration, other: Record<string, Partial<NodeFrame>
 const down = { status: 'down' } as const;
 
 it('is what a majority leaves, of those that are up and vote', () => {
-  expect(spareNodes(cluster(plain(...names)))).toBe(2);
-  expect(spareNodes(cluster(plain(...names), { S1: down, S2: { status: 'paused' } }))).toBe(0);
-  expect(spareNodes(cluster(plain(...names), { S1: down, S2: down, S3: down }))).toBe(-1);
+  expect(tolerableNodeFailures(cluster(plain(...names)))).toBe(2);
+  expect(tolerableNodeFailures(cluster(plain(...names), { S1: down, S2: { status: 'paused' } }))).toBe(0);
+  expect(tolerableNodeFailures(cluster(plain(...names), { S1: down, S2: down, S3: down }))).toBe(-1);
   // Learners neither help nor harm.
-  expect(spareNodes(cluster({ ...plain('S1', 'S2', 'S3'), learners: ['S4', 'S5'] }, { S4: down }))).toBe(1);
+  expect(tolerableNodeFailures(cluster({ ...plain('S1', 'S2', 'S3'), learners: ['S4', 'S5'] }, { S4: down }))).toBe(1);
 });
 
 it('counts in each half of a joint configuration', () => {
   const joint = { voters: ['S3', 'S4', 'S5'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] };
-  expect(spareNodes(cluster(joint))).toBe(1);
-  expect(spareNodes(cluster(joint, { S1: down }))).toBe(0);
+  expect(tolerableNodeFailures(cluster(joint))).toBe(1);
+  expect(tolerableNodeFailures(cluster(joint, { S1: down }))).toBe(0);
 });
 
 it('goes by the side that has a majority, and says nothing where sides overlap', () => {
   const apart = (...few: string[]) => few.flatMap((a) => names.filter((b) => !few.includes(b)).map((b) => `${a}-${b}`));
-  expect(spareNodes(cluster(plain(...names), {}, apart('S1')))).toBe(1);
-  expect(spareNodes(cluster(plain(...names), {}, apart('S1', 'S2')))).toBe(0);
-  expect(spareNodes(cluster(plain(...names), {}, ['S1-S2']))).toBeNull();
+  expect(tolerableNodeFailures(cluster(plain(...names), {}, apart('S1')))).toBe(1);
+  expect(tolerableNodeFailures(cluster(plain(...names), {}, apart('S1', 'S2')))).toBe(0);
+  expect(tolerableNodeFailures(cluster(plain(...names), {}, ['S1-S2']))).toBeNull();
 });

@@ -6,22 +6,22 @@ import type { Frame, NodeFrame } from '../contract/frame.ts';
 import {
   committedIndex,
   committedTermAt,
-  conflictFrom,
+  firstConflictIndex,
   entryAt,
-  foretells,
-  isCut,
+  canPredictOutcome,
+  isLinkCut,
   lastLogIndex,
-  newestLeader,
+  currentLeader,
   termAt,
   votesNeeded,
 } from './clusterFacts.ts';
 import { votersOf } from './entryCopies.ts';
-import { clusterConfig, halvesOf } from './members/memberFacts.ts';
+import { clusterConfig, voterSetsOf } from './members/memberFacts.ts';
 
 // A block of log entries that conflict with the committed log or the leader's log. It spans adjacent rows of the log matrix,
 // which shows one explanation beside each block.
 
-export interface DoomedRun {
+export interface DoomedEntryBlock {
   /** The rows of the first and last node, as zero-based positions in cluster order. */
   readonly fromRow: number;
   readonly toRow: number;
@@ -47,44 +47,44 @@ export interface DoomedRun {
  * Returns the blocks of conflicting entries from top to bottom. Adjacent nodes share a block if their first conflicting entry is
  * the same. Empty while a lesson hides conclusions.
  */
-export function doomedRuns(frame: Frame): DoomedRun[] {
-  const runs: DoomedRun[] = [];
-  if (frame.hidesConclusions === true) return runs;
+export function findDoomedEntryBlocks(frame: Frame): DoomedEntryBlock[] {
+  const blocks: DoomedEntryBlock[] = [];
+  if (frame.hidesConclusions === true) return blocks;
   frame.nodes.forEach((node, row) => {
-    const from = conflictFrom(frame, node);
+    const from = firstConflictIndex(frame, node);
     if (from === Infinity) return;
     const to = lastLogIndex(node);
-    const before = runs.at(-1);
+    const before = blocks.at(-1);
     if (before !== undefined && before.toRow === row - 1 && sameEntry(frame, before, node, from)) {
-      runs[runs.length - 1] = { ...before, toRow: row, to: Math.max(before.to, to) };
+      blocks[blocks.length - 1] = { ...before, toRow: row, to: Math.max(before.to, to) };
       return;
     }
-    const judged = judge(frame, node, from);
-    if (judged !== null) runs.push({ fromRow: row, toRow: row, from, to, ...judged });
+    const classified = classifyConflict(frame, node, from);
+    if (classified !== null) blocks.push({ fromRow: row, toRow: row, from, to, ...classified });
   });
-  return runs;
+  return blocks;
 }
 
-function sameEntry(frame: Frame, run: DoomedRun, node: NodeFrame, from: LogIndex): boolean {
-  const other = frame.nodes[run.fromRow];
-  return run.from === from && other !== undefined && termOf(other, from) === termOf(node, from);
+function sameEntry(frame: Frame, block: DoomedEntryBlock, node: NodeFrame, from: LogIndex): boolean {
+  const other = frame.nodes[block.fromRow];
+  return block.from === from && other !== undefined && termOf(other, from) === termOf(node, from);
 }
 
 /**
  * Explains the node's conflict at index `from`. Null if the conflict is neither with the leader's log nor with a node that
  * considers its own entry committed.
  */
-function judge(
+function classifyConflict(
   frame: Frame,
   node: NodeFrame,
   from: LogIndex,
-): Pick<DoomedRun, 'copies' | 'voters' | 'why' | 'leader' | 'believers'> | null {
+): Pick<DoomedEntryBlock, 'copies' | 'voters' | 'why' | 'leader' | 'believers'> | null {
   const voters = votersOf(frame);
   const copies = voters.filter((voter) => termOf(voter, from) === termOf(node, from)).length;
-  const leader = newestLeader(frame);
+  const leader = currentLeader(frame);
   const about = { copies, voters: voters.length, leader: leader?.id ?? null };
-  if (!foretells(frame)) {
-    const believers = believersOfOthers(frame, node, from);
+  if (!canPredictOutcome(frame)) {
+    const believers = nodesCommittingOtherEntry(frame, node, from);
     if (believers.length > 0) return { ...about, why: 'believed', believers };
     return leader === null || termOf(leader, from) === termOf(node, from) ? null : { ...about, why: 'leader', believers };
   }
@@ -95,7 +95,7 @@ function judge(
 }
 
 /** Returns the nodes that consider `index` committed but have a different entry there than `node`. */
-function believersOfOthers(frame: Frame, node: NodeFrame, index: LogIndex): NodeId[] {
+function nodesCommittingOtherEntry(frame: Frame, node: NodeFrame, index: LogIndex): NodeId[] {
   return frame.nodes.filter((each) => each.commitIndex >= index && termAt(each, index) !== termOf(node, index)).map(({ id }) => id);
 }
 
@@ -128,33 +128,33 @@ export interface DictTable {
   /** The keys on which two nodes with the same lastApplied differ. */
   readonly conflicts: ReadonlySet<string>;
   /** True while a lesson hides conclusions, in which case no conflicts or summary are reported. */
-  readonly asked: boolean;
+  readonly hidesConclusions: boolean;
 }
 
 /**
  * Compares one value with the most up-to-date dict. `older` means that the node lags behind, and `wrong` that it disagrees with a
  * node that has applied the same number of entries.
  */
-export type DictMark = 'same' | 'older' | 'wrong';
+export type DictValueStatus = 'same' | 'older' | 'wrong';
 
 /** Builds the table of all nodes' dicts. Pass the previous table as `before` to avoid sorting an unchanged set of keys again. */
-export function dictTable(nodes: readonly NodeFrame[], before: DictTable | null = null, asked = false): DictTable {
+export function buildDictTable(nodes: readonly NodeFrame[], before: DictTable | null = null, hidesConclusions = false): DictTable {
   const running = nodes.filter((node) => node.status !== 'down');
-  const most = Math.max(0, ...running.map((node) => node.lastApplied));
-  const { conflicts, wrong } = findConflicts(asked ? [] : running);
+  const maxApplied = Math.max(0, ...running.map((node) => node.lastApplied));
+  const { conflicts, wrong } = findConflicts(hidesConclusions ? [] : running);
   const columns = nodes.map((node) => ({
     node: node.id,
     down: node.status === 'down',
     applied: node.lastApplied,
-    behind: node.status === 'down' ? 0 : most - node.lastApplied,
+    behind: node.status === 'down' ? 0 : maxApplied - node.lastApplied,
     dict: node.dict,
     wrong: wrong.has(node.id),
   }));
   const newest = columns.find((column) => !column.down && column.behind === 0) ?? null;
-  return { keys: unionOfKeys(running, before), columns, newest, conflicts, asked };
+  return { keys: unionOfKeys(running, before), columns, newest, conflicts, hidesConclusions };
 }
 
-export function dictMark(table: DictTable, column: DictColumn, key: string): DictMark {
+export function dictValueStatus(table: DictTable, column: DictColumn, key: string): DictValueStatus {
   if (column.down || table.newest === null) return 'same';
   if (column.wrong && table.conflicts.has(key)) return 'wrong';
   return sameValue(column.dict.get(key), table.newest.dict.get(key)) ? 'same' : 'older';
@@ -166,14 +166,14 @@ export type DictSummary =
   | { readonly kind: 'wrong' | 'behind'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'agree'; readonly all: boolean };
 
-export function dictSummary(table: DictTable): DictSummary {
-  if (table.asked) return { kind: 'nothing' };
-  const those = (is: (column: DictColumn) => boolean) => table.columns.filter(is).map((column) => column.node);
-  const wrong = those((column) => column.wrong);
+export function summarizeDictTable(table: DictTable): DictSummary {
+  if (table.hidesConclusions) return { kind: 'nothing' };
+  const nodesWhere = (is: (column: DictColumn) => boolean) => table.columns.filter(is).map((column) => column.node);
+  const wrong = nodesWhere((column) => column.wrong);
   if (wrong.length > 0) return { kind: 'wrong', nodes: wrong };
-  const behind = those((column) => column.behind > 0);
+  const behind = nodesWhere((column) => column.behind > 0);
   if (behind.length > 0) return { kind: 'behind', nodes: behind };
-  const running = those((column) => !column.down);
+  const running = nodesWhere((column) => !column.down);
   if (running.length < 2 || table.newest === null || table.newest.applied === 0) return { kind: 'nothing' };
   return { kind: 'agree', all: running.length === table.columns.length };
 }
@@ -231,15 +231,15 @@ function unionOfKeys(running: readonly NodeFrame[], before: DictTable | null): r
  * The result is negative if there is no such majority now. It is null if the cut links do not divide the nodes into disjoint
  * groups, because the answer then depends on which nodes fail.
  */
-export function spareNodes(frame: Frame): number | null {
+export function tolerableNodeFailures(frame: Frame): number | null {
   const { config } = clusterConfig(frame);
   const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
   const up = frame.nodes.filter(({ id, status }) => status === 'up' && voters.has(id)).map(({ id }) => id);
-  const reach = up.map((id) => up.filter((other) => other === id || (!isCut(frame, id, other) && !isCut(frame, other, id))));
+  const reach = up.map((id) => up.filter((other) => other === id || (!isLinkCut(frame, id, other) && !isLinkCut(frame, other, id))));
   const groups = new Set(reach.map((group) => group.join(' ')));
   // The groups must be disjoint: all nodes in a group must reach the same nodes.
   if (reach.some((group) => group.some((id) => reach[up.indexOf(id)]?.join(' ') !== group.join(' ')))) return null;
-  const halves = halvesOf(config, frame);
+  const halves = voterSetsOf(config, frame);
   const spare = [...groups].map((group) => {
     const ids = new Set(group.split(' '));
     return Math.min(...halves.map(({ voters: of, majority }) => of.filter((id) => ids.has(id)).length - majority));

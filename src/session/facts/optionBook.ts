@@ -5,24 +5,24 @@ import type { RaftOptions } from '../../raft/types.ts';
 type KeysOf<V> = {
   [K in keyof RaftOptions]: [RaftOptions[K], V] extends [V, RaftOptions[K]] ? K : never;
 }[keyof RaftOptions];
-export type SwitchKey = KeysOf<boolean>;
-export type CountKey = KeysOf<number | null>;
+export type BooleanOptionKey = KeysOf<boolean>;
+export type CountOptionKey = KeysOf<number | null>;
 
-interface InBook {
+interface OptionBase {
   /** Where the option is described: `P5.3` is section 5.3 of the Raft paper, and `T9.6` is section 9.6 of the dissertation. */
   readonly section: string;
 }
 
 /** Describes an option that is on or off. */
-export interface SwitchOption extends InBook {
+export interface BooleanOption extends OptionBase {
   readonly kind: 'switch';
-  readonly key: SwitchKey;
+  readonly key: BooleanOptionKey;
 }
 
 /** Describes an option whose value is an integer or null. */
-export interface CountOption extends InBook {
+export interface CountOption extends OptionBase {
   readonly kind: 'count';
-  readonly key: CountKey;
+  readonly key: CountOptionKey;
   /** The meaning of null. */
   readonly none: 'noLimit' | 'never';
   /** The unit, if the option's name does not make it clear. */
@@ -30,22 +30,22 @@ export interface CountOption extends InBook {
 }
 
 /** Describes an option with a fixed list of values. */
-export interface ChoiceOption extends InBook {
+export interface ChoiceOption extends OptionBase {
   readonly kind: 'choice';
   readonly key: 'membership';
   readonly choices: readonly RaftOptions['membership'][];
 }
 
 /** Describes an option whose value is a fraction, displayed as a percentage. */
-export interface ShareOption extends InBook {
+export interface PercentOption extends OptionBase {
   readonly kind: 'share';
   readonly key: 'clockDriftBound';
 }
 
-export type OptionEntry = SwitchOption | CountOption | ChoiceOption | ShareOption;
+export type OptionDescriptor = BooleanOption | CountOption | ChoiceOption | PercentOption;
 
 /** All Raft options except the timings, in display order. */
-export const optionBook: readonly OptionEntry[] = [
+export const clusterOptionTable: readonly OptionDescriptor[] = [
   { kind: 'switch', key: 'preVote', section: 'T9.6' },
   { kind: 'switch', key: 'checkQuorum', section: 'T6.2, T4.2.3' },
   { kind: 'switch', key: 'hashicorpTimers', section: 'hashicorp/raft' },
@@ -62,6 +62,6 @@ export const optionBook: readonly OptionEntry[] = [
 ];
 
 /** Returns the options in which two clusters differ, in display order. */
-export function differingOptions(a: RaftOptions, b: RaftOptions): OptionEntry[] {
-  return optionBook.filter(({ key }) => a[key] !== b[key]);
+export function differingOptions(a: RaftOptions, b: RaftOptions): OptionDescriptor[] {
+  return clusterOptionTable.filter(({ key }) => a[key] !== b[key]);
 }

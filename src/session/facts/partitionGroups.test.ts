@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { assignmentOf, groupsOf, groupWeight, isolated, splitAround } from './partitionGroups.ts';
+import { partitionFromCuts, listPartitionGroups, countGroupVoters, isolateNode, partitionAroundLeader } from './partitionGroups.ts';
 
 const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const bothWays = (a: string, b: string) => [
@@ -8,12 +8,12 @@ const bothWays = (a: string, b: string) => [
 ];
 
 test('without cuts everybody is in one group', () => {
-  expect(groupsOf(nodes, assignmentOf(nodes, []))).toEqual([nodes]);
+  expect(listPartitionGroups(nodes, partitionFromCuts(nodes, []))).toEqual([nodes]);
 });
 
 test('groups are read off the cuts', () => {
   const cuts = ['S1', 'S2', 'S5'].flatMap((a) => ['S3', 'S4'].flatMap((b) => bothWays(a, b)));
-  expect(groupsOf(nodes, assignmentOf(nodes, cuts))).toEqual([
+  expect(listPartitionGroups(nodes, partitionFromCuts(nodes, cuts))).toEqual([
     ['S1', 'S2', 'S5'],
     ['S3', 'S4'],
   ]);
@@ -21,12 +21,12 @@ test('groups are read off the cuts', () => {
 
 test('one link that still works, one way even, joins two groups', () => {
   const cuts = nodes.slice(1).flatMap((other) => bothWays('S1', other));
-  expect(groupsOf(nodes, assignmentOf(nodes, cuts))).toEqual([['S1'], ['S2', 'S3', 'S4', 'S5']]);
-  expect(groupsOf(nodes, assignmentOf(nodes, cuts.slice(1)))).toEqual([nodes]);
+  expect(listPartitionGroups(nodes, partitionFromCuts(nodes, cuts))).toEqual([['S1'], ['S2', 'S3', 'S4', 'S5']]);
+  expect(listPartitionGroups(nodes, partitionFromCuts(nodes, cuts.slice(1)))).toEqual([nodes]);
   expect(
-    groupsOf(
+    listPartitionGroups(
       nodes,
-      assignmentOf(
+      partitionFromCuts(
         nodes,
         cuts.filter(({ from }) => from !== 'S2'),
       ),
@@ -35,34 +35,34 @@ test('one link that still works, one way even, joins two groups', () => {
 });
 
 test('the leader’s side is a majority or a minority of the voters', () => {
-  expect(groupsOf(nodes, splitAround(nodes, 'S4', 'majority'))).toEqual([
+  expect(listPartitionGroups(nodes, partitionAroundLeader(nodes, 'S4', 'majority'))).toEqual([
     ['S1', 'S4', 'S5'],
     ['S2', 'S3'],
   ]);
-  expect(groupsOf(nodes, splitAround(nodes, 'S4', 'minority'))).toEqual([
+  expect(listPartitionGroups(nodes, partitionAroundLeader(nodes, 'S4', 'minority'))).toEqual([
     ['S4', 'S5'],
     ['S1', 'S2', 'S3'],
   ]);
   const four = nodes.slice(0, 4);
-  expect(groupsOf(four, splitAround(four, 'S1', 'majority'))).toEqual([['S1', 'S2', 'S3'], ['S4']]);
-  expect(groupsOf(four, splitAround(four, 'S1', 'minority'))).toEqual([['S1'], ['S2', 'S3', 'S4']]);
+  expect(listPartitionGroups(four, partitionAroundLeader(four, 'S1', 'majority'))).toEqual([['S1', 'S2', 'S3'], ['S4']]);
+  expect(listPartitionGroups(four, partitionAroundLeader(four, 'S1', 'minority'))).toEqual([['S1'], ['S2', 'S3', 'S4']]);
   const two = nodes.slice(0, 2);
-  expect(groupsOf(two, splitAround(two, 'S2', 'minority'))).toEqual([['S2'], ['S1']]);
+  expect(listPartitionGroups(two, partitionAroundLeader(two, 'S2', 'minority'))).toEqual([['S2'], ['S1']]);
 });
 
 test('learners don’t count for a side', () => {
-  const assignment = splitAround(nodes, 'S1', 'majority', ['S1', 'S2', 'S3']);
-  expect(groupsOf(nodes, assignment)).toEqual([
+  const assignment = partitionAroundLeader(nodes, 'S1', 'majority', ['S1', 'S2', 'S3']);
+  expect(listPartitionGroups(nodes, assignment)).toEqual([
     ['S1', 'S2'],
     ['S3', 'S4', 'S5'],
   ]);
 });
 
 test('isolation leaves one node alone', () => {
-  expect(groupsOf(nodes, isolated(nodes, 'S3'))).toEqual([['S1', 'S2', 'S4', 'S5'], ['S3']]);
+  expect(listPartitionGroups(nodes, isolateNode(nodes, 'S3'))).toEqual([['S1', 'S2', 'S4', 'S5'], ['S3']]);
 });
 
 test('a group’s weight is told in voters', () => {
-  expect(groupWeight(['S1', 'S2', 'S3'], nodes)).toEqual({ have: 3, of: 5, majority: true });
-  expect(groupWeight(['S1', 'S2'], nodes.slice(0, 4))).toEqual({ have: 2, of: 4, majority: false });
+  expect(countGroupVoters(['S1', 'S2', 'S3'], nodes)).toEqual({ have: 3, of: 5, majority: true });
+  expect(countGroupVoters(['S1', 'S2'], nodes.slice(0, 4))).toEqual({ have: 2, of: 4, majority: false });
 });

@@ -4,16 +4,16 @@
  */
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
-import { type Counting, majorityOf } from './whoLeads.ts';
+import { type QuorumSizes, majoritySize } from './whoLeads.ts';
 
 /** Maps each node to the zero-based number of its partition group. */
-export type Assignment = Readonly<Record<NodeId, number>>;
+export type PartitionAssignment = Readonly<Record<NodeId, number>>;
 
 /**
  * Groups the nodes into the connected components that remain after `cuts`. Two nodes are connected unless their link is cut in
  * both directions.
  */
-export function assignmentOf(nodes: readonly NodeId[], cuts: readonly LinkEnd[]): Assignment {
+export function partitionFromCuts(nodes: readonly NodeId[], cuts: readonly LinkEnd[]): PartitionAssignment {
   const cut = new Set(cuts.map(({ from, to }) => `${from}>${to}`));
   const groups: Record<NodeId, number> = {};
   let next = 0;
@@ -33,7 +33,7 @@ export function assignmentOf(nodes: readonly NodeId[], cuts: readonly LinkEnd[])
 }
 
 /** Converts an assignment into the list of groups that the `partition` command takes, ordered by group number and without empty groups. */
-export function groupsOf(nodes: readonly NodeId[], assignment: Assignment): NodeId[][] {
+export function listPartitionGroups(nodes: readonly NodeId[], assignment: PartitionAssignment): NodeId[][] {
   const groups = new Map<number, NodeId[]>();
   for (const node of nodes) {
     const group = assignment[node] ?? 0;
@@ -43,7 +43,7 @@ export function groupsOf(nodes: readonly NodeId[], assignment: Assignment): Node
 }
 
 /** Returns a partition with `center` alone in one group and all other nodes in another. */
-export function isolated(nodes: readonly NodeId[], center: NodeId): Assignment {
+export function isolateNode(nodes: readonly NodeId[], center: NodeId): PartitionAssignment {
   return Object.fromEntries(nodes.map((node) => [node, node === center ? 1 : 0]));
 }
 
@@ -51,12 +51,12 @@ export function isolated(nodes: readonly NodeId[], center: NodeId): Assignment {
  * Splits the cluster in two, so that the leader's side has a majority or a minority of the voters. That side is filled with the
  * voters that follow the leader in cluster order.
  */
-export function splitAround(
+export function partitionAroundLeader(
   nodes: readonly NodeId[],
   leader: NodeId,
   side: 'majority' | 'minority',
   voters: readonly NodeId[] = nodes,
-): Assignment {
+): PartitionAssignment {
   const majority = Math.floor(voters.length / 2) + 1;
   // The minority side gets as many voters as possible. In a cluster of one or two, it is just the leader.
   const wanted = side === 'majority' ? majority : Math.max(1, voters.length - majority);
@@ -67,11 +67,11 @@ export function splitAround(
 }
 
 /** Counts the voters among a partition group's members, and reports whether they are a majority. */
-export function groupWeight(
+export function countGroupVoters(
   members: readonly NodeId[],
   voters: readonly NodeId[],
-  counting: Counting = {},
+  counting: QuorumSizes = {},
 ): { have: number; of: number; majority: boolean } {
   const have = members.filter((member) => voters.includes(member)).length;
-  return { have, of: voters.length, majority: have >= majorityOf(voters.length, counting) };
+  return { have, of: voters.length, majority: have >= majoritySize(voters.length, counting) };
 }

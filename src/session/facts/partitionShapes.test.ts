@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
-import { frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
-import { partitionShapes, shapedCut, type PartitionShape } from './partitionShapes.ts';
+import { makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
+import { partitionShapes, planPartition, type PartitionShape } from './partitionShapes.ts';
 
 /** S4 of `size` nodes leads, or nobody. */
 const cluster = (size: number, leads = true, cuts: readonly LinkEnd[] = []) =>
-  frameOf(
+  makeFrame(
     Array.from({ length: size }, (_, i) =>
-      nodeFrame(`S${i + 1}`, { config: votersOf(size), role: leads && i === 3 ? 'leader' : 'follower' }),
+      makeNodeFrame(`S${i + 1}`, { config: makeVoterConfig(size), role: leads && i === 3 ? 'leader' : 'follower' }),
     ),
     { cuts },
   );
 
 /** What a shape does to five nodes, as `type` and who is parted. */
 function does(shape: PartitionShape, frame = cluster(5)): readonly string[] {
-  const made = shapedCut(frame, shape);
+  const made = planPartition(frame, shape);
   if (typeof made === 'string') return [made];
   return made.commands.map((command) =>
     command.type === 'partition'

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
 import type { Frame } from '../contract/frame.ts';
-import { newestLeader } from './clusterFacts.ts';
+import { currentLeader } from './clusterFacts.ts';
 
 /**
  * The preset network partitions.
@@ -16,7 +16,7 @@ export const partitionShapes = ['halves', 'third', 'leaderAlone', 'ring', 'bridg
 export type PartitionShape = (typeof partitionShapes)[number];
 
 /** The commands that would create a preset partition in the current cluster. */
-export interface ShapedCut {
+export interface PartitionPlan {
   readonly shape: PartitionShape;
   /** The commands in order. Together they replace all earlier cuts. */
   readonly commands: readonly RunCommand[];
@@ -25,42 +25,42 @@ export interface ShapedCut {
 }
 
 /** Why a preset partition is unavailable: there is no leader, or there are too few nodes. */
-export type NoShape = 'nobodyLeads' | 'tooFew';
+export type PartitionShapeError = 'nobodyLeads' | 'tooFew';
 
 /** Returns the commands that create the preset partition `shape` in this frame's cluster, or the reason why it is unavailable. */
-export function shapedCut(frame: Frame, shape: PartitionShape): ShapedCut | NoShape {
+export function planPartition(frame: Frame, shape: PartitionShape): PartitionPlan | PartitionShapeError {
   const nodes = frame.nodes.map(({ id }) => id);
-  const leader = newestLeader(frame)?.id ?? null;
+  const leader = currentLeader(frame)?.id ?? null;
   if (nodes.length < (shape === 'ring' ? 4 : shape === 'bridge' || shape === 'third' ? 3 : 2)) return 'tooFew';
   switch (shape) {
     case 'halves':
-      return parted(shape, sided(nodes, leader, Math.floor(nodes.length / 2)));
+      return planWithGroups(shape, splitInTwo(nodes, leader, Math.floor(nodes.length / 2)));
     case 'third':
-      return parted(shape, sided(nodes, leader, Math.max(1, Math.round(nodes.length / 3))));
+      return planWithGroups(shape, splitInTwo(nodes, leader, Math.max(1, Math.round(nodes.length / 3))));
     case 'leaderAlone':
-      return leader === null ? 'nobodyLeads' : parted(shape, sided(nodes, leader, 1));
+      return leader === null ? 'nobodyLeads' : planWithGroups(shape, splitInTwo(nodes, leader, 1));
     case 'ring':
-      return cutting(
+      return planWithCuts(
         frame,
         shape,
         pairs(nodes)
           .filter(([i, j]) => j - i > 1 && j - i < nodes.length - 1)
-          .flatMap(([i, j]) => both(nodes[i], nodes[j])),
+          .flatMap(([i, j]) => bothDirections(nodes[i], nodes[j])),
         [],
       );
     case 'bridge': {
       const half = Math.floor((nodes.length - 1) / 2);
       const [left, right] = [nodes.slice(0, half), nodes.slice(half + 1)];
-      return cutting(
+      return planWithCuts(
         frame,
         shape,
-        left.flatMap((a) => right.flatMap((b) => both(a, b))),
+        left.flatMap((a) => right.flatMap((b) => bothDirections(a, b))),
         [left.length, right.length],
       );
     }
     case 'deafLeader':
       if (leader === null) return 'nobodyLeads';
-      return cutting(
+      return planWithCuts(
         frame,
         shape,
         nodes.filter((id) => id !== leader).map((from) => ({ from, to: leader })),
@@ -69,17 +69,17 @@ export function shapedCut(frame: Frame, shape: PartitionShape): ShapedCut | NoSh
   }
 }
 
-function parted(shape: PartitionShape, groups: readonly (readonly NodeId[])[]): ShapedCut {
+function planWithGroups(shape: PartitionShape, groups: readonly (readonly NodeId[])[]): PartitionPlan {
   return { shape, commands: [{ type: 'partition', groups }], sides: groups.map(({ length }) => length) };
 }
 
-function cutting(frame: Frame, shape: PartitionShape, links: readonly LinkEnd[], sides: readonly number[]): ShapedCut {
+function planWithCuts(frame: Frame, shape: PartitionShape, links: readonly LinkEnd[], sides: readonly number[]): PartitionPlan {
   const heal: RunCommand[] = frame.cuts.length > 0 ? [{ type: 'heal', links: null }] : [];
   return { shape, commands: [...heal, { type: 'cut', links }], sides };
 }
 
 /** Returns two groups: `size` nodes starting at `first` in cluster order (wrapping around), and the rest. */
-function sided(nodes: readonly NodeId[], first: NodeId | null, size: number): NodeId[][] {
+function splitInTwo(nodes: readonly NodeId[], first: NodeId | null, size: number): NodeId[][] {
   const start = first === null ? 0 : nodes.indexOf(first);
   const around = [...nodes.slice(start), ...nodes.slice(0, start)];
   const side = new Set(around.slice(0, size));
@@ -90,7 +90,7 @@ function pairs(nodes: readonly NodeId[]): (readonly [number, number])[] {
   return nodes.flatMap((_, i) => nodes.slice(i + 1).map((__, k) => [i, i + 1 + k] as const));
 }
 
-function both(a: NodeId = '', b: NodeId = ''): LinkEnd[] {
+function bothDirections(a: NodeId = '', b: NodeId = ''): LinkEnd[] {
   return [
     { from: a, to: b },
     { from: b, to: a },

@@ -6,8 +6,8 @@ import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import { appendEntries, envelopeOf, noOps, traceEvent } from '../../trace/event.testkit.ts';
 import type { Frame } from '../contract/frame.ts';
 import { TestPage } from '../engine/page.testkit.ts';
-import { answerAhead, askersOf, attemptsOf, fateOf, findEnvelope } from './requestAttempts.ts';
-import { pictured } from './why/stage.testkit.ts';
+import { predictClientReply, requestsWaitingForEntry, attemptsByOperation, messageStatus, findEnvelope } from './requestAttempts.ts';
+import { exampleFrame } from './why/stage.testkit.ts';
 
 const asks = { op: 'read', key: 'x', mode: 'log' } as const;
 const operation: ClientOperation = {
@@ -42,7 +42,7 @@ const events = [
   step(9, { did: 'hears', reply: reply({}) }),
 ];
 const told = (until: number) =>
-  attemptsOf([operation], events, until)
+  attemptsByOperation([operation], events, until)
     .get(operation)
     ?.map(({ attempt, node, outcome, endedAt }) => [attempt, node, outcome, endedAt]);
 
@@ -65,7 +65,7 @@ it('knows nothing of what comes after the cursor', () => {
 });
 
 it('keeps what the node said', () => {
-  const reasons = attemptsOf([operation], events, 9)
+  const reasons = attemptsByOperation([operation], events, 9)
     .get(operation)
     ?.map((each) => each.reason);
   expect(reasons).toEqual([{ kind: 'notLeader', node: 'S1', leader: 'S2' }, null, null, null]);
@@ -78,10 +78,10 @@ it('a client that waits hears what the run has for it; where that is open, what 
   const { id, entries } = page.leader;
   const index = entries.length + 1;
   await page.command({ type: 'propose', to: id, command: { set: ['x', '1'] } }, 1000);
-  const [request] = askersOf(id, index, page.state);
+  const [request] = requestsWaitingForEntry(id, index, page.state);
   if (request === undefined) throw new Error('nobody waits');
   const asked = page.state.frame.eventCount;
-  expect(answerAhead(request, page.state)).toEqual({ kind: 'open', node: id, index });
+  expect(predictClientReply(request, page.state)).toEqual({ kind: 'open', node: id, index });
 
   // It crashes before a majority can answer, and the page goes back.
   await page.command({ type: 'crash', node: id }, 1001);
@@ -89,8 +89,8 @@ it('a client that waits hears what the run has for it; where that is open, what 
   const now = page.state.frame.requests.find((each) => each.id === request.id);
   expect(now?.status).toBe('unknown');
   page.applyUpdate(await page.engine.seekEvent(asked));
-  const [before] = askersOf(id, index, page.state);
-  expect(before && answerAhead(before, page.state)).toEqual({ kind: 'comes', status: 'unknown', event: crash });
+  const [before] = requestsWaitingForEntry(id, index, page.state);
+  expect(before && predictClientReply(before, page.state)).toEqual({ kind: 'comes', status: 'unknown', event: crash });
 });
 
 it('the client of an entry that will be replaced has no OK to hope for', async () => {
@@ -101,7 +101,7 @@ it('the client of an entry that will be replaced has no OK to hope for', async (
   const others = page.state.frame.nodes.map((node) => node.id).filter((other) => other !== id);
   await page.command({ type: 'partition', groups: [[id], others] }, 1000);
   await page.command({ type: 'propose', to: id, command: { set: ['x', '9'] } }, 1000);
-  const ahead = () => page.state.frame.requests.map((request) => answerAhead(request, page.state)?.kind ?? request.status);
+  const ahead = () => page.state.frame.requests.map((request) => predictClientReply(request, page.state)?.kind ?? request.status);
   expect(ahead()).toEqual(['open']);
   await page.play(3000);
   expect(ahead()).toEqual(['doomed']);
@@ -140,11 +140,11 @@ const refused = traceEvent({
     }),
   ],
 });
-const frame = pictured({}, { eventCount: 2 });
+const frame = exampleFrame({}, { eventCount: 2 });
 
 describe('where a message is', () => {
   const fate = (events: readonly TraceEvent[], envelope: Envelope, is: Partial<Frame> = {}) =>
-    fateOf({ ...frame, inFlight: [], eventCount: 9, ...is }, events, envelope).kind;
+    messageStatus({ ...frame, inFlight: [], eventCount: 9, ...is }, events, envelope).kind;
 
   it('is told by the events up to the cursor', () => {
     expect(fate([timer, refused], request)).toBe('delivered');

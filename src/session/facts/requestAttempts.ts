@@ -9,8 +9,8 @@ import type { Envelope, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
-import { type Events, findAhead, findBack, requestIndex } from './eventWindow.ts';
-import { doomedRuns } from './logFacts.ts';
+import { type EventWindow, findEventForward, findEventBackward, logIndexOfRequest } from './eventWindow.ts';
+import { findDoomedEntryBlocks } from './logFacts.ts';
 
 // One attempt at a client operation: the request that was sent, and its outcome (paper §8, dissertation §6.3).
 
@@ -28,40 +28,40 @@ export interface RequestAttempt {
 }
 
 /** Collects the attempts of each operation, oldest first, from the events in `events` up to event `until`. */
-export function attemptsOf(
+export function attemptsByOperation(
   operations: readonly ClientOperation[],
   events: readonly TraceEvent[],
   until: EventId,
 ): ReadonlyMap<ClientOperation, readonly RequestAttempt[]> {
-  const byName = new Map(operations.map((operation) => [nameOf(operation), operation]));
-  const tries = new Map<ClientOperation, RequestAttempt[]>();
+  const byName = new Map(operations.map((operation) => [operationKey(operation), operation]));
+  const attempts = new Map<ClientOperation, RequestAttempt[]>();
   for (const event of events) {
     if (event.id > until) break;
-    const operation = event.client === undefined ? undefined : byName.get(nameOf(event.client));
+    const operation = event.client === undefined ? undefined : byName.get(operationKey(event.client));
     if (event.client === undefined || operation === undefined) continue;
-    const found = tries.get(operation) ?? [];
-    tries.set(operation, found);
-    takeStep(found, event.client, event);
+    const found = attempts.get(operation) ?? [];
+    attempts.set(operation, found);
+    recordStep(found, event.client, event);
   }
-  return tries;
+  return attempts;
 }
 
-function nameOf({ client, number }: Pick<ClientOperation, 'client' | 'number'>): string {
+function operationKey({ client, number }: Pick<ClientOperation, 'client' | 'number'>): string {
   return `${number} ${client}`;
 }
 
-function takeStep(tries: RequestAttempt[], step: ClientStep, { id, time }: TraceEvent): void {
+function recordStep(attempts: RequestAttempt[], step: ClientStep, { id, time }: TraceEvent): void {
   if (step.did === 'sends' || step.did === 'loses') {
     const { attempt, node } = step;
     const lost = step.did === 'loses';
-    tries.push({ attempt, node, sentAt: time, sentBy: id, endedAt: null, outcome: lost ? 'lost' : 'waits', reason: null });
+    attempts.push({ attempt, node, sentAt: time, sentBy: id, endedAt: null, outcome: lost ? 'lost' : 'waits', reason: null });
     return;
   }
-  const last = tries.at(-1);
-  if (last !== undefined) tries[tries.length - 1] = { ...last, endedAt: time, ...endOf(last, step) };
+  const last = attempts.at(-1);
+  if (last !== undefined) attempts[attempts.length - 1] = { ...last, endedAt: time, ...attemptOutcome(last, step) };
 }
 
-function endOf(last: RequestAttempt, { did, reply, node }: ClientStep): Pick<RequestAttempt, 'outcome' | 'reason'> {
+function attemptOutcome(last: RequestAttempt, { did, reply, node }: ClientStep): Pick<RequestAttempt, 'outcome' | 'reason'> {
   if (did === 'timesOut') return { outcome: last.outcome === 'lost' ? 'lost' : 'timesOut', reason: null };
   if (reply === null || reply.status === 'ok') return { outcome: 'ok', reason: null };
   const { reason, leader } = reply;
@@ -71,7 +71,7 @@ function endOf(last: RequestAttempt, { did, reply, node }: ClientStep): Pick<Req
 
 // A prediction of the reply to a pending client request (paper §8).
 
-export type ClientAnswer =
+export type PredictedClientReply =
   /** The reply is in the run's recorded future, in event `event`. */
   | { readonly kind: 'comes'; readonly status: ClientReply['status']; readonly event: EventId }
   /**
@@ -86,26 +86,35 @@ export type ClientAnswer =
  * Predicts the reply to a pending request. Null if the request is not pending, if a lesson is hiding conclusions, or if neither a
  * recorded reply nor a log entry is found for it.
  */
-export function answerAhead(request: RequestRecord, { events, frame }: Pick<ClusterState, 'events' | 'frame'>): ClientAnswer | null {
+export function predictClientReply(
+  request: RequestRecord,
+  { events, frame }: Pick<ClusterState, 'events' | 'frame'>,
+): PredictedClientReply | null {
   if (request.status !== 'pending' || frame.hidesConclusions === true) return null;
-  const event = findAhead(events, frame.eventCount, ({ replies }) => replies.some((each) => each.request === request.id));
+  const event = findEventForward(events, frame.eventCount, ({ replies }) => replies.some((each) => each.request === request.id));
   const reply = event?.replies.find((each) => each.request === request.id);
   if (event !== null && reply !== undefined) return { kind: 'comes', status: reply.status, event: event.id };
-  const index = requestIndex(request, events);
+  const index = logIndexOfRequest(request, events);
   return index === null ? null : { kind: isDoomed(frame, request.to, index) ? 'doomed' : 'open', node: request.to, index };
 }
 
 /** Uses the same analysis as the log view, so that the two cannot disagree. */
 function isDoomed(frame: ClusterState['frame'], node: NodeId, index: LogIndex): boolean {
   const row = frame.nodes.findIndex(({ id }) => id === node);
-  return doomedRuns(frame).some(
+  return findDoomedEntryBlocks(frame).some(
     ({ fromRow, toRow, from, why }) => fromRow <= row && row <= toRow && from <= index && (why === 'never' || why === 'many'),
   );
 }
 
 /** Returns the pending client requests that `node` appended at `index`. */
-export function askersOf(node: NodeId, index: LogIndex, { events, frame }: Pick<ClusterState, 'events' | 'frame'>): RequestRecord[] {
-  return frame.requests.filter((request) => request.status === 'pending' && request.to === node && requestIndex(request, events) === index);
+export function requestsWaitingForEntry(
+  node: NodeId,
+  index: LogIndex,
+  { events, frame }: Pick<ClusterState, 'events' | 'frame'>,
+): RequestRecord[] {
+  return frame.requests.filter(
+    (request) => request.status === 'pending' && request.to === node && logIndexOfRequest(request, events) === index,
+  );
 }
 
 // Following a single message.
@@ -114,7 +123,7 @@ export function askersOf(node: NodeId, index: LogIndex, { events, frame }: Pick<
  * Where a message is at the cursor. `inbox` means that it is queued at a paused node, and `removed` that a command took it off
  * the network.
  */
-export type MessageFate =
+export type MessageStatus =
   | { readonly kind: 'inFlight' }
   | { readonly kind: 'notSent' }
   | { readonly kind: 'lost'; readonly event: TraceEvent | null }
@@ -123,21 +132,25 @@ export type MessageFate =
   | { readonly kind: 'delivered'; readonly event: TraceEvent };
 
 /** Finds the message with this id among those in flight or in the event window. Null if it is in neither. */
-export function findEnvelope(frame: Frame, events: Events, id: MessageId): Envelope | null {
+export function findEnvelope(frame: Frame, events: EventWindow, id: MessageId): Envelope | null {
   const flying = frame.inFlight.find((envelope) => envelope.id === id);
   if (flying !== undefined) return flying;
   const carries = (event: TraceEvent): boolean => event.message?.id === id || event.sent.some((envelope) => envelope.id === id);
-  const event = findBack(events, frame.eventCount, carries) ?? findAhead(events, frame.eventCount, carries);
+  const event = findEventBackward(events, frame.eventCount, carries) ?? findEventForward(events, frame.eventCount, carries);
   if (event === null) return null;
   // Delaying a message removes it and sends it again with a new arrival time, so prefer the copy in `sent`.
   return event.sent.find((envelope) => envelope.id === id) ?? event.message;
 }
 
 /** Returns the status of a message at the cursor, with the event that decided it, if any. */
-export function fateOf(frame: Frame, events: Events, envelope: Envelope): MessageFate {
+export function messageStatus(frame: Frame, events: EventWindow, envelope: Envelope): MessageStatus {
   if (frame.inFlight.some((each) => each.id === envelope.id)) return { kind: 'inFlight' };
   if (envelope.sentBy > frame.eventCount) return { kind: 'notSent' };
-  const event = findBack(events, frame.eventCount, (each) => each.message?.id === envelope.id || each.removed.includes(envelope.id));
+  const event = findEventBackward(
+    events,
+    frame.eventCount,
+    (each) => each.message?.id === envelope.id || each.removed.includes(envelope.id),
+  );
   if (event === null) return envelope.lost === null ? { kind: 'inFlight' } : { kind: 'lost', event };
   if (event.removed.includes(envelope.id)) {
     // A delayed or held message is removed and sent again under the same id.

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
 import { appendEntries, envelopeOf, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { isCalm, messageLabel, nodeView, pausedSince, timerShare } from './stageFacts.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
+import { hasRoomForLabels, messageLabelFacts, buildNodeView, pausedSince, timerArcFraction } from './stageFacts.ts';
+import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
-const frame = frameOf([nodeFrame('S2', { currentTerm: 4 }), nodeFrame('S3', { currentTerm: 2 })]);
+const frame = makeFrame([makeNodeFrame('S2', { currentTerm: 4 }), makeNodeFrame('S3', { currentTerm: 2 })]);
 const refusal: Message = {
   type: 'AppendEntriesReply',
   from: 'S2',
@@ -21,56 +21,56 @@ const refusal: Message = {
 };
 
 it('labels answers that decide, and whatever is selected', () => {
-  expect(messageLabel(frame, refusal, false, true)).toEqual({ message: refusal, detail: { kind: 'carriesTerm', term: 4 } });
-  expect(messageLabel(frame, { ...refusal, term: 2 }, false, true)?.detail).toEqual({ kind: 'noMatch', at: 15 });
-  expect(messageLabel(frame, timeoutNow({ to: 'S3' }), false, true)?.detail).toBeNull();
-  expect(messageLabel(frame, appendEntries(), false, true)).toBeNull();
-  expect(messageLabel(frame, appendEntries({ term: 4 }), true, false)).not.toBeNull();
+  expect(messageLabelFacts(frame, refusal, false, true)).toEqual({ message: refusal, detail: { kind: 'carriesTerm', term: 4 } });
+  expect(messageLabelFacts(frame, { ...refusal, term: 2 }, false, true)?.detail).toEqual({ kind: 'noMatch', at: 15 });
+  expect(messageLabelFacts(frame, timeoutNow({ to: 'S3' }), false, true)?.detail).toBeNull();
+  expect(messageLabelFacts(frame, appendEntries(), false, true)).toBeNull();
+  expect(messageLabelFacts(frame, appendEntries({ term: 4 }), true, false)).not.toBeNull();
 });
 
 it('labels nothing but the selected message when there are many, or many answers', () => {
-  expect(messageLabel(frame, refusal, false, false)).toBeNull();
-  expect(messageLabel(frame, refusal, true, false)).not.toBeNull();
+  expect(messageLabelFacts(frame, refusal, false, false)).toBeNull();
+  expect(messageLabelFacts(frame, refusal, true, false)).not.toBeNull();
   const answers = (count: number) => Array.from({ length: count }, (_, id) => envelopeOf(refusal, { id }));
-  expect(isCalm({ inFlight: answers(3), inFlightCount: 3 })).toBe(true);
-  expect(isCalm({ inFlight: answers(4), inFlightCount: 4 })).toBe(false);
-  expect(isCalm({ inFlight: [], inFlightCount: 13 })).toBe(false);
+  expect(hasRoomForLabels({ inFlight: answers(3), inFlightCount: 3 })).toBe(true);
+  expect(hasRoomForLabels({ inFlight: answers(4), inFlightCount: 4 })).toBe(false);
+  expect(hasRoomForLabels({ inFlight: [], inFlightCount: 13 })).toBe(false);
 });
 
-const config = votersOf(5);
+const config = makeVoterConfig(5);
 
 describe('a node on the stage', () => {
   it('is drawn by what it is', () => {
-    const leader = nodeFrame('S5', { role: 'leader', currentTerm: 4, heartbeatAt: 42, config });
-    const old = nodeFrame('S3', { role: 'leader', currentTerm: 2, config });
-    const candidate = nodeFrame('S1', { role: 'candidate', currentTerm: 4, config, votes: { S1: true, S2: false } });
-    const down = nodeFrame('S2', { status: 'down', currentTerm: 4 });
-    const frame = frameOf([candidate, down, old, leader]);
-    const view = (node: typeof old) => nodeView(frame, node, null);
+    const leader = makeNodeFrame('S5', { role: 'leader', currentTerm: 4, heartbeatAt: 42, config });
+    const old = makeNodeFrame('S3', { role: 'leader', currentTerm: 2, config });
+    const candidate = makeNodeFrame('S1', { role: 'candidate', currentTerm: 4, config, votes: { S1: true, S2: false } });
+    const down = makeNodeFrame('S2', { status: 'down', currentTerm: 4 });
+    const frame = makeFrame([candidate, down, old, leader]);
+    const view = (node: typeof old) => buildNodeView(frame, node, null);
     expect(view(leader)).toMatchObject({ form: 'leader', doing: { kind: 'heartbeat', at: 42 }, timer: null });
     expect(view(old)).toMatchObject({ form: 'oldLeader', doing: { kind: 'replaced', by: 'S5' } });
     expect(view(candidate)).toMatchObject({ form: 'candidate', doing: { kind: 'votes', tally: { halves: [{ have: 1, majority: 3 }] } } });
     expect(view(candidate).pips.map((pip) => pip.granted)).toEqual([true, false, null, null, null]);
     expect(view(down)).toMatchObject({ form: 'crashed', stopped: false, doing: { kind: 'crashed' } });
-    expect(view(nodeFrame('S4', { status: 'down', error: 'boom' }))).toMatchObject({
+    expect(view(makeNodeFrame('S4', { status: 'down', error: 'boom' }))).toMatchObject({
       form: 'crashed',
       stopped: true,
       doing: { kind: 'stopped' },
     });
-    expect(view(nodeFrame('S4', { role: 'learner', clockRate: 0.5 }))).toMatchObject({ form: 'learner', clockRate: 0.5 });
+    expect(view(makeNodeFrame('S4', { role: 'learner', clockRate: 0.5 }))).toMatchObject({ form: 'learner', clockRate: 0.5 });
   });
 
   it('shows its last six entries by fate, and the last index', () => {
-    const leader = nodeFrame('S1', {
+    const leader = makeNodeFrame('S1', {
       role: 'leader',
       currentTerm: 3,
-      entries: entriesOf([1, 1, 2, 2, 3, 3, 3]),
+      entries: makeEntries([1, 1, 2, 2, 3, 3, 3]),
       commitIndex: 4,
       durableIndex: 6,
     });
-    const behind = nodeFrame('S2', { currentTerm: 2, entries: entriesOf([1, 1, 1, 1, 1]) });
-    const frame = frameOf([leader, behind]);
-    expect(nodeView(frame, leader, null).squares.map((square) => square.fate)).toEqual([
+    const behind = makeNodeFrame('S2', { currentTerm: 2, entries: makeEntries([1, 1, 1, 1, 1]) });
+    const frame = makeFrame([leader, behind]);
+    expect(buildNodeView(frame, leader, null).squares.map((square) => square.fate)).toEqual([
       'committed',
       'committed',
       'committed',
@@ -79,32 +79,36 @@ describe('a node on the stage', () => {
       'memory',
     ]);
     expect(
-      nodeView(frame, behind, null)
+      buildNodeView(frame, behind, null)
         .squares.map((square) => square.fate)
         .at(-1),
     ).toBe('doomed');
-    expect(nodeView(frame, behind, null).lastIndex).toBe(5);
+    expect(buildNodeView(frame, behind, null).lastIndex).toBe(5);
   });
 
   it('has an arc that drains, and stands still while the node is paused', () => {
     const timer = { at: 300, frozenAt: null };
-    expect([50, 200, 300, 400].map((now) => timerShare(timer, now, 200))).toEqual([1, 0.5, 0, 0]);
-    expect(timerShare({ ...timer, frozenAt: 200 }, 290, 200)).toBe(0.5);
-    const paused = nodeFrame('S1', { status: 'paused', electionAt: 300 });
-    expect(nodeView(frameOf([paused]), paused, 120)).toMatchObject({ paused: true, doing: { kind: 'paused' }, timer: { frozenAt: 120 } });
+    expect([50, 200, 300, 400].map((now) => timerArcFraction(timer, now, 200))).toEqual([1, 0.5, 0, 0]);
+    expect(timerArcFraction({ ...timer, frozenAt: 200 }, 290, 200)).toBe(0.5);
+    const paused = makeNodeFrame('S1', { status: 'paused', electionAt: 300 });
+    expect(buildNodeView(makeFrame([paused]), paused, 120)).toMatchObject({
+      paused: true,
+      doing: { kind: 'paused' },
+      timer: { frozenAt: 120 },
+    });
   });
 });
 
 it('is told to be first only while nobody leads, and only if it is up', () => {
   const nodes = [
-    nodeFrame('S1', { electionAt: 255 }),
-    nodeFrame('S2', { electionAt: 187 }),
-    nodeFrame('S3', { electionAt: 90, status: 'paused' }),
+    makeNodeFrame('S1', { electionAt: 255 }),
+    makeNodeFrame('S2', { electionAt: 187 }),
+    makeNodeFrame('S3', { electionAt: 90, status: 'paused' }),
   ];
-  const first = (frame: ReturnType<typeof frameOf>) =>
-    frame.nodes.map((node) => nodeView(frame, node, 0).doing).map((doing) => doing.kind === 'timeout' && doing.first);
-  expect(first(frameOf(nodes))).toEqual([false, true, false]);
-  expect(first(frameOf([...nodes, nodeFrame('S4', { role: 'leader' })]))).toEqual([false, false, false, false]);
+  const first = (frame: ReturnType<typeof makeFrame>) =>
+    frame.nodes.map((node) => buildNodeView(frame, node, 0).doing).map((doing) => doing.kind === 'timeout' && doing.first);
+  expect(first(makeFrame(nodes))).toEqual([false, true, false]);
+  expect(first(makeFrame([...nodes, makeNodeFrame('S4', { role: 'leader' })]))).toEqual([false, false, false, false]);
 });
 
 it('knows since when a node is paused, of the events that have happened', () => {
@@ -119,12 +123,12 @@ it('knows since when a node is paused, of the events that have happened', () => 
 describe('a node that isn’t a plain voter', () => {
   const joint = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2'], learners: ['S3'] };
   const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) =>
-    nodeFrame(id, id === 'S1' ? { role: 'leader', config: joint, heartbeatAt: 40 } : { electionAt: null, config: joint }),
+    makeNodeFrame(id, id === 'S1' ? { role: 'leader', config: joint, heartbeatAt: 40 } : { electionAt: null, config: joint }),
   );
-  const frame = frameOf(nodes);
+  const frame = makeFrame(nodes);
   const view = (at: number, is: Partial<NodeFrame> = {}) => {
-    const node = { ...(nodes[at] ?? nodeFrame('S1')), ...is };
-    return nodeView(frameOf(nodes.with(at, node)), node, null);
+    const node = { ...(nodes[at] ?? makeNodeFrame('S1')), ...is };
+    return buildNodeView(makeFrame(nodes.with(at, node)), node, null);
   };
 
   it('votes in one half, only listens, or is outside', () => {
@@ -158,7 +162,7 @@ describe('a node that isn’t a plain voter', () => {
   });
 
   it('begins its row of squares with the snapshot, where the log does', () => {
-    expect(view(1, { snapshotIndex: 12, snapshotTerm: 3, entries: entriesOf([3], 12) })).toMatchObject({ compacted: 3, lastIndex: 13 });
-    expect(view(1, { entries: entriesOf([1]) }).compacted).toBeNull();
+    expect(view(1, { snapshotIndex: 12, snapshotTerm: 3, entries: makeEntries([3], 12) })).toMatchObject({ compacted: 3, lastIndex: 13 });
+    expect(view(1, { entries: makeEntries([1]) }).compacted).toBeNull();
   });
 });

@@ -6,30 +6,30 @@ import type { Stall } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { entryAt, entryFate, type EntryFate, isOldLeader, lastLogIndex, leadership, newestLeader } from './clusterFacts.ts';
+import { entryAt, entryStatus, type EntryStatus, isStaleLeader, lastLogIndex, leadershipInFrame, currentLeader } from './clusterFacts.ts';
 import { countVotes, type VoteCount } from './entryCopies.ts';
-import { clusterConfig, type Membership, membershipIn } from './members/memberFacts.ts';
+import { clusterConfig, type MembershipStatus, membershipStatus } from './members/memberFacts.ts';
 import { messageKind, type MessageKind } from './messageKind.ts';
 
 /** Selects the shape with which a node is drawn: its Raft role, or that it is a stale leader or has crashed. */
-export type NodeForm = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'oldLeader' | 'learner' | 'crashed';
+export type NodeAppearance = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'oldLeader' | 'learner' | 'crashed';
 
 /** One of a node's newest log entries, drawn as a small square at the node. */
 export interface LogSquare {
   readonly index: LogIndex;
   readonly term: Term;
-  readonly fate: EntryFate;
+  readonly fate: EntryStatus;
 }
 
 /** One voter's reply to a candidate or pre-candidate. */
-export interface VotePip {
+export interface VoteIndicator {
   readonly voter: NodeId;
   /** Null if the voter has not replied yet. */
   readonly granted: boolean | null;
 }
 
 /** The activity that a node's status label describes. `at` is the virtual time at which its timer fires, or null if the timer is off. */
-export type NodeDoing =
+export type NodeActivity =
   | { readonly kind: 'crashed' | 'stopped' | 'paused' }
   /** The node is paused by a stall, because it was made slow. */
   | ({ readonly kind: 'stalled' } & Stall)
@@ -54,30 +54,30 @@ export type NodeDoing =
 /** The data needed to draw one node on the stage. */
 export interface NodeView {
   readonly id: NodeId;
-  readonly form: NodeForm;
-  readonly membership: Membership;
+  readonly form: NodeAppearance;
+  readonly membership: MembershipStatus;
   readonly paused: boolean;
   readonly term: Term;
   /** True if the node is down because it threw an error. */
   readonly stopped: boolean;
   readonly clockRate: number;
   readonly slow: boolean;
-  readonly doing: NodeDoing;
+  readonly doing: NodeActivity;
   /** The election timer, drawn as an arc. `frozenAt` is the time at which the node was paused, which freezes the arc. */
   readonly timer: { readonly at: VirtualMs; readonly frozenAt: VirtualMs | null } | null;
-  readonly pips: readonly VotePip[];
+  readonly pips: readonly VoteIndicator[];
   /** The snapshot's term, if a snapshot is drawn before the squares. Otherwise null. */
   readonly compacted: Term | null;
   readonly squares: readonly LogSquare[];
   readonly lastIndex: LogIndex;
 }
 
-const SQUARES = 6;
+const MAX_LOG_SQUARES = 6;
 
 /** Builds the data for drawing one node. `pausedAt` is the time at which the node was paused, if it is paused. */
-export function nodeView(frame: Frame, node: NodeFrame, pausedAt: VirtualMs | null): NodeView {
-  const form = formOf(frame, node);
-  const membership = membershipIn(clusterConfig(frame).config, node.id);
+export function buildNodeView(frame: Frame, node: NodeFrame, pausedAt: VirtualMs | null): NodeView {
+  const form = appearanceOf(frame, node);
+  const membership = membershipStatus(clusterConfig(frame).config, node.id);
   const squares = squaresOf(frame, node);
   return {
     id: node.id,
@@ -88,30 +88,32 @@ export function nodeView(frame: Frame, node: NodeFrame, pausedAt: VirtualMs | nu
     stopped: form === 'crashed' && node.error !== null,
     clockRate: node.clockRate,
     slow: Object.keys(node.slow?.settings ?? {}).length > 0,
-    doing: doingOf(frame, node, form, membership),
+    doing: activityOf(frame, node, form, membership),
     timer: timerOf(node, form, pausedAt),
-    pips: form === 'candidate' || form === 'preCandidate' ? pipsOf(node) : [],
-    compacted: node.snapshotIndex > 0 && squares.length < SQUARES ? node.snapshotTerm : null,
+    pips: form === 'candidate' || form === 'preCandidate' ? voteIndicatorsOf(node) : [],
+    compacted: node.snapshotIndex > 0 && squares.length < MAX_LOG_SQUARES ? node.snapshotTerm : null,
     squares,
     lastIndex: lastLogIndex(node),
   };
 }
 
-function formOf(frame: Frame, node: NodeFrame): NodeForm {
+function appearanceOf(frame: Frame, node: NodeFrame): NodeAppearance {
   if (node.status === 'down') return 'crashed';
-  return isOldLeader(node, frame) ? 'oldLeader' : node.role;
+  return isStaleLeader(node, frame) ? 'oldLeader' : node.role;
 }
 
-function doingOf(frame: Frame, node: NodeFrame, form: NodeForm, membership: Membership): NodeDoing {
+function activityOf(frame: Frame, node: NodeFrame, form: NodeAppearance, membership: MembershipStatus): NodeActivity {
   if (form === 'crashed') return { kind: node.error === null ? 'crashed' : 'stopped' };
   if (node.status === 'paused') return node.slow?.stall ? { kind: 'stalled', ...node.slow.stall } : { kind: 'paused' };
-  const busy = workOf(node);
+  const busy = backgroundActivityOf(node);
   if (busy !== null) return busy;
   switch (form) {
     case 'leader':
       return { kind: 'heartbeat', at: node.heartbeatAt };
     case 'oldLeader':
-      return leadership(frame).replaced.includes(node) ? { kind: 'replaced', by: newestLeader(frame)?.id ?? null } : { kind: 'powerless' };
+      return leadershipInFrame(frame).replaced.includes(node)
+        ? { kind: 'replaced', by: currentLeader(frame)?.id ?? null }
+        : { kind: 'powerless' };
     case 'candidate':
     case 'preCandidate': {
       const given = Object.values(node.votes).filter((granted) => granted).length;
@@ -122,18 +124,18 @@ function doingOf(frame: Frame, node: NodeFrame, form: NodeForm, membership: Memb
       return { kind: membership === 'joining' || membership === 'voter' ? 'votesUntold' : 'listens' };
     case 'follower':
       if (membership === 'outside' && node.electionAt === null) return { kind: 'outside' };
-      if (membership !== 'voter' && membershipIn(node.config, node.id) !== membership) return { kind: 'untold' };
-      return { kind: 'timeout', at: node.electionAt, first: isFirst(frame, node) };
+      if (membership !== 'voter' && membershipStatus(node.config, node.id) !== membership) return { kind: 'untold' };
+      return { kind: 'timeout', at: node.electionAt, first: timesOutFirst(frame, node) };
   }
 }
 
-function isFirst(frame: Frame, { electionAt }: NodeFrame): boolean {
-  if (electionAt === null || frame.hidesConclusions === true || newestLeader(frame) !== null) return false;
+function timesOutFirst(frame: Frame, { electionAt }: NodeFrame): boolean {
+  if (electionAt === null || frame.hidesConclusions === true || currentLeader(frame) !== null) return false;
   return frame.nodes.every((other) => other.status !== 'up' || other.electionAt === null || other.electionAt >= electionAt);
 }
 
 /** Returns the node's snapshot transfer, leadership transfer or catch-up, or null if none is in progress. */
-function workOf({ incoming, transfer, change, role }: NodeFrame): NodeDoing | null {
+function backgroundActivityOf({ incoming, transfer, change, role }: NodeFrame): NodeActivity | null {
   if (incoming !== null) {
     const { bytes, total, lastIncludedIndex } = incoming;
     return { kind: 'snapshot', through: lastIncludedIndex, share: total === null || total === 0 ? null : bytes / total };
@@ -143,12 +145,12 @@ function workOf({ incoming, transfer, change, role }: NodeFrame): NodeDoing | nu
   return null;
 }
 
-function timerOf(node: NodeFrame, form: NodeForm, pausedAt: VirtualMs | null): NodeView['timer'] {
+function timerOf(node: NodeFrame, form: NodeAppearance, pausedAt: VirtualMs | null): NodeView['timer'] {
   if (form !== 'follower' || node.electionAt === null || node.electionTimeoutMs <= 0) return null;
   return { at: node.electionAt, frozenAt: node.status === 'paused' ? pausedAt : null };
 }
 
-function pipsOf(node: NodeFrame): VotePip[] {
+function voteIndicatorsOf(node: NodeFrame): VoteIndicator[] {
   const voters = new Set([...node.config.voters, ...node.config.votersOutgoing]);
   return [...voters].map((voter) => ({ voter, granted: node.votes[voter] ?? null }));
 }
@@ -156,9 +158,9 @@ function pipsOf(node: NodeFrame): VotePip[] {
 function squaresOf(frame: Frame, node: NodeFrame): LogSquare[] {
   const last = lastLogIndex(node);
   const squares: LogSquare[] = [];
-  for (let index = Math.max(1, last - SQUARES + 1); index <= last; index += 1) {
+  for (let index = Math.max(1, last - MAX_LOG_SQUARES + 1); index <= last; index += 1) {
     const entry = entryAt(node, index);
-    if (entry !== null) squares.push({ index, term: entry.term, fate: entryFate(frame, node, index) });
+    if (entry !== null) squares.push({ index, term: entry.term, fate: entryStatus(frame, node, index) });
   }
   return squares;
 }
@@ -167,7 +169,7 @@ function squaresOf(frame: Frame, node: NodeFrame): LogSquare[] {
  * Returns the remaining time of an election timer at `now`, as a fraction (0…1) of a full circle. All nodes use the same
  * `circleMs`, so the shortest arc belongs to the next candidate.
  */
-export function timerShare({ at, frozenAt }: NonNullable<NodeView['timer']>, now: VirtualMs, circleMs: VirtualMs): number {
+export function timerArcFraction({ at, frozenAt }: NonNullable<NodeView['timer']>, now: VirtualMs, circleMs: VirtualMs): number {
   return Math.min(1, Math.max(0, (at - (frozenAt ?? now)) / circleMs));
 }
 
@@ -196,27 +198,27 @@ export interface MessageLabelFacts {
 }
 
 /** If more messages than this are in flight, or more decisive ones than the second limit, only the selected message is labelled. */
-const CALM = 12;
-const CALM_ANSWERS = 3;
+const MAX_LABELLED_IN_FLIGHT = 12;
+const MAX_LABELLED_REPLIES = 3;
 
 /** Returns whether few enough messages are in flight for their labels to fit on the stage. */
-export function isCalm({ inFlight, inFlightCount }: Pick<Frame, 'inFlight' | 'inFlightCount'>): boolean {
-  return inFlightCount <= CALM && inFlight.filter(({ message }) => decides(message)).length <= CALM_ANSWERS;
+export function hasRoomForLabels({ inFlight, inFlightCount }: Pick<Frame, 'inFlight' | 'inFlightCount'>): boolean {
+  return inFlightCount <= MAX_LABELLED_IN_FLIGHT && inFlight.filter(({ message }) => isDecisive(message)).length <= MAX_LABELLED_REPLIES;
 }
 
-const deciding: ReadonlySet<MessageKind> = new Set(['granted', 'denied', 'preGranted', 'preDenied', 'refusal', 'timeoutNow']);
+const decisiveKinds: ReadonlySet<MessageKind> = new Set(['granted', 'denied', 'preGranted', 'preDenied', 'refusal', 'timeoutNow']);
 
 /** Returns whether the message is a vote reply, a rejected AppendEntries or a TimeoutNow. */
-function decides(message: Message): boolean {
-  return deciding.has(messageKind(message));
+function isDecisive(message: Message): boolean {
+  return decisiveKinds.has(messageKind(message));
 }
 
 /**
  * Returns the content of a message's label, or null for no label. The selected message always has one. Vote replies, rejections
  * and TimeoutNow have one if `hasRoom` is true.
  */
-export function messageLabel(frame: Frame, message: Message, selected: boolean, calm: boolean): MessageLabelFacts | null {
-  if (!selected && !(calm && decides(message))) return null;
+export function messageLabelFacts(frame: Frame, message: Message, selected: boolean, hasRoom: boolean): MessageLabelFacts | null {
+  if (!selected && !(hasRoom && isDecisive(message))) return null;
   return { message, detail: selected || messageKind(message) === 'refusal' ? detailOf(frame, message) : null };
 }
 

@@ -7,14 +7,14 @@ import { isLogUpToDate } from '../../raft/upToDate.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { clusterConfig } from './members/memberFacts.ts';
 import { lastLogIndex, termAt } from './clusterFacts.ts';
-import { canReach, isUp } from './whoLeads.ts';
+import { reachabilityOf, isUp } from './whoLeads.ts';
 import { countVotes } from './entryCopies.ts';
 
 /** A split vote costs one election timeout, and a healthy cluster is not expected to have this many in a row. */
-const TIMEOUTS_LEAST = 8;
+const MIN_LEADERLESS_TIMEOUTS = 8;
 
 /** Describes a cluster that fails to elect a leader although it could. */
-export interface Stuck {
+export interface StuckElection {
   /** The time without a leader, in whole multiples of the longest election timeout. */
   readonly timeouts: number;
   /** The nodes that could win, because they reach a majority whose logs are no newer than their own. */
@@ -25,21 +25,21 @@ export interface Stuck {
  * Detects that the cluster should have elected a leader by now. Returns null if it has a leader, has not had enough time, or has
  * no node that could win, and also if the network is manual, lossy or too slow.
  */
-export function stuck(frame: Frame, { electionTimeoutMs: [shortest, longest] }: RaftOptions): Stuck | null {
+export function detectStuckElection(frame: Frame, { electionTimeoutMs: [shortest, longest] }: RaftOptions): StuckElection | null {
   const since = frame.leaderlessSince ?? null;
   const { mode, loss, latencyMs } = frame.network;
   // An election needs a reliable round trip within the shortest timeout. Without one, even a correct Raft may fail to elect a leader.
   if (since === null || mode === 'manual' || loss > 0 || 2 * latencyMs[1] >= shortest) return null;
   const timeouts = Math.floor((frame.time - since) / longest);
-  if (timeouts < TIMEOUTS_LEAST) return null;
-  const could = frame.nodes.filter((node) => couldWin(frame, node)).map(({ id }) => id);
-  return could.length === 0 ? null : { timeouts, could };
+  if (timeouts < MIN_LEADERLESS_TIMEOUTS) return null;
+  const possibleWinners = frame.nodes.filter((node) => couldWin(frame, node)).map(({ id }) => id);
+  return possibleWinners.length === 0 ? null : { timeouts, could: possibleWinners };
 }
 
 function couldWin(frame: Frame, node: NodeFrame): boolean {
   const { config } = clusterConfig(frame);
   if (!isUp(node) || !(config.voters.includes(node.id) || config.votersOutgoing.includes(node.id))) return false;
-  const { peers } = canReach(frame, node);
+  const { peers } = reachabilityOf(frame, node);
   const votes = frame.nodes.filter((other) => other === node || (peers.includes(other.id) && isNoNewer(other, node))).map(({ id }) => id);
   return countVotes(config, (voter) => votes.includes(voter), frame).reached;
 }

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { leadershipOf } from './whoLeads.ts';
-import { frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
+import { computeLeadership } from './whoLeads.ts';
+import { makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
-const five = votersOf(5);
+const five = makeVoterConfig(5);
 const ids = five.voters;
 const leads = { role: 'leader' } as const;
 
 /** Five nodes in term 5, changed as told. */
 function cluster(changes: Record<string, Partial<NodeFrame>>, is: Partial<Frame> = {}, config: Configuration = five): Frame {
-  return frameOf(
-    ids.map((id) => nodeFrame(id, { config, currentTerm: 5, ...changes[id] })),
+  return makeFrame(
+    ids.map((id) => makeNodeFrame(id, { config, currentTerm: 5, ...changes[id] })),
     is,
   );
 }
@@ -23,10 +23,10 @@ function apart(...side: string[]): Frame['cuts'] {
 
 /** `S4`, `S4 (reach)`; then who is replaced, and who is drawn as an old leader. */
 function told(frame: Frame): string {
-  const { leader, hindrance, rivals, replaced, old } = leadershipOf(frame);
+  const { leader, blockedBy, rivals, replaced, old } = computeLeadership(frame);
   const names = (nodes: readonly NodeFrame[]) => nodes.map(({ id }) => id).join();
   return [
-    `${leader?.id ?? 'none'}${hindrance === null ? '' : ` (${hindrance})`}`,
+    `${leader?.id ?? 'none'}${blockedBy === null ? '' : ` (${blockedBy})`}`,
     ...(rivals.length > 0 ? [`rivals ${names(rivals)}`] : []),
     ...(replaced.length > 0 ? [`replaced ${names(replaced)}`] : []),
     ...(old.size > 0 ? [`old ${[...old].join()}`] : []),
@@ -49,8 +49,8 @@ describe('a leader with a majority', () => {
   });
 
   it('is alone in a cluster of one', () => {
-    const one = votersOf(1);
-    expect(told(frameOf([nodeFrame('S1', { ...leads, config: one })]))).toBe('S1');
+    const one = makeVoterConfig(1);
+    expect(told(makeFrame([makeNodeFrame('S1', { ...leads, config: one })]))).toBe('S1');
   });
 });
 
@@ -142,7 +142,7 @@ describe('who counts', () => {
   });
 
   it('is as many as these nodes take for enough', () => {
-    const config = votersOf(4);
+    const config = makeVoterConfig(4);
     const half = { cuts: apart('S1', 'S2'), enough: [1, 1, 1, 1, 2] };
     expect(told(cluster({ S1: leads }, half, config))).toBe('S1');
     expect(told(cluster({ S1: leads }, { cuts: half.cuts }, config))).toBe('S1 (reach)');

@@ -14,13 +14,13 @@ import type { Configuration, NodeId, Role, Term } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
 
 /** The fields of a node that are needed to decide who the leader is. */
-export interface Ranked extends Reachable {
+export interface NodeWithRole extends NetworkNode {
   readonly role: Role;
   readonly currentTerm: Term;
 }
 
 /** The cluster state from which the leader is decided. A `Frame` satisfies this type. */
-export interface LedCluster<N extends Ranked = Ranked> extends Connected<N> {
+export interface LeadershipInput<N extends NodeWithRole = NodeWithRole> extends NetworkTopology<N> {
   /** The highest term in which a leader has been elected so far. If absent, only the current leaders' terms are considered. */
   readonly ledTerm?: Term;
 }
@@ -31,14 +31,14 @@ export interface LedCluster<N extends Ranked = Ranked> extends Connected<N> {
  * - `reach`: too few voters are up and connected to it.
  * - `terms`: it reaches a majority, but too many of those voters are in a later term.
  */
-export type Hindrance = 'paused' | 'reach' | 'terms';
+export type LeaderBlockReason = 'paused' | 'reach' | 'terms';
 
 /** The cluster's leader at one moment, and every other node that considers itself leader. */
-export interface Leadership<N extends Ranked = Ranked> {
+export interface Leadership<N extends NodeWithRole = NodeWithRole> {
   /** The leader with the highest term. Null if there is none, or if all remaining leaders have been replaced. */
   readonly leader: N | null;
   /** Why `leader` cannot commit. Null if it can, or if there is no leader. */
-  readonly hindrance: Hindrance | null;
+  readonly blockedBy: LeaderBlockReason | null;
   /** Other leaders of the same term as `leader`, which violates Election Safety (paper §5.2). */
   readonly rivals: readonly N[];
   /** Nodes that still consider themselves leader although a leader was elected in a later term. */
@@ -51,31 +51,31 @@ export interface Leadership<N extends Ranked = Ranked> {
  * Returns the self-declared leader with the highest term, without analysing whether it can commit. Used while a lesson hides
  * conclusions, because that may be the lesson's question.
  */
-export function claimedBy<N extends Ranked>({ nodes }: LedCluster<N>): Leadership<N> {
+export function claimedLeadership<N extends NodeWithRole>({ nodes }: LeadershipInput<N>): Leadership<N> {
   const leaders = nodes.filter(({ role, status }) => role === 'leader' && status !== 'down');
   const leader = leaders.reduce<N | null>((best, node) => (best === null || node.currentTerm > best.currentTerm ? node : best), null);
-  return { leader, hindrance: null, rivals: [], replaced: [], old: new Set() };
+  return { leader, blockedBy: null, rivals: [], replaced: [], old: new Set() };
 }
 
 /** Decides who the leader is, whether it can commit, and which other leaders are stale. */
-export function leadershipOf<N extends Ranked>(moment: LedCluster<N>): Leadership<N> {
+export function computeLeadership<N extends NodeWithRole>(moment: LeadershipInput<N>): Leadership<N> {
   const leaders = moment.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down');
   const [first, ...others] = leaders;
-  if (first === undefined) return { leader: null, hindrance: null, rivals: [], replaced: [], old: new Set() };
+  if (first === undefined) return { leader: null, blockedBy: null, rivals: [], replaced: [], old: new Set() };
   const newest = others.reduce((best, node) => (node.currentTerm > best.currentTerm ? node : best), first);
   const highest = Math.max(...moment.nodes.map(({ currentTerm }) => currentTerm));
   // A bug can shrink the quorum, so that a replaced leader can still commit. Such a leader does not count as stale.
   const old = leaders.filter(
-    (each) => each.currentTerm < newest.currentTerm && !isMajority(moment, each.config, followersOf(moment, each)),
+    (each) => each.currentTerm < newest.currentTerm && !isMajority(moment, each.config, supportingVoters(moment, each)),
   );
-  const follows = isMajority(moment, newest.config, followersOf(moment, newest));
+  const follows = isMajority(moment, newest.config, supportingVoters(moment, newest));
   if (!follows && highest > newest.currentTerm) old.push(newest);
   // A leader was elected in a later term, but has since crashed or stepped down.
   const isReplaced = !follows && (moment.ledTerm ?? 0) > newest.currentTerm;
   const current = isReplaced ? [] : leaders.filter(({ currentTerm }) => currentTerm === newest.currentTerm);
   return {
     leader: isReplaced ? null : newest,
-    hindrance: isReplaced ? null : hindranceOf(moment, newest, follows),
+    blockedBy: isReplaced ? null : blockReasonOf(moment, newest, follows),
     rivals: current.filter((node) => node !== newest),
     replaced: leaders.filter((node) => !current.includes(node)),
     old: new Set(old.map(({ id }) => id)),
@@ -86,42 +86,42 @@ export function leadershipOf<N extends Ranked>(moment: LedCluster<N>): Leadershi
  * Returns the voters that can follow `leader`, including itself: they can exchange messages with it and are not in a later term.
  * Whether the leader itself is paused is ignored.
  */
-export function followersOf<N extends Ranked>(moment: LedCluster<N>, leader: N): NodeId[] {
+export function supportingVoters<N extends NodeWithRole>(moment: LeadershipInput<N>, leader: N): NodeId[] {
   const voters = new Set(allVoters(leader.config));
-  return [leader, ...peersOf(moment, leader)]
+  return [leader, ...reachablePeers(moment, leader)]
     .filter(({ id, currentTerm }) => voters.has(id) && currentTerm <= leader.currentTerm)
     .map(({ id }) => id);
 }
 
-function hindranceOf<N extends Ranked>(moment: LedCluster<N>, leader: N, follows: boolean): Hindrance | null {
+function blockReasonOf<N extends NodeWithRole>(moment: LeadershipInput<N>, leader: N, follows: boolean): LeaderBlockReason | null {
   if (leader.status === 'paused') return 'paused';
   if (follows) return null;
-  return isMajority(moment, leader.config, [leader.id, ...peersOf(moment, leader).map(({ id }) => id)]) ? 'terms' : 'reach';
+  return isMajority(moment, leader.config, [leader.id, ...reachablePeers(moment, leader).map(({ id }) => id)]) ? 'terms' : 'reach';
 }
 
 // Connectivity and quorums.
 
 /** The fields of a node that are needed to decide which peers it can reach. */
-export interface Reachable {
+export interface NetworkNode {
   readonly id: NodeId;
   readonly status: 'up' | 'paused' | 'down';
   readonly config: Configuration;
 }
 
 /** A set of nodes and the links between them that are cut. A `Frame` satisfies this type. */
-export interface Connected<N extends Reachable = Reachable> {
+export interface NetworkTopology<N extends NetworkNode = NetworkNode> {
   readonly nodes: readonly N[];
   readonly cuts: readonly LinkEnd[];
   /** The quorum size that these nodes use, indexed by the number of voters. If absent, it is more than half, as in the paper. */
   readonly enough?: readonly number[];
 }
 
-export function isUp({ status }: Pick<Reachable, 'status'>): boolean {
+export function isUp({ status }: Pick<NetworkNode, 'status'>): boolean {
   return status === 'up';
 }
 
 /** Returns the members of the node's configuration that are up and connected to it in both directions. */
-export function peersOf<N extends Reachable>({ nodes, cuts }: Connected<N>, node: N): N[] {
+export function reachablePeers<N extends NetworkNode>({ nodes, cuts }: NetworkTopology<N>, node: N): N[] {
   const members = new Set(otherMembers(node.config, node.id));
   const apart = new Set<NodeId>();
   for (const { from, to } of cuts) {
@@ -135,10 +135,10 @@ export function peersOf<N extends Reachable>({ nodes, cuts }: Connected<N>, node
  * The quorum sizes that a cluster's nodes use, which a bug can change. A `Frame` satisfies this type, and `{}` selects the
  * paper's majorities.
  */
-export type Counting = Pick<Connected, 'enough'>;
+export type QuorumSizes = Pick<NetworkTopology, 'enough'>;
 
 /** Returns how many out of `voters` voters these nodes treat as a majority (paper §5.2). */
-export function majorityOf(voters: number, { enough }: Counting): number {
+export function majoritySize(voters: number, { enough }: QuorumSizes): number {
   return enough?.[voters] ?? Math.floor(voters / 2) + 1;
 }
 
@@ -146,17 +146,17 @@ export function majorityOf(voters: number, { enough }: Counting): number {
  * Returns whether `ids` form a majority of the configuration. A joint configuration requires a majority of both the old and the
  * new voters (paper §5.2, §6).
  */
-export function isMajority(counting: Counting, { voters, votersOutgoing }: Configuration, ids: Iterable<NodeId>): boolean {
+export function isMajority(quorumSizes: QuorumSizes, { voters, votersOutgoing }: Configuration, ids: Iterable<NodeId>): boolean {
   const counted = new Set(ids);
-  const holds = (half: readonly NodeId[]) => half.filter((voter) => counted.has(voter)).length >= majorityOf(half.length, counting);
+  const holds = (half: readonly NodeId[]) => half.filter((voter) => counted.has(voter)).length >= majoritySize(half.length, quorumSizes);
   return holds(voters) && (votersOutgoing.length === 0 || holds(votersOutgoing));
 }
 
 /** Returns the peers with which a node can exchange messages, and whether the node and those peers form a majority of its voters. */
-export function canReach<N extends Reachable>(
-  connected: Connected<N>,
+export function reachabilityOf<N extends NetworkNode>(
+  connected: NetworkTopology<N>,
   node: N,
 ): { readonly peers: readonly NodeId[]; readonly majority: boolean } {
-  const peers = peersOf(connected, node).map(({ id }) => id);
+  const peers = reachablePeers(connected, node).map(({ id }) => id);
   return { peers, majority: isMajority(connected, node.config, [node.id, ...peers]) };
 }

@@ -4,13 +4,13 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { Selection } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
 import { automaticRequestIds } from '../contract/operations.ts';
-import { leadership, newestLeader } from './clusterFacts.ts';
-import { plainLog } from './headline/leaderFacts.ts';
-import { candidatesAfter, canWin } from './headline/electionFacts.ts';
-import { shapedCut } from './partitionShapes.ts';
+import { leadershipInFrame, currentLeader } from './clusterFacts.ts';
+import { lastWriteStatus } from './headline/leaderFacts.ts';
+import { candidatesAboveTerm, canWinElection } from './headline/electionFacts.ts';
+import { planPartition } from './partitionShapes.ts';
 
 /** An action that the page suggests to the user. `command` is null if the action needs a leader and there is none. */
-export type TurnOffer = { readonly command: RunCommand | null } & (
+export type SuggestedAction = { readonly command: RunCommand | null } & (
   | { readonly kind: 'write'; readonly key: string; readonly value: string }
   | { readonly kind: 'crash' | 'restart'; readonly node: NodeId | null }
   | { readonly kind: 'cut' | 'heal' }
@@ -20,19 +20,19 @@ export type TurnOffer = { readonly command: RunCommand | null } & (
  * Returns the suggested actions in a fixed order: write a value, crash the leader, partition the network. While a fault is
  * active, its repair (restart or heal) takes its place.
  */
-export function turnOffers(frame: Frame): TurnOffer[] {
-  const leader = newestLeader(frame)?.id ?? null;
+export function suggestActions(frame: Frame): SuggestedAction[] {
+  const leader = currentLeader(frame)?.id ?? null;
   const down = frame.nodes.find(({ status }) => status === 'down')?.id;
   const [key, value] = nextWrite(frame);
-  const offers: TurnOffer[] = [
+  const actions: SuggestedAction[] = [
     { kind: 'write', key, value, command: leader === null ? null : { type: 'propose', to: leader, command: { set: [key, value] } } },
     down === undefined
       ? { kind: 'crash', node: leader, command: leader === null ? null : { type: 'crash', node: leader } }
       : { kind: 'restart', node: down, command: { type: 'restart', node: down } },
   ];
-  if (frame.cuts.length > 0) return [...offers, { kind: 'heal', command: { type: 'heal', links: null } }];
-  const halves = shapedCut(frame, 'halves');
-  return typeof halves === 'string' ? offers : [...offers, { kind: 'cut', command: halves.commands[0] ?? null }];
+  if (frame.cuts.length > 0) return [...actions, { kind: 'heal', command: { type: 'heal', links: null } }];
+  const halves = planPartition(frame, 'halves');
+  return typeof halves === 'string' ? actions : [...actions, { kind: 'cut', command: halves.commands[0] ?? null }];
 }
 
 /**
@@ -52,7 +52,7 @@ function nextWrite({ requests, operations }: Frame): readonly [key: string, valu
 }
 
 /** A "why?" question that the page suggests, and the node or entry that it is about. */
-export interface OfferedQuestion {
+export interface SuggestedQuestion {
   /** The question's key, as returned by `questionKeyOf`. */
   readonly kind: 'thinksItLeads' | 'notElected' | 'waits' | 'committed' | 'leads' | 'down';
   readonly about: Extract<Selection, { readonly kind: 'node' | 'entry' }>;
@@ -65,19 +65,19 @@ export interface OfferedQuestion {
  * Suggests a question about the most surprising thing in the cluster, such as a stale leader or a candidate. Null if there is no
  * running leader and nothing else to ask about.
  */
-export function offeredQuestion(frame: Frame): OfferedQuestion | null {
-  const { leader, replaced, old } = leadership(frame);
+export function suggestQuestion(frame: Frame): SuggestedQuestion | null {
+  const { leader, replaced, old } = leadershipInFrame(frame);
   const of = ({ id }: { id: NodeId }) => ({ kind: 'node', node: id }) as const;
   const unaware = replaced.find(({ id, status }) => status === 'up' && old.has(id));
   if (unaware !== undefined) return { kind: 'thinksItLeads', about: of(unaware) };
-  const [candidate] = candidatesAfter(frame, leader?.currentTerm ?? 0).sort((a, b) => b.currentTerm - a.currentTerm);
-  if (candidate !== undefined) return { kind: 'notElected', about: of(candidate), hopeless: !canWin(frame, candidate) };
+  const [candidate] = candidatesAboveTerm(frame, leader?.currentTerm ?? 0).sort((a, b) => b.currentTerm - a.currentTerm);
+  if (candidate !== undefined) return { kind: 'notElected', about: of(candidate), hopeless: !canWinElection(frame, candidate) };
   if (leader?.status !== 'up') {
     const down = frame.nodes.find(({ status }) => status === 'down');
     return down === undefined ? null : { kind: 'down', about: of(down) };
   }
   if (old.has(leader.id)) return { kind: 'thinksItLeads', about: of(leader) };
-  const log = plainLog(frame);
+  const log = lastWriteStatus(frame);
   if (log?.kind !== 'copying' && log?.kind !== 'committed') return { kind: 'leads', about: of(leader) };
   return { kind: log.kind === 'copying' ? 'waits' : 'committed', about: { kind: 'entry', node: leader.id, index: log.index }, write: log };
 }

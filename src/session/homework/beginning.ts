@@ -16,7 +16,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { HomeworkRunInfo } from '../contract/frame.ts';
-import { untold } from '../facts/story/untold.ts';
+import { emptyStory } from '../facts/story/untold.ts';
 import { forbiddenCommands, type HeldRun, type HomeworkAnswer, type Task } from './task.ts';
 
 /** The run up to the moment at which a student takes over. */
@@ -169,7 +169,7 @@ function marked(
   { events: event, time, commands }: Omit<TaskBeginning, 'setup'>,
   mark: Omit<HomeworkRunInfo, 'begins'>,
 ): Pick<SavedRun, 'title' | 'story'> {
-  return { title, story: { ...untold(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };
+  return { title, story: { ...emptyStory(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };
 }
 
 /**

@@ -12,7 +12,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { createInlineWorld } from '../engine/inlineWorld.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
-import { untold } from '../facts/story/untold.ts';
+import { emptyStory } from '../facts/story/untold.ts';
 import type { SeenMoment } from './holds.ts';
 
 /** A simulated part of a lesson's run: its events, the state at its end, and all commands needed to replay it. */
@@ -119,7 +119,7 @@ export function keptStep({ lesson: { id, name, steps }, at, segment, shown, ende
   return {
     setup: step.run.setup,
     title: name,
-    story: { ...untold(name, { event: to, time }, speed), lesson: { id, step: at, asks: shown === 'asks', ...outcome, begins } },
+    story: { ...emptyStory(name, { event: to, time }, speed), lesson: { id, step: at, asks: shown === 'asks', ...outcome, begins } },
     branches: [{ id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: time, endEvents: to, commands }],
     branch: 0,
     time: ended ? time : begins.time,

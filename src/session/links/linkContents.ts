@@ -7,7 +7,7 @@ import type { EventId } from '../../trace/names.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
-import { newestLeader, termOnShow } from '../facts/clusterFacts.ts';
+import { currentLeader, displayedTerm } from '../facts/clusterFacts.ts';
 import type { KeptView } from '../page/opening.ts';
 
 /** Why a link cannot be opened. `i18n/en/shareWords.ts` has the message for each reason. */
@@ -81,7 +81,7 @@ const DIGITS = 6;
 /** Computes the fingerprint of the displayed run at its cursor. */
 export function seenOf(frame: Frame, events: readonly TraceEvent[]): AuthorView {
   const commitIndex = Math.max(0, ...frame.nodes.map((node) => node.commitIndex));
-  return { mark: markOf(frame.eventCount, events), term: termOnShow(frame), commitIndex, leader: newestLeader(frame)?.id ?? null };
+  return { mark: markOf(frame.eventCount, events), term: displayedTerm(frame), commitIndex, leader: currentLeader(frame)?.id ?? null };
 }
 
 /** Returns a short hash of the last `HASHED_EVENTS` events up to and including event `eventCount`. */

@@ -7,8 +7,8 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { AutopilotPace } from '../contract/pageState.ts';
-import { newestLeader, votesNeeded } from '../facts/clusterFacts.ts';
-import { partitionShapes, shapedCut } from '../facts/partitionShapes.ts';
+import { currentLeader, votesNeeded } from '../facts/clusterFacts.ts';
+import { partitionShapes, planPartition } from '../facts/partitionShapes.ts';
 
 /** For each pace, the mean time between two autopilot actions, in election timeouts. */
 export const autopilotPaces: Readonly<Record<AutopilotPace, number>> = { calm: 10, lively: 4, wild: 1.5 };
@@ -26,7 +26,7 @@ export function nextTrouble(frame: Frame, prng: Prng, number: number): readonly 
   const up = frame.nodes.filter(({ status }) => status === 'up');
   const paused = frame.nodes.filter(({ status }) => status === 'paused');
   const down = frame.nodes.filter(({ status }) => status === 'down');
-  const leader = newestLeader(frame);
+  const leader = currentLeader(frame);
   const spare = up.length > votesNeeded((leader ?? frame.nodes[0])?.config ?? { voters: [], votersOutgoing: [], learners: [] });
   const one = <T>(list: readonly T[]): T | undefined => list[nextIntBelow(prng, Math.max(1, list.length))];
   const to = (list: typeof up, type: 'crash' | 'restart' | 'pause' | 'resume') => (): RunCommand[] => {
@@ -38,7 +38,7 @@ export function nextTrouble(frame: Frame, prng: Prng, number: number): readonly 
     return node === undefined ? [] : [{ type: 'propose', to: node.id, command: { set: [one(KEYS) ?? 'x', String(number)] } }];
   };
   const cut = (): readonly RunCommand[] => {
-    const made = shapedCut(frame, one(partitionShapes) ?? 'halves');
+    const made = planPartition(frame, one(partitionShapes) ?? 'halves');
     return typeof made === 'string' ? [] : made.commands;
   };
   return chosen(prng, [

@@ -17,7 +17,13 @@ import type { Page } from '../contract/page.ts';
 import type { HandlerRunQuery, HandlerRun } from '../contract/pageCode.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 import { applyEventsDelta, applyNodeDelta, type RunSegment } from '../contract/runUpdates.ts';
-import { isAsked, isUntold, playsOutcome, stoppedAt, toldSoFar } from '../facts/story/storyMoments.ts';
+import {
+  isLessonQuestionOpen,
+  isLessonAnswerHidden,
+  isPlayingLessonOutcome,
+  findPlaybackStop,
+  narrationUpToCursor,
+} from '../facts/story/storyMoments.ts';
 import { whileBusy } from './busy.ts';
 import type { EngineClient } from './channel/engineClient.ts';
 
@@ -51,7 +57,7 @@ export abstract class EngineCluster implements Cluster {
   }
 
   exportScenario(): Promise<string> {
-    return this.engine.exported(toldSoFar(this.store.getState()));
+    return this.engine.exported(narrationUpToCursor(this.store.getState()));
   }
 
   exportSchedule(event: EventId | null): Promise<string> {
@@ -86,7 +92,7 @@ export abstract class EngineCluster implements Cluster {
     const before = this.store.getState();
     this.store.setState(mergeUpdate(before, update));
     this.#askOn(before);
-    const stop = this.page.store.getState().playing ? stoppedAt(before, this.store.getState().frame) : null;
+    const stop = this.page.store.getState().playing ? findPlaybackStop(before, this.store.getState().frame) : null;
     if (stop !== null) this.page.pause();
     return stop;
   }
@@ -120,8 +126,8 @@ export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<
   const frame = { ...before, bugs, hasCode: code && true, ...update.frame, invariants: judged, nodes, operations };
   const story = toldBy(frame, another ? (update.story ?? null) : state.story);
   return {
-    frame: isUntold({ story, frame })
-      ? quiet(frame, isAsked({ story, frame }))
+    frame: isLessonAnswerHidden({ story, frame })
+      ? quiet(frame, isLessonQuestionOpen({ story, frame }))
       : { ...frame, hidesConclusions: false, unmaskedInvariants: judged },
     ...(story === state.story ? {} : { story }),
     ...(update.events === null ? {} : applyEventsDelta(state, update.events)),
@@ -134,7 +140,7 @@ export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<
 /** Marks a lesson's outcome as revealed once playback has reached its end. It then stays revealed wherever the user seeks. */
 function toldBy(frame: Frame, story: RunStory | null): RunStory | null {
   const mark = story?.lesson;
-  if (story === null || mark?.outcome !== true || mark.told === true || playsOutcome({ story, frame })) return story;
+  if (story === null || mark?.outcome !== true || mark.told === true || isPlayingLessonOutcome({ story, frame })) return story;
   return { ...story, lesson: { ...mark, told: true } };
 }
 

@@ -6,7 +6,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import { newestLeader } from '../facts/clusterFacts.ts';
+import { currentLeader } from '../facts/clusterFacts.ts';
 import { SILENT_BEATS } from './channel/engineClient.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { Bench, settled, type TestLine } from './bench.testkit.ts';
@@ -28,7 +28,7 @@ async function beats(count: number, inTime = true): Promise<void> {
 async function live(): Promise<void> {
   page.setSpeed(Infinity);
   page.play();
-  for (let i = 0; i < 40 && newestLeader(state().frame) === null; i += 1) await bench.frame();
+  for (let i = 0; i < 40 && currentLeader(state().frame) === null; i += 1) await bench.frame();
   page.pause();
   await settled();
   page.first.seekEvent(9);

@@ -2,7 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import { newestLeader } from '../facts/clusterFacts.ts';
+import { currentLeader } from '../facts/clusterFacts.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from './playgroundPage.ts';
@@ -30,7 +30,7 @@ beforeEach(async () => {
   await page.newRun(threeNodeSetup);
   page.setSpeed(Infinity);
   page.play();
-  for (let i = 0; i < 40 && newestLeader(page.first.store.getState().frame) === null; i += 1) await bench.frame();
+  for (let i = 0; i < 40 && currentLeader(page.first.store.getState().frame) === null; i += 1) await bench.frame();
   page.first.seekEvent(9);
   await settled();
   await page.first.command({ type: 'crash', node: 'S1' });

@@ -3,7 +3,7 @@ import { findBug } from '../../bugs/zoo.ts';
 import { type ZooScenario, zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import { canPlay, newestLeader } from '../facts/clusterFacts.ts';
+import { canPlay, currentLeader } from '../facts/clusterFacts.ts';
 import type { Page } from '../contract/page.ts';
 import { crashLeader } from './pageActs.ts';
 import { createPageWith } from './playgroundPage.ts';
@@ -57,8 +57,8 @@ describe('playing', () => {
   it('elects a leader, and as fast as it can, soon', async () => {
     page.setSpeed(Infinity);
     page.play();
-    for (let i = 0; i < 20 && newestLeader(frame()) === null; i += 1) await bench.frame();
-    expect(newestLeader(frame())).not.toBeNull();
+    for (let i = 0; i < 20 && currentLeader(frame()) === null; i += 1) await bench.frame();
+    expect(currentLeader(frame())).not.toBeNull();
   });
 
   it('stops when paused', async () => {
@@ -151,7 +151,7 @@ describe('commands', () => {
   const elect = async (): Promise<void> => {
     page.setSpeed(Infinity);
     page.play();
-    for (let i = 0; i < 40 && newestLeader(frame()) === null; i += 1) await bench.frame();
+    for (let i = 0; i < 40 && currentLeader(frame()) === null; i += 1) await bench.frame();
     page.pause();
     await settled();
   };
@@ -160,7 +160,7 @@ describe('commands', () => {
     crashLeader(page, page.first);
     expect(page.store.getState().notices.at(-1)?.message).toEqual({ kind: 'noLeaderToCrash', inB: false });
     await elect();
-    const leader = newestLeader(frame())?.id;
+    const leader = currentLeader(frame())?.id;
     crashLeader(page, page.first);
     await settled();
     expect(frame().nodes.find(({ id }) => id === leader)?.status).toBe('down');
@@ -168,7 +168,7 @@ describe('commands', () => {
 
   it('give back the event and the request that each became', async () => {
     await elect();
-    const to = newestLeader(frame())?.id ?? 'nobody';
+    const to = currentLeader(frame())?.id ?? 'nobody';
     const set = { type: 'propose', to, command: { set: ['x', '1'] } } as const;
     // Two that look the same, one that asks nobody, one that can't be.
     const given = [set, set, { type: 'heal', links: null }, { type: 'restart', node: to }] as const;
@@ -245,7 +245,7 @@ describe('commands', () => {
 
   it('given faster than they are answered go together, and nothing that is asked overtakes them', async () => {
     await elect();
-    const to = newestLeader(frame())?.id ?? 'nobody';
+    const to = currentLeader(frame())?.id ?? 'nobody';
     const asked = bench.calls.length;
     let answers = 0;
     const stop = page.first.store.subscribe((state, before) => {

@@ -5,7 +5,7 @@ import type { Cluster } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { Page } from '../contract/page.ts';
 import type { AutopilotPace } from '../contract/pageState.ts';
-import { newestLeader } from '../facts/clusterFacts.ts';
+import { currentLeader } from '../facts/clusterFacts.ts';
 import type { Autopilot } from './autopilot.ts';
 
 /**
@@ -13,7 +13,7 @@ import type { Autopilot } from './autopilot.ts';
  * the second cluster of a comparison.
  */
 export function crashLeader(page: Page, cluster: Cluster): void {
-  const leaderOf = (of: Cluster): string | null => newestLeader(of.store.getState().frame)?.id ?? null;
+  const leaderOf = (of: Cluster): string | null => currentLeader(of.store.getState().frame)?.id ?? null;
   const { second } = page.store.getState();
   const crashed = leaderOf(cluster);
   if (crashed === null) {

@@ -7,7 +7,7 @@
 
 import type { VirtualMs } from '../../trace/names.ts';
 import type { PlaybackClock } from '../contract/page.ts';
-import { eventStaysMs } from '../facts/story/storyFacts.ts';
+import { eventDisplayMs } from '../facts/story/storyFacts.ts';
 import { type FrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';
 import { FRAME_MS, isSlow, Ticks } from './framePacing.ts';
 
@@ -169,7 +169,7 @@ export class Playback implements PlaybackClock {
   /** In manual mode, requests the next event once the current one has been on screen for long enough. */
   #pace(elapsedMs: number, speed: number): void {
     this.#shownFor += elapsedMs;
-    if (this.#shownFor < eventStaysMs(speed)) return;
+    if (this.#shownFor < eventDisplayMs(speed)) return;
     this.#shownFor = 0;
     this.#ask(this.#port.step());
   }

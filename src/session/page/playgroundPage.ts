@@ -12,8 +12,8 @@ import type { Moment, SetupChange } from '../contract/comparing.ts';
 import type { UserCodeControls } from '../contract/pageCode.ts';
 import type { FailureReason } from '../contract/refused.ts';
 import { canPlay } from '../facts/clusterFacts.ts';
-import { nextStop } from '../facts/story/storyMoments.ts';
-import { suitableSpeed } from '../facts/story/storyFacts.ts';
+import { nextStoryStop } from '../facts/story/storyMoments.ts';
+import { defaultPlaybackSpeed } from '../facts/story/storyFacts.ts';
 import type { Page, RunSwitchListener } from '../contract/page.ts';
 import {
   type AutopilotPace,
@@ -365,7 +365,7 @@ class PlaygroundPage implements Page {
     this.#reruns.forget();
     this.first.select(null);
     const { story, setup } = this.first.store.getState();
-    this.setSpeed(story?.speed ?? suitableSpeed(setup));
+    this.setSpeed(story?.speed ?? defaultPlaybackSpeed(setup));
     this.store.setState({ phase: 'ready' });
     this.#tellOpened();
   }
@@ -423,7 +423,7 @@ class PlaygroundPage implements Page {
   }
 
   #advance(wanted: VirtualMs, budgetMs: number): Promise<unknown> {
-    const stop = nextStop(this.first.store.getState());
+    const stop = nextStoryStop(this.first.store.getState());
     const until = Math.min(wanted, stop?.time ?? Infinity);
     // If the first cluster has no more events, it can't determine how far unlimited speed should go, so the second cluster goes first.
     const idle = until === Infinity && this.first.store.getState().frame.nextEventAt === null;
@@ -436,7 +436,7 @@ class PlaygroundPage implements Page {
   /** Returns the virtual time at which the clock must next call an engine: the next event, or the story's next stop. */
   #nextEventAt(): VirtualMs | null {
     const next = this.#comparison.nextEventAt;
-    const stop = nextStop(this.first.store.getState());
+    const stop = nextStoryStop(this.first.store.getState());
     return stop === null ? next : Math.min(next ?? Infinity, stop.time);
   }
 

@@ -2,8 +2,8 @@ import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from 'rea
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { PageState, ThemeChoice } from '../../session/contract/pageState.ts';
-import { documentTitle } from '../../session/facts/clusterFacts.ts';
-import { colouredForBoth } from '../../session/facts/colouredTerms.ts';
+import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
+import { mergeTermColorSlots } from '../../session/facts/colouredTerms.ts';
 import { frameLoop } from '../../session/page/frameLoop.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
@@ -81,7 +81,7 @@ function Title(): null {
   const { app: words } = useWords();
   const phase = usePageState((state) => state.phase);
   const trouble = usePageState((state) => state.trouble);
-  const title = useClusterState(({ frame }) => words.documentTitle(documentTitle({ phase, trouble, frame })));
+  const title = useClusterState(({ frame }) => words.documentTitle(documentTitleFacts({ phase, trouble, frame })));
   useEffect(() => {
     document.title = title;
   }, [title]);
@@ -95,7 +95,7 @@ function ColoursOfTerms(): null {
   const ofSecond = useStateOf(second ?? first, ({ frame }) => frame.termsByColor ?? []);
   // Another system's logs have terms of their own.
   const foreign = useUi((state) => state.over === 'foreign');
-  useTermColours(foreign ? null : colouredForBoth(ofFirst, ofSecond));
+  useTermColours(foreign ? null : mergeTermColorSlots(ofFirst, ofSecond));
   return null;
 }
 

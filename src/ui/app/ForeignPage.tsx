@@ -1,7 +1,7 @@
 // The page for another system's logs, with the playground's run beside them if wanted.
 
 import { type ReactNode, useEffect, useMemo } from 'react';
-import { colouredByNumber, colouredForBoth, COLOURS } from '../../session/facts/colouredTerms.ts';
+import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/colouredTerms.ts';
 import { ledTermsOf } from '../../session/importedLogs/logs.ts';
 import { useTermColours } from '../components/termInk.ts';
 import { ForeignView } from '../features/importedLogs/ForeignView.tsx';
@@ -69,7 +69,7 @@ function ColoursOfLogs(): null {
   const next = useForeign(({ place }) => logs.nextTo(place, 1)) ?? Infinity;
   const ofRun = useClusterState(({ frame }) => frame.termsByColor ?? [], 'shallow');
   const beside = useForeign((state) => state.beside);
-  const known = led.filter(({ event }, i) => i < COLOURS || event < next).map(({ term }) => term);
-  useTermColours(colouredForBoth(colouredByNumber(known).terms, beside ? ofRun : []));
+  const known = led.filter(({ event }, i) => i < TERM_COLOR_COUNT || event < next).map(({ term }) => term);
+  useTermColours(mergeTermColorSlots(colorTermsInOrder(known).terms, beside ? ofRun : []));
   return null;
 }

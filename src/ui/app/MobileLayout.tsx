@@ -1,7 +1,7 @@
 // The page on a phone: one view at a time, and the tabs between them.
 
 import type { ReactNode } from 'react';
-import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/storyMoments.ts';
+import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
 import { Late } from '../components/lazyPart.tsx';
 import { MobileTransport } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
@@ -82,7 +82,7 @@ export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly P
   );
   const ofBoth = second === null ? undefined : phoneTabs(panels, 'comparison').find(({ id }) => id === side);
   const shown = side === 'b' ? (second ?? first) : first;
-  const told = useClusterState((state) => tellsStory(state) || showsLesson(state) || showsTask(state)) && second === null;
+  const told = useClusterState((state) => showsStory(state) || showsLesson(state) || showsHomework(state)) && second === null;
   if (told) return <ToldLayout layout="mobile" panels={panels} />;
   const view = ofBoth ?? tab;
   return (

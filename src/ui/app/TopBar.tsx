@@ -3,7 +3,7 @@
 import { ALargeSmall, CircleHelp, Contrast, Download, Ellipsis, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ThemeChoice } from '../../session/contract/pageState.ts';
-import { believersOf, committedIndex, isHindered, leadersOf, termOnShow } from '../../session/facts/clusterFacts.ts';
+import { nodesAssumingCommit, committedIndex, isLeaderBlocked, currentLeaders, displayedTerm } from '../../session/facts/clusterFacts.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton, IconMenu } from '../components/Controls.tsx';
 import { Explained } from '../components/Glossed.tsx';
@@ -45,13 +45,13 @@ function ThemeMenu() {
 /** The three facts everybody asks for first. */
 export function Facts({ short = false }: { short?: boolean }) {
   const { facts: words } = useWords().app;
-  const term = useClusterState(({ frame }) => termOnShow(frame));
-  const leaders = useClusterState(({ frame }) => leadersOf(frame).map(({ id }) => id), 'shallow');
-  const hindered = useClusterState(({ frame }) => isHindered(frame));
+  const term = useClusterState(({ frame }) => displayedTerm(frame));
+  const leaders = useClusterState(({ frame }) => currentLeaders(frame).map(({ id }) => id), 'shallow');
+  const hindered = useClusterState(({ frame }) => isLeaderBlocked(frame));
   const leader = leaders.length === 0 ? words.nobody : leaders.join(', ');
   const commitIndex = useClusterState((state) => committedIndex(state.frame));
   // With a bug on it is no more than what this node takes for committed.
-  const believer = useClusterState((state) => believersOf(state.frame)?.[0] ?? null);
+  const believer = useClusterState((state) => nodesAssumingCommit(state.frame)?.[0] ?? null);
   return (
     <dl className={styles.facts} aria-label={words.label}>
       <div>

@@ -7,8 +7,8 @@ import type { NodeId } from '../../raft/types.ts';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { MemberActionBlocker } from '../../session/contract/refused.ts';
-import { type MemberAction, memberActionsOf, successorsOf } from '../../session/facts/members/memberFacts.ts';
-import { showsLesson, tellsStory } from '../../session/facts/story/storyMoments.ts';
+import { type MemberAction, memberActionsOf, leaderTransferTargets } from '../../session/facts/members/memberFacts.ts';
+import { showsLesson, showsStory } from '../../session/facts/story/storyMoments.ts';
 import { crashLeader } from '../../session/page/pageActs.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
@@ -144,8 +144,8 @@ const time: readonly Action[] = [
   { id: 'skipWait', group: 'time', keys: ['j'], run: ({ page }) => page.skipWait() },
   { id: 'end', group: 'time', keys: ['End'], run: ({ page }) => page.seekEnd() },
   { id: 'start', group: 'time', keys: ['Home'], run: ({ page }) => page.seekStart() },
-  { id: 'nextChapter', group: 'time', keys: ['PageDown'], printed: 'PgDn', when: tellsStory, run: ({ page }) => nextInStory(page) },
-  { id: 'previousChapter', group: 'time', keys: ['PageUp'], printed: 'PgUp', when: tellsStory, run: ({ page }) => previousInStory(page) },
+  { id: 'nextChapter', group: 'time', keys: ['PageDown'], printed: 'PgDn', when: showsStory, run: ({ page }) => nextInStory(page) },
+  { id: 'previousChapter', group: 'time', keys: ['PageUp'], printed: 'PgUp', when: showsStory, run: ({ page }) => previousInStory(page) },
   { id: 'undo', group: 'time', keys: ['Mod+z'], printed: 'Ctrl Z', run: ({ page }) => page.undo() },
   { id: 'redo', group: 'time', keys: ['Mod+Shift+z', 'Mod+y'], printed: 'Ctrl Shift Z', run: ({ page }) => page.redo() },
   { id: 'slower', group: 'time', keys: ['['], run: ({ page }) => stepSpeed(page, -1) },
@@ -178,7 +178,7 @@ function commandFor({ cluster }: PageTools, id: NodeId, what: MemberAction['id']
   if (node === undefined) return 'notThere';
   const action = memberActionsOf(frame, node).find((each) => each.id === what);
   if (action !== undefined) return action.command ?? action.reason;
-  return successorsOf(frame, node)[0]?.command ?? 'noOtherVoter';
+  return leaderTransferTargets(frame, node)[0]?.command ?? 'noOtherVoter';
 }
 
 const nodes: readonly Action[] = [

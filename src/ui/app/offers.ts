@@ -3,9 +3,9 @@
 import type { Searchable } from '../../base/search.ts';
 import type { DictCommand } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
-import { newestLeader } from '../../session/facts/clusterFacts.ts';
+import { currentLeader } from '../../session/facts/clusterFacts.ts';
 import { memberActionsOf } from '../../session/facts/members/memberFacts.ts';
-import { partitionShapes, shapedCut } from '../../session/facts/partitionShapes.ts';
+import { partitionShapes, planPartition } from '../../session/facts/partitionShapes.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
@@ -186,7 +186,7 @@ function reveal({ id, dock, phone }: Panel): void {
 export function typedOffer(tools: FindTools, frame: Frame, typed: string): Offer | null {
   const { find } = tools.asked;
   const wish = typedWish(typed);
-  const to = (newestLeader(frame) ?? frame.nodes.find(({ status }) => status === 'up'))?.id;
+  const to = (currentLeader(frame) ?? frame.nodes.find(({ status }) => status === 'up'))?.id;
   switch (wish?.is) {
     case undefined:
       return null;
@@ -230,7 +230,7 @@ function commandOffer({ page, cluster, asked }: FindTools, command: RunCommand):
 function cutOffers({ cluster, words, asked }: FindTools, frame: Frame): Offer[] {
   const { partition } = words.faults;
   return partitionShapes.flatMap((shape) => {
-    const made = shapedCut(frame, shape);
+    const made = planPartition(frame, shape);
     if (typeof made === 'string') return [];
     const label = asked.find.partition(partition.shapes[shape], made.sides);
     return [

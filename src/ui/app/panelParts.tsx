@@ -1,7 +1,7 @@
 // Panels that are there from the first picture on, and what stands under a phone's.
 
 import { Ellipsis } from 'lucide-react';
-import { tellsStory } from '../../session/facts/story/storyMoments.ts';
+import { showsStory } from '../../session/facts/story/storyMoments.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
 import { IconMenu } from '../components/Controls.tsx';
 import { Late, lazyPart } from '../components/lazyPart.tsx';
@@ -67,13 +67,13 @@ export interface PanelProps {
 export function StageView() {
   const phone = useLayout() === 'mobile';
   const invited = useStatusKind() === 'invitation';
-  const told = useClusterState(tellsStory);
+  const told = useClusterState(showsStory);
   // There is room for one of them; a phone's menu and a long press have the tools as well.
   return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} away={phone && (invited || told)} />;
 }
 
 export function ReasonBelow() {
-  const told = useClusterState(tellsStory);
+  const told = useClusterState(showsStory);
   return (
     <>
       <Late>{told && <StoryStrip />}</Late>

@@ -3,7 +3,7 @@
  * it and gives a panel its place. A new panel is one more entry.
  */
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
-import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/storyMoments.ts';
+import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
 import type { Panel } from './panel.ts';
 import { ClientBelow, ReasonBelow, StageView } from './layouts.ts';
 
@@ -24,7 +24,7 @@ export const panels: readonly Panel[] = [
     dock: 'left',
     phone: null,
     scrolls: false,
-    when: tellsStory,
+    when: showsStory,
     content: { load: async () => (await import('../features/story/StoryRail.tsx')).StoryRail },
   },
   {
@@ -44,7 +44,7 @@ export const panels: readonly Panel[] = [
     dock: 'left',
     phone: null,
     scrolls: false,
-    when: showsTask,
+    when: showsHomework,
     content: { load: async () => (await import('./homeworkParts.ts')).homeworkParts.panel(), rare: true },
   },
   {

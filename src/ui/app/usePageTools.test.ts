@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { frameOf } from '../../session/facts/frame.testkit.ts';
+import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import { eventToExplain } from './usePageTools.ts';
 
@@ -8,7 +8,7 @@ const event = (id: number, is: Partial<TraceEvent> = {}) => ({ id, sent: [], mes
 // The window begins at event 11; 12 sends message 70, 14 handles it.
 const events = [event(11), event(12, { sent: [envelope] }), event(13), event(14, { message: envelope })];
 const state = (eventCount: number, selection: Parameters<typeof eventToExplain>[0]['selection'] = null) =>
-  eventToExplain({ events, frame: frameOf([], { eventCount }), selection })?.id ?? null;
+  eventToExplain({ events, frame: makeFrame([], { eventCount }), selection })?.id ?? null;
 
 test('with nothing selected it is the last event before the cursor', () => {
   expect(state(13)).toBe(13);

@@ -2,7 +2,7 @@
 
 import { Switch as Radix } from 'radix-ui';
 import { type ReactNode, useId } from 'react';
-import type { OptionEntry } from '../../session/facts/optionBook.ts';
+import type { OptionDescriptor } from '../../session/facts/optionBook.ts';
 import type { FormRemark, TextRange } from '../state/formDrafts.ts';
 import { useAskedWords, useWords } from '../state/language.tsx';
 import { Segmented } from './Controls.tsx';
@@ -210,7 +210,7 @@ export function OptionField({
   errors,
   onChange,
 }: {
-  entry: OptionEntry;
+  entry: OptionDescriptor;
   value: boolean | string;
   errors: readonly FormRemark[];
   onChange: (value: boolean | string) => void;

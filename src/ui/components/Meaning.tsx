@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Role } from '../../raft/types.ts';
-import { nodesThatAre } from '../../session/facts/bookFacts.ts';
+import { nodesForGlossaryTerm } from '../../session/facts/bookFacts.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { useAskedWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
@@ -70,7 +70,7 @@ function TermPicture({ what }: { what: ExplainedTerm }) {
 export function Meaning({ what, now }: { what: keyof OnDemandWords['glossary']['terms']; now: string | null }) {
   const { terms, now: nowIs, nodes: said } = useAskedWords().glossary;
   const { name, sentence, sections, where } = terms[what];
-  const nodes = useClusterState(({ frame }) => nodesThatAre(what, frame), 'shallow');
+  const nodes = useClusterState(({ frame }) => nodesForGlossaryTerm(what, frame), 'shallow');
   return (
     <>
       <strong className={styles.name}>

@@ -1,13 +1,13 @@
 /** Nodes and messages as every stage draws them, a run's and a log's. The element around them sets the term's colours and `data-form`. */
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../session/facts/messageKind.ts';
-import type { NodeForm } from '../../session/facts/stageFacts.ts';
+import type { NodeAppearance } from '../../session/facts/stageFacts.ts';
 import { crashCross, glyphParts, notches } from '../viz/glyphPaths.ts';
 import styles from './StageShapes.module.css';
 
 interface NodeShapeProps {
   /** `unknown`: no line of a log says what the node is. */
-  readonly form: NodeForm | 'unknown';
+  readonly form: NodeAppearance | 'unknown';
   readonly radius: number;
   /** null: something else stands in the disc. */
   readonly numeral: number | string | null;

@@ -4,7 +4,7 @@ import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { Cluster } from '../../session/contract/cluster.ts';
 import type { CommandResult } from '../../session/contract/engineProtocol.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { changeOf, clusterConfig, membershipIn, nextNodeName } from '../../session/facts/members/memberFacts.ts';
+import { memberChangeCommand, clusterConfig, membershipStatus, nextNodeName } from '../../session/facts/members/memberFacts.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { openDialog, showOperation, showTab, uiStore } from './uiStore.ts';
@@ -49,7 +49,7 @@ export async function commandAndTell(page: Page, cluster: Cluster, command: RunC
   if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
   const answer = await answerTo(cluster, result);
   if (answer?.status === 'refused') {
-    const { refusalOf } = await import('../../session/facts/members/requestRefusal.ts');
+    const { describeRequestRefusal: refusalOf } = await import('../../session/facts/members/requestRefusal.ts');
     page.notify('info', { kind: 'requestRefused', ...refusalOf(answer, cluster.store.getState().events) });
   } else if (answer?.status === 'unknown') page.notify('info', { kind: 'outcomeUnknown', node: answer.to, reason: answer.reason });
 }
@@ -90,11 +90,11 @@ function sayWhatNow(page: Page, cluster: Cluster): void {
 function outsideOf(cluster: Cluster): NodeId[] {
   const { frame } = cluster.store.getState();
   const { config } = clusterConfig(frame);
-  return frame.nodes.map(({ id }) => id).filter((id) => membershipIn(config, id) === 'outside');
+  return frame.nodes.map(({ id }) => id).filter((id) => membershipStatus(config, id) === 'outside');
 }
 
 function makeLearner(page: Page, cluster: Cluster, id: NodeId): void {
-  const change = changeOf(cluster.store.getState().frame, id, 'learner');
+  const change = memberChangeCommand(cluster.store.getState().frame, id, 'learner');
   if (typeof change === 'string') page.notify('info', { kind: 'notNow', node: id, reason: change });
   else void commandAndTell(page, cluster, change);
 }

@@ -2,7 +2,7 @@
 
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RaftOptions } from '../../raft/types.ts';
-import { optionBook, type OptionEntry } from '../../session/facts/optionBook.ts';
+import { clusterOptionTable, type OptionDescriptor } from '../../session/facts/optionBook.ts';
 import type { OnDemandWords, Words } from '../../i18n/catalogue.ts';
 
 // Checks half-typed numbers, and says in a sentence what was expected and what was found.
@@ -64,14 +64,14 @@ export class FormRemarks<F extends string> {
 
 // A cluster's options as somebody types them: switches, and texts that may be half-typed numbers.
 
-export type OptionKey = OptionEntry['key'];
+export type OptionKey = OptionDescriptor['key'];
 /** By option; a switch is a boolean, everything else text. */
 export type OptionDraft = Readonly<Record<OptionKey, boolean | string>>;
 
 const DRIFT = { low: 0, high: 90, whole: false, unit: ' %' };
 
 /** One option's value as its field shows it. */
-export function draftValue(entry: OptionEntry, options: RaftOptions): boolean | string {
+export function draftValue(entry: OptionDescriptor, options: RaftOptions): boolean | string {
   switch (entry.kind) {
     case 'switch':
       return options[entry.key];
@@ -88,7 +88,7 @@ export function draftValue(entry: OptionEntry, options: RaftOptions): boolean | 
 
 /** All fields, filled in with `options`. */
 export function draftOf(options: RaftOptions): OptionDraft {
-  return Object.fromEntries(optionBook.map((entry) => [entry.key, draftValue(entry, options)])) as OptionDraft;
+  return Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, draftValue(entry, options)])) as OptionDraft;
 }
 
 /** The options of a draft; what isn't valid is told to `remarks`, and is NaN. */
@@ -97,7 +97,7 @@ export function optionsOfDraft(
   remarks: Pick<FormRemarks<OptionKey>, 'number' | 'limit'>,
   words: OnDemandWords['options'],
 ): Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> {
-  const values = optionBook.map((entry) => {
+  const values = clusterOptionTable.map((entry) => {
     const { key } = entry;
     const { label } = words.table[key];
     const typed = draft[key];

@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { Selection } from '../../session/contract/cluster.ts';
 import type { Frame } from '../../session/contract/frame.ts';
-import { entryAt, newestLeader } from '../../session/facts/clusterFacts.ts';
+import { entryAt, currentLeader } from '../../session/facts/clusterFacts.ts';
 import type { DecidedRule, RemovedEntry } from '../../session/lessons/lessonAnswers.ts';
 import type { GoalGhost } from '../../session/lessons/practice.ts';
 import type { TextReference } from '../../i18n/text.ts';
@@ -101,7 +101,7 @@ export function placeOf(frame: Frame, named: Exclude<TextReference, { term: numb
 /** Whose copy of an entry to show: that of the node that is meant, else the newest leader's, else the first there is. */
 function holderOf(frame: Frame, { entry, of }: Extract<TextReference, { entry: LogIndex }>): NodeId | null {
   const meant = frame.nodes.find(({ id }) => id === of) ?? null;
-  return [meant, newestLeader(frame), ...frame.nodes].find((node) => node !== null && entryAt(node, entry) !== null)?.id ?? null;
+  return [meant, currentLeader(frame), ...frame.nodes].find((node) => node !== null && entryAt(node, entry) !== null)?.id ?? null;
 }
 
 // What a lesson draws into the panels, which each fetch a layer for it.

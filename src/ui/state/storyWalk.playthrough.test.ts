@@ -8,7 +8,7 @@ import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { SetupChange } from '../../session/contract/comparing.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { placeIn } from '../../session/facts/story/storyFacts.ts';
+import { storyPosition } from '../../session/facts/story/storyFacts.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench, settled } from '../../session/page/bench.testkit.ts';
 import { sampleOf } from '../../testing/sweep.ts';
@@ -119,7 +119,7 @@ describe('a chapter that ends at the time of the next command', () => {
     const { event, time } = momentOf(page);
     await page.first.command({ type: 'crash', node: 'S2' });
     await settled();
-    expect(placeIn(story, page.first.store.getState().frame)).toMatchObject({ is: 'off', event, time });
+    expect(storyPosition(story, page.first.store.getState().frame)).toMatchObject({ is: 'off', event, time });
     const exported = await page.first.exportScenario();
     const { eventCount } = page.first.store.getState().frame;
     await page.openScenario(exported, 'exported');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
-import { frameOf } from '../../session/facts/frame.testkit.ts';
+import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import { keptStep, lessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench, settled } from '../../session/page/bench.testkit.ts';
@@ -38,7 +38,7 @@ const story: RunStory = {
   chapters: [chapter(3), chapter(6), chapter(9)],
   end: { event: 9, time: 0 },
 };
-const at = (eventCount: number, before?: Bookmark) => bookmarkOf({ story, frame: { ...frameOf([]), eventCount, branch: 0 } }, 5, before);
+const at = (eventCount: number, before?: Bookmark) => bookmarkOf({ story, frame: { ...makeFrame([]), eventCount, branch: 0 } }, 5, before);
 
 describe('where a story was left', () => {
   it('is the chapter that was read last, from its beginning', () => {
@@ -53,7 +53,7 @@ describe('where a story was left', () => {
   });
 
   it('is nowhere in a run that somebody has changed', () => {
-    expect(bookmarkOf({ story: { ...story, changed: true }, frame: { ...frameOf([]), eventCount: 4 } }, 5)).toBeNull();
+    expect(bookmarkOf({ story: { ...story, changed: true }, frame: { ...makeFrame([]), eventCount: 4 } }, 5)).toBeNull();
   });
 });
 

@@ -6,8 +6,8 @@ import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { canPlay } from '../../session/facts/clusterFacts.ts';
-import { neighbours, placeIn, rowsOf, type StoryPlace } from '../../session/facts/story/storyFacts.ts';
-import { isReached, isTold, nextStop, showsTask } from '../../session/facts/story/storyMoments.ts';
+import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
+import { hasReachedMoment, isOnStoryBranch, nextStoryStop, showsHomework } from '../../session/facts/story/storyMoments.ts';
 import { deviceStorage, tabStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { type Entries, SharedEntries } from './shared.ts';
@@ -36,12 +36,12 @@ export function goToMoment(page: Page, { event, time }: StoryMoment): void {
 
 /** Nothing of the story is ahead: what follows is its ending. */
 export function isToldOut(state: Pick<ClusterState, 'story' | 'frame'>): boolean {
-  return state.story !== null && nextStop(state) === null;
+  return state.story !== null && nextStoryStop(state) === null;
 }
 
 /** A story's run has come to its end: play begins it again. Not homework, which begins later. */
 export function isToldToEnd(state: ClusterState): boolean {
-  return state.story !== null && !canPlay(state) && isTold(state.story, state.frame) && !showsTask(state);
+  return state.story !== null && !canPlay(state) && isOnStoryBranch(state.story, state.frame) && !showsHomework(state);
 }
 
 /** Plays, pauses, or begins again where nothing is left to play. */
@@ -55,7 +55,7 @@ export function toggleOrAgain(page: Page): void {
 export function hurry(page: Page): boolean {
   const { story, frame } = page.first.store.getState();
   // Its end counts, too: right after *Again* the picture is still there.
-  const inOutcome = story?.lesson?.outcome === true && isTold(story, frame) && frame.eventCount <= story.end.event;
+  const inOutcome = story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && frame.eventCount <= story.end.event;
   const hurries = page.store.getState().playing && inOutcome;
   if (hurries) page.seekEnd();
   return hurries;
@@ -76,12 +76,12 @@ export function nextInStory(page: Page): void {
   const state = page.first.store.getState();
   const { story, frame } = state;
   if (story === null) return;
-  const place = placeIn(story, frame);
+  const place = storyPosition(story, frame);
   if (place.is === 'changed') tellAgain(page);
   else if (place.is === 'off') goToMoment(page, place);
   else if (isToldOut(state)) storyRail.setState({ ending: story });
   else if (page.store.getState().playing || matchMedia('(prefers-reduced-motion: reduce)').matches)
-    goToMoment(page, neighbours(rowsOf(story), frame).next?.at ?? story.end);
+    goToMoment(page, adjacentStoryRows(storyRows(story), frame).next?.at ?? story.end);
   else page.play();
 }
 
@@ -89,14 +89,14 @@ export function nextInStory(page: Page): void {
 export function previousInStory(page: Page): void {
   const { story, frame } = page.first.store.getState();
   if (story === null) return;
-  const place = placeIn(story, frame);
+  const place = storyPosition(story, frame);
   if (place.is === 'off') goToMoment(page, place);
   else if (storyRail.getState().ending === story) storyRail.setState({ ending: null });
-  else if (place.is !== 'changed') goToMoment(page, neighbours(rowsOf(story), frame).previous?.at ?? { event: 0, time: 0 });
+  else if (place.is !== 'changed') goToMoment(page, adjacentStoryRows(storyRows(story), frame).previous?.at ?? { event: 0, time: 0 });
 }
 
 /** The run is past all chapters, or stands at the end of the last, and somebody has `asked` for what follows. */
-export function isEndingOpen({ is }: StoryPlace, toldOut: boolean, asked: boolean): boolean {
+export function isEndingOpen({ is }: StoryPosition, toldOut: boolean, asked: boolean): boolean {
   return is === 'over' || (is === 'in' && toldOut && asked);
 }
 
@@ -118,12 +118,12 @@ export type Bookmarks = Entries<Bookmark>;
 
 /** Where a story stands, as it is remembered; null: nothing of it was watched yet. */
 export function bookmarkOf({ story, frame }: Pick<ClusterState, 'story' | 'frame'>, at: number, before?: Bookmark): Bookmark | null {
-  if (story === null || !isTold(story, frame) || frame.eventCount === 0) return null;
+  if (story === null || !isOnStoryBranch(story, frame) || frame.eventCount === 0) return null;
   const { chapters, end } = story;
   const of = Math.max(1, chapters.length);
-  const chapter = Math.min(of, 1 + chapters.filter(({ until }) => isReached(frame, until)).length);
+  const chapter = Math.min(of, 1 + chapters.filter(({ until }) => hasReachedMoment(frame, until)).length);
   const from = chapters[chapter - 2]?.until ?? { event: 0, time: 0 };
-  return { chapter, of, from, seen: before?.seen === true || isReached(frame, end), at };
+  return { chapter, of, from, seen: before?.seen === true || hasReachedMoment(frame, end), at };
 }
 
 export function isBookmark(value: unknown): value is Bookmark {

@@ -2,7 +2,7 @@
 // imported logs both use it. A line's shape shows the node's role and its colour shows the term. All coordinates are in px.
 
 import type { Role, Term } from '../../raft/types.ts';
-import type { MilestoneMark, StatusMark } from '../../session/facts/timeline/timelineData.ts';
+import type { MilestoneMark, ProcessStatusMark } from '../../session/facts/timeline/timelineData.ts';
 import { paintOf, type Palette, type Pen } from './canvasPalette.ts';
 import { boltCorners } from './glyphPaths.ts';
 
@@ -159,7 +159,7 @@ export function box(ctx: Pen, x: number, y: number, w: number, h: number, r: num
 }
 
 /** Paints the marker for a node's crash, start, freeze or resumption, centred on (x, y). */
-export function paintStatusMark({ ctx, palette }: LaneBrush, kind: StatusMark['kind'], x: number, y: number): void {
+export function paintStatusMark({ ctx, palette }: LaneBrush, kind: ProcessStatusMark['kind'], x: number, y: number): void {
   ctx.beginPath();
   switch (kind) {
     case 'crash':

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { Command, Configuration } from '../../../raft/types.ts';
-import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
-import { whysOf } from '../../../session/facts/why/whyNode.ts';
-import { pictured, progressOf } from '../../../session/facts/why/stage.testkit.ts';
-import { entriesOf } from '../../../session/facts/frame.testkit.ts';
+import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
+import { explainNode } from '../../../session/facts/why/whyNode.ts';
+import { exampleFrame, makeProgress } from '../../../session/facts/why/stage.testkit.ts';
+import { makeEntries } from '../../../session/facts/frame.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { envelopeOf, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
@@ -16,11 +16,11 @@ const nodeIn = (frame: Frame, id: string): NodeFrame => {
   return node;
 };
 const ask = (frame: Frame, id: string, events: readonly TraceEvent[] = []) =>
-  renderPlainExplanation(whysOf(frame, events, nodeIn(frame, id))[0]);
+  renderPlainExplanation(explainNode(frame, events, nodeIn(frame, id))[0]);
 const decided = (why: ReturnType<typeof ask>) =>
   why.checks.filter(({ state }) => state === 'decides').map(({ section, value }) => [section, value]);
 const entry19 = (frame: Frame) => {
-  const why = whyEntry(frame, [], nodeIn(frame, 'S5'), 19);
+  const why = explainEntry(frame, [], nodeIn(frame, 'S5'), 19);
   return why === null ? null : renderPlainExplanation(why);
 };
 const members = (voters: string[], votersOutgoing: string[] = [], learners: string[] = []): Configuration => ({
@@ -32,7 +32,7 @@ const members = (voters: string[], votersOutgoing: string[] = [], learners: stri
 describe('a node that asks whether it could win', () => {
   it('says what it is promised, who is silent and that its term stays', () => {
     const answer = envelopeOf(preVoteReply({ from: 'S1', to: 'S2' }), { id: 9, deliverAt: 12_490 });
-    const frame = pictured(
+    const frame = exampleFrame(
       { S2: { role: 'preCandidate', votes: { S2: true, S3: false } }, S4: { status: 'down' } },
       { inFlight: [answer] },
     );
@@ -50,13 +50,13 @@ describe('a node that asks whether it could win', () => {
 describe('a leader with another duty', () => {
   it('hands over before anything else', () => {
     const transfer = { request: 1, target: 'S1', told: false, until: 12_530 };
-    const why = ask(pictured({ S5: { transfer } }), 'S5');
+    const why = ask(exampleFrame({ S5: { transfer } }), 'S5');
     expect(why.question).toBe('Why does S5 take no commands?');
     expect(why.answer).toMatch(/as far as S5 knows, it has 18 of 19 entries/);
     expect(decided(why)).toEqual([['T3.10', '18 < 19']]);
     expect(why.checks.map(({ value }) => value)).toContain('12.530 s');
     const order = envelopeOf(timeoutNow({ from: 'S5', to: 'S1', term: 4 }), { id: 9, deliverAt: 12_490 });
-    const told = ask(pictured({ S5: { transfer: { ...transfer, told: true } } }, { inFlight: [order] }), 'S5');
+    const told = ask(exampleFrame({ S5: { transfer: { ...transfer, told: true } } }, { inFlight: [order] }), 'S5');
     expect(told.answer).toMatch(/was told to start an election at once/);
     expect(told.chain).toMatchObject([{ text: 'S5’s TimeoutNow reaches S1', message: 9 }]);
   });
@@ -65,7 +65,7 @@ describe('a leader with another duty', () => {
     const config = members(['S2', 'S3', 'S4', 'S5']);
     const catchUp = { round: 1, target: 19, beganAt: 0, until: null };
     const change = { request: 1, voters: ['S1', 'S2', 'S3', 'S4', 'S5'], learners: [], catchUp };
-    const frame = pictured({ S5: { config, change }, S1: { config } });
+    const frame = exampleFrame({ S5: { config, change }, S1: { config } });
     const why = ask(frame, 'S5');
     expect(why.question).toBe('Why doesn’t S1 vote yet?');
     expect(why.answer).toBe('It has to catch up first. Round 1 goes up to entry 19, and as far as the leader knows, S1 has 18.');
@@ -75,12 +75,12 @@ describe('a leader with another duty', () => {
 
   it('needs two majorities while the configuration is joint', () => {
     const config = members(['S1', 'S2', 'S5'], ['S3', 'S4', 'S5']);
-    const progress = { S1: progressOf(20, 19), S2: progressOf(20, 19), S3: progressOf(18, 0), S4: progressOf(18, 0) };
-    const why = ask(pictured({ S5: { config, configIndex: 19, progress } }), 'S5');
+    const progress = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeProgress(18, 0), S4: makeProgress(18, 0) };
+    const why = ask(exampleFrame({ S5: { config, configIndex: 19, progress } }), 'S5');
     expect(why.question).toBe('Why does S5 need two majorities?');
     expect(why.answer).toMatch(/a majority of S3, S4 and S5 and a majority of S1, S2 and S5 have to agree\./);
     expect(why.answer).toMatch(/That entry has 1 of the 2 copies it needs from the old half, a majority of the new\.$/);
-    const done = ask(pictured({ S5: { config, configIndex: 18, commitIndex: 18, progress } }), 'S5');
+    const done = ask(exampleFrame({ S5: { config, configIndex: 18, commitIndex: 18, progress } }), 'S5');
     expect(done.answer).toMatch(/That entry is committed, so S5 moves on to the new members alone\.$/);
   });
 });
@@ -89,23 +89,23 @@ describe('a node without a vote', () => {
   const config = members(['S2', 'S3', 'S5']);
   it('is new', () => {
     const fresh = { entries: [], snapshotIndex: 0, commitIndex: 0, config, configIndex: 0, currentTerm: 0, leaderId: null };
-    const why = ask(pictured({ S1: fresh, S5: { config } }), 'S1');
+    const why = ask(exampleFrame({ S1: fresh, S5: { config } }), 'S1');
     expect(why.question).toBe('Why does S1 do nothing?');
     expect(why.checks.at(-1)).toMatchObject({ text: 'members', value: 'S2 S3 S5' });
   });
 
   it('was removed and knows, or hasn’t heard', () => {
-    const entries = entriesOf([1, 2, 2, 3, 3, 4], 12, [null, null, null, null, null, { config }]);
+    const entries = makeEntries([1, 2, 2, 3, 3, 4], 12, [null, null, null, null, null, { config }]);
     const removed = { config, configIndex: 18, entries };
-    expect(ask(pictured({ S1: removed, S5: removed }), 'S1').answer).toBe(
+    expect(ask(exampleFrame({ S1: removed, S5: removed }), 'S1').answer).toBe(
       'S1 was removed with entry 18, and knows it. It starts no election and counts in no majority.',
     );
-    const why = ask(pictured({ S5: removed }), 'S1');
+    const why = ask(exampleFrame({ S5: removed }), 'S1');
     expect(why.question).toBe('Why is S1 no longer a member?');
     expect(why.answer).toBe(
       'S1 was removed with entry 18, but that hasn’t reached it yet. S5 still sends to it until the change is committed.',
     );
-    const silent = ask(pictured({ S5: { ...removed, progress: {} } }), 'S1');
+    const silent = ask(exampleFrame({ S5: { ...removed, progress: {} } }), 'S1');
     expect(silent.answer).toMatch(/No leader sends it anything any more\.$/);
     expect(silent.remark).toMatch(/With CheckQuorum/);
   });
@@ -113,11 +113,11 @@ describe('a node without a vote', () => {
 
 describe('a node that gets a snapshot', () => {
   it('says which entry it lacks, and how much is there', () => {
-    const sending = { ...progressOf(11, 0), state: 'snapshot', snapshotIndex: 12 } as const;
+    const sending = { ...makeProgress(11, 0), state: 'snapshot', snapshotIndex: 12 } as const;
     const incoming = { leader: 'S5', lastIncludedIndex: 12, lastIncludedTerm: 1, bytes: 40, total: 84 };
     const empty = { entries: [], snapshotIndex: 0, snapshotTerm: 0, commitIndex: 0 };
     const last = envelopeOf(installSnapshot({ from: 'S5', to: 'S1', term: 4, offset: 40 }), { id: 9, deliverAt: 12_490 });
-    const frame = pictured({ S1: { ...empty, incoming }, S5: { progress: { S1: sending } } }, { inFlight: [last] });
+    const frame = exampleFrame({ S1: { ...empty, incoming }, S5: { progress: { S1: sending } } }, { inFlight: [last] });
     const why = ask(frame, 'S1');
     expect(why.question).toBe('Why does S1 get a snapshot?');
     expect(why.answer).toBe(
@@ -125,7 +125,7 @@ describe('a node that gets a snapshot', () => {
     );
     expect(decided(why)).toEqual([['P7', '11 ≤ 12']]);
     expect(why.chain).toMatchObject([{ text: 'S5’s chunk of the snapshot up to 12 reaches S1', message: 9 }]);
-    const begun = pictured({ S1: empty, S5: { progress: { S1: sending } } });
+    const begun = exampleFrame({ S1: empty, S5: { progress: { S1: sending } } });
     expect(ask(begun, 'S1').answer).toMatch(/None of it has arrived yet\.$/);
   });
 });
@@ -147,10 +147,10 @@ describe('a node that has just decided', () => {
       message: envelopeOf(requestVote({ from: 'S4', term: 7 })),
       notes: [ignored],
     });
-    expect(ask(pictured(), 'S2', [passed]).question).toBe('Why did S2 ignore S4?');
+    expect(ask(exampleFrame(), 'S2', [passed]).question).toBe('Why did S2 ignore S4?');
     const lost = note('quorumLost', 'checkQuorum', { term: 4, heard: 1, needed: 3, timeoutMs: 150 });
     const alone = traceEvent({ id: 999, time: 12_470, kind: 'timer', node: 'S2', notes: [lost] });
-    const why = ask(pictured(), 'S2', [alone]);
+    const why = ask(exampleFrame(), 'S2', [alone]);
     expect(why.question).toBe('Why did S2 step down?');
     expect(decided(why)).toEqual([['T6.2', '1 < 3']]);
   });
@@ -158,7 +158,7 @@ describe('a node that has just decided', () => {
 
 describe('an entry', () => {
   const withLast = (...commands: Command[]) =>
-    pictured({ S5: { entries: entriesOf([1, 2, 2, 3, 3, 4, 4], 12, [null, null, null, null, null, ...commands]) } });
+    exampleFrame({ S5: { entries: makeEntries([1, 2, 2, 3, 3, 4, 4], 12, [null, null, null, null, null, ...commands]) } });
 
   it('with members says on whom it is in force', () => {
     const frame = withLast(null, { config: members(['S1', 'S2', 'S5']) });

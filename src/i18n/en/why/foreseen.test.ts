@@ -13,14 +13,14 @@ import {
   requestVoteReply,
   timeoutNow,
 } from '../../../trace/event.testkit.ts';
-import { playedPictured, Stage } from '../../../session/facts/why/stage.testkit.ts';
+import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
 import { renderPlainExplanation } from './said.testkit.ts';
 
-let stage: Stage;
+let stage: ManualTestCluster;
 beforeAll(async () => {
-  stage = await playedPictured();
+  stage = await playExampleCluster();
 });
-const heard = (on: Stage, message: Message) => renderPlainExplanation(on.hears(message));
+const heard = (on: ManualTestCluster, message: Message) => renderPlainExplanation(on.explainDelivery(message));
 const told = (message: Message) => heard(stage, message);
 
 describe('an AppendEntries that arrives now', () => {
@@ -92,17 +92,17 @@ describe('an AppendEntries that arrives now', () => {
   });
 
   it('is not heard when the node is down or the link is cut, and waits when it is paused', async () => {
-    const quiet = await playedPictured();
+    const quiet = await playExampleCluster();
     const beat = appendEntries({ from: 'S5', to: 'S1', term: 4, prevLogIndex: 18, prevLogTerm: 4 });
-    await quiet.does({ type: 'pause', node: 'S1' });
+    await quiet.command({ type: 'pause', node: 'S1' });
     expect(heard(quiet, beat)).toMatchObject({
       answer: 'S1 accepts S5’s heartbeat from term 4.',
       remark: 'S1 is paused: the message waits in its inbox until it resumes.',
     });
-    await quiet.does({ type: 'cut', links: [{ from: 'S5', to: 'S1' }] });
+    await quiet.command({ type: 'cut', links: [{ from: 'S5', to: 'S1' }] });
     expect(heard(quiet, beat).answer).toBe('S5’s heartbeat to S1 is lost: the link from S5 to S1 is cut.');
-    await quiet.does({ type: 'crash', node: 'S1' });
-    await quiet.does({ type: 'heal', links: null });
+    await quiet.command({ type: 'crash', node: 'S1' });
+    await quiet.command({ type: 'heal', links: null });
     expect(heard(quiet, beat)).toMatchObject({ answer: 'S5’s heartbeat to S1 is lost: S1 is down.', checks: [], remark: null });
   });
 });
@@ -123,8 +123,8 @@ describe('an answer to an AppendEntries', () => {
 
   it('commits when it completes a majority, and not before', async () => {
     expect(told(ack).answer).toBe('S5 learns that S1 has its log up to entry 19: matchIndex was 18.');
-    const almost = await playedPictured();
-    await almost.delivers('AppendEntriesReply');
+    const almost = await playExampleCluster();
+    await almost.deliver('AppendEntriesReply');
     expect(heard(almost, ack).answer).toBe('S5 commits entry 19: 3 nodes have it, and 3 are needed.');
     expect(heard(almost, ack).facts).toEqual([['commitIndex', '18 → 19']]);
   });
@@ -138,7 +138,7 @@ describe('an answer to an AppendEntries', () => {
   it('that refuses moves nextIndex back, by a term or by one; one that is settled is ignored', async () => {
     const refusal = appendEntriesReply({ from: 'S3', to: 'S5', term: 4, prevLogIndex: 17, conflictTerm: 2, conflictIndex: 14 });
     expect(told(refusal).ladder).toEqual(['decides P5.3 18 → 16']);
-    expect(heard(await playedPictured({ fastBacktracking: false }), refusal).ladder).toEqual(['decides P5.3 18 → 17']);
+    expect(heard(await playExampleCluster({ fastBacktracking: false }), refusal).ladder).toEqual(['decides P5.3 18 → 17']);
     // At or above nextIndex: the page used to foretell that it moves nextIndex back.
     expect(told({ ...refusal, prevLogIndex: 20 })).toMatchObject({
       answer: 'S5 ignores S3’s refusal: it’s no longer waiting for an answer about entry 20.',
@@ -182,7 +182,7 @@ describe('a vote request', () => {
   });
 
   it('under a bug is answered as the bug does, and what the paper says stands beside it', async () => {
-    const blind = heard(await playedPictured({}, ['votes-blindly']), ask);
+    const blind = heard(await playExampleCluster({}, ['votes-blindly']), ask);
     expect(blind.answer).toBe(
       'S1 votes for S4 in term 5: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4.',
     );
@@ -193,8 +193,8 @@ describe('a vote request', () => {
   });
 
   it('and its answer count towards a majority', async () => {
-    const fresh = await Stage.of([{}, {}, {}]);
-    await fresh.does({ type: 'campaign', node: 'S1' });
+    const fresh = await ManualTestCluster.of([{}, {}, {}]);
+    await fresh.command({ type: 'campaign', node: 'S1' });
     const yes = requestVoteReply({ from: 'S2', to: 'S1', term: 1 });
     expect(heard(fresh, yes).answer).toBe('S1 becomes leader of term 1 with 2 of the 2 votes it needs.');
     expect(heard(fresh, yes).ladder).toEqual(['passes P5.2 1 = 1', 'decides P5.2 2 ≥ 2']);
@@ -205,7 +205,7 @@ describe('a vote request', () => {
 
 describe('a node that hears a leader', () => {
   it('passes over a vote request with CheckQuorum, its term with it, unless the leader asked for it', async () => {
-    const sticky = await playedPictured({ checkQuorum: true });
+    const sticky = await playExampleCluster({ checkQuorum: true });
     const ask = requestVote({ from: 'S4', to: 'S2', term: 5, lastLogIndex: 30, lastLogTerm: 4 });
     expect(heard(sticky, ask).ladder).toEqual([
       'decides P6, T4.2.3 0 ms < 150 ms',
@@ -231,15 +231,15 @@ describe('a node that hears a leader', () => {
 });
 
 it('a pre-vote’s answers begin the campaign when they are enough', async () => {
-  const asking = await Stage.of([{}, {}, {}, {}, {}], { preVote: true });
-  await asking.does({ type: 'campaign', node: 'S1' });
+  const asking = await ManualTestCluster.of([{}, {}, {}, {}, {}], { preVote: true });
+  await asking.command({ type: 'campaign', node: 'S1' });
   const yes = preVoteReply({ from: 'S2', to: 'S1', term: 0, forTerm: 1 });
   expect(heard(asking, yes)).toMatchObject({
     answer: 'S1 counts S2’s pre-vote: it has 2 of the 3 it needs to begin term 1.',
     remark: 'Until then its term stays 0, so it disturbs no leader.',
   });
-  await asking.delivers('PreVote', { to: 'S3' });
-  await asking.delivers('PreVoteReply', { from: 'S3' });
+  await asking.deliver('PreVote', { to: 'S3' });
+  await asking.deliver('PreVoteReply', { from: 'S3' });
   expect(heard(asking, yes).ladder.at(-1)).toBe('decides T9.6 3 ≥ 3');
   expect(heard(asking, yes).facts).toContainEqual(['currentTerm', '0 → 1']);
 });
@@ -256,7 +256,7 @@ describe('TimeoutNow', () => {
   it('does nothing to who is ahead, leads or has no vote', async () => {
     expect(told({ ...now, term: 3 }).ladder).toEqual(['decides P5.1 3 < 4']);
     expect(told({ ...now, to: 'S5' }).answer).toBe('S5 ignores S5’s TimeoutNow: it already leads.');
-    const listening = await Stage.of([{}, {}, {}], {}, [], ['S2']);
+    const listening = await ManualTestCluster.of([{}, {}, {}], {}, [], ['S2']);
     expect(heard(listening, { ...now, term: 0 }).answer).toBe('S2 ignores S5’s TimeoutNow: it is a learner, and can’t lead.');
   });
 });
@@ -285,12 +285,12 @@ describe('a chunk of a snapshot', () => {
   });
 
   it('installs the snapshot when it is the last, and its answer is an acknowledgement', async () => {
-    const compacted = await playedPictured();
-    await compacted.does({ type: 'compact', node: 'S5', upTo: 18 });
-    await compacted.does({ type: 'heartbeat', node: 'S5' });
-    await compacted.delivers('AppendEntries', { to: 'S4' });
-    await compacted.delivers('AppendEntriesReply', { from: 'S4' });
-    const [sent] = compacted.flying('InstallSnapshot', { to: 'S4' });
+    const compacted = await playExampleCluster();
+    await compacted.command({ type: 'compact', node: 'S5', upTo: 18 });
+    await compacted.command({ type: 'heartbeat', node: 'S5' });
+    await compacted.deliver('AppendEntries', { to: 'S4' });
+    await compacted.deliver('AppendEntriesReply', { from: 'S4' });
+    const [sent] = compacted.inFlight('InstallSnapshot', { to: 'S4' });
     if (sent === undefined) throw new Error('no snapshot is sent');
     const last = heard(compacted, sent.message);
     expect(last.answer).toBe(

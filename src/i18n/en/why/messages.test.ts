@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { fateOf, type MessageFate } from '../../../session/facts/requestAttempts.ts';
-import { toForesee, whyMessage } from '../../../session/facts/why/whyMessage.ts';
-import { pictured, playedPictured, type Stage } from '../../../session/facts/why/stage.testkit.ts';
+import { messageStatus, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
+import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
+import { exampleFrame, playExampleCluster, type ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { appendEntries, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
 import { renderPlainExplanation } from './said.testkit.ts';
 
 /** The answer, with what the page's engine foresees. */
-function why({ page }: Stage, envelope: Envelope) {
+function why({ page }: ManualTestCluster, envelope: Envelope) {
   const { frame, events } = page.state;
-  const fate = fateOf(frame, events, envelope);
-  const [arrival = null, again = null] = page.dryRun(toForesee(events, envelope, fate), frame.time);
-  const found = whyMessage(frame, events, envelope, fate, { arrival, again });
+  const fate = messageStatus(frame, events, envelope);
+  const [arrival = null, again = null] = page.dryRun(dryRunInputsForMessage(events, envelope, fate), frame.time);
+  const found = explainMessage(frame, events, envelope, fate, { arrival, again });
   return found === null ? null : renderPlainExplanation(found);
 }
 
@@ -46,20 +46,20 @@ const refused = traceEvent({
     }),
   ],
 });
-const frame = pictured({}, { eventCount: 2 });
+const frame = exampleFrame({}, { eventCount: 2 });
 const nothing = { arrival: null, again: null };
-const decided = (events: readonly TraceEvent[], envelope: Envelope, fate: MessageFate) => {
-  const found = whyMessage(frame, events, envelope, fate, nothing);
+const decided = (events: readonly TraceEvent[], envelope: Envelope, fate: MessageStatus) => {
+  const found = explainMessage(frame, events, envelope, fate, nothing);
   return found === null ? null : renderPlainExplanation(found);
 };
 
 /** S4 has refused S5's heartbeat; its answer is on the way. */
-async function refusing(): Promise<{ stage: Stage; refusal: Envelope }> {
-  const stage = await playedPictured();
-  await stage.does({ type: 'heartbeat', node: 'S5' });
-  const [beat] = stage.flying('AppendEntries', { to: 'S4' }).slice(-1);
-  await stage.does({ type: 'deliver', message: beat?.id ?? 0 });
-  const [refusal] = stage.flying('AppendEntriesReply', { from: 'S4' });
+async function refusing(): Promise<{ stage: ManualTestCluster; refusal: Envelope }> {
+  const stage = await playExampleCluster();
+  await stage.command({ type: 'heartbeat', node: 'S5' });
+  const [beat] = stage.inFlight('AppendEntries', { to: 'S4' }).slice(-1);
+  await stage.command({ type: 'deliver', message: beat?.id ?? 0 });
+  const [refusal] = stage.inFlight('AppendEntriesReply', { from: 'S4' });
   if (refusal === undefined) throw new Error('S4 did not refuse');
   return { stage, refusal };
 }
@@ -85,28 +85,28 @@ describe('why a message', () => {
 
   it('keeps to the recorded reason when the node has changed since', async () => {
     const { stage, refusal } = await refusing();
-    await stage.does({ type: 'crash', node: 'S4' });
+    await stage.command({ type: 'crash', node: 'S4' });
     const answer = why(stage, refusal);
     expect(answer?.checks.map((check) => check.value)).toEqual(['19 > 17']);
     expect(answer?.remark).toBeNull();
   });
 
   it('is judged by the numbers of then, not by those of now', async () => {
-    const stage = await playedPictured();
-    await stage.does({ type: 'heartbeat', node: 'S5' });
-    await stage.does({ type: 'campaign', node: 'S1' });
-    for (const { id } of stage.flying('AppendEntries', { to: 'S1' }).slice(-1)) await stage.does({ type: 'deliver', message: id });
-    const [refusal] = stage.flying('AppendEntriesReply', { from: 'S1' }).slice(-1);
+    const stage = await playExampleCluster();
+    await stage.command({ type: 'heartbeat', node: 'S5' });
+    await stage.command({ type: 'campaign', node: 'S1' });
+    for (const { id } of stage.inFlight('AppendEntries', { to: 'S1' }).slice(-1)) await stage.command({ type: 'deliver', message: id });
+    const [refusal] = stage.inFlight('AppendEntriesReply', { from: 'S1' }).slice(-1);
     const values = () => (refusal === undefined ? [] : why(stage, refusal)?.ladder);
     expect(values()?.[0]).toBe('decides P5.1 4 < 5');
-    await stage.does({ type: 'campaign', node: 'S1' });
+    await stage.command({ type: 'campaign', node: 'S1' });
     expect(values()).toEqual(['decides P5.1 4 < 5']);
   });
 
   it('is under way: what it would do, and what it would change', async () => {
-    const stage = await playedPictured();
-    await stage.does({ type: 'campaign', node: 'S4' });
-    const [ask] = stage.flying('RequestVote', { from: 'S4', to: 'S3' });
+    const stage = await playExampleCluster();
+    await stage.command({ type: 'campaign', node: 'S4' });
+    const [ask] = stage.inFlight('RequestVote', { from: 'S4', to: 'S3' });
     const answer = ask === undefined ? null : why(stage, ask);
     expect(answer?.question).toBe('What if it arrived now?');
     expect(answer?.answer).toBe(
@@ -120,13 +120,13 @@ describe('why a message', () => {
 
   it('has no answer before it is foreseen', () => {
     const ask = envelopeOf(requestVote({ from: 'S4', to: 'S1', term: 5 }), { id: 50, sentBy: 1 });
-    expect(whyMessage({ ...frame, inFlight: [ask] }, [timer], ask, { kind: 'inFlight' }, nothing)).toBeNull();
-    expect(toForesee([timer], ask, { kind: 'delivered', event: refused })).toEqual([]);
+    expect(explainMessage({ ...frame, inFlight: [ask] }, [timer], ask, { kind: 'inFlight' }, nothing)).toBeNull();
+    expect(dryRunInputsForMessage([timer], ask, { kind: 'delivered', event: refused })).toEqual([]);
   });
 
   it('did not arrive', () => {
     const told = (events: TraceEvent[], envelope: Envelope) =>
-      decided(events, envelope, fateOf({ ...frame, inFlight: [] }, events, envelope))?.answer;
+      decided(events, envelope, messageStatus({ ...frame, inFlight: [] }, events, envelope))?.answer;
     const lost = { ...request, lost: 'cut' as const };
     expect(told([{ ...timer, sent: [lost] }], lost)).toBe(
       'It was lost: the link from S3 to S2 was cut. S3 isn’t told. S2 lacks entries 16–18.',

@@ -1,10 +1,10 @@
 /** Converts explanations to the plain text that the user would see, so that tests can compare them. */
-import type { Why } from '../../../session/facts/why/whyQuestions.ts';
+import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import { plainText, type RichText } from '../../text.ts';
 import { whyWords as words } from './whyWords.ts';
 
 /** Renders every part of an explanation as a plain string. Optional parts that are empty become null. */
-export function renderPlainExplanation(why: Why) {
+export function renderPlainExplanation(why: Explanation) {
   const { question, answer, checks, remark } = words.format(why);
   const plainChecks = checks.map(({ text, section, value, state, paper }) => ({
     text: plainText(text),

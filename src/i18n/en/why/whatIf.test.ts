@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { playedPictured, Stage } from '../../../session/facts/why/stage.testkit.ts';
+import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
 import { renderPlainExplanation } from './said.testkit.ts';
 
 describe('what if it crashed now', () => {
-  let stage: Stage;
+  let stage: ManualTestCluster;
   beforeAll(async () => {
-    stage = await playedPictured();
+    stage = await playExampleCluster();
   });
 
   it('the leader: who could win then, by the core’s own elections', () => {
@@ -27,8 +27,8 @@ describe('what if it crashed now', () => {
     expect(renderPlainExplanation(stage.whatIf('S3', 'crash')).remark).toBe(
       'S5 still leads and reaches a majority. So the cluster keeps working.',
     );
-    const thin = await playedPictured();
-    for (const node of ['S1', 'S4']) await thin.does({ type: 'crash', node });
+    const thin = await playExampleCluster();
+    for (const node of ['S1', 'S4']) await thin.command({ type: 'crash', node });
     expect(renderPlainExplanation(thin.whatIf('S3', 'crash')).remark).toBe(
       'S5 still leads, but reaches no majority. So it can’t commit anything new.',
     );
@@ -36,8 +36,8 @@ describe('what if it crashed now', () => {
   });
 
   it('a companion of a leader that is cut off: the others elect one of their own', async () => {
-    const apart = await playedPictured();
-    await apart.does({
+    const apart = await playExampleCluster();
+    await apart.command({
       type: 'partition',
       groups: [
         ['S4', 'S5'],
@@ -48,46 +48,46 @@ describe('what if it crashed now', () => {
   });
 
   it('a split vote and a stale term keep nobody from winning the next election', async () => {
-    const split = await Stage.of([{}, {}, {}]);
-    await split.does({ type: 'campaign', node: 'S2' });
+    const split = await ManualTestCluster.of([{}, {}, {}]);
+    await split.command({ type: 'campaign', node: 'S2' });
     expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toBe('S2 and S3 could win the election that follows.');
-    for (let times = 0; times < 3; times += 1) await split.does({ type: 'campaign', node: 'S3' });
+    for (let times = 0; times < 3; times += 1) await split.command({ type: 'campaign', node: 'S3' });
     expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toBe('S2 and S3 could win the election that follows.');
   });
 
   it('a leader that is about to hear of a later term doesn’t stay one', async () => {
-    const late = await playedPictured();
-    await late.does({ type: 'campaign', node: 'S1' });
+    const late = await playExampleCluster();
+    await late.command({ type: 'campaign', node: 'S1' });
     expect(renderPlainExplanation(late.whatIf('S4', 'crash')).remark).toBe(
       'S2 and S5 could win the election that follows, S1 and S3 couldn’t.',
     );
   });
 
   it('under the bug that loses the disk nothing of it comes back', async () => {
-    const forgetful = await playedPictured({}, ['returns-with-empty-disk']);
+    const forgetful = await playExampleCluster({}, ['returns-with-empty-disk']);
     expect(renderPlainExplanation(forgetful.whatIf('S1', 'crash')).answer).toBe(
       'Its disk has term 4, its vote for S5 and its log up to 18. But with this bug it finds nothing there when it restarts.',
     );
   });
 
   it('a snapshot that isn’t on disk yet takes every entry with it that only it has', async () => {
-    const stage = await Stage.of([{ log: [1, 1] }, { log: [1, 1, 1, 1, 1] }, { log: [1, 1, 1, 1, 1] }]);
-    await stage.elects('S2', ['S3']);
-    await stage.delivers('AppendEntries');
-    await stage.delivers('AppendEntriesReply', { from: 'S3' });
-    await stage.does({ type: 'compact', node: 'S2', upTo: 6 });
-    await stage.delivers('AppendEntriesReply', { from: 'S1' });
-    await stage.does({ type: 'disk', settings: { fsyncMs: [0, 0], mode: 'manual' } });
-    await stage.delivers('InstallSnapshot');
+    const stage = await ManualTestCluster.of([{ log: [1, 1] }, { log: [1, 1, 1, 1, 1] }, { log: [1, 1, 1, 1, 1] }]);
+    await stage.elect('S2', ['S3']);
+    await stage.deliver('AppendEntries');
+    await stage.deliver('AppendEntriesReply', { from: 'S3' });
+    await stage.command({ type: 'compact', node: 'S2', upTo: 6 });
+    await stage.deliver('AppendEntriesReply', { from: 'S1' });
+    await stage.command({ type: 'disk', settings: { fsyncMs: [0, 0], mode: 'manual' } });
+    await stage.deliver('InstallSnapshot');
     expect(renderPlainExplanation(stage.whatIf('S1', 'crash')).answer).toBe('S1 loses entries 3–6: they are in memory only.');
   });
 
   it('goes by the bug: with half for a majority two of four could win', async () => {
     const four = [{}, {}, {}, {}];
     const crashed = async (bugs: string[]) => {
-      const stage = await Stage.of(four, {}, bugs);
-      await stage.does({ type: 'crash', node: 'S4' });
-      await stage.does({ type: 'crash', node: 'S3' });
+      const stage = await ManualTestCluster.of(four, {}, bugs);
+      await stage.command({ type: 'crash', node: 'S4' });
+      await stage.command({ type: 'crash', node: 'S3' });
       return renderPlainExplanation(stage.whatIf('S2', 'campaign')).remark;
     };
     expect(await crashed([])).toBe('S1 would vote for it, S3 and S4 are out of reach: S2 couldn’t win.');
@@ -96,7 +96,7 @@ describe('what if it crashed now', () => {
 });
 
 it('what is not on its disk yet is lost: entries, term and vote, and messages that wait for it', async () => {
-  const stage = new Stage();
+  const stage = new ManualTestCluster();
   const { page } = stage;
   await page.open({ ...page.state.setup, disk: { fsyncMs: [40, 40] } });
   await page.play(2000);
@@ -114,7 +114,7 @@ it('what is not on its disk yet is lost: entries, term and vote, and messages th
 
 describe('what if its timer fired, or it started again', () => {
   it('a follower campaigns: who would vote for it, and whether that is enough', async () => {
-    const stage = await playedPictured();
+    const stage = await playExampleCluster();
     const able = renderPlainExplanation(stage.whatIf('S2', 'campaign'));
     expect(able.answer).toBe('S2’s election timer fires: it becomes a candidate for term 5 and votes for itself.');
     expect(able.remark).toBe('S1, S3, S4 and S5 would vote for it: S2 would win.');
@@ -126,7 +126,7 @@ describe('what if its timer fired, or it started again', () => {
     expect(renderPlainExplanation(stage.whatIf('S3', 'campaign')).remark).toBe(
       'S4 would vote for it, S1, S2 and S5 would name a later term: S3 couldn’t win.',
     );
-    await stage.does({
+    await stage.command({
       type: 'cut',
       links: [
         { from: 'S2', to: 'S5' },
@@ -139,7 +139,7 @@ describe('what if its timer fired, or it started again', () => {
   });
 
   it('a leader sends heartbeats', async () => {
-    const stage = await playedPictured();
+    const stage = await playExampleCluster();
     expect(renderPlainExplanation(stage.whatIf('S5', 'heartbeat')).answer).toBe(
       'S5’s heartbeat timer fires: it sends AppendEntries to S1, S2, S3 and S4.',
     );
@@ -147,8 +147,8 @@ describe('what if its timer fired, or it started again', () => {
 
   it('a node that is down comes back with what is on its disk, or with nothing under the bug', async () => {
     const back = async (bugs: string[]) => {
-      const stage = await playedPictured({}, bugs);
-      await stage.does({ type: 'crash', node: 'S2' });
+      const stage = await playExampleCluster({}, bugs);
+      await stage.command({ type: 'crash', node: 'S2' });
       return renderPlainExplanation(stage.whatIf('S2', 'restart')).answer;
     };
     expect(await back([])).toBe(

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { whyEvent } from '../../../session/facts/why/chain.ts';
-import { whysOf } from '../../../session/facts/why/whyNode.ts';
-import { cutBetween, pictured, progressOf } from '../../../session/facts/why/stage.testkit.ts';
+import { explainEvent } from '../../../session/facts/why/chain.ts';
+import { explainNode } from '../../../session/facts/why/whyNode.ts';
+import { cutBetween, exampleFrame, makeProgress } from '../../../session/facts/why/stage.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   appendEntries,
@@ -19,14 +19,14 @@ import { renderPlainExplanation } from './said.testkit.ts';
 const ask = (frame: Frame, id: string, events: readonly TraceEvent[] = []) => {
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(id);
-  return renderPlainExplanation(whysOf(frame, events, node)[0]);
+  return renderPlainExplanation(explainNode(frame, events, node)[0]);
 };
 const apart = cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']);
-const allMatch = { S1: progressOf(20, 19), S2: progressOf(20, 19), S3: progressOf(18, 0), S4: progressOf(18, 0) };
+const allMatch = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeProgress(18, 0), S4: makeProgress(18, 0) };
 
 describe('the question about a leader', () => {
   it('is its first entry that waits, a command before a no-op', () => {
-    expect(ask(pictured(), 'S5').question).toBe('Why isn’t x←7 committed yet?');
+    expect(ask(exampleFrame(), 'S5').question).toBe('Why isn’t x←7 committed yet?');
   });
 
   it('is why it leads when nothing waits', () => {
@@ -36,7 +36,7 @@ describe('the question about a leader', () => {
       message: envelopeOf(requestVoteReply()),
       notes: [note('becameLeader', 'quorumSize', { term: 4, votes: 3, needed: 3 })],
     });
-    const frame = pictured({ S5: { commitIndex: 19, progress: allMatch } });
+    const frame = exampleFrame({ S5: { commitIndex: 19, progress: allMatch } });
     const answer = ask(frame, 'S5', [won]);
     expect(answer.question).toBe('Why does S5 lead?');
     expect(answer.checks[0]?.value).toBe('3 ≥ 3');
@@ -46,7 +46,7 @@ describe('the question about a leader', () => {
   it('is why it still believes, when its term is over', () => {
     const reply = appendEntriesReply({ prevLogIndex: 15 });
     const news = envelopeOf(reply, { id: 9, deliverAt: 12_494 });
-    const answer = ask(pictured({}, { inFlight: [news], cuts: cutBetween(['S5', 'S1'], ['S3', 'S4']) }), 'S3');
+    const answer = ask(exampleFrame({}, { inFlight: [news], cuts: cutBetween(['S5', 'S1'], ['S3', 'S4']) }), 'S3');
     expect(answer.question).toBe('Why does S3 still think it leads?');
     expect(answer.answer).toBe('S5 leads term 4 now, but S3 hasn’t heard of that yet.');
     expect(answer.checks.map((check) => check.value)).toEqual(['4 > 2', '3 ≥ 3', '2 < 3']);
@@ -57,7 +57,7 @@ describe('the question about a leader', () => {
 
 describe('the question about a candidate', () => {
   it('is what its votes wait for', () => {
-    const frame = pictured(
+    const frame = exampleFrame(
       { S1: { role: 'candidate', currentTerm: 5, votes: { S1: true, S2: false } }, S5: { status: 'down' } },
       { cuts: apart },
     );
@@ -68,7 +68,7 @@ describe('the question about a candidate', () => {
   });
 
   it('says that its own vote waits for the disk', () => {
-    const frame = pictured({ S1: { role: 'candidate', currentTerm: 5, votes: {} } });
+    const frame = exampleFrame({ S1: { role: 'candidate', currentTerm: 5, votes: {} } });
     expect(ask(frame, 'S1').remark).toBe('It first writes its own vote to disk. Then it asks the others.');
   });
 });
@@ -94,7 +94,7 @@ describe('the question about a follower', () => {
     });
 
   it('is its refusal while that is fresh', () => {
-    const fresh = ask(pictured(), 'S2', [refused(12_462)]);
+    const fresh = ask(exampleFrame(), 'S2', [refused(12_462)]);
     expect(fresh.question).toBe('Why did S2 refuse S3?');
     expect(fresh.checks).toMatchObject([{ section: 'P5.1', value: '2 < 4', state: 'decides' }]);
     const since = traceEvent({
@@ -102,8 +102,8 @@ describe('the question about a follower', () => {
       id: 11,
       notes: [note('appended', 'matchesPrevious', { from: 16, to: 18, already: 0 })],
     });
-    expect(ask(pictured(), 'S2', [refused(12_462), since]).question).toBe('Why isn’t S2 a candidate?');
-    expect(ask(pictured(), 'S2', [refused(11_000)]).question).toBe('Why isn’t S2 a candidate?');
+    expect(ask(exampleFrame(), 'S2', [refused(12_462), since]).question).toBe('Why isn’t S2 a candidate?');
+    expect(ask(exampleFrame(), 'S2', [refused(11_000)]).question).toBe('Why isn’t S2 a candidate?');
   });
 
   it('is its lost leadership before everything else', () => {
@@ -114,25 +114,25 @@ describe('the question about a follower', () => {
       message: envelopeOf(appendEntries({ term: 4 })),
       notes: [note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 })],
     });
-    expect(ask(pictured(), 'S2', [refused(12_462), down]).question).toBe('Why did S2 step down?');
+    expect(ask(exampleFrame(), 'S2', [refused(12_462), down]).question).toBe('Why did S2 step down?');
   });
 
   it('speaks of no timer where none runs', () => {
-    const { answer } = ask(pictured({}, { network: { ...pictured().network, mode: 'manual' } }), 'S2');
+    const { answer } = ask(exampleFrame({}, { network: { ...exampleFrame().network, mode: 'manual' } }), 'S2');
     expect(answer).toBe('It hears S5, the leader of term 4. In this run its election timer fires only when you say so.');
   });
 
   it('is what will be overwritten, then why it is cut off or behind', () => {
-    expect(ask(pictured(), 'S4').question).toBe('Why will x←9 be overwritten?');
-    const cut = pictured({ S1: { currentTerm: 3 } }, { cuts: cutBetween(['S5'], ['S1']) });
+    expect(ask(exampleFrame(), 'S4').question).toBe('Why will x←9 be overwritten?');
+    const cut = exampleFrame({ S1: { currentTerm: 3 } }, { cuts: cutBetween(['S5'], ['S1']) });
     expect(ask(cut, 'S1').answer).toBe('The link from S5 to S1 is cut, so S1 hears nothing from it.');
-    const behind = ask(pictured({ S1: { commitIndex: 17 } }), 'S1');
+    const behind = ask(exampleFrame({ S1: { commitIndex: 17 } }), 'S1');
     expect(behind.question).toBe('Why hasn’t S1 applied entry 18 yet?');
     expect(behind.answer).toMatch(/^S1 has it, but doesn’t know yet that it’s committed/);
   });
 
   it('is that its leader relies on entries that it has lost', () => {
-    const empty = pictured({
+    const empty = exampleFrame({
       S1: { commitIndex: 0, lastApplied: 0, entries: [], durableIndex: 0, snapshotIndex: 0 },
       S5: { progress: allMatch, snapshotIndex: 0, entries: noOps(1, 20, 4) },
     });
@@ -142,31 +142,35 @@ describe('the question about a follower', () => {
   });
 
   it('is why nobody leads, and whether it could', () => {
-    const none = pictured({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' }, S1: { electionAt: 12_520 } });
+    const none = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' }, S1: { electionAt: 12_520 } });
     const answer = ask(none, 'S1');
     expect(answer.question).toBe('Why is there no leader?');
     expect(answer.answer).toContain('The next election timer fires at 12.520 s, on S1.');
     expect(answer.checks.at(-1)?.value).toBe('3 ≥ 3');
-    const split = pictured({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' } }, { cuts: apart });
+    const split = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' } }, { cuts: apart });
     expect(ask(split, 'S1').remark).toBe('S1 can’t win an election now: it can’t reach a majority.');
     // S4's log ends in term 2, so only S3, whose log is no better in term but longer, is left to refuse it too.
-    const poor = pictured({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' }, S4: { entries: [], durableIndex: 12 } });
+    const poor = exampleFrame({
+      S3: { role: 'follower' },
+      S5: { status: 'down', role: 'follower' },
+      S4: { entries: [], durableIndex: 12 },
+    });
     expect(ask(poor, 'S4').remark).toBe('S4 can’t win an election now: too many voters have a newer log.');
   });
 
   it('is what stops a node that is down or paused', () => {
-    expect(ask(pictured({ S1: { status: 'down' } }), 'S1').remark).toBe('4 of 5 voters are up. That’s enough to go on.');
-    expect(ask(pictured({ S1: { status: 'down', error: 'missing: entry 3' } }), 'S1').answer).toBe(
+    expect(ask(exampleFrame({ S1: { status: 'down' } }), 'S1').remark).toBe('4 of 5 voters are up. That’s enough to go on.');
+    expect(ask(exampleFrame({ S1: { status: 'down', error: 'missing: entry 3' } }), 'S1').answer).toBe(
       'It stopped because of an error of its own: missing: entry 3.',
     );
-    expect(ask(pictured({ S1: { status: 'paused' } }), 'S1').question).toBe('Why does S1 do nothing?');
+    expect(ask(exampleFrame({ S1: { status: 'paused' } }), 'S1').question).toBe('Why does S1 do nothing?');
   });
 });
 
 it('promises nothing while a bug is on', () => {
   const cut = { cuts: apart, bugs: ['half-is-enough'] };
-  expect(ask(pictured({}, { cuts: apart }), 'S3').remark).toBe('S3 can’t commit anything more.');
-  expect(ask(pictured({}, cut), 'S3').remark).toBe('A bug is on, so Raft’s promises may not hold.');
+  expect(ask(exampleFrame({}, { cuts: apart }), 'S3').remark).toBe('S3 can’t commit anything more.');
+  expect(ask(exampleFrame({}, cut), 'S3').remark).toBe('A bug is on, so Raft’s promises may not hold.');
 });
 
 describe('an event as an answer', () => {
@@ -188,7 +192,7 @@ describe('an event as an answer', () => {
       message: envelopeOf(requestVoteReply(), { sentBy: 3, sentAt: 21 }),
       notes: [note('becameLeader', 'quorumSize', { term: 4, votes: 2, needed: 2 })],
     });
-    const why = renderPlainExplanation(whyEvent([timer, answer, disk, won], won));
+    const why = renderPlainExplanation(explainEvent([timer, answer, disk, won], won));
     expect(why.chain.map((item) => [item.time, item.text, item.state])).toEqual([
       [10, 'S5’s election timer fires', 'past'],
       [10, 'Vote request, S5 to S2', 'past'],

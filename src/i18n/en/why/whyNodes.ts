@@ -4,16 +4,16 @@
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { DryRunResult, CrashImpact, DryRunElection } from '../../../session/contract/foresight.ts';
-import type { Compared, Quantity, StatedFact, Value } from '../../../session/facts/why/check.ts';
+import type { CheckComparison, CheckOperand, CheckPhraseId, CheckValue } from '../../../session/facts/why/check.ts';
 import type {
-  Deaf,
+  NotFollowingReason,
   DiskContents,
   EventQuestions,
-  Lack,
-  Missing,
+  FollowerLag,
+  MissingVotes,
   NodeQuestions,
-  Short,
-  SupposedStep,
+  CannotWinReason,
+  WhatIfStep,
   WhyQuestionOf,
   WhyQuestions,
 } from '../../../session/facts/why/whyQuestions.ts';
@@ -172,22 +172,24 @@ function describeFollowers(followers: readonly string[], timed: boolean): RichTe
   return say` ${nodes(followers)} ${pluralize(followers.length, 'follows', 'follow')} it${timed ? say`: each heartbeat restarts ${one ? say`${node(only)}’s election timer` : 'their election timers'}` : ''}.`;
 }
 
-const notFollowingReasons: Record<Deaf, (id: TextArgument, leader: TextArgument, own: TextArgument, leaderTerm: TextArgument) => RichText> =
-  {
-    cut: (id, leader) => say`The link from ${leader} to ${id} is cut, so ${id} hears nothing from it.`,
-    paused: (id, leader) => say`${leader} is paused, so ${id} hears nothing from it.`,
-    beyond: (id, leader, own, leaderTerm) =>
-      say`${id} is in ${own} and ${leader} leads ${leaderTerm}, so ${id} refuses its messages. When ${leader} hears of the later term, it steps down.`,
-    another: (id, _, own) => say`${id} follows another leader of ${own}. That must never happen.`,
-    untold: (id, leader, _, leaderTerm) => say`${leader} leads ${leaderTerm}, but ${id} hasn’t heard that yet.`,
-  };
+const notFollowingReasons: Record<
+  NotFollowingReason,
+  (id: TextArgument, leader: TextArgument, own: TextArgument, leaderTerm: TextArgument) => RichText
+> = {
+  cut: (id, leader) => say`The link from ${leader} to ${id} is cut, so ${id} hears nothing from it.`,
+  paused: (id, leader) => say`${leader} is paused, so ${id} hears nothing from it.`,
+  beyond: (id, leader, own, leaderTerm) =>
+    say`${id} is in ${own} and ${leader} leads ${leaderTerm}, so ${id} refuses its messages. When ${leader} hears of the later term, it steps down.`,
+  another: (id, _, own) => say`${id} follows another leader of ${own}. That must never happen.`,
+  untold: (id, leader, _, leaderTerm) => say`${leader} leads ${leaderTerm}, but ${id} hasn’t heard that yet.`,
+};
 
-function cannotWin(id: string, short: Short): RichText {
+function cannotWin(id: string, short: CannotWinReason): RichText {
   return say`${node(id)} can’t win an election now: ${short === 'reach' ? 'it can’t reach a majority' : 'too many voters have a newer log'}.`;
 }
 
 /** Explains why a follower hasn't applied committed entries yet. `one` selects the singular. */
-function describeLag(id: TextArgument, leader: TextArgument, lack: Lack, one: boolean): RichText {
+function describeLag(id: TextArgument, leader: TextArgument, lack: FollowerLag, one: boolean): RichText {
   switch (lack.of) {
     case 'word':
       return say`${id} has ${one ? 'it' : 'them'}, but doesn’t know yet that ${one ? 'it’s' : 'they’re'} committed. ${
@@ -204,7 +206,7 @@ function describeLag(id: TextArgument, leader: TextArgument, lack: Lack, one: bo
   }
 }
 
-const sending: Record<Extract<Lack, { of: 'entries' }>['state'], (leader: TextArgument) => RichText> = {
+const sending: Record<Extract<FollowerLag, { of: 'entries' }>['state'], (leader: TextArgument) => RichText> = {
   coming: () => say`, which is on its way`,
   searched: (leader) => say`. ${leader} is still looking for the point up to which both logs agree`,
   next: (leader) => say`, which ${leader} sends next`,
@@ -218,7 +220,7 @@ function onDisk({ term: own, votedFor, last }: DiskContents): RichText {
   return joinWithAnd([[term(own)], ...(votedFor === null ? [] : [say`its vote for ${node(votedFor)}`]), log]);
 }
 
-const reasons: Record<Missing['because'], readonly [one: string, many: string]> = {
+const reasons: Record<MissingVotes['because'], readonly [one: string, many: string]> = {
   no: ['said no', 'said no'],
   asked: ['is being asked', 'are being asked'],
   writing: ['is still writing to its disk', 'are still writing to their disks'],
@@ -231,7 +233,7 @@ const reasons: Record<Missing['because'], readonly [one: string, many: string]> 
 };
 
 /** Says which nodes' votes are missing, and why. */
-function describeMissingVotes(missing: readonly Missing[]): RichText {
+function describeMissingVotes(missing: readonly MissingVotes[]): RichText {
   if (missing.length === 0) return [];
   return say`${joinWithAnd(missing.map((each) => say`${nodes(each.nodes)} ${pluralize(each.nodes.length, ...reasons[each.because])}`))}.`;
 }
@@ -242,7 +244,7 @@ function describeMissingVotes(missing: readonly Missing[]): RichText {
  * Formats the value or comparison shown beside a checked rule. `moot` words it as hypothetical, for a rule that wasn't reached
  * because an earlier rule decided.
  */
-export function formatCheckValue(value: Value, moot = false): RichText {
+export function formatCheckValue(value: CheckValue, moot = false): RichText {
   if (value === null || typeof value !== 'object') return quantity(value);
   if ('told' in value) return [checkPhrases[value.told]];
   if ('halves' in value) return [formatTally(value)];
@@ -254,11 +256,11 @@ export function formatCheckValue(value: Value, moot = false): RichText {
   return 'left' in value ? comparison(value, moot) : quantity(value);
 }
 
-function comparison({ left, is, right, at }: Compared, moot: boolean): RichText {
+function comparison({ left, is, right, at }: CheckComparison, moot: boolean): RichText {
   return say`${at === undefined ? '' : `${at}: `}${moot && is === '→' ? 'would be ' : ''}${quantity(left)} ${is} ${quantity(right)}`;
 }
 
-function quantity(of: Quantity): RichText {
+function quantity(of: CheckOperand): RichText {
   if (of === null) return ['none'];
   if (typeof of === 'number') return [String(of)];
   if ('term' in of) return [of.at === undefined ? `t${of.term}` : `t${of.term}@${of.at}`];
@@ -282,7 +284,7 @@ function instant(at: VirtualMs): string {
   return `${(at / 1000).toFixed(3)} s`;
 }
 
-const checkPhrases: Record<StatedFact, string> = {
+const checkPhrases: Record<CheckPhraseId, string> = {
   restarts: 'it restarts',
   runsOn: 'it keeps running',
   askedAgain: 'has asked again since',
@@ -330,8 +332,8 @@ export const eventAnswers: AnswerTable<EventQuestions> = {
       remark: say`A leader keeps sending entries until they’re acknowledged.`,
     };
   },
-  arrives: ({ foresight }) => ({ question: say`What if it arrived now?`, answer: describeEvent(foresight.event) }),
-  whatIf: ({ step, foresight }) => whatIfs[step](foresight),
+  arrives: ({ dryRun }) => ({ question: say`What if it arrived now?`, answer: describeEvent(dryRun.event) }),
+  whatIf: ({ step, dryRun }) => whatIfs[step](dryRun),
 };
 
 function eventQuestion(asks: EventQuestions['event']['asks'], event: TraceEvent): RichText {
@@ -360,7 +362,7 @@ export function messageWithSenderName({ id, message }: Envelope): RichText {
   return say`${node(message.from)}’s ${noun}`;
 }
 
-const whatIfs: { readonly [D in SupposedStep]: (foresight: DryRunResult) => ReturnType<AnswerTable<EventQuestions>['whatIf']> } = {
+const whatIfs: { readonly [D in WhatIfStep]: (foresight: DryRunResult) => ReturnType<AnswerTable<EventQuestions>['whatIf']> } = {
   crash: ({ before, loss, elections }) => ({
     question: say`What if ${node(before.node)} crashed now?`,
     answer: loss === null ? [] : describeCrashLosses(before, loss),

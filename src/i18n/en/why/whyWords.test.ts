@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
-import { cutBetween, pictured, progressOf } from '../../../session/facts/why/stage.testkit.ts';
+import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
+import { cutBetween, exampleFrame, makeProgress } from '../../../session/facts/why/stage.testkit.ts';
 import { entryAt } from '../../../session/facts/clusterFacts.ts';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { appendEntries, appendEntriesReply, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { renderPlainExplanation } from './said.testkit.ts';
@@ -13,27 +13,27 @@ const at = (frame: Frame, id: string) => {
   if (node === undefined) throw new Error(id);
   return node;
 };
-const why = (frame: Frame, id: string, index: number, events = [] as Parameters<typeof whyEntry>[1]) => {
-  const answer = whyEntry(frame, events, at(frame, id), index);
+const why = (frame: Frame, id: string, index: number, events = [] as Parameters<typeof explainEntry>[1]) => {
+  const answer = explainEntry(frame, events, at(frame, id), index);
   if (answer === null) throw new Error(`no entry ${index}`);
   return renderPlainExplanation(answer);
 };
 
-const x7 = entryAt(at(pictured(), 'S5'), 19);
+const x7 = entryAt(at(exampleFrame(), 'S5'), 19);
 const carrier = envelopeOf(appendEntries({ from: 'S5', to: 'S1', term: 4, prevLogIndex: 18, entries: x7 === null ? [] : [x7] }), {
   id: 7,
   deliverAt: 12_512,
 });
-const waiting = pictured({}, { inFlight: [carrier], cuts: cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']) });
+const waiting = exampleFrame({}, { inFlight: [carrier], cuts: cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']) });
 
 describe('with a bug on', () => {
   it('promises nothing of an entry that another log contradicts, and says who goes by what', () => {
     const nodes = [
-      nodeFrame('S1', { entries: entriesOf([1, 3]), commitIndex: 2 }),
-      nodeFrame('S2', { entries: entriesOf([1, 2]), role: 'leader', currentTerm: 4 }),
-      nodeFrame('S3', { entries: entriesOf([1, 2]) }),
+      makeNodeFrame('S1', { entries: makeEntries([1, 3]), commitIndex: 2 }),
+      makeNodeFrame('S2', { entries: makeEntries([1, 2]), role: 'leader', currentTerm: 4 }),
+      makeNodeFrame('S3', { entries: makeEntries([1, 2]) }),
     ];
-    const frame = frameOf(nodes, { bugs: ['commits-old-term'] });
+    const frame = makeFrame(nodes, { bugs: ['commits-old-term'] });
     const answers = frame.nodes.map((node) => why(frame, node.id, 2).answer);
     expect(answers).toEqual([
       'S1 treats it as committed.',
@@ -78,13 +78,13 @@ describe('an entry that is not committed', () => {
   });
 
   it('says when no majority can answer', () => {
-    const alone = pictured({ S1: { status: 'down' } }, { cuts: cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']) });
+    const alone = exampleFrame({ S1: { status: 'down' } }, { cuts: cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']) });
     expect(why(alone, 'S5', 19).remark).toBe('Only 2 of 5 voters can answer, so S5 can’t commit it now.');
   });
 
   it('has enough copies and still may not commit, for its term', () => {
-    const counted = { S1: progressOf(20, 19), S2: progressOf(20, 19), S3: progressOf(18, 0), S4: progressOf(18, 0) };
-    const later = pictured({ S5: { currentTerm: 5, progress: counted }, S1: { currentTerm: 5 }, S2: { currentTerm: 5 } });
+    const counted = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeProgress(18, 0), S4: makeProgress(18, 0) };
+    const later = exampleFrame({ S5: { currentTerm: 5, progress: counted }, S1: { currentTerm: 5 }, S2: { currentTerm: 5 } });
     const answer = why(later, 'S5', 19);
     expect(answer.answer).toBe(
       'S5 knows of copies on S1, S2 and S5, a majority. But it is from term 4, and S5 leads term 5: it can only be committed together with an entry from term 5.',
@@ -94,14 +94,14 @@ describe('an entry that is not committed', () => {
   });
 
   it('is in nobody’s hand while nobody leads', () => {
-    const leaderless = pictured({ S5: { role: 'follower', progress: {} }, S3: { role: 'follower' } });
+    const leaderless = exampleFrame({ S5: { role: 'follower', progress: {} }, S3: { role: 'follower' } });
     expect(why(leaderless, 'S5', 19).answer).toMatch(/^S2 and S5 have it. It can stay if one of them wins/);
   });
 });
 
 describe('an entry that will be overwritten', () => {
   it('names what is there instead, and that nothing promised is lost', () => {
-    const answer = why(pictured(), 'S3', 17);
+    const answer = why(exampleFrame(), 'S3', 17);
     expect(answer.question).toBe('Why will z←1 be overwritten?');
     expect(answer.answer).toBe(
       'At index 16 an entry from term 3 is committed, but S3 has one from term 2 there. S5 will make S3 replace entries 16–18.',
@@ -113,10 +113,10 @@ describe('an entry that will be overwritten', () => {
 
 describe('an entry that is committed', () => {
   it('is on a majority of disks, and says so where the node doesn’t know yet', () => {
-    expect(why(pictured(), 'S1', 18).answer).toBe(
+    expect(why(exampleFrame(), 'S1', 18).answer).toBe(
       'S1, S2 and S5 have it on disk, and 3 are enough for a majority. So no node can be elected leader without it.',
     );
-    expect(why(pictured({ S1: { commitIndex: 17 } }), 'S1', 18).answer).toMatch(/S1 itself doesn’t know yet: its commitIndex is 17\.$/);
+    expect(why(exampleFrame({ S1: { commitIndex: 17 } }), 'S1', 18).answer).toMatch(/S1 itself doesn’t know yet: its commitIndex is 17\.$/);
   });
 
   it('remembers the moment, and with what it was committed', () => {
@@ -127,12 +127,12 @@ describe('an entry that is committed', () => {
       node: 'S5',
       notes: [note('commitAdvanced', 'mayCommit', { from: 15, to: 18, copies: 3, needed: 3, leaderCommit: null, proven: null })],
     });
-    const answer = why(pictured(), 'S5', 16, [commit]);
+    const answer = why(exampleFrame(), 'S5', 16, [commit]);
     expect(answer.remark).toBe('S5 committed it in one step with the entries up to 18.');
     expect(answer.chain.at(-1)?.event).toBe(900);
   });
 
   it('may be in the snapshot', () => {
-    expect(why(pictured(), 'S5', 12).answer).toMatch(/^S5 has compacted its log up to entry 12/);
+    expect(why(exampleFrame(), 'S5', 12).answer).toMatch(/^S5 has compacted its log up to entry 12/);
   });
 });

@@ -6,17 +6,17 @@ import type { NoteKind } from '../../../raft/notes.ts';
 import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleBook.ts';
 import type { Command } from '../../../raft/types.ts';
 import type { DryRunResult } from '../../../session/contract/foresight.ts';
-import type { Check, FactCheck, FactName, RuleCheck, Value } from '../../../session/facts/why/check.ts';
+import type { ExplanationCheck, FactCheck, FactCheckName, RuleCheck, CheckValue } from '../../../session/facts/why/check.ts';
 import type {
-  CauseLink,
-  Copies,
-  CopyState,
+  CauseChainLink,
+  EntryCopyStates,
+  EntryCopyState,
   EntryQuestions,
   MemberQuestions,
-  OfEntry,
-  Remark,
-  Unsure,
-  Why,
+  ExplainedEntry,
+  ExplanationRemark,
+  UncertaintyReason,
+  Explanation,
   WhyQuestion,
   WhyQuestions,
 } from '../../../session/facts/why/whyQuestions.ts';
@@ -54,7 +54,7 @@ function commandLabel(command: Command): string {
   return 'cas' in command ? `cas ${short(command.cas[0])}` : `append to ${short(command.append[0])}`;
 }
 
-const named = ({ command, index: at }: OfEntry): RichText => say`${commandLabel(command)} (${entry(at)})`;
+const named = ({ command, index: at }: ExplainedEntry): RichText => say`${commandLabel(command)} (${entry(at)})`;
 
 const entryAnswers: AnswerTable<EntryQuestions> = {
   compacted: ({ node: id, index: at, through }) => ({
@@ -126,7 +126,7 @@ const entryAnswers: AnswerTable<EntryQuestions> = {
  * Describes the copies that the leader knows of, which may be fewer than exist:
  * `S5 knows of its own copy only: 1 of the 3 copies it needs.`
  */
-function describeKnownCopies(leader: string, copies: Copies): RichText {
+function describeKnownCopies(leader: string, copies: EntryCopyStates): RichText {
   const have = nodesInState(copies, 'counted');
   if (copies.tally.reached) return say`${node(leader)} knows of copies on ${nodes(have)}, a majority.`;
   const of = describeTally(copies.tally, 'copies');
@@ -136,7 +136,7 @@ function describeKnownCopies(leader: string, copies: Copies): RichText {
 }
 
 /** Reasons why a node's copy of an entry doesn't count yet, in singular and plural. */
-const waiting: Record<Exclude<CopyState, 'counted'>, readonly [one: string, many: string]> = {
+const waiting: Record<Exclude<EntryCopyState, 'counted'>, readonly [one: string, many: string]> = {
   answering: ['has it on disk and has answered', 'have it on disk and have answered'],
   unheard: ['has it on disk but hasn’t said so yet', 'have it on disk but haven’t said so yet'],
   writing: ['is still writing it to disk', 'are still writing it to disk'],
@@ -149,16 +149,16 @@ const waiting: Record<Exclude<CopyState, 'counted'>, readonly [one: string, many
 };
 
 /** Describes the copies that don't count yet, with one short sentence for each reason. */
-function describeMissingCopies(copies: Copies): RichText {
+function describeMissingCopies(copies: EntryCopyStates): RichText {
   return joinTexts(
     Object.entries(waiting).map(([state, [one, many]]) => {
-      const ids = nodesInState(copies, state as CopyState);
+      const ids = nodesInState(copies, state as EntryCopyState);
       return ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, one, many)}.`;
     }),
   );
 }
 
-function nodesInState({ states }: Copies, wanted: CopyState): string[] {
+function nodesInState({ states }: EntryCopyStates, wanted: EntryCopyState): string[] {
   return [...states].filter(([, state]) => state === wanted).map(([id]) => id);
 }
 
@@ -227,7 +227,7 @@ interface CheckText {
   readonly paper: RichText;
 }
 
-function formatCheck(check: Check): CheckText {
+function formatCheck(check: ExplanationCheck): CheckText {
   if ('fact' in check) return { text: factLabel(check), section: null, value: formatCheckValue(check.value), state: 'fact', paper: [] };
   const { state, value, paper } = check;
   const { sentence, section } = check.rule === 'commits' ? commitRule : ruleDescriptions[check.rule];
@@ -246,7 +246,7 @@ const commitRule: RuleDescription = {
   sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
 };
 
-function paperSays(says: boolean | Value | null): RichText {
+function paperSays(says: boolean | CheckValue | null): RichText {
   if (typeof says === 'boolean') return [`The paper says ${says ? 'yes' : 'no'}.`];
   return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${formatCheckValue(says)}.`;
 }
@@ -260,7 +260,7 @@ function factLabel({ fact, of }: FactCheck): RichText {
  * The label of each fact. The paper's variable names shouldn't be translated. For a count, the value beside the label compares it
  * with the number needed.
  */
-const factLabels: Record<FactName, string | ((of: number | string) => string)> = {
+const factLabels: Record<FactCheckName, string | ((of: number | string) => string)> = {
   role: 'role',
   currentTerm: 'currentTerm',
   votedFor: 'votedFor',
@@ -305,15 +305,15 @@ function sentencesOf(question: WhyQuestion): AnswerSentences {
   return (answers[question.kind] as (question: WhyQuestion) => AnswerSentences)(question);
 }
 
-function question({ about }: Why): RichText {
+function question({ about }: Explanation): RichText {
   return sentencesOf(about).question;
 }
 
-function formatExplanation(answer: Why): ExplanationText {
-  const { about, unsure } = answer;
+function formatExplanation(answer: Explanation): ExplanationText {
+  const { about, uncertainty } = answer;
   const { question, answer: text, remark = [], promise } = sentencesOf(about);
   const checks = answer.checks.length === 0 ? decidingRuleCheck(about) : answer.checks.map(formatCheck);
-  const expected = promise === undefined ? [] : unsure === null ? promise : [uncertaintyWarnings[unsure]];
+  const expected = promise === undefined ? [] : uncertainty === null ? promise : [uncertaintyWarnings[uncertainty]];
   return {
     question,
     answer: text,
@@ -324,7 +324,7 @@ function formatExplanation(answer: Why): ExplanationText {
   };
 }
 
-const uncertaintyWarnings: Record<Unsure, string> = {
+const uncertaintyWarnings: Record<UncertaintyReason, string> = {
   bug: 'A bug is on, so Raft’s promises may not hold.',
   code: 'This run has code of its own, so Raft’s promises hold only if that code is right.',
   broken: 'A property is broken, so Raft’s promises no longer hold.',
@@ -346,10 +346,10 @@ function sectionsOf(checks: readonly CheckText[]): string[] {
 
 function sideEffectsOf(about: WhyQuestion): readonly EventSideEffect[] {
   if (about.kind === 'event') return about.only === undefined ? listSideEffects(about.event) : [];
-  return about.kind === 'arrives' || about.kind === 'whatIf' ? listSideEffects(about.foresight.event) : [];
+  return about.kind === 'arrives' || about.kind === 'whatIf' ? listSideEffects(about.dryRun.event) : [];
 }
 
-function remarkText(remark: Remark): RichText {
+function remarkText(remark: ExplanationRemark): RichText {
   switch (remark.kind) {
     case 'inForce':
       return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'uses', 'use')} this list of members: it counts as soon as it’s in the log, even before it’s committed.`;
@@ -367,7 +367,7 @@ function remarkText(remark: Remark): RichText {
 }
 
 /** Describes one step in the chain of causes. */
-function describeCauseLink(of: CauseLink): RichText {
+function describeCauseLink(of: CauseChainLink): RichText {
   switch (of.kind) {
     case 'event':
     case 'foreseen':
@@ -389,13 +389,13 @@ function describeCauseLink(of: CauseLink): RichText {
 
 // Returns the remarks that follow the main sentence about a dry run.
 
-function dryRunRemarks({ foresight, spared }: Extract<Remark, { kind: 'foreseen' }>): RichText {
-  const { event, paper, waits, before } = foresight;
+function dryRunRemarks({ dryRun, spared }: Extract<ExplanationRemark, { kind: 'foreseen' }>): RichText {
+  const { event, paper, waits, before } = dryRun;
   const byTerm = event.notes.some(({ what, rule }) => what === 'appendRefused' && rule === 'isStale');
   return joinTexts([
     waits ? say`${node(before.node)} is paused: the message waits in its inbox until it resumes.` : [],
     spared === 0
-      ? messageTypeRemark(foresight)
+      ? messageTypeRemark(dryRun)
       : say`${byTerm ? 'The term alone' : 'This check'} keeps ${countWithNoun(spared, 'committed entry', 'committed entries')} safe here.`,
     paper === null ? [] : say`By the paper’s rules: ${describeEvent(paper)}`,
   ]);

@@ -17,7 +17,7 @@ import { entryAt } from '../clusterFacts.ts';
 export interface ConsoleLine {
   readonly event: EventId;
   readonly time: VirtualMs;
-  readonly says: ConsoleFact;
+  readonly fact: ConsoleFact;
   readonly tone: ConsoleTone;
 }
 
@@ -50,10 +50,10 @@ export type ConsoleFact =
  * The node that a given node believes to be the leader. Null if it believes there is none, and undefined if it has not learned
  * anything yet.
  */
-export type Belief = NodeId | null | undefined;
+export type BelievedLeader = NodeId | null | undefined;
 
 /** A placeholder for a belief formed before the event window starts. No node has the empty string as its id. */
-const OUT_OF_REACH: Belief = '';
+const BEFORE_WINDOW: BelievedLeader = '';
 
 /** Looks up a node's log entry, so that a console line can show its command. */
 export type EntryLookup = (node: NodeId, index: LogIndex) => Entry | null;
@@ -61,32 +61,32 @@ export type EntryLookup = (node: NodeId, index: LogIndex) => Entry | null;
 type ToneAndFact = readonly [tone: ConsoleTone, says: ConsoleFact];
 
 /** The number of commands that one console line shows when many entries are appended or applied together. */
-const MOST_COMMANDS = 4;
+const MAX_SHOWN_COMMANDS = 4;
 
 /** Returns the lines that `event` adds to its node's console, and the node's believed leader afterwards. */
-function linesOf(event: TraceEvent, before: Belief, lookup: EntryLookup): { lines: ConsoleLine[]; belief: Belief } {
+function linesOf(event: TraceEvent, before: BelievedLeader, lookup: EntryLookup): { lines: ConsoleLine[]; belief: BelievedLeader } {
   const { node } = event;
   if (node === null) return { lines: [], belief: before };
-  const said: ToneAndFact[] = [];
-  let belief: Belief = before;
+  const produced: ToneAndFact[] = [];
+  let belief: BelievedLeader = before;
   const process = processLine(event);
   if (process !== null) {
-    said.push(process);
+    produced.push(process);
     if (event.command?.type !== 'pause' && event.command?.type !== 'resume') belief = undefined;
   }
   for (const note of event.notes) {
-    belief = believes(note, node, belief);
+    belief = beliefAfterNote(note, node, belief);
     const line = noteLine(event, note, lookup);
-    if (line !== null) said.push(line);
+    if (line !== null) produced.push(line);
   }
   // "No leader" is worth a line only if the node had a belief before.
-  const news = belief !== before && belief !== undefined && (belief !== null || before !== undefined);
-  if (news) said.push(['leader', { kind: 'leader', leader: belief ?? null }]);
-  const lines = said.map(([tone, says]) => ({ event: event.id, time: event.time, says, tone }));
+  const hasNewLeader = belief !== before && belief !== undefined && (belief !== null || before !== undefined);
+  if (hasNewLeader) produced.push(['leader', { kind: 'leader', leader: belief ?? null }]);
+  const lines = produced.map(([tone, fact]) => ({ event: event.id, time: event.time, says: fact, tone }));
   return { lines, belief };
 }
 
-function believes(note: Note, node: NodeId, before: Belief): Belief {
+function beliefAfterNote(note: Note, node: NodeId, before: BelievedLeader): BelievedLeader {
   switch (note.what) {
     case 'becameLeader':
       return node;
@@ -129,13 +129,13 @@ function processLine(event: TraceEvent): ToneAndFact | null {
 function noteLine(event: TraceEvent, note: Note, lookup: EntryLookup): ToneAndFact | null {
   switch (note.what) {
     case 'electionStarted':
-      return ['role', { kind: 'election', note, because: whyElection(event) }];
+      return ['role', { kind: 'election', note, because: electionTrigger(event) }];
     case 'appended':
-      return note.values.to < note.values.from ? null : ['data', entries('append', event, note.values, lookup)];
+      return note.values.to < note.values.from ? null : ['data', entriesFact('append', event, note.values, lookup)];
     case 'proposed':
-      return ['data', entries('append', event, { from: note.values.index, to: note.values.index }, lookup)];
+      return ['data', entriesFact('append', event, { from: note.values.index, to: note.values.index }, lookup)];
     case 'applied':
-      return ['data', entries('apply', event, note.values, lookup)];
+      return ['data', entriesFact('apply', event, note.values, lookup)];
     case 'chunkTaken':
       return note.values.done ? null : ['data', { kind: 'note', note }];
     case 'steppedDown': {
@@ -196,57 +196,57 @@ const tones: Partial<Record<Note['what'], ConsoleTone>> = {
 };
 
 /** Returns what triggered the election that starts in this event. */
-function whyElection(event: TraceEvent): 'timeout' | 'preVote' | 'transfer' {
+function electionTrigger(event: TraceEvent): 'timeout' | 'preVote' | 'transfer' {
   const type = event.message?.message.type;
   return type === 'PreVoteReply' ? 'preVote' : type === 'TimeoutNow' ? 'transfer' : 'timeout';
 }
 
-function entries(
+function entriesFact(
   did: 'append' | 'apply',
   event: TraceEvent,
   { from, to }: { readonly from: LogIndex; readonly to: LogIndex },
   lookup: EntryLookup,
 ): ConsoleFact {
   const commands: Command[] = [];
-  for (let index = from; index <= Math.min(to, from + MOST_COMMANDS - 1); index += 1) {
+  for (let index = from; index <= Math.min(to, from + MAX_SHOWN_COMMANDS - 1); index += 1) {
     const written = event.persist.flatMap((write) => write.append).find((entry) => entry.index === index);
     const entry = written ?? lookup(event.node ?? '', index);
     if (entry !== null) commands.push(entry.command);
   }
-  return { kind: 'entries', did, from, to, commands, more: to - from >= MOST_COMMANDS };
+  return { kind: 'entries', did, from, to, commands, more: to - from >= MAX_SHOWN_COMMANDS };
 }
 
 // Incremental reading: during playback, only new events are turned into lines.
 
 /** The number of lines that one node's console keeps. Older lines are dropped. */
-export const CONSOLE_LINES = 1500;
+export const MAX_CONSOLE_LINES = 1500;
 
-export type Consoles = ReadonlyMap<NodeId, readonly ConsoleLine[]>;
+export type ConsoleLinesByNode = ReadonlyMap<NodeId, readonly ConsoleLine[]>;
 
 /** Turns events into console lines incrementally, remembering what it has already read. */
 export interface ConsoleReader {
   /** Returns all consoles at the frame's cursor. A node without new lines keeps the same array object. */
-  read(events: readonly TraceEvent[], frame: Frame): Consoles;
+  read(events: readonly TraceEvent[], frame: Frame): ConsoleLinesByNode;
 }
 
 /** Creates a `ConsoleReader` that has not read any events yet. */
 export function createConsoleReader(): ConsoleReader {
   let lines = new Map<NodeId, readonly ConsoleLine[]>();
-  let beliefs = new Map<NodeId, Belief>();
+  let beliefs = new Map<NodeId, BelievedLeader>();
   let last: TraceEvent | null = null;
   return {
     read(events, frame) {
-      if (!continues(events, last, frame.eventCount)) {
+      if (!canAppend(events, last, frame.eventCount)) {
         lines = new Map();
         beliefs = new Map();
         last = null;
       }
-      const fresh = unread(events, last, frame.eventCount);
+      const fresh = unreadEvents(events, last, frame.eventCount);
       const first = last === null ? fresh[0] : undefined;
       const begins = first !== undefined && first.id > 1;
-      if (begins) for (const node of frame.nodes) beliefs.set(node.id, OUT_OF_REACH);
-      if (fresh.length > 0) lines = extend(lines, beliefs, fresh, lookupIn(frame));
-      if (begins) lines = withBeginning(lines, beliefs, frame, first);
+      if (begins) for (const node of frame.nodes) beliefs.set(node.id, BEFORE_WINDOW);
+      if (fresh.length > 0) lines = appendLines(lines, beliefs, fresh, createEntryLookup(frame));
+      if (begins) lines = prependWindowStart(lines, beliefs, frame, first);
       last = fresh.at(-1) ?? last;
       return lines;
     },
@@ -254,38 +254,38 @@ export function createConsoleReader(): ConsoleReader {
 }
 
 /** Returns whether the existing lines can be extended from `events`. They cannot after a backward seek, a branch switch or a gap. */
-function continues(events: readonly TraceEvent[], last: TraceEvent | null, eventCount: EventId): boolean {
+function canAppend(events: readonly TraceEvent[], last: TraceEvent | null, eventCount: EventId): boolean {
   const first = events[0];
   if (last === null || first === undefined) return last === null;
   return last.id <= eventCount && events[last.id - first.id] === last;
 }
 
-function unread(events: readonly TraceEvent[], last: TraceEvent | null, eventCount: EventId): readonly TraceEvent[] {
+function unreadEvents(events: readonly TraceEvent[], last: TraceEvent | null, eventCount: EventId): readonly TraceEvent[] {
   const first = events[0];
   if (first === undefined) return [];
   const from = last === null ? 0 : last.id - first.id + 1;
   return events.slice(from, Math.max(from, eventCount - first.id + 1));
 }
 
-function extend(
+function appendLines(
   before: ReadonlyMap<NodeId, readonly ConsoleLine[]>,
-  beliefs: Map<NodeId, Belief>,
+  beliefs: Map<NodeId, BelievedLeader>,
   fresh: readonly TraceEvent[],
   lookup: EntryLookup,
 ): Map<NodeId, readonly ConsoleLine[]> {
   const added = new Map<NodeId, ConsoleLine[]>();
   for (const event of fresh) {
     if (event.node === null) continue;
-    const said = linesOf(event, beliefs.get(event.node), lookup);
-    beliefs.set(event.node, said.belief);
-    if (said.lines.length === 0) continue;
+    const produced = linesOf(event, beliefs.get(event.node), lookup);
+    beliefs.set(event.node, produced.belief);
+    if (produced.lines.length === 0) continue;
     const sofar = added.get(event.node);
-    if (sofar === undefined) added.set(event.node, said.lines);
-    else sofar.push(...said.lines);
+    if (sofar === undefined) added.set(event.node, produced.lines);
+    else sofar.push(...produced.lines);
   }
   if (added.size === 0) return before as Map<NodeId, readonly ConsoleLine[]>;
   const after = new Map(before);
-  for (const [node, more] of added) after.set(node, [...(before.get(node) ?? []), ...more].slice(-CONSOLE_LINES));
+  for (const [node, more] of added) after.set(node, [...(before.get(node) ?? []), ...more].slice(-MAX_CONSOLE_LINES));
   return after;
 }
 
@@ -293,20 +293,20 @@ function extend(
  * Prepends a marker to each console, for an event window that starts in the middle of the run. If no event in the window changed
  * a node's believed leader, its current belief held all along and is shown first.
  */
-function withBeginning(
+function prependWindowStart(
   lines: ReadonlyMap<NodeId, readonly ConsoleLine[]>,
-  beliefs: Map<NodeId, Belief>,
+  beliefs: Map<NodeId, BelievedLeader>,
   frame: Frame,
   { id: event, time }: TraceEvent,
 ): Map<NodeId, readonly ConsoleLine[]> {
   const whole = new Map<NodeId, readonly ConsoleLine[]>();
   for (const node of frame.nodes) {
-    const begin: ConsoleLine[] = [{ event, time, says: { kind: 'begins' }, tone: 'plain' }];
-    if (beliefs.get(node.id) === OUT_OF_REACH) {
+    const begin: ConsoleLine[] = [{ event, time, fact: { kind: 'begins' }, tone: 'plain' }];
+    if (beliefs.get(node.id) === BEFORE_WINDOW) {
       beliefs.set(node.id, node.leaderId);
-      begin.push({ event, time, says: { kind: 'leader', leader: node.leaderId }, tone: 'leader' });
+      begin.push({ event, time, fact: { kind: 'leader', leader: node.leaderId }, tone: 'leader' });
     }
-    whole.set(node.id, [...begin, ...(lines.get(node.id) ?? [])].slice(-CONSOLE_LINES));
+    whole.set(node.id, [...begin, ...(lines.get(node.id) ?? [])].slice(-MAX_CONSOLE_LINES));
   }
   return whole;
 }
@@ -315,7 +315,7 @@ function withBeginning(
  * Looks an entry up in the node's own log, or else in the log of any node that has committed that index, since committed entries
  * are the same everywhere.
  */
-function lookupIn(frame: Frame): EntryLookup {
+function createEntryLookup(frame: Frame): EntryLookup {
   return (id, index) => {
     const own = frame.nodes.find((node) => node.id === id);
     const find = (node: NodeFrame | undefined) => (node === undefined ? null : entryAt(node, index));
@@ -325,11 +325,11 @@ function lookupIn(frame: Frame): EntryLookup {
 
 // The three files through which the page shows a node's state: its log, its term and vote, and its state machine.
 
-export type FileName = '.log' | '.storage' | '.state_machine';
+export type NodeFileName = '.log' | '.storage' | '.state_machine';
 
 /** The contents of one of a node's state files, divided into lines that would survive a crash and lines that would not. */
 export interface NodeFile {
-  readonly name: FileName;
+  readonly name: NodeFileName;
   /** The file name for a download, such as `S1.log`. */
   readonly fileName: string;
   /** The lines that are on disk. */
@@ -337,21 +337,21 @@ export interface NodeFile {
   /** The lines that exist only in memory. */
   readonly volatile: readonly string[];
   /** An explanation of why the file is empty or what it leaves out. Null if none is needed. */
-  readonly remark: FileRemark | null;
+  readonly remark: NodeFileRemark | null;
 }
 
 /**
  * An explanation shown with a node's state file. For the dict, `snapshot` says whether it is built from a snapshot as well as
  * from the log.
  */
-export type FileRemark =
+export type NodeFileRemark =
   | { readonly kind: 'snapshot'; readonly upTo: LogIndex }
   | { readonly kind: 'noEntries' }
   | { readonly kind: 'dictDown'; readonly node: NodeId; readonly snapshot: boolean }
   | { readonly kind: 'dict'; readonly lastApplied: LogIndex; readonly snapshot: boolean };
 
 /** Builds one of a node's state files. For a node that is down, it has the contents of the disk. */
-export function fileOf(node: NodeFrame, name: FileName): NodeFile {
+export function buildNodeFile(node: NodeFrame, name: NodeFileName): NodeFile {
   switch (name) {
     case '.log':
       return logFile(node);
@@ -366,7 +366,7 @@ export function fileOf(node: NodeFrame, name: FileName): NodeFile {
  * Formats a state file for copying or downloading: the durable lines, then the separator line `notOnDisk`, then the lines in
  * memory. The state machine gets no separator, so that it stays valid JSON.
  */
-export function fileText(file: NodeFile, notOnDisk: string): string {
+export function formatNodeFile(file: NodeFile, notOnDisk: string): string {
   if (file.name === '.state_machine') return file.volatile.map((line) => `${line}\n`).join('');
   const rest = file.volatile.length === 0 ? [] : [notOnDisk, ...file.volatile];
   return [...file.durable, ...rest].map((line) => `${line}\n`).join('');

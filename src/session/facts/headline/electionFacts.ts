@@ -3,15 +3,15 @@
 
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { foretells, isCut, votesNeeded } from '../clusterFacts.ts';
+import { canPredictOutcome, isLinkCut, votesNeeded } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
-import { membershipIn } from '../members/memberFacts.ts';
-import { isMajority, isUp, peersOf } from '../whoLeads.ts';
+import { membershipStatus } from '../members/memberFacts.ts';
+import { isMajority, isUp, reachablePeers } from '../whoLeads.ts';
 
 // Node availability and election timers.
 
 /** Counts the running nodes that are voters according to their own configuration. */
-export function votersUp(frame: Frame): number {
+export function countVotersUp(frame: Frame): number {
   return frame.nodes.filter((node) => isUp(node) && isVoter(node)).length;
 }
 
@@ -31,12 +31,12 @@ export function firstToTimeOut(frame: Frame, except: ReadonlySet<NodeId> = new S
 }
 
 /** The nodes that are down and the nodes that are paused. */
-export interface Absent {
+export interface UnavailableNodes {
   readonly down: readonly NodeId[];
   readonly paused: readonly NodeId[];
 }
 
-export function absentOf(nodes: readonly NodeFrame[]): Absent {
+export function unavailableNodes(nodes: readonly NodeFrame[]): UnavailableNodes {
   const of = (status: NodeFrame['status']) => nodes.filter((node) => node.status === status).map((node) => node.id);
   return { down: of('down'), paused: of('paused') };
 }
@@ -50,7 +50,7 @@ export interface CandidateFacts {
 }
 
 /** The state of an election in progress. */
-export interface Vote {
+export interface ElectionTally {
   readonly term: Term;
   readonly candidates: readonly CandidateFacts[];
   /** The number of votes needed to win. */
@@ -65,13 +65,13 @@ export interface Vote {
  * Counts the votes of the candidates in `term`.
  * @throws if `candidates` is empty
  */
-export function voteOf(frame: Frame, candidates: readonly NodeFrame[], term: Term): Vote {
+export function tallyElection(frame: Frame, candidates: readonly NodeFrame[], term: Term): ElectionTally {
   const [first, ...others] = candidates;
   if (first === undefined) throw new Error('a vote has a candidate');
   const { config, votes } = first;
   return {
     term,
-    candidates: candidates.map((each) => ({ node: each.id, votes: grants(each).length })),
+    candidates: candidates.map((each) => ({ node: each.id, votes: grantedVoters(each).length })),
     needed: votesNeeded(config, frame),
     split: isSplit(frame, candidates),
     joint: others.length === 0 && config.votersOutgoing.length > 0 ? countVotes(config, (voter) => votes[voter] === true, frame) : null,
@@ -79,7 +79,7 @@ export function voteOf(frame: Frame, candidates: readonly NodeFrame[], term: Ter
 }
 
 /** Returns the running candidates whose term is higher than `after`. */
-export function candidatesAfter(frame: Frame, after: Term): NodeFrame[] {
+export function candidatesAboveTerm(frame: Frame, after: Term): NodeFrame[] {
   return frame.nodes.filter((node) => isUp(node) && node.role === 'candidate' && node.currentTerm > after);
 }
 
@@ -87,53 +87,58 @@ export function candidatesAfter(frame: Frame, after: Term): NodeFrame[] {
  * Returns whether the candidate might still reach a majority, counting votes already granted, granted votes in flight, and all
  * peers that it can reach.
  */
-export function canWin(frame: Frame, candidate: NodeFrame): boolean {
+export function canWinElection(frame: Frame, candidate: NodeFrame): boolean {
   const { id, currentTerm, config } = candidate;
   const coming = frame.inFlight.flatMap(({ message }) =>
     message.type === 'RequestVoteReply' && message.to === id && message.forTerm === currentTerm && message.voteGranted
       ? [message.from]
       : [],
   );
-  return isMajority(frame, config, [id, ...grants(candidate), ...coming, ...peersOf(frame, candidate).map((peer) => peer.id)]);
+  return isMajority(frame, config, [
+    id,
+    ...grantedVoters(candidate),
+    ...coming,
+    ...reachablePeers(frame, candidate).map((peer) => peer.id),
+  ]);
 }
 
 /** Returns whether the vote is split: no candidate would have a majority even with all remaining votes. */
 function isSplit(frame: Frame, candidates: readonly NodeFrame[]): boolean {
   const config = candidates[0]?.config;
   if (config === undefined || candidates.length < 2 || config.votersOutgoing.length > 0) return false;
-  const granted = candidates.map((each) => grants(each).length);
+  const granted = candidates.map((each) => grantedVoters(each).length);
   const free = config.voters.length - granted.reduce((sum, count) => sum + count, 0);
   return Math.max(...granted) + free < votesNeeded(config, frame);
 }
 
-function grants(candidate: NodeFrame): NodeId[] {
+function grantedVoters(candidate: NodeFrame): NodeId[] {
   return Object.keys(candidate.votes).filter((voter) => candidate.votes[voter] === true);
 }
 
 // Describes the nodes that are in a later term than the leader, and whether they are holding an election (paper §5.1).
 
-export type Challenge =
+export type LeaderChallenge =
   /** There are candidates, but none of them reaches enough voters to win. */
   | { readonly kind: 'hopeless'; readonly candidates: readonly NodeId[]; readonly term: Term }
-  | { readonly kind: 'vote'; readonly vote: Vote }
+  | { readonly kind: 'vote'; readonly vote: ElectionTally }
   /** Some nodes are in a later term, but none is a candidate at the moment. */
   | { readonly kind: 'ahead'; readonly nodes: readonly NodeId[]; readonly term: Term };
 
 /** Describes the running nodes that are in a later term than `leader`. Null if there are none. */
-export function challengeOf(frame: Frame, leader: NodeFrame): Challenge | null {
-  const ahead = aheadOf(frame, leader);
+export function findLeaderChallenge(frame: Frame, leader: NodeFrame): LeaderChallenge | null {
+  const ahead = nodesInLaterTerm(frame, leader);
   if (ahead.length === 0) return null;
-  const candidates = candidatesAfter(frame, leader.currentTerm);
+  const candidates = candidatesAboveTerm(frame, leader.currentTerm);
   const term = Math.max(...(candidates.length > 0 ? candidates : ahead).map(({ currentTerm }) => currentTerm));
   const newest = ({ currentTerm }: NodeFrame) => currentTerm === term;
   if (candidates.length === 0) return { kind: 'ahead', term, nodes: ahead.filter(newest).map(({ id }) => id) };
-  if (candidates.some((candidate) => canWin(frame, candidate)))
-    return { kind: 'vote', vote: voteOf(frame, candidates.filter(newest), term) };
+  if (candidates.some((candidate) => canWinElection(frame, candidate)))
+    return { kind: 'vote', vote: tallyElection(frame, candidates.filter(newest), term) };
   return { kind: 'hopeless', term, candidates: candidates.map(({ id }) => id) };
 }
 
 /** A prediction that the higher term of node `by` will force `leader` to step down. */
-export interface Deposing {
+export interface PredictedStepDown {
   readonly leader: NodeId;
   readonly by: NodeId;
   /** If cut links keep that term from reaching the leader for now, the peers that `by` can reach. Otherwise null. */
@@ -147,20 +152,21 @@ export interface Deposing {
  * The term can reach the leader in two ways. A member replies to the leader's heartbeat with its term. A candidate also sends its
  * term in RequestVote, but with CheckQuorum, nodes ignore that while they hear from a leader.
  */
-export function deposingOf(frame: Frame, leader: NodeFrame, checkQuorum: boolean): Deposing | null {
-  if (!foretells(frame)) return null;
-  const ahead = aheadOf(frame, leader).sort((a, b) => Number(b.role === 'candidate') - Number(a.role === 'candidate'));
-  const answers = (node: NodeFrame) => membershipIn(leader.config, node.id) !== 'outside';
+export function predictStepDown(frame: Frame, leader: NodeFrame, checkQuorum: boolean): PredictedStepDown | null {
+  if (!canPredictOutcome(frame)) return null;
+  const ahead = nodesInLaterTerm(frame, leader).sort((a, b) => Number(b.role === 'candidate') - Number(a.role === 'candidate'));
+  const answers = (node: NodeFrame) => membershipStatus(leader.config, node.id) !== 'outside';
   const asks = (node: NodeFrame) => !checkQuorum && node.role === 'candidate';
-  const told = new Set([leader, ...peersOf(frame, leader)]);
+  const leaderSide = new Set([leader, ...reachablePeers(frame, leader)]);
   const now = ahead.find(
-    (node) => (answers(node) && told.has(node)) || (asks(node) && [...told].some((other) => !isCut(frame, node.id, other.id))),
+    (node) =>
+      (answers(node) && leaderSide.has(node)) || (asks(node) && [...leaderSide].some((other) => !isLinkCut(frame, node.id, other.id))),
   );
   if (now !== undefined) return { leader: leader.id, by: now.id, behindCut: null };
   const later = ahead.find((node) => answers(node) || asks(node));
-  return later === undefined ? null : { leader: leader.id, by: later.id, behindCut: peersOf(frame, later).map(({ id }) => id) };
+  return later === undefined ? null : { leader: leader.id, by: later.id, behindCut: reachablePeers(frame, later).map(({ id }) => id) };
 }
 
-function aheadOf(frame: Frame, { currentTerm }: NodeFrame): NodeFrame[] {
+function nodesInLaterTerm(frame: Frame, { currentTerm }: NodeFrame): NodeFrame[] {
   return frame.nodes.filter((node) => isUp(node) && node.currentTerm > currentTerm);
 }

@@ -3,17 +3,33 @@
 
 import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { believersOf, committedIndex, entryFate, isSound, lastLogIndex, leadership, newestLeader, votesNeeded } from '../clusterFacts.ts';
-import { commitNeed, countVotes, type HalfCount } from '../entryCopies.ts';
-import { membershipIn } from '../members/memberFacts.ts';
-import { canReach, isUp } from '../whoLeads.ts';
-import { type Absent, absentOf, candidatesAfter, type Deposing, deposingOf, firstToTimeOut } from './electionFacts.ts';
+import {
+  nodesAssumingCommit,
+  committedIndex,
+  entryStatus,
+  raftGuaranteesApply,
+  lastLogIndex,
+  leadershipInFrame,
+  currentLeader,
+  votesNeeded,
+} from '../clusterFacts.ts';
+import { findCommitBlocker, countVotes, type VoterSetCount } from '../entryCopies.ts';
+import { membershipStatus } from '../members/memberFacts.ts';
+import { reachabilityOf, isUp } from '../whoLeads.ts';
+import {
+  type UnavailableNodes,
+  unavailableNodes,
+  candidatesAboveTerm,
+  type PredictedStepDown,
+  predictStepDown,
+  firstToTimeOut,
+} from './electionFacts.ts';
 
 /**
  * Something in progress at the leader besides replication: a leadership transfer, a joint configuration, new voters catching up,
  * or (`asked`) a pre-vote by other nodes. See paper §6 and dissertation §3.10, §4.2.1 and §9.6.
  */
-export type LeaderTask =
+export type LeaderActivity =
   | { readonly kind: 'transfer'; readonly target: NodeId; readonly told: boolean }
   /**
    * `until` is the index of the joint entry, which must commit first. Null if it has committed but the final configuration is not
@@ -31,7 +47,7 @@ export type LeaderTask =
  * A leader from an earlier term, and its situation. `told` means that a reply with a later term is on its way to it from `by`;
  * the `reaches…` variants say whether it is connected to a majority.
  */
-export type OldLeader = { readonly node: NodeId; readonly term: Term } & (
+export type StaleLeaderFacts = { readonly node: NodeId; readonly term: Term } & (
   | { readonly because: 'told'; readonly by: NodeId }
   /** It can still commit, because a bug lets it form a quorum. */
   | { readonly because: 'commits' }
@@ -40,7 +56,7 @@ export type OldLeader = { readonly node: NodeId; readonly term: Term } & (
 );
 
 /** Summarises how far the leader's log has been replicated and committed. */
-export type LogState =
+export type ReplicationStatus =
   | { readonly kind: 'ownTerm'; readonly term: Term }
   /** `waiting` entries up to index `last` need `missing` more copies. If that is 0, the leader is only waiting for acknowledgements. */
   | { readonly kind: 'copies'; readonly last: LogIndex; readonly waiting: number; readonly missing: number }
@@ -52,32 +68,32 @@ export type LogState =
   | { readonly kind: 'whole'; readonly commit: LogIndex; readonly outsiders: boolean };
 
 /** The followers to which the leader is sending a snapshot, with the progress if there is only one. */
-export type SnapshotState =
+export type SnapshotTransferStatus =
   | { readonly kind: 'several'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'one'; readonly node: NodeId; readonly through: LogIndex; readonly bytes: number; readonly total: number | null };
 
 /** The headline's detail about the leader. */
 export type LeaderDetail =
   /** A node in a later term will force the leader to step down. */
-  | ({ readonly kind: 'deposed' } & Deposing)
+  | ({ readonly kind: 'deposed' } & PredictedStepDown)
   | { readonly kind: 'paused'; readonly leader: NodeId; readonly next: NodeId | null }
   | {
       readonly kind: 'noMajority';
       readonly leader: NodeId;
       readonly peers: readonly NodeId[];
       /** In a joint configuration, the sets of voters in which the leader lacks a majority (paper §6). */
-      readonly short: readonly HalfCount[];
+      readonly short: readonly VoterSetCount[];
       readonly checkQuorum: boolean;
       readonly next: NodeId | null;
     }
-  | { readonly kind: 'task'; readonly leader: NodeId; readonly task: LeaderTask }
-  | { readonly kind: 'olds'; readonly olds: readonly OldLeader[] }
+  | { readonly kind: 'task'; readonly leader: NodeId; readonly task: LeaderActivity }
+  | { readonly kind: 'olds'; readonly olds: readonly StaleLeaderFacts[] }
   | {
       readonly kind: 'log';
-      readonly absent: Absent;
+      readonly absent: UnavailableNodes;
       readonly cutOff: readonly NodeId[];
-      readonly snapshot: SnapshotState | null;
-      readonly log: LogState;
+      readonly snapshot: SnapshotTransferStatus | null;
+      readonly log: ReplicationStatus;
     };
 
 /**
@@ -85,40 +101,40 @@ export type LeaderDetail =
  * exist, it is about to be deposed, it has another activity, or else the state of its log.
  */
 export function leaderDetail(frame: Frame, leader: NodeFrame, checkQuorum: boolean): LeaderDetail {
-  const { hindrance, replaced } = leadership(frame);
-  const { peers } = canReach(frame, leader);
+  const { blockedBy, replaced } = leadershipInFrame(frame);
+  const { peers } = reachabilityOf(frame, leader);
   // A stalled leader may resume before any election timer fires, so no successor is predicted.
   const isStalled = Boolean(leader.slow?.stall);
-  if (hindrance === 'paused') return { kind: 'paused', leader: leader.id, next: isStalled ? null : (firstToTimeOut(frame)?.id ?? null) };
-  if (hindrance === 'reach') {
-    const asked = candidatesAfter(frame, leader.currentTerm).length > 0;
-    const next = asked ? null : (firstToTimeOut(frame, new Set([leader.id, ...peers]))?.id ?? null);
+  if (blockedBy === 'paused') return { kind: 'paused', leader: leader.id, next: isStalled ? null : (firstToTimeOut(frame)?.id ?? null) };
+  if (blockedBy === 'reach') {
+    const hasCandidate = candidatesAboveTerm(frame, leader.currentTerm).length > 0;
+    const next = hasCandidate ? null : (firstToTimeOut(frame, new Set([leader.id, ...peers]))?.id ?? null);
     return {
       kind: 'noMajority',
       leader: leader.id,
       peers,
-      short: shortHalves(frame, leader, peers),
+      short: voterSetsWithoutMajority(frame, leader, peers),
       checkQuorum: leader.quorumDeadline !== null,
       next,
     };
   }
-  if (replaced.length > 0) return { kind: 'olds', olds: replaced.map((old) => oldLeader(frame, old)) };
-  const deposing = deposingOf(frame, leader, checkQuorum);
+  if (replaced.length > 0) return { kind: 'olds', olds: replaced.map((old) => staleLeaderFacts(frame, old)) };
+  const deposing = predictStepDown(frame, leader, checkQuorum);
   if (deposing !== null) return { kind: 'deposed', ...deposing };
-  const task = leaderTask(frame, leader);
+  const task = leaderActivity(frame, leader);
   if (task !== null) return { kind: 'task', leader: leader.id, task };
   const members = frame.nodes.filter((node) => isMember(leader, node));
   return {
     kind: 'log',
-    absent: absentOf(members),
+    absent: unavailableNodes(members),
     cutOff: members.filter((node) => node !== leader && isUp(node) && !peers.includes(node.id)).map(({ id }) => id),
-    snapshot: snapshotState(frame, leader),
-    log: logState(frame, leader),
+    snapshot: snapshotTransferStatus(frame, leader),
+    log: replicationStatus(frame, leader),
   };
 }
 
 /** Returns the leadership transfer, configuration change or pre-vote that is in progress, or null if there is none. */
-export function leaderTask(frame: Frame, leader: NodeFrame): LeaderTask | null {
+export function leaderActivity(frame: Frame, leader: NodeFrame): LeaderActivity | null {
   const { transfer, change, config, configIndex, commitIndex } = leader;
   if (transfer !== null) return { kind: 'transfer', target: transfer.target, told: transfer.told };
   if (config.votersOutgoing.length > 0) return { kind: 'joint', config, until: configIndex > commitIndex ? configIndex : null };
@@ -128,33 +144,35 @@ export function leaderTask(frame: Frame, leader: NodeFrame): LeaderTask | null {
       .map((peer) => ({ node: peer, matchIndex: leader.progress[peer]?.matchIndex ?? 0 }));
     return { kind: 'catchUp', target: change.catchUp.target, joining };
   }
-  const askers = askersIn(frame).map(({ id }) => id);
-  return askers.length === 0 ? null : { kind: 'asked', askers };
+  const preCandidates = preCandidatesIn(frame).map(({ id }) => id);
+  return preCandidates.length === 0 ? null : { kind: 'asked', askers: preCandidates };
 }
 
 /** Returns the running nodes that are holding a pre-vote (dissertation §9.6). */
-export function askersIn(frame: Frame): NodeFrame[] {
+export function preCandidatesIn(frame: Frame): NodeFrame[] {
   return frame.nodes.filter((node) => isUp(node) && node.role === 'preCandidate');
 }
 
-function oldLeader(frame: Frame, old: NodeFrame): OldLeader {
+function staleLeaderFacts(frame: Frame, old: NodeFrame): StaleLeaderFacts {
   const { id: node, currentTerm: term } = old;
-  if (!leadership(frame).old.has(node)) return { node, term, because: 'commits' };
-  const told = frame.inFlight.findLast(({ message }) => message.to === node && message.term > term && message.type.endsWith('Reply'));
-  if (told !== undefined) return { node, term, because: 'told', by: told.message.from };
+  if (!leadershipInFrame(frame).old.has(node)) return { node, term, because: 'commits' };
+  const laterTermReply = frame.inFlight.findLast(
+    ({ message }) => message.to === node && message.term > term && message.type.endsWith('Reply'),
+  );
+  if (laterTermReply !== undefined) return { node, term, because: 'told', by: laterTermReply.message.from };
   if (old.status === 'paused') return { node, term, because: 'paused' };
-  const { peers, majority } = canReach(frame, old);
+  const { peers, majority } = reachabilityOf(frame, old);
   return majority ? { node, term, because: 'reachesMajority' } : { node, term, because: 'reachesFew', peers };
 }
 
-function shortHalves(frame: Frame, { id, config }: NodeFrame, peers: readonly NodeId[]): readonly HalfCount[] {
+function voterSetsWithoutMajority(frame: Frame, { id, config }: NodeFrame, peers: readonly NodeId[]): readonly VoterSetCount[] {
   if (config.votersOutgoing.length === 0) return [];
   const { halves } = countVotes(config, (voter) => voter === id || peers.includes(voter), frame);
   return halves.filter(({ have, majority }) => have < majority);
 }
 
 /** Reports which followers are receiving a snapshot from the leader. Null if none is (paper §7). */
-function snapshotState(frame: Frame, leader: NodeFrame): SnapshotState | null {
+function snapshotTransferStatus(frame: Frame, leader: NodeFrame): SnapshotTransferStatus | null {
   const receivers = frame.nodes.filter((node) => {
     const known = leader.progress[node.id];
     return isUp(node) && known?.state === 'snapshot' && known.snapshotIndex > Math.min(node.commitIndex, lastLogIndex(node));
@@ -172,19 +190,19 @@ function snapshotState(frame: Frame, leader: NodeFrame): SnapshotState | null {
   };
 }
 
-function logState(frame: Frame, leader: NodeFrame): LogState {
+function replicationStatus(frame: Frame, leader: NodeFrame): ReplicationStatus {
   const commit = committedIndex(frame);
   // Without Raft's guarantees, entries with the same term may differ, so use the leader's count rather than comparing disks.
-  const need = commitNeed(frame, isSound(frame) ? 'disks' : 'leader');
+  const need = findCommitBlocker(frame, raftGuaranteesApply(frame) ? 'disks' : 'leader');
   if (need.kind === 'ownTerm') return { kind: 'ownTerm', term: need.term };
   if (need.kind === 'copies') {
     const last = lastLogIndex(leader);
     return { kind: 'copies', last, waiting: last - commit, missing: need.missing };
   }
   if (commit === 0) return { kind: 'empty' };
-  const by = believersOf(frame);
+  const by = nodesAssumingCommit(frame);
   if (by !== null) return { kind: 'believed', commit, by, everybody: by.length > 1 && by.length === frame.nodes.filter(isUp).length };
-  const holdsAll = (node: NodeFrame) => lastLogIndex(node) >= commit && entryFate(frame, node, commit) === 'committed';
+  const holdsAll = (node: NodeFrame) => lastLogIndex(node) >= commit && entryStatus(frame, node, commit) === 'committed';
   const behind = frame.nodes.filter((node) => isUp(node) && isMember(leader, node) && !holdsAll(node)).map(({ id }) => id);
   return behind.length > 0
     ? { kind: 'behind', commit, nodes: behind }
@@ -193,12 +211,12 @@ function logState(frame: Frame, leader: NodeFrame): LogState {
 
 /** Returns whether the node is a voter or learner in the leader's configuration. Other nodes are not reported as behind or unavailable. */
 function isMember(leader: NodeFrame, node: NodeFrame): boolean {
-  return membershipIn(leader.config, node.id) !== 'outside';
+  return membershipStatus(leader.config, node.id) !== 'outside';
 }
 
 // A summary of the leader's log for beginners: the status of the last value that was written.
 
-export type PlainLog =
+export type LastWriteStatus =
   /** The leader's log has no command yet. */
   | { readonly kind: 'elected' }
   /**
@@ -218,9 +236,9 @@ export type PlainLog =
  * Returns the status of the last write in the leader's log. Null if a simple summary would not be accurate, for example without a
  * leader, with a bug switched on, in a joint configuration, or if the last command is not a `set`.
  */
-export function plainLog(frame: Frame): PlainLog | null {
-  const leader = newestLeader(frame);
-  if (leader === null || !isSound(frame)) return null;
+export function lastWriteStatus(frame: Frame): LastWriteStatus | null {
+  const leader = currentLeader(frame);
+  if (leader === null || !raftGuaranteesApply(frame)) return null;
   const { config, currentTerm } = leader;
   const voters = config.voters.length;
   if (voters < 2 || config.votersOutgoing.length > 0) return null;

@@ -5,16 +5,16 @@ import type { Configuration, LogIndex, NodeId, RaftOptions } from '../../../raft
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import type { MemberActionBlocker } from '../../contract/refused.ts';
-import { newestLeader } from '../clusterFacts.ts';
-import { type Counting, majorityOf } from '../whoLeads.ts';
+import { currentLeader } from '../clusterFacts.ts';
+import { type QuorumSizes, majoritySize } from '../whoLeads.ts';
 
 /**
  * A node's status in a configuration. In a joint configuration, a `joining` node is only among the new voters and a `leaving`
  * node only among the old. An `outside` node is not a member, so it is neither replicated to nor counted.
  */
-export type Membership = 'voter' | 'learner' | 'joining' | 'leaving' | 'outside';
+export type MembershipStatus = 'voter' | 'learner' | 'joining' | 'leaving' | 'outside';
 
-export function membershipIn({ voters, votersOutgoing, learners }: Configuration, id: NodeId): Membership {
+export function membershipStatus({ voters, votersOutgoing, learners }: Configuration, id: NodeId): MembershipStatus {
   const isNew = voters.includes(id);
   if (votersOutgoing.length === 0) return isNew ? 'voter' : learners.includes(id) ? 'learner' : 'outside';
   const isOld = votersOutgoing.includes(id);
@@ -36,37 +36,44 @@ const EMPTY: Configuration = { voters: [], votersOutgoing: [], learners: [] };
  * index. Nodes that are down are considered only if all are down.
  */
 export function clusterConfig(frame: Frame): ActiveConfiguration {
-  const node = newestLeader(frame) ?? latestHolder(frame.nodes);
-  return node === null ? { config: EMPTY, index: 0, committed: true } : configOf(node);
+  const node = currentLeader(frame) ?? nodeWithLatestConfig(frame.nodes);
+  return node === null ? { config: EMPTY, index: 0, committed: true } : nodeConfig(node);
 }
 
 /** Returns the configuration that one node is using. */
-export function configOf({ config, configIndex, commitIndex }: NodeFrame): ActiveConfiguration {
+export function nodeConfig({ config, configIndex, commitIndex }: NodeFrame): ActiveConfiguration {
   return { config, index: configIndex, committed: configIndex <= commitIndex };
 }
 
-function latestHolder(nodes: readonly NodeFrame[]): NodeFrame | null {
+function nodeWithLatestConfig(nodes: readonly NodeFrame[]): NodeFrame | null {
   const running = nodes.filter(({ status }) => status !== 'down');
-  const asked = running.length > 0 ? running : nodes;
-  return asked.reduce<NodeFrame | null>((latest, node) => (latest === null || node.configIndex > latest.configIndex ? node : latest), null);
+  const considered = running.length > 0 ? running : nodes;
+  return considered.reduce<NodeFrame | null>(
+    (latest, node) => (latest === null || node.configIndex > latest.configIndex ? node : latest),
+    null,
+  );
 }
 
 /**
  * A set of voters that needs its own majority. A normal configuration has one such set, and a joint configuration has an old and
  * a new one (paper §6).
  */
-export interface Half {
+export interface VoterSet {
   readonly name: 'voters' | 'old half' | 'new half';
   readonly voters: readonly NodeId[];
   readonly majority: number;
 }
 
 /** Returns the sets of voters that each need a majority, the old set first. `quorumSizes` defaults to the paper's majorities. */
-export function halvesOf(
+export function voterSetsOf(
   { voters, votersOutgoing }: Pick<Configuration, 'voters' | 'votersOutgoing'>,
-  counting: Counting = {},
-): readonly Half[] {
-  const half = (name: Half['name'], of: readonly NodeId[]): Half => ({ name, voters: of, majority: majorityOf(of.length, counting) });
+  quorumSizes: QuorumSizes = {},
+): readonly VoterSet[] {
+  const half = (name: VoterSet['name'], of: readonly NodeId[]): VoterSet => ({
+    name,
+    voters: of,
+    majority: majoritySize(of.length, quorumSizes),
+  });
   return votersOutgoing.length === 0 ? [half('voters', voters)] : [half('old half', votersOutgoing), half('new half', voters)];
 }
 
@@ -81,8 +88,8 @@ export function nextNodeName(nodes: readonly Pick<NodeFrame, 'id'>[]): NodeId {
 // Previewing a configuration change before it is proposed.
 
 /** The role that a node should have in a requested configuration. */
-export type Seat = 'voter' | 'learner' | 'out';
-export type Seats = Readonly<Record<NodeId, Seat>>;
+export type MemberRole = 'voter' | 'learner' | 'out';
+export type MemberRoles = Readonly<Record<NodeId, MemberRole>>;
 
 export interface TargetMembers {
   readonly voters: readonly NodeId[];
@@ -90,15 +97,15 @@ export interface TargetMembers {
 }
 
 /** Returns each node's role in a configuration. For a joint configuration, this is the role in the new configuration. */
-export function seatsOf(nodes: readonly NodeId[], { voters, learners }: Configuration): Seats {
+export function memberRolesOf(nodes: readonly NodeId[], { voters, learners }: Configuration): MemberRoles {
   return Object.fromEntries(nodes.map((id) => [id, voters.includes(id) ? 'voter' : learners.includes(id) ? 'learner' : 'out']));
 }
 
 /** Converts the nodes' roles into the lists of voters and learners that a `change` command takes, in cluster order. */
-export function targetOf(nodes: readonly NodeId[], seats: Seats): TargetMembers {
+export function targetMembersOf(nodes: readonly NodeId[], roles: MemberRoles): TargetMembers {
   return {
-    voters: nodes.filter((id) => seats[id] === 'voter'),
-    learners: nodes.filter((id) => seats[id] === 'learner'),
+    voters: nodes.filter((id) => roles[id] === 'voter'),
+    learners: nodes.filter((id) => roles[id] === 'learner'),
   };
 }
 
@@ -106,22 +113,22 @@ export function targetOf(nodes: readonly NodeId[], seats: Seats): TargetMembers 
  * A preview of a configuration change. `steps` lists, for each configuration entry that must commit, the sets of voters whose
  * majorities it needs.
  */
-export type Plan =
+export type ConfigChangePlan =
   | { readonly kind: 'none'; readonly steps: readonly [] }
   /** Any leader would refuse the change. */
-  | { readonly kind: 'refused'; readonly because: Forbidden; readonly steps: readonly [] }
+  | { readonly kind: 'refused'; readonly because: InvalidChangeReason; readonly steps: readonly [] }
   /** Only learners change; the voters stay the same. */
-  | { readonly kind: 'learners'; readonly steps: readonly (readonly Half[])[] }
-  | { readonly kind: 'single' | 'joint'; readonly consequences: Consequences; readonly steps: readonly (readonly Half[])[] };
+  | { readonly kind: 'learners'; readonly steps: readonly (readonly VoterSet[])[] }
+  | { readonly kind: 'single' | 'joint'; readonly consequences: ConfigChangeEffects; readonly steps: readonly (readonly VoterSet[])[] };
 
 /**
  * Why a configuration change is invalid: it leaves no voters (paper §6), or it adds or removes several voters without joint
  * consensus (dissertation §4.1).
  */
-export type Forbidden = { readonly is: 'noVoter' } | { readonly is: 'severalVoters'; readonly moved: readonly NodeId[] };
+export type InvalidChangeReason = { readonly is: 'noVoter' } | { readonly is: 'severalVoters'; readonly moved: readonly NodeId[] };
 
 /** The side effects of changing the set of voters. */
-export interface Consequences {
+export interface ConfigChangeEffects {
   /** The new voters, which must first catch up with the leader's log (dissertation §4.2.1). */
   readonly catchUp: readonly NodeId[];
   /** The leader, if it is not among the new voters and must therefore step down. Otherwise null (dissertation §4.2.2). */
@@ -129,12 +136,17 @@ export interface Consequences {
 }
 
 /** Previews what will happen if the leader is asked to change the configuration from `config` to `target`. */
-export function planOf(config: Configuration, target: TargetMembers, membership: RaftOptions['membership'], leader: NodeId | null): Plan {
-  const moved = difference(config.voters, target.voters);
-  const final = halvesOf({ voters: target.voters, votersOutgoing: [] });
+export function planConfigChange(
+  config: Configuration,
+  target: TargetMembers,
+  membership: RaftOptions['membership'],
+  leader: NodeId | null,
+): ConfigChangePlan {
+  const moved = symmetricDifference(config.voters, target.voters);
+  const final = voterSetsOf({ voters: target.voters, votersOutgoing: [] });
   if (target.voters.length === 0) return { kind: 'refused', because: { is: 'noVoter' }, steps: [] };
   if (moved.length === 0) {
-    const learn = difference(config.learners, target.learners);
+    const learn = symmetricDifference(config.learners, target.learners);
     return learn.length === 0 ? { kind: 'none', steps: [] } : { kind: 'learners', steps: [final] };
   }
   const consequences = {
@@ -145,12 +157,12 @@ export function planOf(config: Configuration, target: TargetMembers, membership:
     if (moved.length > 1) return { kind: 'refused', because: { is: 'severalVoters', moved }, steps: [] };
     return { kind: 'single', consequences, steps: [final] };
   }
-  const both = halvesOf({ voters: target.voters, votersOutgoing: config.voters });
+  const both = voterSetsOf({ voters: target.voters, votersOutgoing: config.voters });
   return { kind: 'joint', consequences, steps: [both, final] };
 }
 
 /** Returns the nodes that are in exactly one of the two lists. */
-export function difference(before: readonly NodeId[], after: readonly NodeId[]): NodeId[] {
+export function symmetricDifference(before: readonly NodeId[], after: readonly NodeId[]): NodeId[] {
   return [...before.filter((id) => !after.includes(id)), ...after.filter((id) => !before.includes(id))];
 }
 
@@ -162,34 +174,38 @@ export type MemberAction = { readonly id: 'learner' | 'voter' | 'remove' | 'tran
   | { readonly command: null; readonly reason: MemberActionBlocker }
 );
 
-const alreadyIs: Record<Seat, MemberActionBlocker> = { voter: 'isVoter', learner: 'isLearner', out: 'isOut' };
+const alreadyIs: Record<MemberRole, MemberActionBlocker> = { voter: 'isVoter', learner: 'isLearner', out: 'isOut' };
 
 /** Returns the command that asks the current leader to give node `id` this role, or the reason why that is not possible. */
-export function changeOf(frame: Frame, id: NodeId, seat: Seat): Extract<RunCommand, { type: 'change' }> | MemberActionBlocker {
-  const leader = newestLeader(frame);
+export function memberChangeCommand(
+  frame: Frame,
+  id: NodeId,
+  role: MemberRole,
+): Extract<RunCommand, { type: 'change' }> | MemberActionBlocker {
+  const leader = currentLeader(frame);
   if (leader === null) return 'nobodyLeads';
   const nodes = frame.nodes.map((node) => node.id);
-  const seats = seatsOf(nodes, leader.config);
-  if (seats[id] === seat) return alreadyIs[seat];
-  return { type: 'change', via: leader.id, ...targetOf(nodes, { ...seats, [id]: seat }) };
+  const roles = memberRolesOf(nodes, leader.config);
+  if (roles[id] === role) return alreadyIs[role];
+  return { type: 'change', via: leader.id, ...targetMembersOf(nodes, { ...roles, [id]: role }) };
 }
 
 /** Returns the membership, leadership transfer and snapshot actions for a node, in menu order. */
 export function memberActionsOf(frame: Frame, node: NodeFrame): readonly MemberAction[] {
   const { id } = node;
-  const leader = newestLeader(frame);
+  const leader = currentLeader(frame);
   const actions: MemberAction[] = [
-    memberAction('learner', changeOf(frame, id, 'learner')),
-    memberAction('voter', changeOf(frame, id, 'voter')),
-    memberAction('remove', changeOf(frame, id, 'out')),
+    memberAction('learner', memberChangeCommand(frame, id, 'learner')),
+    memberAction('voter', memberChangeCommand(frame, id, 'voter')),
+    memberAction('remove', memberChangeCommand(frame, id, 'out')),
   ];
-  if (leader?.id !== id) actions.push(memberAction('transfer', transferTo(leader, id)));
-  actions.push(memberAction('snapshot', snapshotOf(node)));
+  if (leader?.id !== id) actions.push(memberAction('transfer', transferCommand(leader, id)));
+  actions.push(memberAction('snapshot', snapshotCommand(node)));
   return actions;
 }
 
 /** Returns the voters to which the leader could transfer leadership, the most up-to-date first (dissertation §3.10). */
-export function successorsOf(
+export function leaderTransferTargets(
   frame: Frame,
   leader: NodeFrame,
 ): readonly { readonly to: NodeId; readonly behind: number; readonly command: RunCommand }[] {
@@ -208,13 +224,13 @@ function memberAction(id: MemberAction['id'], made: RunCommand | MemberActionBlo
   return typeof made === 'string' ? { id, command: null, reason: made } : { id, command: made, reason: null };
 }
 
-function transferTo(leader: NodeFrame | null, to: NodeId): RunCommand | MemberActionBlocker {
+function transferCommand(leader: NodeFrame | null, to: NodeId): RunCommand | MemberActionBlocker {
   if (leader === null) return 'nobodyLeads';
   if (!leader.config.voters.includes(to)) return 'noVote';
   return { type: 'transfer', from: leader.id, to };
 }
 
-function snapshotOf({ id, status, lastApplied, snapshotIndex }: NodeFrame): RunCommand | MemberActionBlocker {
+function snapshotCommand({ id, status, lastApplied, snapshotIndex }: NodeFrame): RunCommand | MemberActionBlocker {
   if (status !== 'up') return status;
   if (lastApplied <= snapshotIndex) return lastApplied === 0 ? 'nothingApplied' : 'nothingNew';
   return { type: 'compact', node: id, upTo: null };

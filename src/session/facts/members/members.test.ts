@@ -2,44 +2,44 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { Configuration } from '../../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
-import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
+import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import {
-  changeOf,
+  memberChangeCommand,
   clusterConfig,
-  halvesOf,
+  voterSetsOf,
   memberActionsOf,
-  membershipIn,
+  membershipStatus,
   nextNodeName,
-  planOf,
-  seatsOf,
-  successorsOf,
-  targetOf,
+  planConfigChange,
+  memberRolesOf,
+  leaderTransferTargets,
+  targetMembersOf,
 } from './memberFacts.ts';
-import { refusalOf } from './requestRefusal.ts';
+import { describeRequestRefusal } from './requestRefusal.ts';
 
 const joint: Configuration = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2', 'S3'], learners: ['S5'] };
 const ids = ['S1', 'S2', 'S3', 'S4'];
-const members = ids.map((id) => nodeFrame(id, id === 'S1' ? { role: 'leader', currentTerm: 2 } : {}));
-const frame = frameOf(members);
+const members = ids.map((id) => makeNodeFrame(id, id === 'S1' ? { role: 'leader', currentTerm: 2 } : {}));
+const frame = makeFrame(members);
 
 describe('membership', () => {
   it('tells both halves of a joint configuration apart', () => {
-    const of = (id: string) => membershipIn(joint, id);
+    const of = (id: string) => membershipStatus(joint, id);
     expect(['S1', 'S2', 'S4', 'S5', 'S6'].map(of)).toEqual(['voter', 'leaving', 'joining', 'learner', 'outside']);
-    expect(membershipIn(votersOf(3), 'S4')).toBe('outside');
+    expect(membershipStatus(makeVoterConfig(3), 'S4')).toBe('outside');
   });
 
   it('asks the newest leader, and without one the node with the latest configuration', () => {
-    const late = nodeFrame('S2', { config: joint, configIndex: 7, commitIndex: 6 });
-    expect(clusterConfig(frameOf([nodeFrame('S1'), late]))).toEqual({ config: joint, index: 7, committed: false });
-    const leader = nodeFrame('S1', { role: 'leader', configIndex: 4, commitIndex: 4 });
-    expect(clusterConfig(frameOf([leader, late]))).toMatchObject({ index: 4, committed: true });
-    expect(clusterConfig(frameOf([nodeFrame('S1'), { ...late, status: 'down' }])).index).toBe(0);
+    const late = makeNodeFrame('S2', { config: joint, configIndex: 7, commitIndex: 6 });
+    expect(clusterConfig(makeFrame([makeNodeFrame('S1'), late]))).toEqual({ config: joint, index: 7, committed: false });
+    const leader = makeNodeFrame('S1', { role: 'leader', configIndex: 4, commitIndex: 4 });
+    expect(clusterConfig(makeFrame([leader, late]))).toMatchObject({ index: 4, committed: true });
+    expect(clusterConfig(makeFrame([makeNodeFrame('S1'), { ...late, status: 'down' }])).index).toBe(0);
   });
 
   it('needs a majority of each half', () => {
-    expect(halvesOf(joint).map(({ majority }) => majority)).toEqual([2, 2]);
-    expect(halvesOf(votersOf(4)).map(({ majority }) => majority)).toEqual([3]);
+    expect(voterSetsOf(joint).map(({ majority }) => majority)).toEqual([2, 2]);
+    expect(voterSetsOf(makeVoterConfig(4)).map(({ majority }) => majority)).toEqual([3]);
   });
 
   it('names the next node, past names that are taken', () => {
@@ -50,7 +50,7 @@ describe('membership', () => {
 
 describe('what a change will do', () => {
   const plan = (voters: string[], learners: string[] = [], option: 'joint' | 'single' = 'joint') =>
-    planOf(votersOf(3), { voters, learners }, option, 'S1');
+    planConfigChange(makeVoterConfig(3), { voters, learners }, option, 'S1');
 
   it('is joint when votes are won or lost, with both majorities and who catches up', () => {
     const joins = plan(['S1', 'S4', 'S5']);
@@ -81,14 +81,14 @@ describe('what a change will do', () => {
   });
 
   it('names whole lists, in cluster order', () => {
-    const seats = { ...seatsOf(ids, votersOf(3)), S1: 'out', S4: 'learner' } as const;
-    expect(targetOf(ids, seats)).toEqual({ voters: ['S2', 'S3'], learners: ['S4'] });
+    const seats = { ...memberRolesOf(ids, makeVoterConfig(3)), S1: 'out', S4: 'learner' } as const;
+    expect(targetMembersOf(ids, seats)).toEqual({ voters: ['S2', 'S3'], learners: ['S4'] });
   });
 });
 
 describe('what can be done to a node', () => {
   const action = (id: string, what: string, of = frame) =>
-    memberActionsOf(of, of.nodes.find((node) => node.id === id) ?? nodeFrame(id)).find((each) => each.id === what);
+    memberActionsOf(of, of.nodes.find((node) => node.id === id) ?? makeNodeFrame(id)).find((each) => each.id === what);
 
   it('goes through the leader, with everybody else where they were', () => {
     expect(action('S4', 'voter')?.command).toEqual({ type: 'change', via: 'S1', voters: ids, learners: [] });
@@ -98,8 +98,8 @@ describe('what can be done to a node', () => {
   });
 
   it('needs a leader', () => {
-    const none = frameOf(ids.map((id) => nodeFrame(id)));
-    expect(changeOf(none, 'S4', 'voter')).toBe('nobodyLeads');
+    const none = makeFrame(ids.map((id) => makeNodeFrame(id)));
+    expect(memberChangeCommand(none, 'S4', 'voter')).toBe('nobodyLeads');
     expect(action('S2', 'transfer', none)?.reason).toBe('nobodyLeads');
   });
 
@@ -107,11 +107,11 @@ describe('what can be done to a node', () => {
     expect(action('S2', 'transfer')?.command).toEqual({ type: 'transfer', from: 'S1', to: 'S2' });
     expect(action('S4', 'transfer')?.reason).toBe('noVote');
     expect(action('S1', 'transfer')).toBeUndefined();
-    expect(successorsOf(frame, members[0] ?? nodeFrame('S1')).map(({ to }) => to)).toEqual(['S2', 'S3']);
+    expect(leaderTransferTargets(frame, members[0] ?? makeNodeFrame('S1')).map(({ to }) => to)).toEqual(['S2', 'S3']);
   });
 
   it('compacts only what is applied and not compacted', () => {
-    const of = (is: object) => action('S1', 'snapshot', frameOf([nodeFrame('S1', is)]));
+    const of = (is: object) => action('S1', 'snapshot', makeFrame([makeNodeFrame('S1', is)]));
     expect(of({ lastApplied: 4, snapshotIndex: 2 })?.command).toEqual({ type: 'compact', node: 'S1', upTo: null });
     expect(of({ lastApplied: 4, snapshotIndex: 4 })?.reason).toBe('nothingNew');
     expect(of({ lastApplied: 4, status: 'paused' })?.reason).toBe('paused');
@@ -140,7 +140,7 @@ describe('a refusal', () => {
   } as unknown as TraceEvent;
 
   it('has the reason, and the section of the rule that decided', () => {
-    expect(refusalOf(request, [event])).toEqual({ node: 'S1', reason, section: 'P6, T4.1' });
-    expect(refusalOf({ ...request, id: 4 }, [event]).section).toBeNull();
+    expect(describeRequestRefusal(request, [event])).toEqual({ node: 'S1', reason, section: 'P6, T4.1' });
+    expect(describeRequestRefusal({ ...request, id: 4 }, [event]).section).toBeNull();
   });
 });

@@ -7,7 +7,7 @@ import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import type { RequestRefusal } from '../../contract/refused.ts';
 
 /** Describes a refused request, searching `events` (oldest first) for the rule that refused it. */
-export function refusalOf(request: RequestRecord, events: readonly TraceEvent[]): RequestRefusal {
+export function describeRequestRefusal(request: RequestRecord, events: readonly TraceEvent[]): RequestRefusal {
   return { node: request.to, reason: request.reason, section: sectionOf(request, events) };
 }
 

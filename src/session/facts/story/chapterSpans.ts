@@ -1,8 +1,8 @@
 /** Computes where the chapters of a story (a narrated run) lie on the timeline. */
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
-import { axisOf, positionOf } from '../timeline/timelineData.ts';
-import { placeIn, rowsOf } from './storyFacts.ts';
+import { axisOf, axisPositionOf } from '../timeline/timelineData.ts';
+import { storyPosition, storyRows } from './storyFacts.ts';
 
 export interface ChapterSpan {
   /** The chapter's letter: `a`, `b`, … */
@@ -25,9 +25,9 @@ export function chapterSpans(state: Pick<ClusterState, 'story' | 'frame' | 'setu
   const { story, frame } = state;
   if (story === null || story.changed) return [];
   const axis = axisOf(state);
-  const at = ({ event, time }: StoryMoment): number => positionOf(axis, { id: event, time });
-  const rows = rowsOf(story);
-  const place = placeIn(story, frame, rows);
+  const at = ({ event, time }: StoryMoment): number => axisPositionOf(axis, { id: event, time });
+  const rows = storyRows(story);
+  const place = storyPosition(story, frame, rows);
   const parted = place.is === 'off' ? at(place) : Infinity;
   const spans: ChapterSpan[] = [];
   let from = 0;

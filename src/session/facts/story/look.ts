@@ -2,8 +2,8 @@
 import type { StoryPointer } from '../../../trace/scenario.ts';
 import type { Selection } from '../../contract/cluster.ts';
 
-export function selectionOf(look: StoryPointer): Selection {
-  if ('node' in look) return { kind: 'node', node: look.node };
-  if ('entry' in look) return { kind: 'entry', ...look.entry };
-  return { kind: 'link', a: look.link[0], b: look.link[1] };
+export function pointerToSelection(pointer: StoryPointer): Selection {
+  if ('node' in pointer) return { kind: 'node', node: pointer.node };
+  if ('entry' in pointer) return { kind: 'entry', ...pointer.entry };
+  return { kind: 'link', a: pointer.link[0], b: pointer.link[1] };
 }

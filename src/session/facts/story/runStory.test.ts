@@ -5,7 +5,7 @@ import { createPageWith } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import { Bench, settled } from '../../page/bench.testkit.ts';
-import { placeIn, suitableSpeed } from './storyFacts.ts';
+import { storyPosition, defaultPlaybackSpeed } from './storyFacts.ts';
 
 let bench: Bench;
 let page: Page;
@@ -16,7 +16,7 @@ const at = () => ({ event: state().frame.eventCount, time: state().frame.time })
 function place(): string {
   const { story, frame } = state();
   if (story === null) return 'none';
-  const found = placeIn(story, frame);
+  const found = storyPosition(story, frame);
   const row = found.is === 'in' ? found.row : found.is === 'off' ? found.left : null;
   const letter = row?.kind === 'chapter' ? row.letter : (row?.violation.property ?? '');
   return found.is === 'in' ? letter : found.is === 'off' ? `off (${letter})` : found.is;
@@ -138,6 +138,6 @@ describe('a speed that suits', () => {
     [[10, 20], 1 / 300],
   ] as const)('for timeouts of %j ms is %d', async (electionTimeoutMs, speed) => {
     await open(JSON.stringify({ version: 1, cluster: { nodes: ['S1'], options: { electionTimeoutMs } }, steps: [{ run: 1 }] }));
-    expect(suitableSpeed(state().setup)).toBe(speed);
+    expect(defaultPlaybackSpeed(state().setup)).toBe(speed);
   });
 });

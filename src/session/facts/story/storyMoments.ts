@@ -5,7 +5,7 @@
 import type { StoryMoment, ToldRun } from '../../../trace/scenario.ts';
 import type { Frame, RunStory } from '../../contract/frame.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
-import { latestViolation, stopsForViolation } from '../brokenInvariants.ts';
+import { latestViolation, shouldPauseForViolation } from '../brokenInvariants.ts';
 
 /** The fields of a frame that locate the cursor. */
 type FramePosition = Pick<Frame, 'eventCount' | 'time'> & Partial<Pick<Frame, 'nextEventAt'>>;
@@ -16,46 +16,46 @@ type FramePosition = Pick<Frame, 'eventCount' | 'time'> & Partial<Pick<Frame, 'n
  * A story saved by an earlier version may name a moment that this run does not have, because another event now comes before that
  * time. The cursor then cannot get closer than the moment's event, so that counts as reached.
  */
-export function isReached({ eventCount, time, nextEventAt }: FramePosition, moment: StoryMoment): boolean {
+export function hasReachedMoment({ eventCount, time, nextEventAt }: FramePosition, moment: StoryMoment): boolean {
   return eventCount > moment.event || (eventCount === moment.event && (time >= moment.time || (nextEventAt ?? Infinity) < moment.time));
 }
 
 /** Returns whether the cursor is strictly after `moment`. */
-export function isPast({ eventCount, time }: FramePosition, moment: StoryMoment): boolean {
+export function isPastMoment({ eventCount, time }: FramePosition, moment: StoryMoment): boolean {
   return eventCount > moment.event || (eventCount === moment.event && time > moment.time);
 }
 
 /** Returns whether the displayed run is still the one that the story narrates: its setup is unchanged and the user has not branched off. */
-export function isTold(story: RunStory, { branch }: Pick<Frame, 'branch'>): boolean {
+export function isOnStoryBranch(story: RunStory, { branch }: Pick<Frame, 'branch'>): boolean {
   return !story.changed && branch === 0;
 }
 
 /** Returns whether the story has anything to show besides its name: a description, chapters, violations or an ending. */
-export function hasText({ description, chapters, violations, ending }: RunStory): boolean {
+export function hasNarration({ description, chapters, violations, ending }: RunStory): boolean {
   return description !== null || chapters.length > 0 || violations.length > 0 || ending !== null;
 }
 
 /** Returns whether a lesson is asking for a prediction and the user has not yet played past the question. */
-export function isAsked({ story, frame }: { readonly story: RunStory | null; readonly frame: FramePosition }): boolean {
-  return story?.lesson?.asks === true && !isPast(frame, story.end);
+export function isLessonQuestionOpen({ story, frame }: { readonly story: RunStory | null; readonly frame: FramePosition }): boolean {
+  return story?.lesson?.asks === true && !isPastMoment(frame, story.end);
 }
 
 /** Returns whether the run shows the outcome of a lesson's question and the cursor has not reached its end yet. */
-export function playsOutcome({ story, frame }: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
-  return story?.lesson?.outcome === true && isTold(story, frame) && !isReached(frame, story.end);
+export function isPlayingLessonOutcome({ story, frame }: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
+  return story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && !hasReachedMoment(frame, story.end);
 }
 
 /**
  * Returns whether the answer to a lesson's question has yet to be revealed. Until then, the page must not show conclusions that
  * would give it away.
  */
-export function isUntold(state: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
-  return isAsked(state) || (playsOutcome(state) && state.story?.lesson?.told !== true);
+export function isLessonAnswerHidden(state: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
+  return isLessonQuestionOpen(state) || (isPlayingLessonOutcome(state) && state.story?.lesson?.told !== true);
 }
 
 /** Returns whether the run has narration to display beside the cluster diagram. */
-export function tellsStory({ story }: Pick<ClusterState, 'story'>): boolean {
-  return story !== null && hasText(story);
+export function showsStory({ story }: Pick<ClusterState, 'story'>): boolean {
+  return story !== null && hasNarration(story);
 }
 
 /** Returns whether the run is a step of a lesson. */
@@ -64,7 +64,7 @@ export function showsLesson({ story }: Pick<ClusterState, 'story'>): boolean {
 }
 
 /** Returns whether the run is a homework task or an answer to one. */
-export function showsTask({ story }: Pick<ClusterState, 'story'>): boolean {
+export function showsHomework({ story }: Pick<ClusterState, 'story'>): boolean {
   return story?.task !== undefined;
 }
 
@@ -72,20 +72,20 @@ export function showsTask({ story }: Pick<ClusterState, 'story'>): boolean {
  * Returns the story's narration without the chapters and ending that lie after the cursor. Null if the run has no story or has
  * departed from it.
  */
-export function toldSoFar({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): ToldRun | null {
-  if (story === null || !isTold(story, frame)) return null;
+export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): ToldRun | null {
+  if (story === null || !isOnStoryBranch(story, frame)) return null;
   const { description, cites, level, speed, ending } = story;
-  const chapters = story.chapters.filter(({ until }) => isReached(frame, until));
-  return { description, cites, level, speed, chapters, ending: isReached(frame, story.end) ? ending : null };
+  const chapters = story.chapters.filter(({ until }) => hasReachedMoment(frame, until));
+  return { description, cites, level, speed, chapters, ending: hasReachedMoment(frame, story.end) ? ending : null };
 }
 
 /**
  * Returns the next moment at which playback stops automatically, which is the end of a chapter or of the story. Null if none lies
  * ahead.
  */
-export function nextStop({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryMoment | null {
-  if (story === null || !isTold(story, frame)) return null;
-  return [...story.chapters.map(({ until }) => until), story.end].find((moment) => !isReached(frame, moment)) ?? null;
+export function nextStoryStop({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryMoment | null {
+  if (story === null || !isOnStoryBranch(story, frame)) return null;
+  return [...story.chapters.map(({ until }) => until), story.end].find((moment) => !hasReachedMoment(frame, moment)) ?? null;
 }
 
 /**
@@ -93,15 +93,15 @@ export function nextStop({ story, frame }: Pick<ClusterState, 'story' | 'frame'>
  * a violation. Null if playback continues. The engine may already have passed that moment; the extra events then become the
  * recorded future.
  */
-export function stoppedAt(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryMoment | null {
-  const stop = nextStop(before);
-  const told = stop !== null && isReached(frame, stop) ? stop : null;
-  if (playsOutcome(before) || !stopsForViolation(before.frame, frame)) return told;
+export function findPlaybackStop(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryMoment | null {
+  const stop = nextStoryStop(before);
+  const storyStop = stop !== null && hasReachedMoment(frame, stop) ? stop : null;
+  if (isPlayingLessonOutcome(before) || !shouldPauseForViolation(before.frame, frame)) return storyStop;
   const violation = { event: latestViolation(frame)?.event ?? frame.eventCount, time: 0 };
-  return told !== null && told.event < violation.event ? told : violation;
+  return storyStop !== null && storyStop.event < violation.event ? storyStop : violation;
 }
 
 /** Returns whether the run has no story, lesson or homework task attached. */
 export function isFreePlay(state: Pick<ClusterState, 'story'>): boolean {
-  return !tellsStory(state) && !showsLesson(state) && !showsTask(state);
+  return !showsStory(state) && !showsLesson(state) && !showsHomework(state);
 }

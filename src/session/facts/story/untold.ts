@@ -5,7 +5,7 @@
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { RunStory } from '../../contract/frame.ts';
 
-export function untold(name: string, end: StoryMoment, speed: number | null): RunStory {
+export function emptyStory(name: string, end: StoryMoment, speed: number | null): RunStory {
   return {
     name,
     description: null,

@@ -18,20 +18,20 @@ import {
   axisOf,
   type CommitMark,
   type ElectionMark,
-  type FlagMark,
+  type CommandMark,
   type LaneSegment,
   lanesOf,
-  type MessageSort,
+  type MessageCategory,
   type MilestoneMark,
-  positionOf,
-  statusChange,
-  type StatusMark,
+  axisPositionOf,
+  processStatusChange,
+  type ProcessStatusMark,
   type TermMark,
   type Timeline,
   type TimelineAxis,
-  type TimelineEvents,
+  type TimelineBuilderInput,
   type TimelineMessage,
-  wasRefused,
+  isRefusedCommand,
 } from './timelineData.ts';
 
 // Marks for commands.
@@ -46,7 +46,7 @@ function isAutomatic({ command, cause, stall }: TraceEvent): boolean {
 }
 
 /** The commands that act on a single message, disk write or timer. */
-const touching: ReadonlySet<CommandType> = new Set([
+const manualStepTypes: ReadonlySet<CommandType> = new Set([
   'deliver',
   'drop',
   'duplicate',
@@ -59,15 +59,15 @@ const touching: ReadonlySet<CommandType> = new Set([
   'heartbeat',
 ]);
 
-function isTouch(type: CommandType): boolean {
-  return touching.has(type);
+function isManualStep(type: CommandType): boolean {
+  return manualStepTypes.has(type);
 }
 
 /**
  * A request to a paused node produces two events: one when it is issued, and one when the node resumes and handles it. This class
  * recognises the second, so that the command is marked only once.
  */
-class Sights {
+class RepeatedCommandFilter {
   readonly #waiting = new Map<NodeId, number>();
 
   /** Forgets the node's queued requests, which are lost when it crashes. */
@@ -87,60 +87,60 @@ class Sights {
 }
 
 /** Returns the fields of a `CommandMark` that depend on the command's target. */
-function flagFacts(event: TraceEvent, leader: NodeId | null): Pick<FlagMark, 'toLeader' | 'link'> {
+function flagFacts(event: TraceEvent, leader: NodeId | null): Pick<CommandMark, 'toLeader' | 'link'> {
   const { command, message } = event;
-  const byHand = command !== null && 'message' in command && message !== null;
+  const isAboutMessage = command !== null && 'message' in command && message !== null;
   return {
     toLeader: command?.type === 'propose' && command.to === leader,
-    link: byHand ? { from: message.message.from, to: message.message.to } : null,
+    link: isAboutMessage ? { from: message.message.from, to: message.message.to } : null,
   };
 }
 
 /** Data from before the event window is discarded once the window's start has moved by this many events. */
-const FORGET_EVENTS = 1000;
+const PRUNE_BATCH_EVENTS = 1000;
 
 /** Keeps a `Timeline` up to date with the page's event window, processing only new events where possible. */
 export class TimelineBuilder {
-  #made: Making | null = null;
-  #source: TimelineEvents | null = null;
+  #timeline: IncrementalTimeline | null = null;
+  #source: TimelineBuilderInput | null = null;
   #revision = 0;
 
   /**
    * Returns the timeline for `source`. If events were only appended, the result is the previous object with longer lists and a
    * new `revision`.
    */
-  update(source: TimelineEvents): Timeline {
-    const made = this.#made;
+  update(source: TimelineBuilderInput): Timeline {
+    const made = this.#timeline;
     const before = this.#source;
     this.#source = source;
-    if (made !== null && before !== null && sameRun(before, source) && made.goesOn(source)) {
-      if (before.events !== source.events && made.goOn(source)) this.#revision += 1;
+    if (made !== null && before !== null && isSameRun(before, source) && made.canExtend(source)) {
+      if (before.events !== source.events && made.extend(source)) this.#revision += 1;
       made.revision = this.#revision;
       return made;
     }
     this.#revision += 1;
-    const anew = new Making(source);
-    anew.goOn(source);
-    anew.revision = this.#revision;
-    this.#made = anew;
-    return anew;
+    const rebuilt = new IncrementalTimeline(source);
+    rebuilt.extend(source);
+    rebuilt.revision = this.#revision;
+    this.#timeline = rebuilt;
+    return rebuilt;
   }
 }
 
-function sameRun(before: TimelineEvents, now: TimelineEvents): boolean {
+function isSameRun(before: TimelineBuilderInput, now: TimelineBuilderInput): boolean {
   return before.setup === now.setup && before.frame.nodes.length === now.frame.nodes.length;
 }
 
-class Making implements Timeline {
+class IncrementalTimeline implements Timeline {
   readonly axis: TimelineAxis;
   readonly lanes: readonly NodeId[];
   readonly segments: LaneSegment[][];
-  status: StatusMark[] = [];
+  status: ProcessStatusMark[] = [];
   elections: ElectionMark[] = [];
   commits: CommitMark[] = [];
   milestones: MilestoneMark[] = [];
-  flags: FlagMark[] = [];
-  touches: FlagMark[] = [];
+  flags: CommandMark[] = [];
+  manualSteps: CommandMark[] = [];
   terms: TermMark[] = [];
   start: number;
   lastEvent: number;
@@ -148,24 +148,24 @@ class Making implements Timeline {
   readonly #messages: MessageList;
   readonly #laneOf: ReadonlyMap<NodeId, number>;
   /** The current state of each lane's node. Null for a node that has not been added yet. */
-  readonly #stands: (NodeChange | null)[];
-  readonly #sights = new Sights();
+  readonly #nodeStates: (NodeChange | null)[];
+  readonly #commandFilter = new RepeatedCommandFilter();
   #firstId = 0;
   #ledTerm: Term = 0;
   #last: TraceEvent | null = null;
 
-  constructor(source: TimelineEvents) {
+  constructor(source: TimelineBuilderInput) {
     const first = source.events[0];
     this.axis = axisOf(source);
-    this.start = first === undefined || first.id === 1 ? 0 : positionOf(this.axis, first);
+    this.start = first === undefined || first.id === 1 ? 0 : axisPositionOf(this.axis, first);
     this.lastEvent = this.start;
     this.#firstId = first?.id ?? 1;
     this.lanes = lanesOf(source);
     this.#laneOf = new Map(this.lanes.map((id, lane) => [id, lane]));
     this.#messages = new MessageList(this.axis, this.#laneOf);
-    this.#stands = this.lanes.map((id) => source.changes.find(({ node, event }) => node === id && event < this.#firstId) ?? null);
+    this.#nodeStates = this.lanes.map((id) => source.changes.find(({ node, event }) => node === id && event < this.#firstId) ?? null);
     this.segments = this.lanes.map(() => []);
-    this.#stands.forEach((stands, lane) => this.#open(lane, stands, this.start));
+    this.#nodeStates.forEach((state, lane) => this.#open(lane, state, this.start));
     this.#markTerm(this.start);
   }
 
@@ -174,7 +174,7 @@ class Making implements Timeline {
   }
 
   /** Returns whether the timeline can be extended from these events, which must still contain the last event that it processed. */
-  goesOn({ events, changes }: TimelineEvents): boolean {
+  canExtend({ events, changes }: TimelineBuilderInput): boolean {
     const first = events[0];
     const last = this.#last;
     if (first === undefined) return last === null;
@@ -185,7 +185,7 @@ class Making implements Timeline {
   }
 
   /** Processes the events that are new. Returns false if there are none. */
-  goOn({ events, changes }: TimelineEvents): boolean {
+  extend({ events, changes }: TimelineBuilderInput): boolean {
     const first = events[0];
     if (first === undefined) return false;
     const from = this.#last === null ? 0 : this.#last.id - first.id + 1;
@@ -195,33 +195,33 @@ class Making implements Timeline {
       if (event === undefined) continue;
       const changed: NodeChange[] = [];
       for (let change = changes[next]; change?.event === event.id; change = changes[(next += 1)]) changed.push(change);
-      this.#take(event, changed);
+      this.#addEvent(event, changed);
     }
-    if (first.id >= this.#firstId + FORGET_EVENTS) this.#forgetBefore(first);
+    if (first.id >= this.#firstId + PRUNE_BATCH_EVENTS) this.#pruneBefore(first);
     return from < events.length;
   }
 
-  #take(event: TraceEvent, changed: readonly NodeChange[]): void {
-    const at = positionOf(this.axis, event);
+  #addEvent(event: TraceEvent, changed: readonly NodeChange[]): void {
+    const at = axisPositionOf(this.axis, event);
     this.#last = event;
     this.lastEvent = at;
-    this.#messages.take(event);
+    this.#messages.addEvent(event);
     const lane = event.node === null ? undefined : this.#laneOf.get(event.node);
-    const before = lane === undefined ? null : (this.#stands[lane] ?? null);
-    if (event.command !== null && this.#sights.isFirst(event, before?.status ?? null)) this.#flag(event, at);
+    const before = lane === undefined ? null : (this.#nodeStates[lane] ?? null);
+    if (event.command !== null && this.#commandFilter.isFirst(event, before?.status ?? null)) this.#flag(event, at);
     for (const change of changed) this.#change(change, at);
     if (changed.length > 0) this.#markTerm(at);
     if (lane === undefined) return;
     this.#mark(event, lane, at);
-    const change = statusChange(event);
+    const change = processStatusChange(event);
     if (change !== null) this.status.push({ kind: change, lane, at, event: event.id });
   }
 
   #change(change: NodeChange, at: number): void {
     const lane = this.#laneOf.get(change.node);
     if (lane === undefined) return;
-    this.#stands[lane] = change;
-    if (change.status === 'down') this.#sights.forget(change.node);
+    this.#nodeStates[lane] = change;
+    if (change.status === 'down') this.#commandFilter.forget(change.node);
     this.#close(lane, at);
     this.#open(lane, change, at);
   }
@@ -231,12 +231,12 @@ class Making implements Timeline {
       const { what, values } = note;
       const milestone = milestoneOf(note);
       if (milestone !== null) {
-        const term = this.#stands[lane]?.term ?? 0;
+        const term = this.#nodeStates[lane]?.term ?? 0;
         this.milestones.push({ ...milestone, lane, at, term, event: event.id });
       }
       if (what === 'electionStarted') this.elections.push({ lane, at, term: values.term, event: event.id });
       if (what === 'commitAdvanced' && values.copies !== null) {
-        const term = this.#stands[lane]?.term ?? 0;
+        const term = this.#nodeStates[lane]?.term ?? 0;
         this.commits.push({ lane, at, term, from: values.from, to: values.to, event: event.id });
       }
     }
@@ -245,26 +245,26 @@ class Making implements Timeline {
   #flag(event: TraceEvent, at: number): void {
     const { command } = event;
     if (command === null || isAutomatic(event)) return;
-    const marks = this.axis === 'events' && isTouch(command.type) ? this.touches : this.flags;
-    marks.push({ at, command, ...flagFacts(event, this.#leader()), refused: wasRefused(event), event: event.id });
+    const marks = this.axis === 'events' && isManualStep(command.type) ? this.manualSteps : this.flags;
+    marks.push({ at, command, ...flagFacts(event, this.#leader()), refused: isRefusedCommand(event), event: event.id });
   }
 
   /** Returns the leader with the highest term, or null. */
   #leader(): NodeId | null {
     let leader: NodeId | null = null;
     let term = -1;
-    for (const stands of this.#stands) {
-      if (stands === null || stands.role !== 'leader' || stands.status === 'down' || stands.term <= term) continue;
-      leader = stands.node;
-      term = stands.term;
+    for (const state of this.#nodeStates) {
+      if (state === null || state.role !== 'leader' || state.status === 'down' || state.term <= term) continue;
+      leader = state.node;
+      term = state.term;
     }
     return leader;
   }
 
-  #open(lane: number, stands: NodeChange | null, at: number): void {
-    if (stands === null || stands.status === 'down') return;
-    const { role, term, old } = stands;
-    this.segments[lane]?.push({ lane, role, term, paused: stands.status === 'paused', from: at, to: null, old });
+  #open(lane: number, state: NodeChange | null, at: number): void {
+    if (state === null || state.status === 'down') return;
+    const { role, term, old } = state;
+    this.segments[lane]?.push({ lane, role, term, paused: state.status === 'paused', from: at, to: null, old });
   }
 
   #close(lane: number, at: number): void {
@@ -281,27 +281,27 @@ class Making implements Timeline {
    * highest term.
    */
   #markTerm(at: number): void {
-    const leads = this.#stands.flatMap((stands) => (stands?.role === 'leader' && stands.status !== 'down' ? [stands.term] : []));
+    const leads = this.#nodeStates.flatMap((state) => (state?.role === 'leader' && state.status !== 'down' ? [state.term] : []));
     const led = Math.max(0, ...leads);
     this.#ledTerm = Math.max(this.#ledTerm, led);
     const isLed = leads.length > 0 && led === this.#ledTerm;
-    const term = isLed ? led : Math.max(0, ...this.#stands.map((stands) => stands?.term ?? 0));
+    const term = isLed ? led : Math.max(0, ...this.#nodeStates.map((state) => state?.term ?? 0));
     if (this.terms.at(-1)?.at === at) this.terms.pop();
     if (this.terms.at(-1)?.term !== term) this.terms.push({ at, term });
   }
 
-  #forgetBefore(first: TraceEvent): void {
-    const start = positionOf(this.axis, first);
+  #pruneBefore(first: TraceEvent): void {
+    const start = axisPositionOf(this.axis, first);
     const since = ({ at }: { readonly at: number }): boolean => at >= start;
     this.#firstId = first.id;
     this.start = start;
-    this.#messages.forgetBefore(start);
+    this.#messages.pruneBefore(start);
     this.status = this.status.filter(since);
     this.elections = this.elections.filter(since);
     this.commits = this.commits.filter(since);
     this.milestones = this.milestones.filter(since);
     this.flags = this.flags.filter(since);
-    this.touches = this.touches.filter(since);
+    this.manualSteps = this.manualSteps.filter(since);
     this.terms = this.terms.filter(({ at }, i, all) => at >= start || (all[i + 1]?.at ?? Infinity) > start);
     this.segments.forEach((segments, lane) => {
       this.segments[lane] = segments.filter(({ to }) => to === null || to >= start);
@@ -331,14 +331,14 @@ function milestoneOf(note: Note): Pick<MilestoneMark, 'kind' | 'index'> | null {
 // Messages on the timeline.
 
 /** On the event axis a lost message has no arrival, so it is drawn as if it took this many events. */
-const LOST_EVENTS = 3;
+const LOST_MESSAGE_EVENTS = 3;
 
 /**
  * Classifies a message for the timeline's filters. `sender` is the event that sent it, which shows whether a successful reply
  * acknowledges a heartbeat or entries. Snapshot chunks count as entries, and a rejection is always a `refusal`, even in reply to
  * a heartbeat.
  */
-export function sortOf({ message }: Envelope, sender: TraceEvent | null): MessageSort {
+export function messageCategory({ message }: Envelope, sender: TraceEvent | null): MessageCategory {
   switch (message.type) {
     case 'RequestVote':
     case 'RequestVoteReply':
@@ -354,8 +354,8 @@ export function sortOf({ message }: Envelope, sender: TraceEvent | null): Messag
       return message.entries.length > 0 ? 'entries' : 'heartbeat';
     case 'AppendEntriesReply': {
       if (!message.success) return 'refusal';
-      const asked = sender?.message?.message;
-      return asked?.type === 'AppendEntries' && asked.entries.length === 0 ? 'heartbeatAck' : 'ack';
+      const request = sender?.message?.message;
+      return request?.type === 'AppendEntries' && request.entries.length === 0 ? 'heartbeatAck' : 'ack';
     }
   }
 }
@@ -372,14 +372,14 @@ class MessageList {
   }
 
   /** Records the messages that `event` removed, sent or received. */
-  take(event: TraceEvent): void {
+  addEvent(event: TraceEvent): void {
     for (const id of event.removed) this.#remove(id, event);
     for (const envelope of event.sent) this.#send(envelope, event);
     if (event.message !== null && event.kind !== 'command') this.#arrive(event.message, event);
   }
 
   /** Discards the messages that ended before `start`. */
-  forgetBefore(start: number): void {
+  pruneBefore(start: number): void {
     this.all = this.all.filter(({ to, endEvent }) => to === null || endEvent === null || to >= start);
   }
 
@@ -403,13 +403,13 @@ class MessageList {
     const lost = envelope.lost !== null;
     const made: TimelineMessage = {
       envelope,
-      sort: sortOf(envelope, sender),
+      category: messageCategory(envelope, sender),
       fromLane,
       toLane,
       term: senderTerm(envelope.message),
       sentBy: envelope.sentBy,
       from,
-      to: lost && this.#axis === 'events' ? from + LOST_EVENTS : this.#arrival(envelope),
+      to: lost && this.#axis === 'events' ? from + LOST_MESSAGE_EVENTS : this.#arrival(envelope),
       end: lost ? 'lost' : envelope.deliverAt === null ? 'waiting' : 'flying',
       share: 1,
       endEvent: lost ? envelope.sentBy : null,
@@ -425,24 +425,25 @@ class MessageList {
 
   #arrive(envelope: Envelope, event: TraceEvent): void {
     // A message that was sent before the window starts is first seen when it arrives.
-    const known = this.#open.get(envelope.id) ?? this.#add({ ...envelope, lost: null }, null, this.#earlier(envelope));
+    const known = this.#open.get(envelope.id) ?? this.#add({ ...envelope, lost: null }, null, this.#sendPosition(envelope));
     if (known === null) return;
-    if (known.end !== 'inbox') known.to = positionOf(this.#axis, event);
+    if (known.end !== 'inbox') known.to = axisPositionOf(this.#axis, event);
     known.end = event.kind === 'lost' ? 'lostOnArrival' : event.kind === 'inbox' ? 'inbox' : 'delivered';
     known.endEvent = event.id;
     if (event.kind !== 'inbox') this.#open.delete(envelope.id);
   }
 
-  #earlier(envelope: Envelope): number {
+  #sendPosition(envelope: Envelope): number {
     return this.#axis === 'time' ? envelope.sentAt : envelope.sentBy;
   }
 
   #remove(id: MessageId, event: TraceEvent): void {
-    const known = this.#open.get(id) ?? (event.message?.id === id ? this.#add(event.message, null, this.#earlier(event.message)) : null);
+    const known =
+      this.#open.get(id) ?? (event.message?.id === id ? this.#add(event.message, null, this.#sendPosition(event.message)) : null);
     if (known === null || known === undefined) return;
     const again = event.sent.some((sent) => sent.id === id);
     if (again) return;
-    const at = positionOf(this.#axis, event);
+    const at = axisPositionOf(this.#axis, event);
     known.share = known.to === null ? 0.5 : Math.min(1, Math.max(0, (at - known.from) / (known.to - known.from || 1)));
     known.to ??= at;
     known.end = 'dropped';

@@ -6,9 +6,16 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, MessageId } from '../../../trace/names.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Selection } from '../../contract/cluster.ts';
-import { eventAt, type Events } from '../eventWindow.ts';
+import { eventAt, type EventWindow } from '../eventWindow.ts';
 import type { ChapterSpan } from '../story/chapterSpans.ts';
-import { type FlagMark, type LaneSegment, positionOf, type Timeline, type TimelineAxis, type TimelineMessage } from './timelineData.ts';
+import {
+  type CommandMark,
+  type LaneSegment,
+  axisPositionOf,
+  type Timeline,
+  type TimelineAxis,
+  type TimelineMessage,
+} from './timelineData.ts';
 
 /** An event on the causal path, placed by lane and axis position. */
 export interface CausePoint {
@@ -40,29 +47,29 @@ export interface CausePath {
   readonly flags: readonly EventId[];
 }
 
-const NOTHING: CausePath = { points: [], edges: [], flags: [] };
+const EMPTY_PATH: CausePath = { points: [], edges: [], flags: [] };
 /** A longer chain would clutter the diagram without explaining more. */
-const MOST_STEPS = 16;
+const MAX_CAUSE_STEPS = 16;
 /** The fraction of its path that is drawn for a message that the network loses. */
-export const LOST_SHARE = 0.55;
+export const LOST_MESSAGE_FRACTION = 0.55;
 
 /** Returns the fraction of a message's path to draw: 1, unless it was lost or dropped on the way. */
-export function shareOf(message: TimelineMessage): number {
-  return message.end === 'lost' ? LOST_SHARE : message.end === 'dropped' ? message.share : 1;
+export function drawnMessageFraction(message: TimelineMessage): number {
+  return message.end === 'lost' ? LOST_MESSAGE_FRACTION : message.end === 'dropped' ? message.share : 1;
 }
 
 /** Builds the causal path of the selected message or event. It is empty for other selections, and for anything outside the event window. */
-export function causePath(timeline: Timeline, events: Events, selection: Selection | null): CausePath {
+export function buildCausePath(timeline: Timeline, events: EventWindow, selection: Selection | null): CausePath {
   if (selection?.kind === 'message') {
     const message = timeline.messages.find(({ envelope }) => envelope.id === selection.message);
-    return message === undefined ? NOTHING : ofMessage(timeline, events, message);
+    return message === undefined ? EMPTY_PATH : pathOfMessage(timeline, events, message);
   }
-  if (selection?.kind !== 'event') return NOTHING;
+  if (selection?.kind !== 'event') return EMPTY_PATH;
   const event = eventAt(events, selection.event);
-  return event === null ? NOTHING : ofEvent(timeline, events, event);
+  return event === null ? EMPTY_PATH : pathOfEvent(timeline, events, event);
 }
 
-class Path {
+class CausePathBuilder {
   readonly points: CausePoint[] = [];
   readonly edges: CauseEdge[] = [];
   readonly flags: EventId[] = [];
@@ -81,7 +88,7 @@ class Path {
   addEvent(event: TraceEvent, selected: boolean): void {
     const lane = this.laneOf(event);
     if (event.kind === 'command') this.flags.push(event.id);
-    if (lane !== null) this.points.push({ at: positionOf(this.#timeline.axis, event), lane, event: event.id, selected });
+    if (lane !== null) this.points.push({ at: axisPositionOf(this.#timeline.axis, event), lane, event: event.id, selected });
   }
 
   addMessage(message: TimelineMessage, selected: boolean): void {
@@ -94,26 +101,26 @@ class Path {
       toLane,
       message: message.envelope.id,
       selected,
-      share: shareOf(message),
+      share: drawnMessageFraction(message),
     });
   }
 
   /** Adds an edge between two events of the same node. Does nothing for events of different nodes, which a message connects instead. */
-  addStay(earlier: TraceEvent, later: TraceEvent): void {
+  addLaneEdge(earlier: TraceEvent, later: TraceEvent): void {
     const lane = this.laneOf(later);
     if (lane === null || lane !== this.laneOf(earlier)) return;
     const { axis } = this.#timeline;
-    const fromAt = positionOf(axis, earlier);
-    const toAt = positionOf(axis, later);
+    const fromAt = axisPositionOf(axis, earlier);
+    const toAt = axisPositionOf(axis, later);
     if (fromAt === toAt) return;
     this.edges.push({ fromAt, fromLane: lane, toAt, toLane: lane, message: null, selected: false, share: 1 });
   }
 }
 
-function ofMessage(timeline: Timeline, events: Events, message: TimelineMessage): CausePath {
-  const path = new Path(timeline);
+function pathOfMessage(timeline: Timeline, events: EventWindow, message: TimelineMessage): CausePath {
+  const path = new CausePathBuilder(timeline);
   const sender = eventAt(events, message.sentBy);
-  if (sender !== null) goBack(path, timeline, events, sender, false);
+  if (sender !== null) addCauses(path, timeline, events, sender, false);
   path.addMessage(message, true);
   const arrived = message.end === 'lost' || message.end === 'dropped' ? null : eventAt(events, message.endEvent);
   if (arrived !== null) path.addEvent(arrived, true);
@@ -123,9 +130,9 @@ function ofMessage(timeline: Timeline, events: Events, message: TimelineMessage)
   return path;
 }
 
-function ofEvent(timeline: Timeline, events: Events, event: TraceEvent): CausePath {
-  const path = new Path(timeline);
-  goBack(path, timeline, events, event, true);
+function pathOfEvent(timeline: Timeline, events: EventWindow, event: TraceEvent): CausePath {
+  const path = new CausePathBuilder(timeline);
+  addCauses(path, timeline, events, event, true);
   for (const message of timeline.messages) {
     if (message.sentBy !== event.id) continue;
     path.addMessage(message, false);
@@ -136,10 +143,10 @@ function ofEvent(timeline: Timeline, events: Events, event: TraceEvent): CausePa
 }
 
 /** Adds `last` and its chain of causes, back to a timer or a command. */
-function goBack(path: Path, timeline: Timeline, events: Events, last: TraceEvent, selected: boolean): void {
+function addCauses(path: CausePathBuilder, timeline: Timeline, events: EventWindow, last: TraceEvent, selected: boolean): void {
   path.addEvent(last, selected);
   let event = last;
-  for (let step = 0; step < MOST_STEPS; step += 1) {
+  for (let step = 0; step < MAX_CAUSE_STEPS; step += 1) {
     if (event.kind === 'timer' || event.kind === 'command') return;
     const carried = event.message;
     if (carried !== null) {
@@ -149,7 +156,7 @@ function goBack(path: Path, timeline: Timeline, events: Events, last: TraceEvent
     const cause = eventAt(events, event.cause);
     // Guards against a malformed trace: a cause that is not older than its effect could create a loop.
     if (cause === null || cause.id >= event.id) return;
-    path.addStay(cause, event);
+    path.addLaneEdge(cause, event);
     path.addEvent(cause, false);
     event = cause;
   }
@@ -158,7 +165,7 @@ function goBack(path: Path, timeline: Timeline, events: Events, last: TraceEvent
 // Tooltips and the text summary.
 
 /** The element of the timeline that the pointer is over. */
-export type Pointed =
+export type TimelineHoverTarget =
   | { readonly kind: 'event'; readonly event: EventId }
   | { readonly kind: 'message'; readonly message: TimelineMessage }
   | { readonly kind: 'violation'; readonly violation: Violation }
@@ -175,13 +182,13 @@ export type LaneState =
       readonly kind: 'up';
       readonly segment: LaneSegment;
       /** True if no election has started yet. */
-      readonly untouched: boolean;
+      readonly beforeFirstElection: boolean;
       /** True for a stale leader if a newer leader has been elected. */
       readonly replaced: boolean;
     };
 
 /** The content of a tooltip on the timeline, before it is put into words. */
-export type TipFacts = { readonly axis: TimelineAxis } & (
+export type TooltipFacts = { readonly axis: TimelineAxis } & (
   | { readonly kind: 'event'; readonly event: TraceEvent }
   /** `endEvent` is the event in which the message arrived or was lost, or null if that is unknown. */
   | { readonly kind: 'message'; readonly message: TimelineMessage; readonly endEvent: TraceEvent | null }
@@ -191,25 +198,25 @@ export type TipFacts = { readonly axis: TimelineAxis } & (
 );
 
 /** Returns the tooltip content for `target` at axis position `at`. Null for an event that is no longer in the window. */
-export function tipFacts(timeline: Timeline, events: Events, pointed: Pointed, at: number): TipFacts | null {
+export function tooltipFacts(timeline: Timeline, events: EventWindow, target: TimelineHoverTarget, at: number): TooltipFacts | null {
   const { axis } = timeline;
-  switch (pointed.kind) {
+  switch (target.kind) {
     case 'event': {
-      const event = eventAt(events, pointed.event);
+      const event = eventAt(events, target.event);
       return event === null ? null : { axis, kind: 'event', event };
     }
     case 'message':
-      return { axis, kind: 'message', message: pointed.message, endEvent: eventAt(events, pointed.message.endEvent) };
+      return { axis, kind: 'message', message: target.message, endEvent: eventAt(events, target.message.endEvent) };
     case 'violation':
     case 'chapter':
-      return { axis, ...pointed };
+      return { axis, ...target };
     case 'lane':
       return {
         axis,
         kind: 'lane',
         at,
-        node: timeline.lanes[pointed.lane] ?? '',
-        state: laneStateOf(timeline, pointed.lane, pointed.segment, at),
+        node: timeline.lanes[target.lane] ?? '',
+        state: laneStateOf(timeline, target.lane, target.segment, at),
       };
   }
 }
@@ -220,13 +227,13 @@ function laneStateOf(timeline: Timeline, lane: number, segment: LaneSegment | nu
     return { kind: later ? 'notYet' : 'down' };
   }
   const { old, term } = segment;
-  const untouched = (timeline.terms.findLast((mark) => mark.at <= at)?.term ?? 0) === 0;
+  const beforeFirstElection = (timeline.terms.findLast((mark) => mark.at <= at)?.term ?? 0) === 0;
   const replaced = old && timeline.segments.flat().some((other) => other.role === 'leader' && other.term > term && other.from <= at);
-  return { kind: 'up', segment, untouched, replaced };
+  return { kind: 'up', segment, beforeFirstElection, replaced };
 }
 
 /** The content of the timeline's text alternative for screen readers. */
-export interface SummaryFacts {
+export interface TimelineSummary {
   readonly axis: TimelineAxis;
   readonly cursor: number;
   /** Every node that exists at the cursor. */
@@ -234,14 +241,15 @@ export interface SummaryFacts {
   /** The last few elections, commits and commands up to the cursor. */
   readonly elections: readonly { readonly node: NodeId; readonly term: Term; readonly at: number }[];
   readonly commits: readonly { readonly node: NodeId; readonly to: number; readonly at: number }[];
-  readonly flags: readonly FlagMark[];
+  readonly flags: readonly CommandMark[];
 }
 
-const TOLD = 8;
+const MAX_SUMMARY_MARKS = 8;
 
 /** Summarises the timeline for screen readers. Anything after `cursor` is left out. */
-export function summaryFacts(timeline: Timeline, cursor: number): SummaryFacts {
-  const past = <T extends { readonly at: number }>(marks: readonly T[]): T[] => marks.filter(({ at }) => at <= cursor).slice(-TOLD);
+export function summarizeTimeline(timeline: Timeline, cursor: number): TimelineSummary {
+  const past = <T extends { readonly at: number }>(marks: readonly T[]): T[] =>
+    marks.filter(({ at }) => at <= cursor).slice(-MAX_SUMMARY_MARKS);
   const nodeOf = (lane: number): NodeId => timeline.lanes[lane] ?? '';
   const nodes = timeline.lanes.map((node, lane) => {
     const segment = timeline.segments[lane]?.findLast(({ from, to }) => from <= cursor && cursor < (to ?? Infinity)) ?? null;

@@ -5,18 +5,29 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode } from '../../../trace/run.ts';
 import { appendEntries, appendEntriesReply, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
-import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
-import { armedTimers } from './timelineData.ts';
+import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
+import { initialElectionTimers } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
-import { causePath } from './timelineCauses.ts';
-import { list, source, timelineOf, campaign, wins, follows, does, lane } from './timeline.testkit.ts';
+import { buildCausePath } from './timelineCauses.ts';
+import {
+  makeEvents,
+  makeTimelineSource,
+  buildTestTimeline,
+  campaignEvent,
+  electionWonEvent,
+  becomesFollowerEvent,
+  commandEvent,
+  formatLane,
+} from './timeline.testkit.ts';
 
 describe('lanes', () => {
   it('follow roles and terms', () => {
-    const timeline = timelineOf(list([campaign('S1', 1, 100), follows('S2', 1, 110), wins('S1', 1, 120)]));
-    expect(lane(timeline, 0)).toEqual(['follower 0 0–100', 'candidate 1 100–120', 'leader 1 120–']);
-    expect(lane(timeline, 1)).toEqual(['follower 0 0–110', 'follower 1 110–']);
-    expect(lane(timeline, 2)).toEqual(['follower 0 0–']);
+    const timeline = buildTestTimeline(
+      makeEvents([campaignEvent('S1', 1, 100), becomesFollowerEvent('S2', 1, 110), electionWonEvent('S1', 1, 120)]),
+    );
+    expect(formatLane(timeline, 0)).toEqual(['follower 0 0–100', 'candidate 1 100–120', 'leader 1 120–']);
+    expect(formatLane(timeline, 1)).toEqual(['follower 0 0–110', 'follower 1 110–']);
+    expect(formatLane(timeline, 2)).toEqual(['follower 0 0–']);
     expect(timeline.elections).toMatchObject([{ lane: 0, at: 100, term: 1 }]);
     expect(timeline.terms).toEqual([
       { at: 0, term: 0 },
@@ -32,7 +43,7 @@ describe('lanes', () => {
       time: 100,
       notes: [note('preVoteStarted', 'preVote', { term: 0, proposedTerm: 1, timeoutMs: 200 })],
     } as const;
-    const won = { ...campaign('S1', 1, 110), kind: 'deliver' } as const;
+    const won = { ...campaignEvent('S1', 1, 110), kind: 'deliver' } as const;
     const alone = {
       stands: { role: 'follower' },
       kind: 'timer',
@@ -40,8 +51,8 @@ describe('lanes', () => {
       time: 300,
       notes: [note('quorumLost', 'checkQuorum', { term: 1, heard: 1, needed: 2, timeoutMs: 150 })],
     } as const;
-    const timeline = timelineOf(list([asks, won, wins('S1', 1, 120), alone]));
-    expect(lane(timeline, 0)).toEqual([
+    const timeline = buildTestTimeline(makeEvents([asks, won, electionWonEvent('S1', 1, 120), alone]));
+    expect(formatLane(timeline, 0)).toEqual([
       'follower 0 0–100',
       'preCandidate 0 100–110',
       'candidate 1 110–120',
@@ -58,7 +69,7 @@ describe('lanes', () => {
       note('configInForce', 'configTakesEffect', { index: 13, config: config(['S1', 'S2', 'S3']), before: config([]) }),
       note('configInForce', 'configTakesEffect', { index: 14, config: config([]), before: config(['S1', 'S2', 'S3']) }),
     ];
-    const timeline = timelineOf(list([campaign('S2', 1, 50), { node: 'S2', time: 100, notes }]));
+    const timeline = buildTestTimeline(makeEvents([campaignEvent('S2', 1, 50), { node: 'S2', time: 100, notes }]));
     expect(timeline.milestones.map(({ kind, index, lane, term }) => [kind, index, lane, term])).toEqual([
       ['snapshot', 12, 1, 1],
       ['joint', 13, 1, 1],
@@ -67,31 +78,36 @@ describe('lanes', () => {
   });
 
   it('are parted where what one node does makes an old leader of another, and where it isn’t one any more', () => {
-    const events = list([campaign('S1', 1, 100), wins('S1', 1, 120), wins('S3', 2, 300), { node: 'S2', time: 400 }]);
-    const made = source(events);
+    const events = makeEvents([
+      campaignEvent('S1', 1, 100),
+      electionWonEvent('S1', 1, 120),
+      electionWonEvent('S3', 2, 300),
+      { node: 'S2', time: 400 },
+    ]);
+    const made = makeTimelineSource(events);
     const changed = (event: number, old: boolean): NodeChange => ({ node: 'S1', status: 'up', role: 'leader', term: 1, old, event });
     const changes = [...made.changes, changed(3, true), changed(4, false)];
     const timeline = new TimelineBuilder().update({ ...made, changes });
-    expect(lane(timeline, 0)).toEqual([
+    expect(formatLane(timeline, 0)).toEqual([
       'follower 0 0–100',
       'candidate 1 100–120',
       'leader 1 120–300',
       'leader 1 300–400 old',
       'leader 1 400–',
     ]);
-    expect(lane(timeline, 2).at(-1)).toBe('leader 2 300–');
+    expect(formatLane(timeline, 2).at(-1)).toBe('leader 2 300–');
   });
 
   it('go with the term of who leads, whatever others ask for, until somebody else is elected', () => {
-    const timeline = timelineOf(
-      list([
-        campaign('S1', 1, 100),
-        wins('S1', 1, 120),
-        campaign('S3', 2, 300),
-        campaign('S3', 3, 500),
-        wins('S3', 3, 520),
-        does({ type: 'crash', node: 'S3' }, 600, { stands: { status: 'down', role: 'follower' } }),
-        campaign('S2', 4, 700),
+    const timeline = buildTestTimeline(
+      makeEvents([
+        campaignEvent('S1', 1, 100),
+        electionWonEvent('S1', 1, 120),
+        campaignEvent('S3', 2, 300),
+        campaignEvent('S3', 3, 500),
+        electionWonEvent('S3', 3, 520),
+        commandEvent({ type: 'crash', node: 'S3' }, 600, { stands: { status: 'down', role: 'follower' } }),
+        campaignEvent('S2', 4, 700),
       ]),
     );
     expect(timeline.terms).toEqual([
@@ -103,15 +119,15 @@ describe('lanes', () => {
   });
 
   it('have a gap while a node is down, and come back with the term on the disk', () => {
-    const timeline = timelineOf(
-      list([
-        campaign('S1', 1, 100),
-        campaign('S1', 2, 250),
-        does({ type: 'crash', node: 'S1' }, 251, { stands: { status: 'down', role: 'follower', term: 1 } }),
-        does({ type: 'restart', node: 'S1' }, 400, { stands: { status: 'up' } }),
+    const timeline = buildTestTimeline(
+      makeEvents([
+        campaignEvent('S1', 1, 100),
+        campaignEvent('S1', 2, 250),
+        commandEvent({ type: 'crash', node: 'S1' }, 251, { stands: { status: 'down', role: 'follower', term: 1 } }),
+        commandEvent({ type: 'restart', node: 'S1' }, 400, { stands: { status: 'up' } }),
       ]),
     );
-    expect(lane(timeline, 0)).toEqual(['follower 0 0–100', 'candidate 1 100–250', 'candidate 2 250–251', 'follower 1 400–']);
+    expect(formatLane(timeline, 0)).toEqual(['follower 0 0–100', 'candidate 1 100–250', 'candidate 2 250–251', 'follower 1 400–']);
     expect(timeline.status.map(({ kind, at }) => [kind, at])).toEqual([
       ['crash', 251],
       ['restart', 400],
@@ -119,27 +135,27 @@ describe('lanes', () => {
   });
 
   it('end where a node threw, and not where a command was refused', () => {
-    const timeline = timelineOf(
-      list([
-        does({ type: 'crash', node: 'S1' }, 5, { node: null, refused: { kind: 'isAlready', node: 'S1', status: 'down' } }),
+    const timeline = buildTestTimeline(
+      makeEvents([
+        commandEvent({ type: 'crash', node: 'S1' }, 5, { node: null, refused: { kind: 'isAlready', node: 'S1', status: 'down' } }),
         { node: 'S2', time: 10, error: 'assertion failed', stands: { status: 'down' } },
       ]),
     );
-    expect(lane(timeline, 0)).toEqual(['follower 0 0–']);
-    expect(lane(timeline, 1)).toEqual(['follower 0 0–10']);
+    expect(formatLane(timeline, 0)).toEqual(['follower 0 0–']);
+    expect(formatLane(timeline, 1)).toEqual(['follower 0 0–10']);
     expect(timeline.status).toMatchObject([{ kind: 'stopped', lane: 1, at: 10 }]);
     expect(timeline.flags.map(({ command, refused }) => [command.type, refused])).toEqual([['crash', true]]);
   });
 
   it('are faint while a node is paused', () => {
-    const timeline = timelineOf(
-      list([
-        campaign('S1', 1, 100),
-        does({ type: 'pause', node: 'S1' }, 101, { stands: { status: 'paused' } }),
-        does({ type: 'resume', node: 'S1' }, 200, { stands: { status: 'up' } }),
+    const timeline = buildTestTimeline(
+      makeEvents([
+        campaignEvent('S1', 1, 100),
+        commandEvent({ type: 'pause', node: 'S1' }, 101, { stands: { status: 'paused' } }),
+        commandEvent({ type: 'resume', node: 'S1' }, 200, { stands: { status: 'up' } }),
       ]),
     );
-    expect(lane(timeline, 0)).toEqual(['follower 0 0–100', 'candidate 1 100–101', 'candidate 1 101–200 paused', 'candidate 1 200–']);
+    expect(formatLane(timeline, 0)).toEqual(['follower 0 0–100', 'candidate 1 100–101', 'candidate 1 101–200 paused', 'candidate 1 200–']);
   });
 
   it('begin as the setup prepares the nodes', () => {
@@ -148,8 +164,8 @@ describe('lanes', () => {
       nodes: [freshNode('S1'), { ...freshNode('S2'), up: false }, { ...freshNode('S3'), term: 4 }],
       learners: ['S3'],
     };
-    const timeline = new TimelineBuilder().update(source([], {}, cluster));
-    expect([0, 1, 2].map((at) => lane(timeline, at))).toEqual([['follower 0 0–'], [], ['learner 4 0–']]);
+    const timeline = new TimelineBuilder().update(makeTimelineSource([], {}, cluster));
+    expect([0, 1, 2].map((at) => formatLane(timeline, at))).toEqual([['follower 0 0–'], [], ['learner 4 0–']]);
   });
 });
 
@@ -161,12 +177,16 @@ describe('a window that begins in mid-run', () => {
   } as const;
 
   it('begins as the nodes stood before its first event', () => {
-    const events = list(
-      [{ node: 'S4', time: 5000 }, follows('S1', 6, 5010), does({ type: 'restart', node: 'S2' }, 5020, { stands: { status: 'up' } })],
+    const events = makeEvents(
+      [
+        { node: 'S4', time: 5000 },
+        becomesFollowerEvent('S1', 6, 5010),
+        commandEvent({ type: 'restart', node: 'S2' }, 5020, { stands: { status: 'up' } }),
+      ],
       901,
     );
-    const timeline = new TimelineBuilder().update(source(events, {}, freshCluster(4), before));
-    expect([0, 1, 2, 3].map((at) => lane(timeline, at))).toEqual([
+    const timeline = new TimelineBuilder().update(makeTimelineSource(events, {}, freshCluster(4), before));
+    expect([0, 1, 2, 3].map((at) => formatLane(timeline, at))).toEqual([
       ['leader 5 5000–5010', 'follower 6 5010–'],
       ['follower 3 5020–'],
       ['candidate 5 5000– paused'],
@@ -176,11 +196,11 @@ describe('a window that begins in mid-run', () => {
   });
 
   it('has no lane before a node is there', () => {
-    const events = list([{ node: 'S1', time: 10 }, does({ type: 'addNode', node: 'S6' }, 20)]);
-    const grown = source(events);
+    const events = makeEvents([{ node: 'S1', time: 10 }, commandEvent({ type: 'addNode', node: 'S6' }, 20)]);
+    const grown = makeTimelineSource(events);
     const changes = [...grown.changes, { node: 'S6', status: 'up', role: 'follower', term: 0, old: false, event: 2 } as const];
     const timeline = new TimelineBuilder().update({ ...grown, changes });
-    expect(lane(timeline, 5)).toEqual(['follower 0 20–']);
+    expect(formatLane(timeline, 5)).toEqual(['follower 0 20–']);
   });
 });
 
@@ -191,13 +211,13 @@ describe('messages', () => {
     const heartbeat = envelopeOf(appendEntries());
     const entries = envelopeOf(appendEntries({ entries: noOps(1, 2, 2) }), { id: 2 });
     const answer = envelopeOf(appendEntriesReply({ success: true }), { id: 3, sentBy: 2, sentAt: 10, deliverAt: 20 });
-    const timeline = timelineOf(
-      list([
+    const timeline = buildTestTimeline(
+      makeEvents([
         { ...sends, sent: [heartbeat, entries] },
         { time: 10, message: heartbeat, sent: [answer] },
       ]),
     );
-    expect(timeline.messages.map(({ sort, from, to, end, fromLane, toLane }) => [sort, from, to, end, fromLane, toLane])).toEqual([
+    expect(timeline.messages.map(({ category, from, to, end, fromLane, toLane }) => [category, from, to, end, fromLane, toLane])).toEqual([
       ['heartbeat', 0, 10, 'delivered', 2, 1],
       ['entries', 0, 10, 'flying', 2, 1],
       ['heartbeatAck', 10, 20, 'flying', 1, 2],
@@ -208,11 +228,11 @@ describe('messages', () => {
     const cut = envelopeOf(requestVote(), { lost: 'cut' });
     const arrives = envelopeOf(requestVote(), { id: 2 });
     const dropped = envelopeOf(requestVote(), { id: 3, deliverAt: 40 });
-    const timeline = timelineOf(
-      list([
+    const timeline = buildTestTimeline(
+      makeEvents([
         { ...sends, sent: [cut, arrives, dropped] },
         { kind: 'lost', time: 10, message: arrives, node: 'S2' },
-        does({ type: 'drop', message: 3 }, 10, { message: dropped, removed: [3] }),
+        commandEvent({ type: 'drop', message: 3 }, 10, { message: dropped, removed: [3] }),
       ]),
     );
     expect(timeline.messages).toMatchObject([
@@ -225,19 +245,21 @@ describe('messages', () => {
   it('may be delayed, held, and handed over by hand', () => {
     const first = envelopeOf(requestVote());
     const held = { ...first, deliverAt: null };
-    const events = list([
+    const events = makeEvents([
       { ...sends, sent: [first] },
-      does({ type: 'delay', message: 1, byMs: 30 }, 5, { message: first, removed: [1], sent: [{ ...first, deliverAt: 40 }] }),
-      does({ type: 'hold', message: 1 }, 6, { message: first, removed: [1], sent: [held] }),
+      commandEvent({ type: 'delay', message: 1, byMs: 30 }, 5, { message: first, removed: [1], sent: [{ ...first, deliverAt: 40 }] }),
+      commandEvent({ type: 'hold', message: 1 }, 6, { message: first, removed: [1], sent: [held] }),
       { kind: 'inbox', time: 50, message: first },
       { kind: 'deliver', time: 90, message: first },
     ]);
-    const at = (count: number) => timelineOf(events.slice(0, count)).messages.map(({ to, end }) => [to, end]);
+    const at = (count: number) => buildTestTimeline(events.slice(0, count)).messages.map(({ to, end }) => [to, end]);
     expect([at(2), at(3), at(4), at(5)]).toEqual([[[40, 'flying']], [[null, 'waiting']], [[50, 'inbox']], [[50, 'delivered']]]);
   });
 
   it('sent before the window are known from their arrival', () => {
-    const timeline = timelineOf(list([{ time: 5000, message: envelopeOf(requestVote(), { sentAt: 4990, sentBy: 880 }) }], 901));
+    const timeline = buildTestTimeline(
+      makeEvents([{ time: 5000, message: envelopeOf(requestVote(), { sentAt: 4990, sentBy: 880 }) }], 901),
+    );
     expect(timeline.messages).toMatchObject([{ from: 4990, to: 5000, end: 'delivered', sentBy: 880 }]);
   });
 });
@@ -250,28 +272,30 @@ describe('marks', () => {
   });
 
   it('show what a leader commits, not what followers hear of it', () => {
-    const timeline = timelineOf(
-      list([campaign('S1', 3, 0), wins('S1', 3, 1), commits('S1', 15, 18, 2, 2), commits('S2', 15, 18, null, 3)]),
+    const timeline = buildTestTimeline(
+      makeEvents([campaignEvent('S1', 3, 0), electionWonEvent('S1', 3, 1), commits('S1', 15, 18, 2, 2), commits('S2', 15, 18, null, 3)]),
     );
     expect(timeline.commits).toEqual([{ lane: 0, at: 2, term: 3, from: 15, to: 18, event: 3 }]);
   });
 
   it('leave out what a client asks that acts by itself', () => {
     const asks = { type: 'propose', to: 'S1', command: { set: ['x', '1'] } } as const;
-    const timeline = timelineOf(list([{ kind: 'client', node: null }, does(asks, 5, { cause: 1 }), does(asks, 6)]));
+    const timeline = buildTestTimeline(
+      makeEvents([{ kind: 'client', node: null }, commandEvent(asks, 5, { cause: 1 }), commandEvent(asks, 6)]),
+    );
     expect(timeline.flags.map(({ event }) => event)).toEqual([3]);
   });
 
   it('are flags with what somebody did', () => {
     const set = { set: ['x', '9'] as const };
-    const timeline = timelineOf(
-      list([
-        does({ type: 'partition', groups: [['S3'], ['S1', 'S2']] }, 0),
-        campaign('S1', 1, 1),
-        wins('S1', 1, 2),
-        does({ type: 'propose', to: 'S1', command: set }, 3, { node: 'S1' }),
-        does({ type: 'propose', to: 'S3', command: set }, 4, { node: 'S3' }),
-        does({ type: 'drop', message: 1 }, 5, { message: envelopeOf(requestVote()), removed: [1] }),
+    const timeline = buildTestTimeline(
+      makeEvents([
+        commandEvent({ type: 'partition', groups: [['S3'], ['S1', 'S2']] }, 0),
+        campaignEvent('S1', 1, 1),
+        electionWonEvent('S1', 1, 2),
+        commandEvent({ type: 'propose', to: 'S1', command: set }, 3, { node: 'S1' }),
+        commandEvent({ type: 'propose', to: 'S3', command: set }, 4, { node: 'S3' }),
+        commandEvent({ type: 'drop', message: 1 }, 5, { message: envelopeOf(requestVote()), removed: [1] }),
       ]),
     );
     expect(timeline.flags.map(({ command, toLeader, link, at }) => [command.type, toLeader, link, at])).toEqual([
@@ -283,22 +307,24 @@ describe('marks', () => {
   });
 
   it('are short strokes where single messages are moved by hand, and flags where time runs', () => {
-    const dropped = list([does({ type: 'drop', message: 3 }, 5), does({ type: 'crash', node: 'S1' }, 6)]);
+    const dropped = makeEvents([commandEvent({ type: 'drop', message: 3 }, 5), commandEvent({ type: 'crash', node: 'S1' }, 6)]);
     const manual = new TimelineBuilder().update(
-      source(dropped, { setup: { seed: 1, cluster: freshCluster(5), network: { ...defaultNetwork, mode: 'manual' }, disk: defaultDisk } }),
+      makeTimelineSource(dropped, {
+        setup: { seed: 1, cluster: freshCluster(5), network: { ...defaultNetwork, mode: 'manual' }, disk: defaultDisk },
+      }),
     );
-    expect(manual.touches.map(({ command }) => command.type)).toEqual(['drop']);
+    expect(manual.manualSteps.map(({ command }) => command.type)).toEqual(['drop']);
     expect(manual.flags.map(({ command }) => command.type)).toEqual(['crash']);
-    expect(timelineOf(dropped).flags.map(({ command }) => command.type)).toEqual(['drop', 'crash']);
+    expect(buildTestTimeline(dropped).flags.map(({ command }) => command.type)).toEqual(['drop', 'crash']);
   });
 
   it('show a command to a paused node once, when it was given', () => {
-    const propose = (time: number) => does({ type: 'propose', to: 'S1', command: null }, time, { node: 'S1' });
-    const timeline = timelineOf(
-      list([
-        does({ type: 'pause', node: 'S1' }, 1, { stands: { status: 'paused' } }),
+    const propose = (time: number) => commandEvent({ type: 'propose', to: 'S1', command: null }, time, { node: 'S1' });
+    const timeline = buildTestTimeline(
+      makeEvents([
+        commandEvent({ type: 'pause', node: 'S1' }, 1, { stands: { status: 'paused' } }),
         propose(2),
-        does({ type: 'resume', node: 'S1' }, 9, { stands: { status: 'up' } }),
+        commandEvent({ type: 'resume', node: 'S1' }, 9, { stands: { status: 'up' } }),
         propose(9),
         propose(10),
       ]),
@@ -308,56 +334,63 @@ describe('marks', () => {
 });
 
 describe('timers that are set', () => {
-  const waiting = ['S1', 'S2'].map((id, i) => nodeFrame(id, { electionAt: 200 - 20 * i, config: votersOf(2) }));
+  const waiting = ['S1', 'S2'].map((id, i) => makeNodeFrame(id, { electionAt: 200 - 20 * i, config: makeVoterConfig(2) }));
 
   it('are shown before anything has happened, the first of them marked', () => {
-    const is = source([], { frame: frameOf(waiting, { eventCount: 0, time: 0, endEvents: 0 }) });
-    expect(armedTimers(is)).toEqual([
+    const is = makeTimelineSource([], { frame: makeFrame(waiting, { eventCount: 0, time: 0, endEvents: 0 }) });
+    expect(initialElectionTimers(is)).toEqual([
       { lane: 0, at: 200, first: false },
       { lane: 1, at: 180, first: true },
     ]);
   });
 
   it('are no part of a picture in which something has happened, or in which time stands still', () => {
-    const later = source([], { frame: frameOf(waiting, { eventCount: 0, time: 0, endEvents: 3 }) });
-    expect(armedTimers(later)).toEqual([]);
+    const later = makeTimelineSource([], { frame: makeFrame(waiting, { eventCount: 0, time: 0, endEvents: 3 }) });
+    expect(initialElectionTimers(later)).toEqual([]);
     const { setup } = later;
     const manual = { ...setup, network: { ...setup.network, mode: 'manual' as const } };
-    expect(armedTimers(source([], { frame: frameOf(waiting, { eventCount: 0, time: 0, endEvents: 0 }), setup: manual }))).toEqual([]);
+    expect(
+      initialElectionTimers(makeTimelineSource([], { frame: makeFrame(waiting, { eventCount: 0, time: 0, endEvents: 0 }), setup: manual })),
+    ).toEqual([]);
   });
 });
 
 describe('growing', () => {
-  const all = list([campaign('S1', 1, 100), follows('S2', 1, 110), wins('S1', 1, 120), does({ type: 'crash', node: 'S1' }, 130)]);
+  const all = makeEvents([
+    campaignEvent('S1', 1, 100),
+    becomesFollowerEvent('S2', 1, 110),
+    electionWonEvent('S1', 1, 120),
+    commandEvent({ type: 'crash', node: 'S1' }, 130),
+  ]);
 
   it('takes in only what is new, and gives the same as all at once', () => {
-    const setup = source([]).setup;
+    const setup = makeTimelineSource([]).setup;
     const builder = new TimelineBuilder();
-    const early = builder.update(source(all.slice(0, 2), { setup }));
+    const early = builder.update(makeTimelineSource(all.slice(0, 2), { setup }));
     const { revision } = early;
-    const grown = builder.update(source(all, { setup }));
+    const grown = builder.update(makeTimelineSource(all, { setup }));
     expect(grown).toBe(early);
     expect(grown.revision).toBe(revision + 1);
-    expect(grown.segments).toEqual(timelineOf(all).segments);
-    expect(builder.update(source(all, { setup })).revision).toBe(revision + 1);
+    expect(grown.segments).toEqual(buildTestTimeline(all).segments);
+    expect(builder.update(makeTimelineSource(all, { setup })).revision).toBe(revision + 1);
   });
 
   it('starts anew when the last event it knew is no more', () => {
-    const setup = source([]).setup;
+    const setup = makeTimelineSource([]).setup;
     const builder = new TimelineBuilder();
-    const main = builder.update(source(all, { setup }));
-    const branch = builder.update(source([...all.slice(0, 2), traceEvent({ id: 3, time: 111, node: 'S3' })], { setup }));
+    const main = builder.update(makeTimelineSource(all, { setup }));
+    const branch = builder.update(makeTimelineSource([...all.slice(0, 2), traceEvent({ id: 3, time: 111, node: 'S3' })], { setup }));
     expect(branch).not.toBe(main);
-    expect(lane(branch, 0).at(-1)).toBe('candidate 1 100–');
+    expect(formatLane(branch, 0).at(-1)).toBe('candidate 1 100–');
   });
 
   it('forgets what the window has dropped', () => {
-    const setup = source([]).setup;
+    const setup = makeTimelineSource([]).setup;
     const builder = new TimelineBuilder();
-    const many = list(Array.from({ length: 3000 }, (_, i) => campaign('S1', i + 1, i)));
-    builder.update(source(many, { setup }));
+    const many = makeEvents(Array.from({ length: 3000 }, (_, i) => campaignEvent('S1', i + 1, i)));
+    builder.update(makeTimelineSource(many, { setup }));
     const more = [...many.slice(2000), traceEvent({ id: 3001, time: 3000 })];
-    const timeline = builder.update(source(more, { setup }));
+    const timeline = builder.update(makeTimelineSource(more, { setup }));
     expect(timeline.start).toBe(2000);
     expect(timeline.elections.length).toBe(1000);
     expect(timeline.segments[0]?.[0]?.to).toBe(2000);
@@ -366,12 +399,12 @@ describe('growing', () => {
 
 it('a manual run is laid out by events, as its time stands still', () => {
   const sent = envelopeOf(requestVote(), { deliverAt: null });
-  const events = list([
-    { ...campaign('S1', 1, 0), sent: [sent] },
-    does({ type: 'deliver', message: 1 }, 0, { removed: [1], sent: [sent], message: sent }),
+  const events = makeEvents([
+    { ...campaignEvent('S1', 1, 0), sent: [sent] },
+    commandEvent({ type: 'deliver', message: 1 }, 0, { removed: [1], sent: [sent], message: sent }),
     { time: 0, message: sent },
   ]);
-  const manual = source(events);
+  const manual = makeTimelineSource(events);
   const timeline = new TimelineBuilder().update({ ...manual, setup: { ...manual.setup, network: { ...defaultNetwork, mode: 'manual' } } });
   expect(timeline.axis).toBe('events');
   expect(timeline.messages).toMatchObject([{ from: 1, to: 3, end: 'delivered' }]);
@@ -380,15 +413,15 @@ it('a manual run is laid out by events, as its time stands still', () => {
 describe('causes', () => {
   const probe = envelopeOf(appendEntries({ from: 'S3', to: 'S2' }), { sentBy: 1 });
   const refusal = envelopeOf(appendEntriesReply(), { id: 2, sentBy: 3, sentAt: 12, deliverAt: 30 });
-  const events = list([
+  const events = makeEvents([
     { kind: 'timer', node: 'S3', time: 0, sent: [probe] },
     { node: 'S2', time: 10, message: probe, cause: 1 },
     { kind: 'disk', node: 'S2', time: 12, cause: 2, sent: [refusal] },
   ]);
-  const timeline = timelineOf(events);
+  const timeline = buildTestTimeline(events);
 
   it('lead from the timer over the messages to the selected one and where it will arrive', () => {
-    const { points, edges } = causePath(timeline, events, { kind: 'message', message: 2 });
+    const { points, edges } = buildCausePath(timeline, events, { kind: 'message', message: 2 });
     expect(edges.map(({ fromAt, fromLane, toAt, toLane, selected }) => [fromAt, fromLane, toAt, toLane, selected])).toEqual([
       [10, 1, 12, 1, false],
       [0, 2, 10, 1, false],
@@ -403,7 +436,7 @@ describe('causes', () => {
   });
 
   it('of an event go one step on, to what it sent', () => {
-    const { points, edges } = causePath(timeline, events, { kind: 'event', event: 1 });
+    const { points, edges } = buildCausePath(timeline, events, { kind: 'event', event: 1 });
     expect(edges.map(({ message }) => message)).toEqual([1]);
     expect(points.map(({ event, selected }) => [event, selected])).toEqual([
       [1, true],
@@ -412,7 +445,7 @@ describe('causes', () => {
   });
 
   it('are none for a node, and for what the window no longer has', () => {
-    expect(causePath(timeline, events, { kind: 'node', node: 'S1' }).edges).toEqual([]);
-    expect(causePath(timeline, events, { kind: 'event', event: 99 }).points).toEqual([]);
+    expect(buildCausePath(timeline, events, { kind: 'node', node: 'S1' }).edges).toEqual([]);
+    expect(buildCausePath(timeline, events, { kind: 'event', event: 99 }).points).toEqual([]);
   });
 });

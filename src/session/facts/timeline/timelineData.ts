@@ -26,7 +26,7 @@ export interface LaneSegment {
 }
 
 /** The category of a message on the timeline, by which the user can hide routine traffic such as heartbeats. */
-export type MessageSort = 'vote' | 'entries' | 'heartbeat' | 'ack' | 'heartbeatAck' | 'refusal';
+export type MessageCategory = 'vote' | 'entries' | 'heartbeat' | 'ack' | 'heartbeatAck' | 'refusal';
 
 /**
  * How a message on the timeline ends.
@@ -37,11 +37,11 @@ export type MessageSort = 'vote' | 'entries' | 'heartbeat' | 'ack' | 'heartbeatA
  * - `dropped`: a command took it off the network.
  * - `waiting`: it stays in flight until a command delivers it.
  */
-export type MessageEnd = 'flying' | 'delivered' | 'inbox' | 'lost' | 'lostOnArrival' | 'dropped' | 'waiting';
+export type MessageOutcome = 'flying' | 'delivered' | 'inbox' | 'lost' | 'lostOnArrival' | 'dropped' | 'waiting';
 
 export interface TimelineMessage {
   readonly envelope: Envelope;
-  readonly sort: MessageSort;
+  readonly category: MessageCategory;
   /** The lanes of the sender and the receiver. */
   readonly fromLane: number;
   readonly toLane: number;
@@ -51,7 +51,7 @@ export interface TimelineMessage {
   readonly from: number;
   /** The actual or scheduled arrival, or null if it is unknown. */
   to: number | null;
-  end: MessageEnd;
+  end: MessageOutcome;
   /** For a `dropped` message, the fraction of its path (0…1) that it had travelled. */
   share: number;
   /** The event in which the message arrived, was lost or was dropped. Null if that has not happened yet. */
@@ -59,7 +59,7 @@ export interface TimelineMessage {
 }
 
 /** Marks a change to a node's process. `start` means that a new node was added, and `stopped` that the node crashed because of an error. */
-export interface StatusMark {
+export interface ProcessStatusMark {
   readonly kind: 'start' | 'crash' | 'stopped' | 'restart' | 'pause' | 'resume';
   readonly lane: number;
   readonly at: number;
@@ -102,7 +102,7 @@ export interface MilestoneMark {
 }
 
 /** Marks a command from the user or a scenario, such as a crash or a write. The timeline draws it as a flag. */
-export interface FlagMark {
+export interface CommandMark {
   readonly at: number;
   readonly command: RunCommand;
   /** True for a client write that was sent to the leader of that moment, which is the usual case. */
@@ -115,7 +115,7 @@ export interface FlagMark {
 }
 
 /** A node's election timer before the run's first event. `at` is when it will fire unless something resets it. */
-export interface ArmedTimer {
+export interface InitialElectionTimer {
   readonly lane: number;
   readonly at: number;
   /** True for the timer that fires first. */
@@ -136,13 +136,13 @@ export interface Timeline {
   readonly segments: readonly (readonly LaneSegment[])[];
   /** The messages in the order in which they were first seen, which is nearly the order of sending. */
   readonly messages: readonly TimelineMessage[];
-  readonly status: readonly StatusMark[];
+  readonly status: readonly ProcessStatusMark[];
   readonly elections: readonly ElectionMark[];
   readonly commits: readonly CommitMark[];
   readonly milestones: readonly MilestoneMark[];
-  readonly flags: readonly FlagMark[];
+  readonly flags: readonly CommandMark[];
   /** In manual mode, the commands that act on a single message, disk write or timer. There are too many to draw as flags. */
-  readonly touches: readonly FlagMark[];
+  readonly manualSteps: readonly CommandMark[];
   readonly terms: readonly TermMark[];
   /** The axis position at which the event window starts. */
   readonly start: number;
@@ -154,7 +154,9 @@ export interface Timeline {
 export type TimelineSource = Pick<ClusterState, 'events' | 'changes' | 'frame' | 'setup'>;
 
 /** The part of a cluster's state from which lanes and marks are built. */
-export type TimelineEvents = Omit<TimelineSource, 'frame'> & { readonly frame: { readonly nodes: readonly { readonly id: NodeId }[] } };
+export type TimelineBuilderInput = Omit<TimelineSource, 'frame'> & {
+  readonly frame: { readonly nodes: readonly { readonly id: NodeId }[] };
+};
 
 /** Returns the timeline's axis for a run: event numbers in manual mode, and otherwise virtual time. */
 export function axisOf(source: Pick<TimelineSource, 'setup'>): TimelineAxis {
@@ -162,36 +164,36 @@ export function axisOf(source: Pick<TimelineSource, 'setup'>): TimelineAxis {
 }
 
 /** Returns an event's position on the timeline's axis. */
-export function positionOf(axis: TimelineAxis, event: { readonly id: EventId; readonly time: VirtualMs }): number {
+export function axisPositionOf(axis: TimelineAxis, event: { readonly id: EventId; readonly time: VirtualMs }): number {
   return axis === 'time' ? event.time : event.id;
 }
 
 /** Returns the cursor's position on the timeline's axis. `now` is the playback clock's time. */
-export function cursorOf(source: TimelineSource, now: VirtualMs): number {
+export function cursorAxisPosition(source: TimelineSource, now: VirtualMs): number {
   return axisOf(source) === 'time' ? now : source.frame.eventCount;
 }
 
 /** Returns the axis position up to which the run has been simulated. */
-export function knownEndOf(source: TimelineSource): number {
+export function recordedEndPosition(source: TimelineSource): number {
   return axisOf(source) === 'time' ? source.frame.endTime : source.frame.endEvents;
 }
 
 /** Returns whether the event is a recorded command that could not be carried out, and so had no effect. */
-export function wasRefused(event: TraceEvent): boolean {
+export function isRefusedCommand(event: TraceEvent): boolean {
   return event.refused !== undefined;
 }
 
 /** Returns how the event changes its node's process (start, crash, pause and so on), or null if it does not. */
-export function statusChange(event: TraceEvent): StatusMark['kind'] | null {
+export function processStatusChange(event: TraceEvent): ProcessStatusMark['kind'] | null {
   if (stoppedByError(event)) return 'stopped';
-  if (wasRefused(event) || event.command === null) return null;
+  if (isRefusedCommand(event) || event.command === null) return null;
   const { type } = event.command;
   if (type === 'addNode') return 'start';
   return type === 'crash' || type === 'restart' || type === 'pause' || type === 'resume' ? type : null;
 }
 
 /** Returns the nodes that need a lane: the initial nodes, those at the cursor, and those added within the event window. */
-export function lanesOf({ setup, changes, frame }: TimelineEvents): NodeId[] {
+export function lanesOf({ setup, changes, frame }: TimelineBuilderInput): NodeId[] {
   return [...new Set([...setup.cluster.nodes, ...frame.nodes].map(({ id }) => id).concat(changes.map(({ node }) => node)))];
 }
 
@@ -201,9 +203,9 @@ function stoppedByError({ command, error, node }: TraceEvent): boolean {
 }
 
 /** Returns the nodes' pending election timers, for a timed run that has no events yet. Otherwise the list is empty. */
-export function armedTimers({ frame, setup }: Pick<TimelineSource, 'frame' | 'setup'>): ArmedTimer[] {
+export function initialElectionTimers({ frame, setup }: Pick<TimelineSource, 'frame' | 'setup'>): InitialElectionTimer[] {
   if (frame.endEvents > 0 || setup.network.mode === 'manual') return [];
   const fires = frame.nodes.flatMap(({ electionAt }, lane) => (electionAt === null ? [] : [{ lane, at: electionAt }]));
-  const least = Math.min(...fires.map(({ at }) => at));
-  return fires.map((timer) => ({ ...timer, first: timer.at === least }));
+  const earliest = Math.min(...fires.map(({ at }) => at));
+  return fires.map((timer) => ({ ...timer, first: timer.at === earliest }));
 }

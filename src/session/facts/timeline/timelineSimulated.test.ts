@@ -13,8 +13,8 @@ import { leadershipInputOf } from '../../engine/figureCounter.ts';
 import { NodeChangeTracker, currentNodeStates } from '../../engine/nodeChanges.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
 import { trimNodeChanges } from '../../contract/runUpdates.ts';
-import { leadershipOf } from '../whoLeads.ts';
-import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
+import { computeLeadership } from '../whoLeads.ts';
+import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import type { Timeline } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 
@@ -38,7 +38,7 @@ function wildRun(seed: number): { events: TraceEvent[]; changes: NodeChange[]; s
   simulation.onEvent((event, observed) => {
     events.push(event);
     changes.push(...watch.changesAfter(event));
-    const { old } = leadershipOf(leadershipInputOf(simulation));
+    const { old } = computeLeadership(leadershipInputOf(simulation));
     seen.push(
       observed.map(({ id, status, node, disk }) => ({
         old: old.has(id),
@@ -81,7 +81,7 @@ function fault(n: number): RunCommand {
 
 function framesOf(seen: Seen): NodeFrame[] {
   return seen.map(({ status, role, term }, i) =>
-    nodeFrame(`S${i + 1}`, { status: status as NodeFrame['status'], role, currentTerm: term, config: votersOf(SIZE) }),
+    makeNodeFrame(`S${i + 1}`, { status: status as NodeFrame['status'], role, currentTerm: term, config: makeVoterConfig(SIZE) }),
   );
 }
 
@@ -106,7 +106,7 @@ describe.each([1, 2, 3])('run %i', (seed) => {
     expect(seen.flat().some(({ old }) => old)).toBe(true);
     const builder = new TimelineBuilder();
     for (let count = 1; count <= events.length; count += 7) {
-      const frame = frameOf(framesOf(seen[count - 1] ?? []), { eventCount: count });
+      const frame = makeFrame(framesOf(seen[count - 1] ?? []), { eventCount: count });
       const timeline = builder.update({
         events: events.slice(0, count),
         changes: changes.filter(({ event }) => event <= count),
@@ -123,7 +123,7 @@ describe.each([1, 2, 3])('run %i', (seed) => {
       const first = Math.floor(share * events.length);
       const cursor = first + 20;
       const window = events.slice(first);
-      const frame = frameOf(framesOf(seen[cursor - 1] ?? []), { eventCount: cursor });
+      const frame = makeFrame(framesOf(seen[cursor - 1] ?? []), { eventCount: cursor });
       const timeline = new TimelineBuilder().update({ events: window, changes: trimNodeChanges(changes, first + 1), frame, setup: run });
       const before = seen[first - 1] ?? [];
       timeline.segments.forEach((segments, lane) => {

@@ -8,21 +8,25 @@ import type { NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleBook.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
 import type { DryRunResult } from '../../contract/foresight.ts';
-import { noteOf } from '../eventWindow.ts';
-import { order, type Check, type Compared, type RuleCheck, type Value } from './check.ts';
+import { findNote } from '../eventWindow.ts';
+import { numberComparison, type ExplanationCheck, type CheckComparison, type RuleCheck, type CheckValue } from './check.ts';
 
 /**
  * Extracts the value to display for one rule call, or null if the call is not worth a line. The dry run supplies context that the
  * arguments lack.
  */
-type Reading<R extends keyof Rules> = (args: Parameters<Rules[R]>, says: ReturnType<Rules[R]>, foresight: DryRunResult) => Value | null;
+type RuleValueReader<R extends keyof Rules> = (
+  args: Parameters<Rules[R]>,
+  says: ReturnType<Rules[R]>,
+  dryRun: DryRunResult,
+) => CheckValue | null;
 
-const readings: { readonly [R in keyof Rules]: Reading<R> } = {
-  stepsDown: ([messageTerm, currentTerm], says) => (says ? order(messageTerm, currentTerm) : null),
-  isStale: ([messageTerm, currentTerm]) => order(messageTerm, currentTerm),
+const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
+  stepsDown: ([messageTerm, currentTerm], says) => (says ? numberComparison(messageTerm, currentTerm) : null),
+  isStale: ([messageTerm, currentTerm]) => numberComparison(messageTerm, currentTerm),
   voteAfterTermChange: ([oldTerm, newTerm, votedFor], says) =>
     oldTerm === newTerm && says !== votedFor ? { left: { votedFor }, is: '→', right: { votedFor: says } } : null,
-  mayCampaign: (_, says, foresight) => (campaigns(foresight) ? { told: says ? 'voter' : 'noVoter' } : null),
+  mayCampaign: (_, says, dryRun) => (startsElection(dryRun) ? { told: says ? 'voter' : 'noVoter' } : null),
   mayVoteFor: ([votedFor]) => ({ votedFor }),
   logIsUpToDate: ([theirTerm, theirIndex, term, index]) => ({
     left: { term: theirTerm, at: theirIndex },
@@ -30,12 +34,12 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
     right: { term, at: index },
   }),
   countsVote: ([{ askedTerm, currentTerm, isLatestRound, isCandidate, saysNothingNew }]) => {
-    if (askedTerm !== currentTerm) return order(askedTerm, currentTerm);
+    if (askedTerm !== currentTerm) return numberComparison(askedTerm, currentTerm);
     if (!isLatestRound) return { told: 'askedAgain' };
-    return saysNothingNew ? { told: 'answered' } : isCandidate ? order(askedTerm, currentTerm) : { told: 'isntAsking' };
+    return saysNothingNew ? { told: 'answered' } : isCandidate ? numberComparison(askedTerm, currentTerm) : { told: 'isntAsking' };
   },
-  quorumSize: (_, __, foresight) => {
-    const counted = valuesOf(foresight, 'voteCounted');
+  quorumSize: (_, __, dryRun) => {
+    const counted = noteValuesOf(dryRun, 'voteCounted');
     return counted === null ? null : atLeast(counted.votes, counted.needed);
   },
   resetsElectionTimer: (_, says) => ({ told: says ? 'restarts' : 'runsOn' }),
@@ -43,20 +47,20 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
   // These two rules are evaluated when a process starts from its disk, not during a step.
   recover: () => null,
   commitAtStart: () => null,
-  matchesPrevious: ([haveTerm, prevLogTerm], _, foresight) => {
-    const at = messageOf(foresight, 'AppendEntries')?.prevLogIndex ?? 0;
+  matchesPrevious: ([haveTerm, prevLogTerm], _, dryRun) => {
+    const at = messageOf(dryRun, 'AppendEntries')?.prevLogIndex ?? 0;
     if (at === 0) return { told: 'fromTheStart' };
-    return haveTerm === null ? order(at, foresight.before.lastIndex) : sameTerm(prevLogTerm, haveTerm, at);
+    return haveTerm === null ? numberComparison(at, dryRun.before.lastIndex) : sameTerm(prevLogTerm, haveTerm, at);
   },
   truncationPoint: ([{ lastLogIndex }], says) => ({
     deletes: says === null || says > lastLogIndex ? null : { from: says, to: lastLogIndex },
   }),
-  countsAck: ([askedTerm, currentTerm], says) => (says ? null : order(askedTerm, currentTerm)),
-  countsAckAfterRejoin: ([replyRound, removedInRound], says) => (says ? null : order(replyRound, removedInRound)),
+  countsAck: ([askedTerm, currentTerm], says) => (says ? null : numberComparison(askedTerm, currentTerm)),
+  countsAckAfterRejoin: ([replyRound, removedInRound], says) => (says ? null : numberComparison(replyRound, removedInRound)),
   ackedIndex: ([proven], says) => (says === proven ? null : change(proven, says)),
   matchAfterAck: ([matchIndex, acked], says) =>
     says === matchIndex ? { left: acked, is: acked === matchIndex ? '=' : '≤', right: matchIndex } : change(matchIndex, says),
-  backtrack: ([{ nextIndex }], says, foresight) => change(nextIndex, valuesOf(foresight, 'rolledBack')?.to ?? says),
+  backtrack: ([{ nextIndex }], says, dryRun) => change(nextIndex, noteValuesOf(dryRun, 'rolledBack')?.to ?? says),
   sendsAgain: ([silentMs, leastTimeoutMs], says) => (says ? atLeast({ ms: silentMs }, { ms: leastTimeoutMs }) : null),
   followerCommit: (_, says, { before: { commitIndex } }) => (says > commitIndex ? change(commitIndex, says) : null),
   mayCommit: ([entryTerm, currentTerm]) => sameTerm(entryTerm, currentTerm),
@@ -64,70 +68,72 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
   ignoresVoteRequest: ([{ heardMsAgo, leastTimeoutMs }]) =>
     heardMsAgo === null ? null : atLeast({ ms: heardMsAgo }, { ms: leastTimeoutMs }),
   mayGrantVotes: ([isLearner]) => (isLearner ? { told: 'learner' } : null),
-  answersStalePreVote: ([proposedTerm, currentTerm]) => order(proposedTerm, currentTerm),
+  answersStalePreVote: ([proposedTerm, currentTerm]) => numberComparison(proposedTerm, currentTerm),
   answersPreVote: () => null,
   mayCompact: ([upTo, , snapshotIndex], says) => (says ? change(snapshotIndex, upTo) : null),
   keepsLog: ([{ silentMs, timeoutMs, backlog, backlogLimit }]) =>
-    backlogLimit !== null && backlog > backlogLimit ? order(backlog, backlogLimit) : atLeast({ ms: silentMs }, { ms: timeoutMs }),
+    backlogLimit !== null && backlog > backlogLimit
+      ? numberComparison(backlog, backlogLimit)
+      : atLeast({ ms: silentMs }, { ms: timeoutMs }),
   installsSnapshot: ([lastIncludedIndex, commitIndex]) => ({
     left: lastIncludedIndex,
     is: lastIncludedIndex > commitIndex ? '>' : '≤',
     right: commitIndex,
   }),
-  keepsTail: ([haveTerm, lastIncludedTerm], _, foresight) =>
-    sameTerm(haveTerm, lastIncludedTerm, messageOf(foresight, 'InstallSnapshot')?.lastIncludedIndex),
+  keepsTail: ([haveTerm, lastIncludedTerm], _, dryRun) =>
+    sameTerm(haveTerm, lastIncludedTerm, messageOf(dryRun, 'InstallSnapshot')?.lastIncludedIndex),
   restoredDict: () => null,
   restoredConfig: () => null,
   mayChangeMembers: ([commitTerm, currentTerm]) => sameTerm(commitTerm, currentTerm),
-  oneChangeAtATime: ([configIndex, commitIndex, isJoint]) => (isJoint ? { told: 'joint' } : order(configIndex, commitIndex)),
+  oneChangeAtATime: ([configIndex, commitIndex, isJoint]) => (isJoint ? { told: 'joint' } : numberComparison(configIndex, commitIndex)),
   changeRests: (_, says) => (says ? { told: 'handingOver' } : null),
-  isCaughtUp: ([matchIndex, target]) => order(matchIndex, target),
+  isCaughtUp: ([matchIndex, target]) => numberComparison(matchIndex, target),
   mayServeReads: ([commitTerm, currentTerm]) => sameTerm(commitTerm, currentTerm),
   confirmsLeadership: ([round, confirmed]) => ({ left: round, is: round <= confirmed ? '≤' : '>', right: confirmed }),
   keepsLease: ([toldSuccessor]) => (toldSuccessor ? { told: 'handingOver' } : null),
   leaseMs: (_, says) => ({ ms: says }),
-  isRepeated: ([seq, lastSeq], says) => (says ? order(seq, lastSeq) : null),
+  isRepeated: ([seq, lastSeq], says) => (says ? numberComparison(seq, lastSeq) : null),
 };
 
 /**
  * Converts a recorded rule call into a check. If a bug made the rule's result differ from the paper's, the check includes the
  * paper's result. Null if there is nothing to show.
  */
-export function readAsked({ rule, args, says }: RuleCall, state: RuleCheck['state'], foresight: DryRunResult): Check | null {
-  const read = readings[rule] as (args: unknown, says: unknown, foresight: DryRunResult) => Value | null;
+export function ruleCallToCheck({ rule, args, says }: RuleCall, state: RuleCheck['state'], dryRun: DryRunResult): ExplanationCheck | null {
+  const read = ruleValueReaders[rule] as (args: unknown, says: unknown, dryRun: DryRunResult) => CheckValue | null;
   const paper = (paperRules[rule] as (...given: readonly unknown[]) => unknown)(...args);
-  const value = read(args, says, foresight);
-  const check = { rule: bookId(rule), state, value };
-  if (asText(paper) === asText(says)) return value === null ? null : check;
-  return { ...check, paper: { says: typeof paper === 'boolean' ? paper : read(args, paper, foresight) } };
+  const value = read(args, says, dryRun);
+  const check = { rule: documentedRuleId(rule), state, value };
+  if (toJson(paper) === toJson(says)) return value === null ? null : check;
+  return { ...check, paper: { says: typeof paper === 'boolean' ? paper : read(args, paper, dryRun) } };
 }
 
-function asText(answer: unknown): string {
+function toJson(answer: unknown): string {
   return JSON.stringify(answer instanceof Map ? [...answer] : answer);
 }
 
 /** Maps a rule function to the id under which it is documented. Two functions share the id `persistsFirst`; all others keep their name. */
-export function bookId(rule: keyof Rules): RuleId {
+export function documentedRuleId(rule: keyof Rules): RuleId {
   return rule === 'hardStateWrites' || rule === 'recover' ? 'persistsFirst' : rule;
 }
 
 /** Builds a comparison such as `3 ≥ 3` or `0 ms < 150 ms`. */
-function atLeast<Q extends number | { readonly ms: number }>(have: Q, needed: Q): Compared {
+function atLeast<Q extends number | { readonly ms: number }>(have: Q, needed: Q): CheckComparison {
   const number = (quantity: Q) => (typeof quantity === 'number' ? quantity : quantity.ms);
   return { left: have, is: number(have) >= number(needed) ? '≥' : '<', right: needed };
 }
 
-function change(from: number, to: number): Compared {
+function change(from: number, to: number): CheckComparison {
   return { left: from, is: '→', right: to };
 }
 
 /** Builds a comparison of terms such as `t2 = t2` or, with an index, `18: t4 ≠ t2`. */
-function sameTerm(a: number | null, b: number, at?: number): Compared {
-  const compared: Compared = { left: a === null ? null : { term: a }, is: a === b ? '=' : '≠', right: { term: b } };
+function sameTerm(a: number | null, b: number, at?: number): CheckComparison {
+  const compared: CheckComparison = { left: a === null ? null : { term: a }, is: a === b ? '=' : '≠', right: { term: b } };
   return at === undefined ? compared : { ...compared, at };
 }
 
-function campaigns({ event }: DryRunResult): boolean {
+function startsElection({ event }: DryRunResult): boolean {
   return event.command?.type === 'campaign' || event.message?.message.type === 'TimeoutNow';
 }
 
@@ -137,6 +143,6 @@ function messageOf<T extends Message['type']>({ event }: DryRunResult, type: T):
 }
 
 /** Returns the values of the dry run's first note of this kind, or null. */
-function valuesOf<K extends NoteKind>({ event }: DryRunResult, what: K): NoteValues[K] | null {
-  return noteOf(event, what)?.values ?? null;
+function noteValuesOf<K extends NoteKind>({ event }: DryRunResult, what: K): NoteValues[K] | null {
+  return findNote(event, what)?.values ?? null;
 }

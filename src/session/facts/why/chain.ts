@@ -5,62 +5,71 @@ import type { Note } from '../../../raft/notes.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { isCut, lastLogIndex, nodeOf, termAt } from '../clusterFacts.ts';
-import { eventAt, type Events, findBack } from '../eventWindow.ts';
-import { halvesOf } from '../members/memberFacts.ts';
-import type { CauseLink, EventQuestions, Why } from './whyQuestions.ts';
+import { isLinkCut, lastLogIndex, findNode, termAt } from '../clusterFacts.ts';
+import { eventAt, type EventWindow, findEventBackward } from '../eventWindow.ts';
+import { voterSetsOf } from '../members/memberFacts.ts';
+import type { CauseChainLink, EventQuestions, Explanation } from './whyQuestions.ts';
 
 /**
  * Builds the explanation of a recorded event, with its chain of causes. It has no checks, because the event's own sentence names
  * the deciding rule. `only` restricts that sentence to one note.
  */
-export function whyEvent(events: Events, event: TraceEvent, asks: EventQuestions['event']['asks'] = 'why', only?: Note): Why {
+export function explainEvent(
+  events: EventWindow,
+  event: TraceEvent,
+  asks: EventQuestions['event']['asks'] = 'why',
+  only?: Note,
+): Explanation {
   const about = { kind: 'event', asks, event, ...(only === undefined ? null : { only }) } as const;
-  return { about, checks: [], remarks: [], chain: chainOf(events, event), unsure: null };
+  return { about, checks: [], remarks: [], chain: buildCauseChain(events, event), uncertainty: null };
 }
 
 // Chains of causes. Each event records the event that caused it.
 
 /** The number of links that fit beside an explanation. */
-const CHAIN_LINES = 6;
+const MAX_CHAIN_LINKS = 6;
 
 /**
  * Returns the last `lines` links of the chain of causes that led to `event`, oldest first. The event itself comes last, with the
  * state `now`. The chain goes back to a timer or a command, and the sending of a message is a link of its own. For example: S1's
  * timer fires, S1 sends RequestVote, S2 grants its vote.
  */
-export function chainOf(events: Events, event: TraceEvent | null, lines = CHAIN_LINES): CauseLink[] {
-  const links: CauseLink[] = [];
+export function buildCauseChain(events: EventWindow, event: TraceEvent | null, lines = MAX_CHAIN_LINKS): CauseChainLink[] {
+  const links: CauseChainLink[] = [];
   for (let at = event; at !== null && links.length < lines;) {
-    links.unshift(happened(at, at === event ? 'now' : 'past'));
+    links.unshift(eventLink(at, at === event ? 'now' : 'past'));
     if (at.kind === 'timer' || at.kind === 'command') break;
-    const cause = causeOf(events, at);
-    if (at.message !== null && cause?.id === at.message.sentBy) links.unshift(sent(at.message));
+    const cause = findCauseEvent(events, at);
+    if (at.message !== null && cause?.id === at.message.sentBy) links.unshift(messageSentLink(at.message));
     at = cause;
   }
   return links.slice(-lines);
 }
 
 /** Returns the event that caused `event`, or null if there is none in the event window. */
-export function causeOf(events: Events, event: TraceEvent): TraceEvent | null {
+export function findCauseEvent(events: EventWindow, event: TraceEvent): TraceEvent | null {
   const cause = eventAt(events, event.cause);
   // Guards against a malformed trace: a cause that is not older than its effect could make callers loop for ever.
   return cause === null || cause.id >= event.id ? null : cause;
 }
 
-export function happened(event: TraceEvent, state: CauseLink['state']): CauseLink {
+export function eventLink(event: TraceEvent, state: CauseChainLink['state']): CauseChainLink {
   return { kind: 'event', state, time: event.time, event };
 }
 
 /** Builds the link in a chain of causes for the sending of a message. */
-export function sent(envelope: Envelope, state: CauseLink['state'] = 'past'): CauseLink {
+export function messageSentLink(envelope: Envelope, state: CauseChainLink['state'] = 'past'): CauseChainLink {
   return { kind: 'sent', state, time: envelope.sentAt, envelope };
 }
 
 /** Builds chain links for the next `limit` arrivals of messages that match `predicate`, earliest first. */
-export function coming(frame: Frame, matters: (message: Message) => boolean, most = 3): Extract<CauseLink, { kind: 'arrives' }>[] {
-  return arriving(frame, matters)
-    .slice(0, most)
+export function expectedArrivalLinks(
+  frame: Frame,
+  predicate: (message: Message) => boolean,
+  limit = 3,
+): Extract<CauseChainLink, { kind: 'arrives' }>[] {
+  return deliverableMessages(frame, predicate)
+    .slice(0, limit)
     .map((envelope) => ({ kind: 'arrives', state: 'expected', time: envelope.deliverAt, envelope }));
 }
 
@@ -70,20 +79,23 @@ export function coming(frame: Frame, matters: (message: Message) => boolean, mos
  * Returns the messages in flight that match `predicate` and can still arrive, earliest first. A message cannot arrive if it is
  * lost, its link is cut or its receiver is down.
  */
-export function arriving(frame: Frame, matters: (message: Message) => boolean): Envelope[] {
+export function deliverableMessages(frame: Frame, predicate: (message: Message) => boolean): Envelope[] {
   return frame.inFlight
     .filter(
       ({ message, lost }) =>
-        lost === null && matters(message) && !isCut(frame, message.from, message.to) && nodeOf(frame, message.to)?.status !== 'down',
+        lost === null &&
+        predicate(message) &&
+        !isLinkCut(frame, message.from, message.to) &&
+        findNode(frame, message.to)?.status !== 'down',
     )
     .sort((a, b) => (a.deliverAt ?? Infinity) - (b.deliverAt ?? Infinity));
 }
 
 /** Returns whether a message that matches `predicate` arrived while `node` was paused and is still queued there. */
-export function waitsInInbox(frame: Frame, events: Events, node: NodeId, matters: (message: Message) => boolean): boolean {
-  const last = (fits: (event: Events[number]) => boolean) =>
-    findBack(events, frame.eventCount, (event) => event.node === node && fits(event));
-  const came = last(({ kind, message }) => kind === 'inbox' && message !== null && matters(message.message));
+export function isWaitingInInbox(frame: Frame, events: EventWindow, node: NodeId, predicate: (message: Message) => boolean): boolean {
+  const last = (fits: (event: EventWindow[number]) => boolean) =>
+    findEventBackward(events, frame.eventCount, (event) => event.node === node && fits(event));
+  const came = last(({ kind, message }) => kind === 'inbox' && message !== null && predicate(message.message));
   return (
     came !== null &&
     last(
@@ -94,17 +106,17 @@ export function waitsInInbox(frame: Frame, events: Events, node: NodeId, matters
 }
 
 /** Returns whether both nodes are up and their link works in both directions. */
-export function canTalk(frame: Frame, a: NodeId, b: NodeId): boolean {
-  return nodeOf(frame, a)?.status === 'up' && nodeOf(frame, b)?.status === 'up' && !isCut(frame, a, b) && !isCut(frame, b, a);
+export function canCommunicate(frame: Frame, a: NodeId, b: NodeId): boolean {
+  return findNode(frame, a)?.status === 'up' && findNode(frame, b)?.status === 'up' && !isLinkCut(frame, a, b) && !isLinkCut(frame, b, a);
 }
 
 /** Returns whether the message is a reply that confirms to `leader` that its sender holds the entry at `index`. */
-export function acknowledges(message: Message, leader: NodeFrame, index: LogIndex): boolean {
-  return acknowledged(message, leader) >= index;
+export function acknowledgesEntry(message: Message, leader: NodeFrame, index: LogIndex): boolean {
+  return acknowledgedIndex(message, leader) >= index;
 }
 
 /** Returns the index up to which the message acknowledges the log of `leader`, or 0 if it acknowledges nothing in the leader's term. */
-function acknowledged(message: Message, { id, currentTerm }: NodeFrame): LogIndex {
+function acknowledgedIndex(message: Message, { id, currentTerm }: NodeFrame): LogIndex {
   if (message.to !== id) return 0;
   if (message.type === 'AppendEntriesReply') return message.success && message.forTerm === currentTerm ? message.matchIndex : 0;
   return message.type === 'InstallSnapshotReply' && message.installed && message.forTerm === currentTerm ? message.lastIncludedIndex : 0;
@@ -115,30 +127,34 @@ function acknowledged(message: Message, { id, currentTerm }: NodeFrame): LogInde
  * that it has received, those in flight or waiting for a disk write, and voters that can still follow it. The entry must be from
  * the leader's own term (paper §5.4.2).
  */
-export function mayStillCommit(frame: Frame, leader: NodeFrame): LogIndex | null {
+export function highestCommittableIndex(frame: Frame, leader: NodeFrame): LogIndex | null {
   const last = lastLogIndex(leader);
-  const held = new Map(frame.nodes.map((voter) => [voter.id, Math.min(last, heldBy(frame, leader, voter))]));
-  const most = halvesOf(leader.config).map(
+  const held = new Map(frame.nodes.map((voter) => [voter.id, Math.min(last, attainableMatchIndex(frame, leader, voter))]));
+  const limit = voterSetsOf(leader.config).map(
     ({ voters, majority }) => voters.map((voter) => held.get(voter) ?? 0).sort((a, b) => b - a)[majority - 1] ?? 0,
   );
-  const index = Math.min(...most);
+  const index = Math.min(...limit);
   return index > leader.commitIndex && termAt(leader, index) === leader.currentTerm ? index : null;
 }
 
-function heldBy(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogIndex {
+function attainableMatchIndex(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogIndex {
   if (voter === leader) return Infinity;
   const known = leader.progress[voter.id]?.matchIndex ?? 0;
-  if (voter.currentTerm <= leader.currentTerm && canTalk(frame, leader.id, voter.id)) return Infinity;
-  const told = arriving(frame, (message) => message.from === voter.id && acknowledged(message, leader) > 0).map(({ message }) =>
-    acknowledged(message, leader),
+  if (voter.currentTerm <= leader.currentTerm && canCommunicate(frame, leader.id, voter.id)) return Infinity;
+  const acksInFlight = deliverableMessages(frame, (message) => message.from === voter.id && acknowledgedIndex(message, leader) > 0).map(
+    ({ message }) => acknowledgedIndex(message, leader),
   );
-  return Math.max(known, waitingForDisk(frame, leader, voter), ...told);
+  return Math.max(known, indexAwaitingDisk(frame, leader, voter), ...acksInFlight);
 }
 
 /** Returns the index up to which `voter` will acknowledge the leader's log once its pending disk write completes, or 0. */
-function waitingForDisk(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogIndex {
+function indexAwaitingDisk(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogIndex {
   const last = lastLogIndex(voter);
-  if (voter.status === 'down' || isCut(frame, voter.id, leader.id) || (last === voter.durableIndex && voter.diskTerm === voter.currentTerm))
+  if (
+    voter.status === 'down' ||
+    isLinkCut(frame, voter.id, leader.id) ||
+    (last === voter.durableIndex && voter.diskTerm === voter.currentTerm)
+  )
     return 0;
   let index = Math.min(last, lastLogIndex(leader));
   while (index > 0 && termAt(voter, index) !== termAt(leader, index)) index -= 1;

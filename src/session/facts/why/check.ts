@@ -11,7 +11,7 @@ import type { VirtualMs } from '../../../trace/names.ts';
 import type { VoteCount } from '../entryCopies.ts';
 
 /** One line of evidence in an explanation: a Raft rule that was evaluated, or a supporting fact. */
-export type Check = RuleCheck | FactCheck;
+export type ExplanationCheck = RuleCheck | FactCheck;
 
 export interface RuleCheck {
   /**
@@ -21,19 +21,19 @@ export interface RuleCheck {
   readonly rule: RuleId | 'commits';
   /** `decides`: this rule determined the outcome. `passes`: it raised no objection. `moot`: it was never reached. */
   readonly state: 'decides' | 'passes' | 'moot';
-  readonly value: Value | null;
+  readonly value: CheckValue | null;
   /** The result under the paper's rule, if a bug made this rule's result differ. */
-  readonly paper?: { readonly says: boolean | Value | null };
+  readonly paper?: { readonly says: boolean | CheckValue | null };
 }
 
 export interface FactCheck {
-  readonly fact: FactName;
+  readonly fact: FactCheckName;
   /** The node or log index that the fact refers to, for facts that need one. */
   readonly of?: NodeId | LogIndex;
-  readonly value: Value;
+  readonly value: CheckValue;
 }
 
-export type FactName =
+export type FactCheckName =
   | 'role'
   | 'currentTerm'
   | 'votedFor'
@@ -57,11 +57,11 @@ export type FactName =
   | 'leadsThen';
 
 /** The value displayed beside a check. */
-export type Value =
-  | Quantity
-  | Compared
+export type CheckValue =
+  | CheckOperand
+  | CheckComparison
   | VoteCount
-  | { readonly told: StatedFact }
+  | { readonly told: CheckPhraseId }
   /** The comparison that is recorded in this note. */
   | { readonly note: Note; readonly event: TraceEvent }
   /** The range of entries to delete, or null if there are none. */
@@ -71,7 +71,7 @@ export type Value =
  * A single displayed value, such as one side of a comparison. Null is displayed as none. For a term, `at` is the log index of the
  * entry that has it.
  */
-export type Quantity =
+export type CheckOperand =
   | number
   | null
   | { readonly term: Term; readonly at?: LogIndex }
@@ -84,16 +84,16 @@ export type Quantity =
   | { readonly writes: readonly HardState[] };
 
 /** Two values with the relation between them, such as `2 < 4`. The sign `→` means a change from `left` to `right`. */
-export interface Compared {
-  readonly left: Quantity;
+export interface CheckComparison {
+  readonly left: CheckOperand;
   readonly is: '<' | '=' | '>' | '≤' | '≥' | '≠' | '→';
-  readonly right: Quantity;
+  readonly right: CheckOperand;
   /** The log index to which both values refer. */
   readonly at?: LogIndex;
 }
 
 /** Identifies a fixed phrase that a check displays in place of numbers. */
-export type StatedFact =
+export type CheckPhraseId =
   | 'restarts'
   | 'runsOn'
   | 'askedAgain'
@@ -107,16 +107,16 @@ export type StatedFact =
   | 'handingOver';
 
 /** Builds a check for a Raft rule. */
-export function rule(id: RuleCheck['rule'], state: RuleCheck['state'], value: Value | null = null): Check {
+export function ruleCheck(id: RuleCheck['rule'], state: RuleCheck['state'], value: CheckValue | null = null): ExplanationCheck {
   return { rule: id, state, value };
 }
 
 /** Builds a check for a named supporting fact. */
-export function fact(name: FactName, value: Value, of?: NodeId | LogIndex): Check {
+export function factCheck(name: FactCheckName, value: CheckValue, of?: NodeId | LogIndex): ExplanationCheck {
   return of === undefined ? { fact: name, value } : { fact: name, value, of };
 }
 
 /** Compares two numbers for display, as in `2 < 4`, `4 = 4` or `5 > 4`. */
-export function order(left: number, right: number): Compared {
+export function numberComparison(left: number, right: number): CheckComparison {
   return { left, is: left < right ? '<' : left > right ? '>' : '=', right };
 }

@@ -9,20 +9,20 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { leadingNote } from '../../../trace/reasonRanks.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/foresight.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { entryFate, nodeOf } from '../clusterFacts.ts';
-import { readAsked } from './askedRules.ts';
-import { type Check, fact, type FactName, type Quantity, rule } from './check.ts';
-import type { CauseLink, Remark, SupposedStep, Unsure, Why, WhyQuestion } from './whyQuestions.ts';
+import { entryStatus, findNode } from '../clusterFacts.ts';
+import { ruleCallToCheck } from './askedRules.ts';
+import { type ExplanationCheck, factCheck, type FactCheckName, type CheckOperand, ruleCheck } from './check.ts';
+import type { CauseChainLink, ExplanationRemark, WhatIfStep, UncertaintyReason, Explanation, WhyQuestion } from './whyQuestions.ts';
 
 /** Returns the hypothetical steps that make sense for a node, given its status and role. */
-export function supposableSteps({ status, role }: NodeFrame): readonly SupposedStep[] {
+export function availableWhatIfSteps({ status, role }: NodeFrame): readonly WhatIfStep[] {
   if (status === 'down') return ['restart'];
   if (status === 'paused' || role === 'learner') return ['crash', 'hear'];
   return ['crash', role === 'leader' ? 'heartbeat' : 'campaign', 'hear'];
 }
 
 /** Returns the messages in flight to a node, earliest arrival first. Messages that wait for manual delivery come last. */
-export function messagesTo({ inFlight }: Frame, id: NodeId): readonly Envelope[] {
+export function messagesInFlightTo({ inFlight }: Frame, id: NodeId): readonly Envelope[] {
   return inFlight
     .filter(({ message }) => message.to === id)
     .sort((a, b) => (a.deliverAt ?? Infinity) - (b.deliverAt ?? Infinity) || a.id - b.id);
@@ -32,51 +32,51 @@ export function messagesTo({ inFlight }: Frame, id: NodeId): readonly Envelope[]
  * Builds the dry-run input for a hypothetical step. For the step `hear`, `message` is the message to deliver, and the result is
  * null without one.
  */
-export function supposing(node: NodeId, step: SupposedStep, message: Envelope | null): Supposition | null {
+export function toHypotheticalInput(node: NodeId, step: WhatIfStep, message: Envelope | null): Supposition | null {
   if (step !== 'hear') return { kind: 'command', command: { type: step, node } };
   return message === null ? null : { kind: 'message', envelope: message, from: 'network' };
 }
 
 /** Turns the result of a dry run into an explanation. */
-export function whyWhatIf(frame: Frame, foresight: DryRunResult): Why {
-  const { event, paper, loss } = foresight;
-  const step = event.command === null ? 'hear' : (event.command.type as Exclude<SupposedStep, 'hear'>);
-  const told = { ...foresight, event: byItself(event), paper: paper === null ? null : byItself(paper) };
-  const checks = [...(loss === null ? ladderOf(foresight) : lossesOf(foresight, loss)), ...changesOf(foresight)];
-  return answer(frame, { kind: 'whatIf', step, foresight: told }, checks, [], [remarkOf(frame, told)]);
+export function explainWhatIf(frame: Frame, dryRun: DryRunResult): Explanation {
+  const { event, paper, loss } = dryRun;
+  const step = event.command === null ? 'hear' : (event.command.type as Exclude<WhatIfStep, 'hear'>);
+  const displayed = { ...dryRun, event: asTimerEvent(event), paper: paper === null ? null : asTimerEvent(paper) };
+  const checks = [...(loss === null ? ruleChecksOfDryRun(dryRun) : crashImpactChecks(dryRun, loss)), ...stateChangeChecks(dryRun)];
+  return makeExplanation(frame, { kind: 'whatIf', step, dryRun: displayed }, checks, [], [dryRunRemark(frame, displayed)]);
 }
 
 /** Presents a forced election or heartbeat as an ordinary timer event. */
-function byItself(event: TraceEvent): TraceEvent {
+function asTimerEvent(event: TraceEvent): TraceEvent {
   const fires = event.command?.type === 'campaign' || event.command?.type === 'heartbeat';
   return fires ? { ...event, kind: 'timer', command: null } : event;
 }
 
 /** Returns the checks that list what a crash would lose, apart from the changes to the node's own fields (paper, Figure 2). */
-function lossesOf({ event }: DryRunResult, { entries, unsent, leader }: CrashImpact): Check[] {
+function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }: CrashImpact): ExplanationCheck[] {
   const unknown = event.replies.filter(({ status }) => status === 'unknown').length;
-  const some = (name: FactName, count: number): Check[] => (count === 0 ? [] : [fact(name, count)]);
+  const some = (name: FactCheckName, count: number): ExplanationCheck[] => (count === 0 ? [] : [factCheck(name, count)]);
   return [
-    rule('persistsFirst', entries === null ? 'passes' : 'decides'),
+    ruleCheck('persistsFirst', entries === null ? 'passes' : 'decides'),
     ...some('unsent', unsent),
     ...some('unknown', unknown),
     ...some('unread', event.replies.length - unknown),
-    fact('leadsThen', { nodes: leader === null ? [] : [leader] }),
+    factCheck('leadsThen', { nodes: leader === null ? [] : [leader] }),
   ];
 }
 
 /** Builds an `Explanation`, and records in it whether Raft's guarantees apply to this run. */
-export function answer(
+export function makeExplanation(
   frame: Frame,
   about: WhyQuestion,
-  checks: readonly Check[],
-  chain: readonly CauseLink[] = [],
-  remarks: readonly Remark[] = [],
-): Why {
-  return { about, checks, remarks, chain, unsure: unsureOf(frame) };
+  checks: readonly ExplanationCheck[],
+  chain: readonly CauseChainLink[] = [],
+  remarks: readonly ExplanationRemark[] = [],
+): Explanation {
+  return { about, checks, remarks, chain, uncertainty: uncertaintyReason(frame) };
 }
 
-function unsureOf({ bugs = [], hasCode, invariants }: Frame): Unsure | null {
+function uncertaintyReason({ bugs = [], hasCode, invariants }: Frame): UncertaintyReason | null {
   if (bugs.length > 0) return 'bug';
   return invariants.some(({ violation }) => violation !== null) ? 'broken' : hasCode ? 'code' : null;
 }
@@ -87,21 +87,21 @@ function unsureOf({ bugs = [], hasCode, invariants }: Frame): Unsure | null {
  * Returns one check for each Raft rule that the node evaluated in a dry run, in order. If it rejected the input, the rules that
  * it therefore skipped follow, with the state `moot`.
  */
-export function ladderOf(foresight: DryRunResult): Check[] {
-  const { event, ruleCalls, otherwise } = foresight;
+export function ruleChecksOfDryRun(dryRun: DryRunResult): ExplanationCheck[] {
+  const { event, ruleCalls, otherwise } = dryRun;
   const note = decidingNote(event);
-  const decider = note === null ? null : deciderOf(note);
-  const read = new Map<string, Check>();
+  const decider = note === null ? null : decidingRuleOf(note);
+  const read = new Map<string, ExplanationCheck>();
   for (const each of ruleCalls) {
-    const check = read.has(each.rule) ? null : readAsked(each, each.rule === decider ? 'decides' : 'passes', foresight);
+    const check = read.has(each.rule) ? null : ruleCallToCheck(each, each.rule === decider ? 'decides' : 'passes', dryRun);
     if (check !== null) read.set(each.rule, check);
   }
-  if (note !== null && decider !== null && !read.has(decider)) read.set(decider, rule(note.rule, 'decides', { note, event }));
+  if (note !== null && decider !== null && !read.has(decider)) read.set(decider, ruleCheck(note.rule, 'decides', { note, event }));
   const last = [...read].at(-1);
   // The node recorded no deciding note, so the last rule that it evaluated counts as the deciding one.
   if (note === null && last !== undefined) read.set(last[0], { ...last[1], state: 'decides' });
   for (const each of otherwise?.ruleCalls ?? []) {
-    const check = read.has(each.rule) || each.rule === 'resetsElectionTimer' ? null : readAsked(each, 'moot', foresight);
+    const check = read.has(each.rule) || each.rule === 'resetsElectionTimer' ? null : ruleCallToCheck(each, 'moot', dryRun);
     if (check !== null) read.set(each.rule, check);
   }
   return [...read.values()];
@@ -115,17 +115,17 @@ function decidingNote({ notes }: TraceEvent): Note | null {
   return notes.find(({ what }) => what === 'timeoutNowTaken') ?? notes.find(({ what }) => what === 'preVoteCounted') ?? leadingNote(notes);
 }
 
-function deciderOf(note: Note): RuleId {
+function decidingRuleOf(note: Note): RuleId {
   // One rule counts a vote, but the quorum rule decides the outcome.
   if (note.what === 'voteCounted') return 'quorumSize';
   return note.what === 'timeoutNowIgnored' && note.values.messageTerm < note.values.currentTerm ? 'isStale' : note.rule;
 }
 
 /** Returns one check for each field of the node that the dry run changes, such as `currentTerm 2 → 4`. */
-export function changesOf({ before, after }: DryRunResult): Check[] {
-  const change = (name: FactName, of: (node: typeof before) => Quantity): Check[] => {
+export function stateChangeChecks({ before, after }: DryRunResult): ExplanationCheck[] {
+  const change = (name: FactCheckName, of: (node: typeof before) => CheckOperand): ExplanationCheck[] => {
     const [left, right] = [of(before), of(after)];
-    return JSON.stringify(left) === JSON.stringify(right) ? [] : [fact(name, { left, is: '→', right })];
+    return JSON.stringify(left) === JSON.stringify(right) ? [] : [factCheck(name, { left, is: '→', right })];
   };
   return [
     ...change('role', ({ status, role }) => ({ role: status === 'down' ? 'down' : role })),
@@ -140,14 +140,14 @@ export function changesOf({ before, after }: DryRunResult): Check[] {
  * Builds the closing remark for a dry run's explanation. It counts the committed entries that would have been truncated if the
  * node had not rejected the input.
  */
-export function remarkOf(frame: Frame, foresight: DryRunResult): Remark {
-  const { event, otherwise } = foresight;
+export function dryRunRemark(frame: Frame, dryRun: DryRunResult): ExplanationRemark {
+  const { event, otherwise } = dryRun;
   const cut = otherwise?.notes.find((note) => note.what === 'truncated');
-  const node = event.node === null ? null : nodeOf(frame, event.node);
+  const node = event.node === null ? null : findNode(frame, event.node);
   let spared = 0;
   if (cut?.what === 'truncated' && node !== null) {
     for (let index = cut.values.from; index <= cut.values.to; index += 1)
-      if (['committed', 'believed'].includes(entryFate(frame, node, index))) spared += 1;
+      if (['committed', 'believed'].includes(entryStatus(frame, node, index))) spared += 1;
   }
-  return { kind: 'foreseen', foresight, spared };
+  return { kind: 'foreseen', dryRun, spared };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { appendEntriesReply, envelopeOf } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { copiesOf, placesOf, whyEntry } from './whyEntry.ts';
-import { cutBetween, pictured } from './stage.testkit.ts';
+import { entryCopyStates, locateEntry, explainEntry } from './whyEntry.ts';
+import { cutBetween, exampleFrame } from './stage.testkit.ts';
 
 const at = (frame: Frame, id: string) => {
   const node = frame.nodes.find((each) => each.id === id);
@@ -11,33 +11,34 @@ const at = (frame: Frame, id: string) => {
 };
 
 describe('the copies a leader counts', () => {
-  const states = (frame: Frame) => [...copiesOf(frame, [], at(frame, 'S5'), 19).states.values()];
+  const states = (frame: Frame) => [...entryCopyStates(frame, [], at(frame, 'S5'), 19).states.values()];
   it('need the leader’s own disk', () => {
-    expect(states(pictured({ S5: { durableIndex: 18 } }))[4]).toBe('writing');
+    expect(states(exampleFrame({ S5: { durableIndex: 18 } }))[4]).toBe('writing');
   });
   it('are known by acknowledgement, not by looking at other disks', () => {
     const ack = envelopeOf(appendEntriesReply({ from: 'S2', to: 'S5', term: 4, success: true, matchIndex: 19 }));
-    expect(states(pictured({ S2: { durableIndex: 19 } }, { inFlight: [ack] }))[1]).toBe('answering');
-    expect(states(pictured({ S2: { durableIndex: 19 } }))[1]).toBe('unheard');
-    expect(states(pictured({ S2: { durableIndex: 19 } }, { cuts: [{ from: 'S2', to: 'S5' }] }))[1]).toBe('cut');
+    expect(states(exampleFrame({ S2: { durableIndex: 19 } }, { inFlight: [ack] }))[1]).toBe('answering');
+    expect(states(exampleFrame({ S2: { durableIndex: 19 } }))[1]).toBe('unheard');
+    expect(states(exampleFrame({ S2: { durableIndex: 19 } }, { cuts: [{ from: 'S2', to: 'S5' }] }))[1]).toBe('cut');
   });
   it('say why not even a message is under way', () => {
-    const frame = pictured({ S1: { status: 'paused' }, S3: { status: 'down' } }, { cuts: cutBetween(['S5'], ['S4']) });
+    const frame = exampleFrame({ S1: { status: 'paused' }, S3: { status: 'down' } }, { cuts: cutBetween(['S5'], ['S4']) });
     expect(states(frame)).toEqual(['paused', 'writing', 'down', 'cut', 'counted']);
-    expect(states(pictured())[0]).toBe('missing');
+    expect(states(exampleFrame())[0]).toBe('missing');
   });
 });
 
 describe('where an entry stands', () => {
   it('is told per node: disk, memory, another entry, none, snapshot', () => {
-    const holds = (id: string, index: number, frame = pictured()) => placesOf(frame, at(frame, id), index).map((place) => place.holds);
+    const holds = (id: string, index: number, frame = exampleFrame()) =>
+      locateEntry(frame, at(frame, id), index).map((place) => place.holds);
     expect(holds('S5', 19)).toEqual(['none', 'memory', 'none', 'none', 'disk']);
     expect(holds('S5', 16)).toEqual(['disk', 'disk', 'other', 'other', 'disk']);
     expect(holds('S5', 12)).toEqual(['snapshot', 'snapshot', 'snapshot', 'snapshot', 'snapshot']);
   });
 
   it('is nowhere beyond a log’s end', () => {
-    const frame = pictured();
-    expect(whyEntry(frame, [], at(frame, 'S1'), 19)).toBeNull();
+    const frame = exampleFrame();
+    expect(explainEntry(frame, [], at(frame, 'S1'), 19)).toBeNull();
   });
 });

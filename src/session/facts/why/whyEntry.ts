@@ -10,28 +10,28 @@ import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import {
   committedIndex,
   committedTermAt,
-  conflictFrom,
-  doomedFrom,
+  firstConflictIndex,
+  firstDoomedIndex,
   entryAt,
-  entryFate,
-  foretells,
-  isCut,
+  entryStatus,
+  canPredictOutcome,
+  isLinkCut,
   lastLogIndex,
-  newestLeader,
-  nodeOf,
+  currentLeader,
+  findNode,
   termAt,
   votesNeeded,
 } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
-import { type Events, findAhead, lastNote, noteOf } from '../eventWindow.ts';
+import { type EventWindow, findEventForward, lastEventWithNote, findNote } from '../eventWindow.ts';
 import { clusterConfig } from '../members/memberFacts.ts';
-import { acknowledges, arriving, chainOf, coming, happened, waitsInInbox } from './chain.ts';
-import { fact, order, rule } from './check.ts';
-import { answer } from './whatIf.ts';
-import type { CauseLink, Copies, CopyState, OfEntry, StuckHalf, Why } from './whyQuestions.ts';
+import { acknowledgesEntry, deliverableMessages, buildCauseChain, expectedArrivalLinks, eventLink, isWaitingInInbox } from './chain.ts';
+import { factCheck, numberComparison, ruleCheck } from './check.ts';
+import { makeExplanation } from './whatIf.ts';
+import type { CauseChainLink, EntryCopyStates, EntryCopyState, ExplainedEntry, BlockedVoterSet, Explanation } from './whyQuestions.ts';
 
 /** Describes what one node holds at the index of a given log entry. */
-export interface EntryPlace {
+export interface EntryOnNode {
   readonly node: NodeId;
   /**
    * `disk` or `memory`: the same entry. `snapshot`: the index is compacted. `other`: an entry from another term. `none`: the log
@@ -42,7 +42,7 @@ export interface EntryPlace {
 }
 
 /** Reports, for every node in cluster order, whether it has the entry that `node` holds at `index`. */
-export function placesOf(frame: Frame, node: NodeFrame, index: LogIndex): EntryPlace[] {
+export function locateEntry(frame: Frame, node: NodeFrame, index: LogIndex): EntryOnNode[] {
   const own = termAt(node, index);
   return frame.nodes.map((each) => {
     const term = termAt(each, index);
@@ -56,50 +56,50 @@ export function placesOf(frame: Frame, node: NodeFrame, index: LogIndex): EntryP
 }
 
 /** Explains the status of the entry that `node` holds at `index`. Null if the index is outside its log. */
-export function whyEntry(frame: Frame, events: Events, node: NodeFrame, index: LogIndex): Why | null {
+export function explainEntry(frame: Frame, events: EventWindow, node: NodeFrame, index: LogIndex): Explanation | null {
   if (index > lastLogIndex(node) || index < 1) return null;
   const entry = entryAt(node, index);
-  if (entry === null) return answer(frame, { kind: 'compacted', node: node.id, index, through: node.snapshotIndex }, []);
-  const why = whyThere(frame, events, node, { node: node.id, index, command: entry.command });
-  const { checks, remarks } = aboutCommand(frame, node, entry);
+  if (entry === null) return makeExplanation(frame, { kind: 'compacted', node: node.id, index, through: node.snapshotIndex }, []);
+  const why = explainUncompactedEntry(frame, events, node, { node: node.id, index, command: entry.command });
+  const { checks, remarks } = commandExtras(frame, node, entry);
   return { ...why, checks: [...why.checks, ...checks], remarks };
 }
 
-function whyThere(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry): Why {
+function explainUncompactedEntry(frame: Frame, events: EventWindow, node: NodeFrame, entry: ExplainedEntry): Explanation {
   const { index } = entry;
-  const fate = entryFate(frame, node, index);
-  const leader = newestLeader(frame);
+  const fate = entryStatus(frame, node, index);
+  const leader = currentLeader(frame);
   // Without Raft's guarantees, the outcome for a conflicting entry cannot be predicted.
-  const atOdds = leader === null || conflictFrom(frame, node) <= index;
-  if (fate === 'believed' || (!foretells(frame) && atOdds)) return whyUnsure(frame, node, entry);
-  if (fate === 'committed') return whyCommitted(frame, events, node, entry);
-  if (fate === 'doomed') return whyDoomed(frame, events, node, entry);
+  const conflicts = leader === null || firstConflictIndex(frame, node) <= index;
+  if (fate === 'believed' || (!canPredictOutcome(frame) && conflicts)) return explainUncertainEntry(frame, node, entry);
+  if (fate === 'committed') return explainCommitted(frame, events, node, entry);
+  if (fate === 'doomed') return explainDoomed(frame, events, node, entry);
   if (index <= committedIndex(frame))
-    return answer(frame, { kind: 'outrun', ...entry, committed: committedIndex(frame) }, [rule('sendsSnapshot', 'passes')]);
-  if (leader === null || termAt(leader, index) !== termAt(node, index)) return whyUndecided(frame, node, entry, leader);
-  return whyNotCommitted(frame, events, leader, entry);
+    return makeExplanation(frame, { kind: 'outrun', ...entry, committed: committedIndex(frame) }, [ruleCheck('sendsSnapshot', 'passes')]);
+  if (leader === null || termAt(leader, index) !== termAt(node, index)) return explainUndecided(frame, node, entry, leader);
+  return explainNotCommitted(frame, events, leader, entry);
 }
 
 /** Makes no prediction, and reports only which nodes consider this entry, or another one at its index, committed. */
-function whyUnsure(frame: Frame, node: NodeFrame, entry: OfEntry): Why {
-  const places = placesOf(frame, node, entry.index);
+function explainUncertainEntry(frame: Frame, node: NodeFrame, entry: ExplainedEntry): Explanation {
+  const places = locateEntry(frame, node, entry.index);
   const onDisk = places.filter(({ holds }) => holds === 'disk' || holds === 'snapshot').length;
-  const believers = (...held: EntryPlace['holds'][]) =>
+  const believers = (...held: EntryOnNode['holds'][]) =>
     frame.nodes.filter(({ commitIndex }, i) => commitIndex >= entry.index && held.includes(places[i]?.holds ?? 'none')).map(({ id }) => id);
-  return answer(frame, { kind: 'unsure', ...entry, same: believers('disk', 'memory', 'snapshot'), other: believers('other') }, [
-    fact('copies', order(onDisk, votesNeeded(node.config)), entry.index),
+  return makeExplanation(frame, { kind: 'unsure', ...entry, same: believers('disk', 'memory', 'snapshot'), other: believers('other') }, [
+    factCheck('copies', numberComparison(onDisk, votesNeeded(node.config)), entry.index),
   ]);
 }
 
 /** Explains why the leader has not committed the entry yet: it has too few copies, or is from an earlier term. */
-function whyNotCommitted(frame: Frame, events: Events, leader: NodeFrame, entry: OfEntry): Why {
+function explainNotCommitted(frame: Frame, events: EventWindow, leader: NodeFrame, entry: ExplainedEntry): Explanation {
   const { index } = entry;
   const { currentTerm: leaderTerm } = leader;
-  const copies = copiesOf(frame, events, leader, index);
+  const copies = entryCopyStates(frame, events, leader, index);
   const term = termAt(leader, index) ?? 0;
   const ownTerm = paperRules.mayCommit(term, leaderTerm);
   const later = leader.entries.some((each) => each.index > index && each.term === leaderTerm);
-  return answer(
+  return makeExplanation(
     frame,
     {
       kind: 'waits',
@@ -108,55 +108,65 @@ function whyNotCommitted(frame: Frame, events: Events, leader: NodeFrame, entry:
       copies,
       older: ownTerm ? null : { term, leaderTerm, later },
       paused: leader.status === 'paused',
-      stuck: stuckAt(copies),
+      stuck: findBlockedVoterSet(copies),
     },
     [
-      rule(ownTerm ? 'commits' : 'mayCommit', 'decides'),
-      fact('copies', copies.tally, index),
-      fact('entryTerm', { left: term, is: ownTerm ? '=' : '≠', right: leaderTerm }, index),
+      ruleCheck(ownTerm ? 'commits' : 'mayCommit', 'decides'),
+      factCheck('copies', copies.tally, index),
+      factCheck('entryTerm', { left: term, is: ownTerm ? '=' : '≠', right: leaderTerm }, index),
     ],
     commitChain(frame, events, leader, index),
   );
 }
 
 /** Builds the chain from the client's request to the expected commit. */
-function commitChain(frame: Frame, events: Events, leader: NodeFrame, index: LogIndex): CauseLink[] {
+function commitChain(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): CauseChainLink[] {
   const { id } = leader;
-  const next = coming(
+  const next = expectedArrivalLinks(
     frame,
     (message) =>
-      (message.from === id && carries(message, index)) ||
+      (message.from === id && carriesEntry(message, index)) ||
       (message.to === id && message.type === 'AppendEntriesReply' && message.success && message.matchIndex >= index),
     4,
   );
-  const commit = findAhead(events, frame.eventCount, (event) => event.node === id && commits(event, index));
+  const commit = findEventForward(events, frame.eventCount, (event) => event.node === id && commitsIndex(event, index));
   const expected =
-    commit === null ? next : [...next, happened(commit, 'expected')].sort((a, b) => (a.time ?? Infinity) - (b.time ?? Infinity));
-  return [...chainOf(events, bornIn(frame, events, leader, index), 3), ...expected];
+    commit === null ? next : [...next, eventLink(commit, 'expected')].sort((a, b) => (a.time ?? Infinity) - (b.time ?? Infinity));
+  return [...buildCauseChain(events, findProposalEvent(frame, events, leader, index), 3), ...expected];
 }
 
 /** Returns the event in which `node`, as leader, appended the entry. */
-function bornIn(frame: Frame, events: Events, node: NodeFrame, index: LogIndex): TraceEvent | null {
-  return lastNote(events, frame.eventCount, node.id, 'proposed', (values) => values.index === index && values.term === termAt(node, index));
+function findProposalEvent(frame: Frame, events: EventWindow, node: NodeFrame, index: LogIndex): TraceEvent | null {
+  return lastEventWithNote(
+    events,
+    frame.eventCount,
+    node.id,
+    'proposed',
+    (values) => values.index === index && values.term === termAt(node, index),
+  );
 }
 
-function commits(event: TraceEvent, index: LogIndex): boolean {
-  const found = noteOf(event, 'commitAdvanced');
+function commitsIndex(event: TraceEvent, index: LogIndex): boolean {
+  const found = findNote(event, 'commitAdvanced');
   return found !== null && found.values.from < index && index <= found.values.to;
 }
 
-function whyCommitted(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry): Why {
+function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, entry: ExplainedEntry): Explanation {
   const { index } = entry;
   const { config } = clusterConfig(frame);
-  const isOnDisk = ({ holds, node: id }: EntryPlace) =>
-    holds === 'disk' || (holds === 'snapshot' && nodeOf(frame, id)?.snapshotDurable === true);
-  const onDisk = placesOf(frame, node, index).filter(isOnDisk);
+  const isOnDisk = ({ holds, node: id }: EntryOnNode) =>
+    holds === 'disk' || (holds === 'snapshot' && findNode(frame, id)?.snapshotDurable === true);
+  const onDisk = locateEntry(frame, node, index).filter(isOnDisk);
   const holders = allVoters(config).filter((voter) => onDisk.some((place) => place.node === voter));
   // A later leader that does not know of the commit commits the entry again, so look for the first commit.
-  const first = findAhead(events, 0, (each) => commits(each, index) && noteOf(each, 'commitAdvanced')?.values.copies !== null);
+  const first = findEventForward(
+    events,
+    0,
+    (each) => commitsIndex(each, index) && findNote(each, 'commitAdvanced')?.values.copies !== null,
+  );
   const event = first === null || first.id > frame.eventCount ? null : first;
-  const then = event === null ? null : (noteOf(event, 'commitAdvanced')?.values ?? null);
-  return answer(
+  const then = event === null ? null : (findNote(event, 'commitAdvanced')?.values ?? null);
+  return makeExplanation(
     frame,
     {
       kind: 'committed',
@@ -166,20 +176,23 @@ function whyCommitted(frame: Frame, events: Events, node: NodeFrame, entry: OfEn
       commitIndex: node.commitIndex >= index ? null : node.commitIndex,
       together: then !== null && then.to > index && event !== null && event.node !== null ? { by: event.node, to: then.to } : null,
     },
-    [rule('mayCommit', 'decides'), ...(then === null ? [] : [fact('copiesThen', { left: then.copies, is: '≥', right: then.needed })])],
-    chainOf(events, event),
+    [
+      ruleCheck('mayCommit', 'decides'),
+      ...(then === null ? [] : [factCheck('copiesThen', { left: then.copies, is: '≥', right: then.needed })]),
+    ],
+    buildCauseChain(events, event),
   );
 }
 
 /** Explains why a leader will remove this entry and all later ones. */
-function whyDoomed(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry): Why {
+function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry: ExplainedEntry): Explanation {
   const { index } = entry;
-  const from = Math.min(doomedFrom(frame, node), index);
+  const from = Math.min(firstDoomedIndex(frame, node), index);
   const mine = termAt(node, from) ?? 0;
   const theirs = committedTermAt(frame, from);
-  const leader = newestLeader(frame);
-  const copies = placesOf(frame, node, index).filter(({ holds }) => holds === 'disk' || holds === 'memory').length;
-  return answer(
+  const leader = currentLeader(frame);
+  const copies = locateEntry(frame, node, index).filter(({ holds }) => holds === 'disk' || holds === 'memory').length;
+  return makeExplanation(
     frame,
     {
       kind: 'doomed',
@@ -191,21 +204,21 @@ function whyDoomed(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry
       by: leader !== null && leader !== node && termAt(leader, from) === theirs ? leader.id : null,
     },
     [
-      rule('truncationPoint', 'decides', { left: { term: mine }, is: '≠', right: theirs === null ? null : { term: theirs } }),
-      fact('copies', order(copies, votesNeeded(node.config)), index),
+      ruleCheck('truncationPoint', 'decides', { left: { term: mine }, is: '≠', right: theirs === null ? null : { term: theirs } }),
+      factCheck('copies', numberComparison(copies, votesNeeded(node.config)), index),
     ],
-    chainOf(events, bornIn(frame, events, node, index)),
+    buildCauseChain(events, findProposalEvent(frame, events, node, index)),
   );
 }
 
 /** Explains an uncommitted entry when there is no leader, or the leader does not have the entry. */
-function whyUndecided(frame: Frame, node: NodeFrame, entry: OfEntry, leader: NodeFrame | null): Why {
+function explainUndecided(frame: Frame, node: NodeFrame, entry: ExplainedEntry, leader: NodeFrame | null): Explanation {
   const { index } = entry;
-  const holders = placesOf(frame, node, index).flatMap(({ node: id, holds }) => (holds === 'disk' || holds === 'memory' ? [id] : []));
+  const holders = locateEntry(frame, node, index).flatMap(({ node: id, holds }) => (holds === 'disk' || holds === 'memory' ? [id] : []));
   const led = leader === null ? null : { node: leader.id, term: leader.currentTerm, another: lastLogIndex(leader) >= index };
   const { config } = clusterConfig(frame);
   const copies = countVotes(config, (voter) => holders.includes(voter));
-  return answer(
+  return makeExplanation(
     frame,
     {
       kind: 'undecided',
@@ -215,7 +228,7 @@ function whyUndecided(frame: Frame, node: NodeFrame, entry: OfEntry, leader: Nod
       majority: copies.reached,
       everyone: allVoters(config).every((voter) => holders.includes(voter)),
     },
-    [rule('logIsUpToDate', 'passes'), fact('copies', copies, index)],
+    [ruleCheck('logIsUpToDate', 'passes'), factCheck('copies', copies, index)],
   );
 }
 
@@ -223,8 +236,8 @@ function whyUndecided(frame: Frame, node: NodeFrame, entry: OfEntry, leader: Nod
  * Picks the node's entry that is most worth explaining: the first that will be overwritten, or else the first uncommitted one,
  * preferring entries with a command. Null if there is none.
  */
-export function entryToAsk(frame: Frame, node: NodeFrame): LogIndex | null {
-  const doomed = doomedFrom(frame, node);
+export function entryWorthExplaining(frame: Frame, node: NodeFrame): LogIndex | null {
+  const doomed = firstDoomedIndex(frame, node);
   if (doomed !== Infinity) return doomed;
   const committed = committedIndex(frame);
   const waiting = node.entries.filter(({ index }) => index > (node.role === 'leader' ? node.commitIndex : committed));
@@ -234,41 +247,41 @@ export function entryToAsk(frame: Frame, node: NodeFrame): LogIndex | null {
 // Extra checks and remarks that depend on the entry's command: a configuration, a client's retry or a read (paper §6,
 // dissertation §6.3, §6.4).
 
-type More = Pick<Why, 'checks' | 'remarks'>;
+type CommandExtras = Pick<Explanation, 'checks' | 'remarks'>;
 
-const NOTHING: More = { checks: [], remarks: [] };
+const NO_EXTRAS: CommandExtras = { checks: [], remarks: [] };
 
-function aboutCommand(frame: Frame, node: NodeFrame, { index, command }: Entry): More {
-  if (command === null) return NOTHING;
-  if ('config' in command) return aboutMembers(frame, node, index);
+function commandExtras(frame: Frame, node: NodeFrame, { index, command }: Entry): CommandExtras {
+  if (command === null) return NO_EXTRAS;
+  if ('config' in command) return configExtras(frame, node, index);
   if ('read' in command) return { checks: [], remarks: [{ kind: 'read' }] };
-  return command.client === undefined ? NOTHING : aboutSession(frame, node, index, command.client, command.seq ?? 0);
+  return command.client === undefined ? NO_EXTRAS : sessionExtras(frame, node, index, command.client, command.seq ?? 0);
 }
 
-function aboutMembers(frame: Frame, node: NodeFrame, index: LogIndex): More {
+function configExtras(frame: Frame, node: NodeFrame, index: LogIndex): CommandExtras {
   const nodes = frame.nodes
     .filter((each) => each.status !== 'down' && each.configIndex === index && termAt(each, index) === termAt(node, index))
     .map(({ id }) => id);
-  const own = node.configIndex === index ? [rule('configTakesEffect', 'passes', { config: node.config })] : [];
-  return { checks: [...own, fact('inForceOn', { nodes })], remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }] };
+  const own = node.configIndex === index ? [ruleCheck('configTakesEffect', 'passes', { config: node.config })] : [];
+  return { checks: [...own, factCheck('inForceOn', { nodes })], remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }] };
 }
 
 /**
  * Reports whether the command repeats an earlier one from the same client, and whether this run's rules would apply it again
  * (dissertation §6.3).
  */
-function aboutSession({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIndex, client: ClientId, seq: number): More {
+function sessionExtras({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIndex, client: ClientId, seq: number): CommandExtras {
   let [latest, had]: [LogIndex, number] = [0, 0];
   for (const { index: at, command } of entries) {
     if (at >= index) break;
     const before = command !== null && 'client' in command && command.client === client ? (command.seq ?? 0) : 0;
     if (before > had) [latest, had] = [at, before];
   }
-  if (had < seq) return NOTHING;
+  if (had < seq) return NO_EXTRAS;
   const refused = rulesWithBugs(bugs).isRepeated(seq, had);
   const value = { left: seq, is: '≤', right: had } as const;
   return {
-    checks: [rule('isRepeated', 'decides', value)],
+    checks: [ruleCheck('isRepeated', 'decides', value)],
     remarks: [{ kind: 'repeats', client, index: latest, later: had > seq ? had : null, again: !refused }],
   };
 }
@@ -276,38 +289,39 @@ function aboutSession({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIn
 // The replication of one entry, from the leader's point of view (paper §5.3, §5.4.2).
 
 /** Reports, for each voter, how far the leader's entry at `index` has been replicated to it, and counts the acknowledged copies. */
-export function copiesOf(frame: Frame, events: Events, leader: NodeFrame, index: LogIndex): Copies {
+export function entryCopyStates(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): EntryCopyStates {
   const voters = [...new Set([...leader.config.voters, ...leader.config.votersOutgoing])];
   const states = new Map(voters.map((voter) => [voter, copyState(frame, events, leader, voter, index)]));
   return { states, tally: countVotes(leader.config, (voter) => states.get(voter) === 'counted') };
 }
 
-function copyState(frame: Frame, events: Events, leader: NodeFrame, voter: NodeId, index: LogIndex): CopyState {
+function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: NodeId, index: LogIndex): EntryCopyState {
   // A paused leader does not learn that its own disk write has completed.
   if (voter === leader.id) return leader.durableIndex >= index ? 'counted' : leader.status === 'paused' ? 'paused' : 'writing';
   if ((leader.progress[voter]?.matchIndex ?? 0) >= index) return 'counted';
   // An acknowledgement in flight counts even if its sender has crashed since.
-  const says = (message: Message) => message.from === voter && acknowledges(message, leader, index);
-  if (arriving(frame, says).length > 0 || waitsInInbox(frame, events, leader.id, says)) return 'answering';
-  const peer = nodeOf(frame, voter);
+  const isAck = (message: Message) => message.from === voter && acknowledgesEntry(message, leader, index);
+  if (deliverableMessages(frame, isAck).length > 0 || isWaitingInInbox(frame, events, leader.id, isAck)) return 'answering';
+  const peer = findNode(frame, voter);
   if (peer === null || peer.status !== 'up') return peer?.status === 'paused' ? 'paused' : 'down';
-  if (isCut(frame, leader.id, voter) || isCut(frame, voter, leader.id)) return 'cut';
+  if (isLinkCut(frame, leader.id, voter) || isLinkCut(frame, voter, leader.id)) return 'cut';
   const holds = termAt(peer, index) !== null && termAt(peer, index) === termAt(leader, index);
   if (holds && peer.durableIndex < index) return 'writing';
   if (peer.currentTerm > leader.currentTerm) return 'beyond';
   if (holds) return 'unheard';
-  return arriving(frame, (message) => message.from === leader.id && message.to === voter && carries(message, index)).length > 0
+  return deliverableMessages(frame, (message) => message.from === leader.id && message.to === voter && carriesEntry(message, index))
+    .length > 0
     ? 'inFlight'
     : 'missing';
 }
 
 /** Returns whether the message is an AppendEntries that contains the entry at `index`. */
-export function carries(message: Message, index: LogIndex): boolean {
+export function carriesEntry(message: Message, index: LogIndex): boolean {
   return message.type === 'AppendEntries' && message.entries.some((entry) => entry.index === index);
 }
 
 /** Returns a set of voters in which too few can acknowledge the entry to form a majority. Null if every set can reach one. */
-function stuckAt({ states, tally }: Copies): StuckHalf | null {
+function findBlockedVoterSet({ states, tally }: EntryCopyStates): BlockedVoterSet | null {
   const canAnswer = (voter: NodeId): boolean => !['down', 'paused', 'cut', 'beyond'].includes(states.get(voter) ?? 'down');
   const halves = tally.halves.map(({ name, voters, majority }) => ({
     half: name,

@@ -3,25 +3,25 @@ import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { questionOf, whysOf } from './whyNode.ts';
-import { cutBetween, pictured, progressOf } from './stage.testkit.ts';
-import type { Why } from './whyQuestions.ts';
+import { questionKeyOf, explainNode } from './whyNode.ts';
+import { cutBetween, exampleFrame, makeProgress } from './stage.testkit.ts';
+import type { Explanation } from './whyQuestions.ts';
 
-const asked = (frame: Frame, id: string, events: readonly TraceEvent[] = []): readonly Why[] => {
+const asked = (frame: Frame, id: string, events: readonly TraceEvent[] = []): readonly Explanation[] => {
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(id);
-  return whysOf(frame, events, node);
+  return explainNode(frame, events, node);
 };
 const kinds = (frame: Frame, id: string) => asked(frame, id).map(({ about }) => about.kind);
 
 describe('the questions about a node', () => {
   it('begin with the likeliest, and each stands once', () => {
     const transfer = { request: 1, target: 'S1', told: false, until: null };
-    expect(kinds(pictured({ S5: { transfer } }), 'S5')).toEqual(['handsOver', 'waits', 'leads']);
-    expect(kinds(pictured(), 'S3')).toEqual(['thinksItLeads', 'doomed']);
-    expect(kinds(pictured(), 'S4')).toEqual(['doomed', 'notFollowing']);
-    expect(kinds(pictured(), 'S2')).toEqual(['follows', 'waits']);
-    expect(kinds(pictured({ S1: { status: 'down' } }), 'S1')).toEqual(['down']);
+    expect(kinds(exampleFrame({ S5: { transfer } }), 'S5')).toEqual(['handsOver', 'waits', 'leads']);
+    expect(kinds(exampleFrame(), 'S3')).toEqual(['thinksItLeads', 'doomed']);
+    expect(kinds(exampleFrame(), 'S4')).toEqual(['doomed', 'notFollowing']);
+    expect(kinds(exampleFrame(), 'S2')).toEqual(['follows', 'waits']);
+    expect(kinds(exampleFrame({ S1: { status: 'down' } }), 'S1')).toEqual(['down']);
   });
 
   it('ask for the vote of the present term, as long as it is at hand', () => {
@@ -37,13 +37,13 @@ describe('the questions about a node', () => {
         lastLogIndex: 17,
       });
     const event = (term: number) => traceEvent({ id: 1, node: 'S2', notes: [voted(term)] });
-    expect(asked(pictured(), 'S2', [event(4)]).map(questionOf)).toEqual(['follows', 'waits', 'vote']);
-    expect(asked(pictured(), 'S2', [event(3)]).map(questionOf)).toEqual(['follows', 'waits']);
+    expect(asked(exampleFrame(), 'S2', [event(4)]).map(questionKeyOf)).toEqual(['follows', 'waits', 'vote']);
+    expect(asked(exampleFrame(), 'S2', [event(3)]).map(questionKeyOf)).toEqual(['follows', 'waits']);
   });
 
   it('a leader whose voters have gone on to a later term gets no copies from them', () => {
     const [, entry] = asked(
-      pictured({ S1: { currentTerm: 5 }, S2: { currentTerm: 5, durableIndex: 19 }, S3: { currentTerm: 5, role: 'follower' } }),
+      exampleFrame({ S1: { currentTerm: 5 }, S2: { currentTerm: 5, durableIndex: 19 }, S3: { currentTerm: 5, role: 'follower' } }),
       'S5',
     );
     expect(entry?.about).toMatchObject({ kind: 'waits', stuck: { left: 2, voters: 5 } });
@@ -68,6 +68,6 @@ it('says why nothing can be relied on: a bug is on, or a property is broken', ()
   };
   const cuts = cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']);
   const unsure = (is: Partial<Frame>) =>
-    asked(pictured({ S5: { progress: { S1: progressOf(20, 18) } } }, { cuts, ...is }), 'S5')[0]?.unsure;
+    asked(exampleFrame({ S5: { progress: { S1: makeProgress(20, 18) } } }, { cuts, ...is }), 'S5')[0]?.uncertainty;
   expect([unsure({}), unsure({ bugs: ['half-is-enough'] }), unsure({ invariants: [broken] })]).toEqual([null, 'bug', 'broken']);
 });

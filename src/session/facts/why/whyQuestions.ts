@@ -7,8 +7,8 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { DryRunResult } from '../../contract/foresight.ts';
 import type { VoteCount } from '../entryCopies.ts';
-import type { Half } from '../members/memberFacts.ts';
-import type { Check } from './check.ts';
+import type { VoterSet } from '../members/memberFacts.ts';
+import type { ExplanationCheck } from './check.ts';
 
 /** The question of kind `K`, with the data for its answer. */
 export type WhyQuestionOf<K extends keyof WhyQuestions> = { readonly kind: K } & Readonly<WhyQuestions[K]>;
@@ -51,13 +51,19 @@ export interface NodeQuestions {
     node: NodeId;
     term: Term;
     successor: Readonly<{ node: NodeId; term: Term }> | null;
-    later: Beyond;
+    later: LaterTermNodes;
     passedOver: NodeId | null;
     commits: LogIndex | null;
   };
-  notElected: { node: NodeId; term: Term; tally: VoteCount; missing: readonly Missing[]; ownVote: 'counts' | 'isWritten' | 'isPromised' };
+  notElected: {
+    node: NodeId;
+    term: Term;
+    tally: VoteCount;
+    missing: readonly MissingVotes[];
+    ownVote: 'counts' | 'isWritten' | 'isPromised';
+  };
   /** Why is this node holding a pre-vote for `term` (dissertation §9.6)? */
-  asks: { node: NodeId; term: Term; tally: VoteCount; missing: readonly Missing[] };
+  asks: { node: NodeId; term: Term; tally: VoteCount; missing: readonly MissingVotes[] };
   handsOver: { node: NodeId; target: NodeId; told: boolean; match: LogIndex; last: LogIndex };
   /** Why does this node follow `leader`? `timed` is true if election timers are running. */
   follows: { node: NodeId; leader: NodeId; term: Term; timed: boolean; timerRunsFreely?: true };
@@ -67,9 +73,17 @@ export interface NodeQuestions {
    * Why does this node not follow the current leader? `next` is its next election timeout, and `short` is why it could not win
    * that election.
    */
-  notFollowing: { node: NodeId; term: Term; leader: NodeId; leaderTerm: Term; because: Deaf; next: VirtualMs | null; short: Short | null };
+  notFollowing: {
+    node: NodeId;
+    term: Term;
+    leader: NodeId;
+    leaderTerm: Term;
+    because: NotFollowingReason;
+    next: VirtualMs | null;
+    short: CannotWinReason | null;
+  };
   /** Why has this follower applied less than is committed? */
-  behind: { node: NodeId; leader: NodeId; applied: LogIndex; committed: LogIndex; lack: Lack; rollbacks: number };
+  behind: { node: NodeId; leader: NodeId; applied: LogIndex; committed: LogIndex; lack: FollowerLag; rollbacks: number };
   /** Why is this node receiving a snapshot? `has` is the part received so far, in characters (paper §7). */
   getsSnapshot: {
     node: NodeId;
@@ -87,7 +101,7 @@ export interface NodeQuestions {
     last: Readonly<{ node: NodeId; term: Term; down: boolean }> | null;
     asks: readonly NodeId[];
     next: Readonly<{ node: NodeId; at: VirtualMs }> | null;
-    short: Short | null;
+    short: CannotWinReason | null;
   };
   paused: { node: NodeId };
   /**
@@ -101,7 +115,7 @@ export interface NodeQuestions {
 }
 
 /** The highest term in the cluster, and (`up`) the nodes that are in a later term than a stale leader and are not down. */
-export interface Beyond {
+export interface LaterTermNodes {
   readonly term: Term;
   readonly up: readonly NodeId[];
 }
@@ -118,7 +132,7 @@ export interface DiskContents {
  * Why a node cannot win an election: it reaches too few voters (`reach`), or too many of them have a newer log (`log`). See paper
  * §5.2 and §5.4.1.
  */
-export type Short = 'reach' | 'log';
+export type CannotWinReason = 'reach' | 'log';
 
 /**
  * Why a node does not follow the current leader.
@@ -128,7 +142,7 @@ export type Short = 'reach' | 'log';
  * - `untold`: no message from the leader has arrived yet.
  * - `another`: it follows another leader of the same term, which violates Election Safety.
  */
-export type Deaf = 'cut' | 'paused' | 'beyond' | 'untold' | 'another';
+export type NotFollowingReason = 'cut' | 'paused' | 'beyond' | 'untold' | 'another';
 
 /**
  * Describes what a follower is missing from the committed log.
@@ -141,7 +155,7 @@ export type Deaf = 'cut' | 'paused' | 'beyond' | 'untold' | 'another';
  * send them next (`next`), has them only in its snapshot (`compacted`) or assumes that they have arrived (`believed`). `lost`
  * means that the follower acknowledged them and then lost them, which correct Raft never does.
  */
-export type Lack =
+export type FollowerLag =
   | { readonly of: 'word'; readonly leaderKnows: boolean }
   | { readonly of: 'nothing' }
   | { readonly of: 'other'; readonly from: LogIndex; readonly to: LogIndex }
@@ -157,7 +171,7 @@ export type Lack =
  * - `lost`: the request or reply was lost, and requests are not repeated within a term.
  * - `down`, `paused`, `cut`: they are unavailable or unreachable.
  */
-export interface Missing {
+export interface MissingVotes {
   readonly because: 'no' | 'asked' | 'writing' | 'answering' | 'ignores' | 'lost' | 'down' | 'paused' | 'cut';
   readonly nodes: readonly NodeId[];
 }
@@ -184,7 +198,7 @@ export interface MemberQuestions {
 }
 
 /** The log entry that an explanation is about: the one that `node` holds at `index`. */
-export interface OfEntry {
+export interface ExplainedEntry {
   readonly node: NodeId;
   readonly index: LogIndex;
   readonly command: Command;
@@ -197,12 +211,12 @@ export interface EntryQuestions {
    * Why is the entry not committed yet? `older` is set if it is from an earlier term than the leader's, so that copies alone do
    * not commit it (paper §5.4.2). `paused` refers to the leader.
    */
-  waits: OfEntry & {
+  waits: ExplainedEntry & {
     leader: NodeId;
-    copies: Copies;
+    copies: EntryCopyStates;
     older: Readonly<{ term: Term; leaderTerm: Term; later: boolean }> | null;
     paused: boolean;
-    stuck: StuckHalf | null;
+    stuck: BlockedVoterSet | null;
   };
   /**
    * Why is the entry committed?
@@ -210,7 +224,7 @@ export interface EntryQuestions {
    * - `commitIndex`: this node's commitIndex, if it does not know of the commit yet.
    * - `together`: set if leader `by` committed the entry in one step with later entries, up to index `to`.
    */
-  committed: OfEntry & {
+  committed: ExplainedEntry & {
     holders: readonly NodeId[];
     majority: number | null;
     commitIndex: LogIndex | null;
@@ -220,25 +234,25 @@ export interface EntryQuestions {
    * Why will the entry be removed? At index `from`, the node's log has term `mine`, but the committed log has term `theirs`. `by`
    * is the leader, if it has that committed entry.
    */
-  doomed: OfEntry & { from: LogIndex; last: LogIndex; mine: Term; theirs: Term | null; by: NodeId | null };
+  doomed: ExplainedEntry & { from: LogIndex; last: LogIndex; mine: Term; theirs: Term | null; by: NodeId | null };
   /**
    * The entry may still be committed or removed, because no current leader has it. `holders` have it on disk or in memory, and
    * `everyone` is true if all voters do. `another` is true if the leader has a different entry there, and false if its log is
    * shorter.
    */
-  undecided: OfEntry & {
+  undecided: ExplainedEntry & {
     holders: readonly NodeId[];
     majority: boolean;
     everyone: boolean;
     leader: Readonly<{ node: NodeId; term: Term; another: boolean }> | null;
   };
   /** The committed entry at this index has been compacted on every node that knew it, so it cannot be compared with this one. */
-  outrun: OfEntry & { committed: LogIndex };
+  outrun: ExplainedEntry & { committed: LogIndex };
   /**
    * No prediction is possible. `same` lists the nodes that consider this entry committed, and `other` those that consider a
    * different one committed.
    */
-  unsure: OfEntry & { same: readonly NodeId[]; other: readonly NodeId[] };
+  unsure: ExplainedEntry & { same: readonly NodeId[]; other: readonly NodeId[] };
 }
 
 /**
@@ -252,18 +266,28 @@ export interface EntryQuestions {
  * - `down`, `paused`, `cut`: the voter is unavailable or unreachable.
  * - `missing`: none of these; the voter does not have it yet.
  */
-export type CopyState = 'counted' | 'answering' | 'unheard' | 'writing' | 'inFlight' | 'beyond' | 'down' | 'paused' | 'cut' | 'missing';
+export type EntryCopyState =
+  | 'counted'
+  | 'answering'
+  | 'unheard'
+  | 'writing'
+  | 'inFlight'
+  | 'beyond'
+  | 'down'
+  | 'paused'
+  | 'cut'
+  | 'missing';
 
 /** The replication state of one entry on every voter. */
-export interface Copies {
-  readonly states: ReadonlyMap<NodeId, CopyState>;
+export interface EntryCopyStates {
+  readonly states: ReadonlyMap<NodeId, EntryCopyState>;
   /** The copies that the leader counts, separately for the old and new voters of a joint configuration (paper §6). */
   readonly tally: VoteCount;
 }
 
 /** A set of voters in which too few can reply to form a majority. `left` of its `voters` can. */
-export interface StuckHalf {
-  readonly half: Half['name'];
+export interface BlockedVoterSet {
+  readonly half: VoterSet['name'];
   readonly left: number;
   readonly voters: number;
 }
@@ -275,30 +299,30 @@ export interface EventQuestions {
   /** A lost message. `lacks` lists the entries in it that its receiver does not have. */
   lost: { envelope: Envelope; event: TraceEvent | null; lacks: readonly Entry[] };
   /** The result of delivering a message in flight now. */
-  arrives: { foresight: DryRunResult };
-  whatIf: { step: SupposedStep; foresight: DryRunResult };
+  arrives: { dryRun: DryRunResult };
+  whatIf: { step: WhatIfStep; dryRun: DryRunResult };
 }
 
 /** A hypothetical step that the user can ask about for a node. `hear` means that it receives a message. */
-export type SupposedStep = 'crash' | 'restart' | 'campaign' | 'heartbeat' | 'hear';
+export type WhatIfStep = 'crash' | 'restart' | 'campaign' | 'heartbeat' | 'hear';
 
 /** The answer to one "why?" question, as data: the question with its values, the rules that were checked, and the chain of causes. */
-export interface Why {
+export interface Explanation {
   readonly about: WhyQuestion;
-  readonly checks: readonly Check[];
+  readonly checks: readonly ExplanationCheck[];
   /** Further consequences, beyond what `about` states. */
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ExplanationRemark[];
   /** The chain of causes, oldest first. */
-  readonly chain: readonly CauseLink[];
+  readonly chain: readonly CauseChainLink[];
   /** Why Raft's guarantees cannot be assumed in this run, or null if they can. */
-  readonly unsure: Unsure | null;
+  readonly uncertainty: UncertaintyReason | null;
 }
 
 /** Why Raft's guarantees cannot be assumed: a bug is switched on, an invariant has been violated (`broken`), or user code runs. */
-export type Unsure = 'bug' | 'broken' | 'code';
+export type UncertaintyReason = 'bug' | 'broken' | 'code';
 
 /** An additional statement at the end of an explanation. */
-export type Remark =
+export type ExplanationRemark =
   | { readonly kind: 'inForce'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'read' }
   /**
@@ -307,10 +331,10 @@ export type Remark =
    */
   | { readonly kind: 'repeats'; readonly client: string; readonly index: LogIndex; readonly later: number | null; readonly again: boolean }
   /** `spared` counts the committed entries that would be truncated if the node did not reject the input. */
-  | { readonly kind: 'foreseen'; readonly foresight: DryRunResult; readonly spared: number };
+  | { readonly kind: 'foreseen'; readonly dryRun: DryRunResult; readonly spared: number };
 
 /** One step in an explanation's chain of causes. An `expected` step lies after the cursor. */
-export type CauseLink = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } & (
+export type CauseChainLink = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } & (
   | { readonly kind: 'event'; readonly event: TraceEvent }
   | { readonly kind: 'sent'; readonly envelope: Envelope }
   /** `brings` is the message's term, where it matters that this is higher than the receiver's. */

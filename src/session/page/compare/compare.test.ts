@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
-import { newestLeader } from '../../facts/clusterFacts.ts';
+import { currentLeader } from '../../facts/clusterFacts.ts';
 import { createPageWith } from '../playgroundPage.ts';
 import { Bench, settled } from '../bench.testkit.ts';
 
@@ -14,7 +14,7 @@ const second = () => {
   return cluster;
 };
 const b = () => second().store.getState();
-const leader = () => newestLeader(a().frame)?.id ?? 'nobody';
+const leader = () => currentLeader(a().frame)?.id ?? 'nobody';
 
 async function playTo(time: number): Promise<void> {
   page.setSpeed(1);

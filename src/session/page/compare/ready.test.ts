@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { comparisonPresets } from '../../../scenarios/comparisons.ts';
-import { committedIndex, highestTerm, newestLeader } from '../../facts/clusterFacts.ts';
+import { committedIndex, highestTerm, currentLeader } from '../../facts/clusterFacts.ts';
 import { createPageWith } from '../playgroundPage.ts';
 import { Bench, settled } from '../bench.testkit.ts';
 
@@ -53,8 +53,8 @@ describe('a ready-made comparison shows what it says', () => {
 
   it('membership: two at once only through a joint configuration', async () => {
     const { a, b } = await ends('membership');
-    expect(newestLeader(a)?.config.voters).toEqual(['S1', 'S2', 'S3']);
-    expect(newestLeader(b)?.config.voters).toEqual(['S1', 'S2', 'S3', 'S4', 'S5']);
+    expect(currentLeader(a)?.config.voters).toEqual(['S1', 'S2', 'S3']);
+    expect(currentLeader(b)?.config.voters).toEqual(['S1', 'S2', 'S3', 'S4', 'S5']);
     expect(committedIndex(b)).toBeGreaterThan(committedIndex(a));
     expect(a.requests.map(({ status }) => status)).toEqual(['refused', 'pending']);
     expect(b.requests.map(({ status }) => status)).toEqual(['ok', 'ok']);

@@ -9,8 +9,8 @@
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { Page } from '../../contract/page.ts';
 import type { FailureReason } from '../../contract/refused.ts';
-import { sketchOf, sketchSize } from '../../facts/sketch.ts';
-import { cursorOf, knownEndOf } from '../../facts/timeline/timelineData.ts';
+import { drawThumbnail, thumbnailSize } from '../../facts/sketch.ts';
+import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
 import { firstRun, openLeft, viewOf } from '../opening.ts';
 import {
@@ -279,9 +279,9 @@ class Picturing {
   of({ first, clock }: Page): RunPicture {
     const shown = first.store.getState();
     const timeline = this.#builder.update(shown);
-    const end = knownEndOf(shown);
+    const end = recordedEndPosition(shown);
     const { start } = timeline;
-    const playhead = end === start ? 0 : (cursorOf(shown, clock.now()) - start) / (end - start);
-    return { paths: sketchOf(timeline, end, { top: 0, height: sketchSize.height }), playhead: Math.min(1, Math.max(0, playhead)) };
+    const playhead = end === start ? 0 : (cursorAxisPosition(shown, clock.now()) - start) / (end - start);
+    return { paths: drawThumbnail(timeline, end, { top: 0, height: thumbnailSize.height }), playhead: Math.min(1, Math.max(0, playhead)) };
   }
 }

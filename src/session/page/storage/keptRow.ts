@@ -5,7 +5,7 @@ import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import type { SavedRunName, CursorPosition } from '../../contract/notice.ts';
-import { sketchMarks, type SketchPath } from '../../facts/sketch.ts';
+import { thumbnailLayers, type ThumbnailPath } from '../../facts/sketch.ts';
 import { firstRun } from '../opening.ts';
 
 /**
@@ -53,7 +53,7 @@ export interface RunFacts {
 
 /** A small drawing of a saved run's timeline. */
 export interface RunPicture {
-  readonly paths: readonly SketchPath[];
+  readonly paths: readonly ThumbnailPath[];
   /** The cursor position as a fraction of the thumbnail's width. */
   readonly playhead: number;
 }
@@ -213,10 +213,10 @@ function readPicture(value: unknown): RunPicture | null {
   return Array.isArray(paths) && isNumber(playhead) ? { paths: paths.filter(isPath), playhead } : null;
 }
 
-function isPath(value: unknown): value is SketchPath {
+function isPath(value: unknown): value is ThumbnailPath {
   if (!Array.isArray(value)) return false;
   const [mark, term, path] = value as unknown[];
-  return sketchMarks.some((each) => each === mark) && isNumber(term) && typeof path === 'string';
+  return thumbnailLayers.some((each) => each === mark) && isNumber(term) && typeof path === 'string';
 }
 
 function fieldsOf<T>(value: unknown): Unread<T> {

@@ -8,9 +8,9 @@ import { NodeChangeTracker, currentNodeStates } from '../../../session/engine/no
 import type { NodeChange } from '../../../session/contract/foresight.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
-import { summaryFacts } from '../../../session/facts/timeline/timelineCauses.ts';
-import { committedIndex, leadersOf, leadership, termOnShow } from '../../../session/facts/clusterFacts.ts';
-import { positionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { summarizeTimeline } from '../../../session/facts/timeline/timelineCauses.ts';
+import { committedIndex, currentLeaders, leadershipInFrame, displayedTerm } from '../../../session/facts/clusterFacts.ts';
+import { axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../../session/facts/timeline/timelineBuilder.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -52,13 +52,13 @@ function untrue(run: MadeRun): string[] {
       simulation.onEvent((event) => changes.push(...watching.changesAfter(event)));
     }
     const event = simulation.eventCount;
-    const { leader, hindrance, old } = leadership(frame);
-    const answer = [leader?.id, hindrance, ...old].join();
+    const { leader, blockedBy, old } = leadershipInFrame(frame);
+    const answer = [leader?.id, blockedBy, ...old].join();
     if (answer === last && event % Math.ceil(count / MOMENTS) !== 0) continue;
     last = answer;
     moments.push({
       event,
-      at: positionOf(setup.network.mode === 'manual' ? 'events' : 'time', { id: event, time: simulation.now }),
+      at: axisPositionOf(setup.network.mode === 'manual' ? 'events' : 'time', { id: event, time: simulation.now }),
       frame,
     });
 
@@ -77,7 +77,7 @@ function untrue(run: MadeRun): string[] {
         if (!is.test(form)) found.push(`event ${event}: ${view} calls ${node.id} ${form}`);
     }
     if (setup.cluster.bugs.length > 0) continue;
-    if (leader !== null) hold(event, `“${leader.id} can commit”`, hindrance === null, canCommit(simulation, leader.id));
+    if (leader !== null) hold(event, `“${leader.id} can commit”`, blockedBy === null, canCommit(simulation, leader.id));
     for (const id of old) if (canCommit(simulation, id)) found.push(`event ${event}: ${id} is called an old leader, and can commit`);
   }
   return [...found, ...pastUntrue(run, eventsOf(run), changes, moments)];
@@ -94,8 +94,8 @@ function pastUntrue({ setup }: MadeRun, events: readonly TraceEvent[], changes: 
   for (const [i, { event, at, frame }] of moments.entries()) {
     // Of several events at one place the last is what is seen there.
     if (moments[i + 1]?.at === at || events[event]?.time === frame.time) continue;
-    const { old } = leadership(frame);
-    const { nodes } = summaryFacts(timeline, at);
+    const { old } = leadershipInFrame(frame);
+    const { nodes } = summarizeTimeline(timeline, at);
     for (const { node, state } of nodes) {
       const is = frame.nodes.find(({ id }) => id === node);
       const live = is === undefined || is.status === 'down' ? 'down' : `${is.role} ${is.currentTerm} ${old.has(node)}`;
@@ -103,12 +103,12 @@ function pastUntrue({ setup }: MadeRun, events: readonly TraceEvent[], changes: 
       if (live !== past) found.push(`event ${event}: the lane of ${node} is ${past}, and was ${live}`);
     }
     const term = timeline.terms.findLast((mark) => mark.at <= at)?.term;
-    if (term !== termOnShow(frame)) found.push(`event ${event}: the strip has term ${term}, not ${termOnShow(frame)}`);
+    if (term !== displayedTerm(frame)) found.push(`event ${event}: the strip has term ${term}, not ${displayedTerm(frame)}`);
     const reigning = led
       .filter(({ from, to }) => from <= at && at < to)
       .map(({ name }) => name)
       .sort();
-    const leaders = leadersOf(frame)
+    const leaders = currentLeaders(frame)
       .map(({ id }) => id)
       .sort();
     if (reigning.join() !== leaders.join())

@@ -1,13 +1,13 @@
 /** What each view says of who leads, read from the very words and marks that are shown. */
 import type { NodeId, RaftOptions } from '../../../raft/types.ts';
-import { comparedFigures } from '../../../session/facts/comparedFigures.ts';
-import { documentTitle, isHindered, isOldLeader, leadersOf, termOnShow } from '../../../session/facts/clusterFacts.ts';
+import { compareMetrics } from '../../../session/facts/comparedFigures.ts';
+import { documentTitleFacts, isLeaderBlocked, isStaleLeader, currentLeaders, displayedTerm } from '../../../session/facts/clusterFacts.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
-import { nodeView } from '../../../session/facts/stageFacts.ts';
-import { nodesThatAre } from '../../../session/facts/bookFacts.ts';
+import { buildNodeView } from '../../../session/facts/stageFacts.ts';
+import { nodesForGlossaryTerm } from '../../../session/facts/bookFacts.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { seenOf } from '../../../session/links/linkContents.ts';
-import { membershipIn } from '../../../session/facts/members/memberFacts.ts';
+import { membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import { appWords } from '../../../i18n/en/appWords.ts';
 import { compareWords } from '../../../i18n/en/compareWords.ts';
 import { buildHeadline } from '../../../i18n/en/headline.ts';
@@ -22,21 +22,21 @@ export type LeaderText = string;
 
 /** Who leads, as each view tells it. One that says nothing of it now is left out. */
 export function whoLeads(frame: Frame, options: RaftOptions): Readonly<Record<string, LeaderText>> {
-  const leaders = leadersOf(frame).map(({ id }) => id);
+  const leaders = currentLeaders(frame).map(({ id }) => id);
   const title = buildHeadline(headlineFacts(frame, options))
     .title.map(({ text }) => plainText(text))
     .join(' ');
-  const tab = appWords.documentTitle(documentTitle({ phase: 'ready', trouble: null, frame: { ...frame, invariants: [] } }));
-  const row = comparedFigures(frame, frame).find(({ id }) => id === 'leader')?.a;
+  const tab = appWords.documentTitle(documentTitleFacts({ phase: 'ready', trouble: null, frame: { ...frame, invariants: [] } }));
+  const row = compareMetrics(frame, frame).find(({ id }) => id === 'leader')?.a;
   const { leader, term } = seenOf(frame, []);
   const views = {
-    'the top bar': leaders.length === 0 ? 'none' : `${leaders.join(', ')}${isHindered(frame) ? `, ${appWords.facts.hindered}` : ''}`,
+    'the top bar': leaders.length === 0 ? 'none' : `${leaders.join(', ')}${isLeaderBlocked(frame) ? `, ${appWords.facts.hindered}` : ''}`,
     'the headline': inSentence(title),
     'the browser’s tab': inSentence(tab),
     'the table of the comparison': row === undefined ? '' : compareWords.figures.value(row),
   };
   const [first = 'none'] = leaders;
-  if ((leader ?? 'none') !== first || term !== termOnShow(frame)) throw new Error(`a link says ${leader} of term ${term}`);
+  if ((leader ?? 'none') !== first || term !== displayedTerm(frame)) throw new Error(`a link says ${leader} of term ${term}`);
   return Object.fromEntries(Object.entries(views).filter(([, told]) => told !== ''));
 }
 
@@ -53,18 +53,18 @@ function inSentence(text: string): LeaderText {
 export function formsOf(frame: Frame, id: NodeId): Readonly<Record<string, string>> {
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(`no node ${id}`);
-  const old = isOldLeader(node, frame);
-  const view = nodeView(frame, node, null);
+  const old = isStaleLeader(node, frame);
+  const view = buildNodeView(frame, node, null);
   const called = (text: string): string => /old leader|leader|down|crashed|stopped|paused/.exec(text)?.[0] ?? 'other';
-  const glossary = nodesThatAre('oldLeader', frame)?.includes(id)
+  const glossary = nodesForGlossaryTerm('oldLeader', frame)?.includes(id)
     ? 'old leader'
-    : nodesThatAre('leader', frame)?.includes(id)
+    : nodesForGlossaryTerm('leader', frame)?.includes(id)
       ? 'leader'
       : 'other';
   const calm =
     node.status === 'up'
       ? {
-          'its row of the logs': called(logMatrixWords.role(node, old, membershipIn(node.config, id))),
+          'its row of the logs': called(logMatrixWords.role(node, old, membershipStatus(node.config, id))),
           'its lane': called(timelineWords.lane(node, old)),
           glossary,
         }

@@ -1,12 +1,12 @@
 /** Every question that the page can be asked at a moment, with its answer. */
 import { dryRunInput } from '../../../session/engine/foreseeing.ts';
-import { fateOf, type MessageFate } from '../../../session/facts/requestAttempts.ts';
-import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
-import { whyEvent } from '../../../session/facts/why/chain.ts';
-import { toForesee, whyMessage } from '../../../session/facts/why/whyMessage.ts';
-import { whysOf } from '../../../session/facts/why/whyNode.ts';
-import { messagesTo, supposableSteps, supposing, whyWhatIf } from '../../../session/facts/why/whatIf.ts';
-import type { Why } from '../../../session/facts/why/whyQuestions.ts';
+import { messageStatus, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
+import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
+import { explainEvent } from '../../../session/facts/why/chain.ts';
+import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
+import { explainNode } from '../../../session/facts/why/whyNode.ts';
+import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainWhatIf } from '../../../session/facts/why/whatIf.ts';
+import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { Supposition } from '../../../simulation/suppose.ts';
@@ -15,33 +15,33 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 type Events = readonly TraceEvent[];
 
 /** Of every node, and of every entry of its log. */
-export function* askedOfNodes(frame: Frame, events: Events): Generator<Why> {
+export function* askedOfNodes(frame: Frame, events: Events): Generator<Explanation> {
   for (const node of frame.nodes) {
-    yield* whysOf(frame, events, node);
+    yield* explainNode(frame, events, node);
     for (let index = 1; index <= node.snapshotIndex + node.entries.length; index += 1) {
-      const why = whyEntry(frame, events, node, index);
+      const why = explainEntry(frame, events, node, index);
       if (why !== null) yield why;
     }
   }
 }
 
 /** What would become of every node if something happened to it, and the answer to the latest event. */
-export function* askedOfWhatMayCome(frame: Frame, events: Events, simulation: Simulation): Generator<Why> {
+export function* askedOfWhatMayCome(frame: Frame, events: Events, simulation: Simulation): Generator<Explanation> {
   const latest = events[frame.eventCount - 1];
-  if (latest !== undefined) yield whyEvent(events, latest);
+  if (latest !== undefined) yield explainEvent(events, latest);
   for (const node of frame.nodes) {
-    for (const step of supposableSteps(node)) {
-      const what = supposing(node.id, step, messagesTo(frame, node.id)[0] ?? null);
+    for (const step of availableWhatIfSteps(node)) {
+      const what = toHypotheticalInput(node.id, step, messagesInFlightTo(frame, node.id)[0] ?? null);
       const foresight = what === null ? null : dryRunInput(simulation, what, frame.time);
-      if (foresight !== null) yield whyWhatIf(frame, foresight);
+      if (foresight !== null) yield explainWhatIf(frame, foresight);
     }
   }
 }
 
 export interface AskedMessage {
   readonly envelope: Envelope;
-  readonly fate: MessageFate;
-  readonly why: Why | null;
+  readonly fate: MessageStatus;
+  readonly why: Explanation | null;
 }
 
 /** So many events back somebody may still ask what became of a message that was lost. */
@@ -62,9 +62,9 @@ export function* askedOfMessages(frame: Frame, events: Events, simulation: Simul
   for (const envelope of [...frame.inFlight, ...recent, ...lost]) {
     if (seen.has(envelope.id)) continue;
     seen.add(envelope.id);
-    const fate = fateOf(frame, events, envelope);
+    const fate = messageStatus(frame, events, envelope);
     const told = (what: Supposition) => dryRunInput(simulation, what, frame.time);
-    const [arrival = null, again = null] = toForesee(events, envelope, fate).map(told);
-    yield { envelope, fate, why: whyMessage(frame, events, envelope, fate, { arrival, again }) };
+    const [arrival = null, again = null] = dryRunInputsForMessage(events, envelope, fate).map(told);
+    yield { envelope, fate, why: explainMessage(frame, events, envelope, fate, { arrival, again }) };
   }
 }

@@ -1,7 +1,7 @@
 /** What is claimed of an entry: who has it, what its leader knows, whether it can stay. */
 import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
-import type { CopyState, EntryQuestions, OfEntry } from '../../../session/facts/why/whyQuestions.ts';
+import type { EntryCopyState, EntryQuestions, ExplainedEntry } from '../../../session/facts/why/whyQuestions.ts';
 import type { Checks, Claims } from './claims.ts';
 import type { Now } from './now.ts';
 
@@ -164,13 +164,13 @@ export const entryChecks: Checks<EntryQuestions> = {
   },
 };
 
-function stands({ node, index, command }: OfEntry, now: Now): Claims {
+function stands({ node, index, command }: ExplainedEntry, now: Now): Claims {
   const { entries, snapshotIndex } = now.log(node);
   return { 'it stands there': entries[index - snapshotIndex - 1]?.command === command };
 }
 
 /** What stands between each voter and a copy that counts. */
-function copiesAre(now: Now, leader: NodeId, index: LogIndex, states: ReadonlyMap<NodeId, CopyState>): Claims {
+function copiesAre(now: Now, leader: NodeId, index: LogIndex, states: ReadonlyMap<NodeId, EntryCopyState>): Claims {
   const { config, progress = {} } = now.memory(leader);
   const term = now.termAt(leader, index);
   const acknowledged = (voter: NodeId) => (message: Message) =>
@@ -185,7 +185,7 @@ function copiesAre(now: Now, leader: NodeId, index: LogIndex, states: ReadonlyMa
     message.to === voter &&
     message.from === leader &&
     message.entries.some((entry) => entry.index === index);
-  const is: { readonly [S in CopyState]: (voter: NodeId) => boolean } = {
+  const is: { readonly [S in EntryCopyState]: (voter: NodeId) => boolean } = {
     counted: (voter) => (voter === leader ? (now.memory(voter).durableIndex ?? 0) : (progress[voter]?.matchIndex ?? 0)) >= index,
     answering: (voter) =>
       (now.comes(acknowledged(voter)) || now.isInInbox(leader, acknowledged(voter))) && now.hasOnDisk(voter, index, term),

@@ -64,6 +64,6 @@ export const eventChecks: Checks<EventQuestions> = {
       },
     };
   },
-  arrives: ({ foresight }, now) => ({ is: comesOf('hear', foresight, now) }),
-  whatIf: ({ step, foresight }, now) => ({ is: comesOf(step, foresight, now) }),
+  arrives: ({ dryRun }, now) => ({ is: comesOf('hear', dryRun, now) }),
+  whatIf: ({ step, dryRun }, now) => ({ is: comesOf(step, dryRun, now) }),
 };

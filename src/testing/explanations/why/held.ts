@@ -1,5 +1,5 @@
 /** Which claims of an answer aren't so. */
-import type { Why, WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { Explanation, WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { Checks, Held } from './claims.ts';
 import { entryChecks } from './entries.ts';
 import { eventChecks } from './events.ts';
@@ -12,10 +12,10 @@ const checks: Checks<WhyQuestions> = { ...nodeChecks, ...memberChecks, ...entryC
 
 export const kindsOfAnswers: readonly string[] = Object.keys(checks);
 
-export function untrue(why: Why, now: Now): string[] {
-  const { about, unsure } = why;
+export function untrue(why: Explanation, now: Now): string[] {
+  const { about, uncertainty } = why;
   const check = checks[about.kind] as (question: WhyQuestionOf<keyof WhyQuestions>, now: Now) => Held;
   const { is, promised = {} } = check(about, now);
-  const claims = { ...is, ...beside(why, now), ...(unsure === null ? promised : {}) };
+  const claims = { ...is, ...beside(why, now), ...(uncertainty === null ? promised : {}) };
   return Object.entries(claims).flatMap(([claim, holds]) => (holds ? [] : [claim]));
 }

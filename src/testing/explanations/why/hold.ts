@@ -1,5 +1,5 @@
 /** A run gone through, every question asked at some of its moments, and each answer held against the run. */
-import type { Why } from '../../../session/facts/why/whyQuestions.ts';
+import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -22,7 +22,7 @@ export class Asked {
   moments = 0;
   readonly kinds = new Map<string, number>();
 
-  add({ about }: Why): void {
+  add({ about }: Explanation): void {
     this.kinds.set(about.kind, (this.kinds.get(about.kind) ?? 0) + 1);
   }
 }
@@ -45,14 +45,20 @@ export function untrueIn(made: MadeRun, { asked: every, foreseen }: HowOften, as
   return [...found.values()];
 }
 
-function* answersAt(frame: Frame, simulation: Simulation, { events }: RunRecord, stands: boolean, mayCome: boolean): Generator<Why> {
+function* answersAt(
+  frame: Frame,
+  simulation: Simulation,
+  { events }: RunRecord,
+  stands: boolean,
+  mayCome: boolean,
+): Generator<Explanation> {
   if (stands) yield* askedOfNodes(frame, events);
   if (!mayCome) return;
   yield* askedOfWhatMayCome(frame, events, simulation);
   for (const { why } of askedOfMessages(frame, events, simulation)) if (why !== null) yield why;
 }
 
-function asText(why: Why): string {
+function asText(why: Explanation): string {
   const { question, answer, remark } = words.format(why);
   return [question, answer, remark].map(plainText).join(' ').trim();
 }

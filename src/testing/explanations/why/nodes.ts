@@ -1,7 +1,7 @@
 /** What is claimed of a node that leads, follows, waits or is silent. */
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
-import type { Missing, NodeQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { MissingVotes, NodeQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { Checks, Claims } from './claims.ts';
 import type { Now } from './now.ts';
@@ -255,7 +255,7 @@ function votes(
   term: Term,
   type: 'RequestVote' | 'PreVote',
   { halves, reached }: VoteCount,
-  missing: readonly Missing[],
+  missing: readonly MissingVotes[],
 ): Claims {
   const { votes: given = {}, config = { voters: [], votersOutgoing: [], learners: [] }, preVoteRound } = now.memory(node);
   const round = (message: Message) => type === 'RequestVote' || ('round' in message && message.round === preVoteRound);
@@ -279,7 +279,7 @@ function votes(
         stood.term <= term,
       now.run.unhelped(now.at),
     ) !== null;
-  const because: Record<Missing['because'], (voter: NodeId) => boolean> = {
+  const because: Record<MissingVotes['because'], (voter: NodeId) => boolean> = {
     no: (voter) => given[voter] === false,
     asked: (voter) => now.comes(asks(voter)) || now.isInInbox(voter, asks(voter)),
     writing: (voter) => now.isHeldBack(voter, answers(voter)),

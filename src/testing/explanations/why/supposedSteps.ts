@@ -2,7 +2,7 @@
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
-import type { SupposedStep } from '../../../session/facts/why/whyQuestions.ts';
+import type { WhatIfStep } from '../../../session/facts/why/whyQuestions.ts';
 import type { DryRunResult, CrashImpact, DryRunElection, DryRunNodeState } from '../../../session/contract/foresight.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Claims } from './claims.ts';
@@ -11,7 +11,7 @@ import { Now } from './now.ts';
 import { type Election, Trial } from './trial.ts';
 
 /** What is claimed of `step`, whatever it is, and of what comes after it. */
-export function comesOf(step: SupposedStep, foresight: DryRunResult, now: Now): Claims {
+export function comesOf(step: WhatIfStep, foresight: DryRunResult, now: Now): Claims {
   const { event, before, after, paper } = foresight;
   const trial = new Trial(now.simulation);
   const happened = carriedOut(trial, step, event);
@@ -32,13 +32,13 @@ export function comesOf(step: SupposedStep, foresight: DryRunResult, now: Now): 
 }
 
 /** Is that what comes of it? */
-export function happensSo(step: SupposedStep, event: TraceEvent, now: Now): boolean {
+export function happensSo(step: WhatIfStep, event: TraceEvent, now: Now): boolean {
   const happened = carriedOut(new Trial(now.simulation), step, event);
   return happened !== null && same(toldOf(happened), toldOf(event));
 }
 
 /** A message that waits for a paused node is handled when that goes on. */
-function carriedOut(trial: Trial, step: SupposedStep, { node, kind, message }: TraceEvent): TraceEvent | null {
+function carriedOut(trial: Trial, step: WhatIfStep, { node, kind, message }: TraceEvent): TraceEvent | null {
   if (node === null) return null;
   if (step !== 'hear') return trial.does({ type: step, node });
   if (kind === 'deliver') trial.goesOn(node);

@@ -1,6 +1,6 @@
 /** What stands at the side of an answer: named values, remarks, and how it came about. */
-import type { Check, Compared, FactCheck, FactName, Quantity } from '../../../session/facts/why/check.ts';
-import type { CauseLink, Remark, Why, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
+import type { ExplanationCheck, CheckComparison, FactCheck, FactCheckName, CheckOperand } from '../../../session/facts/why/check.ts';
+import type { CauseChainLink, ExplanationRemark, Explanation, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
 import type { Configuration, NodeId } from '../../../raft/types.ts';
 import type { DryRunResult, DryRunNodeState } from '../../../session/contract/foresight.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
@@ -13,16 +13,16 @@ import type { Now } from './now.ts';
 type Fact = (fact: FactCheck, now: Now, about: WhyQuestion) => boolean;
 
 /** The left side of what is compared, or the value itself. */
-function first({ value }: FactCheck): Quantity {
-  return typeof value === 'object' && value !== null && 'left' in value ? value.left : (value as Quantity);
+function first({ value }: FactCheck): CheckOperand {
+  return typeof value === 'object' && value !== null && 'left' in value ? value.left : (value as CheckOperand);
 }
 
-function second({ value }: FactCheck): Quantity {
-  return (value as Compared).right;
+function second({ value }: FactCheck): CheckOperand {
+  return (value as CheckComparison).right;
 }
 
 function nodeOf(about: WhyQuestion): NodeId {
-  return 'foresight' in about ? about.foresight.before.node : (about as { readonly node: NodeId }).node;
+  return 'dryRun' in about ? about.dryRun.before.node : (about as { readonly node: NodeId }).node;
 }
 
 /** Are so many of each half of the voters like this? */
@@ -34,13 +34,13 @@ function counts({ value }: FactCheck, is: (id: NodeId) => boolean): boolean {
 
 /** Before and after something that would happen; that it stands like that afterwards is held with the answer itself. */
 const changes =
-  (of: (stood: DryRunNodeState) => Quantity): Fact =>
+  (of: (stood: DryRunNodeState) => CheckOperand): Fact =>
   (fact, now, about) =>
-    'foresight' in about && same(first(fact), of(stoodOf(now, nodeOf(about)))) && same(second(fact), of(about.foresight.after));
+    'dryRun' in about && same(first(fact), of(stoodOf(now, nodeOf(about)))) && same(second(fact), of(about.dryRun.after));
 
 const ofLeader = (about: WhyQuestion): NodeId => ('leader' in about && typeof about.leader === 'string' ? about.leader : nodeOf(about));
 
-const facts: { readonly [F in FactName]: Fact } = {
+const facts: { readonly [F in FactCheckName]: Fact } = {
   role: changes(({ status, role }) => ({ role: status === 'down' ? 'down' : role })),
   currentTerm: changes(({ term }) => term),
   votedFor: changes(({ votedFor }) => (votedFor === null ? null : { nodes: [votedFor] })),
@@ -113,7 +113,7 @@ function sameMembers(config: Configuration | undefined, { value }: FactCheck): b
 }
 
 /** Do both sides stand as the sign says? */
-function compares({ left, is, right }: Compared): boolean {
+function compares({ left, is, right }: CheckComparison): boolean {
   const order = is === '→' || is === '=' || is === '≠' ? 0 : compared(left, right);
   return {
     '<': order < 0,
@@ -127,24 +127,26 @@ function compares({ left, is, right }: Compared): boolean {
 }
 
 /** Of logs the later term is more, then the longer one. P5.4.1 */
-function compared(left: Quantity, right: Quantity): number {
+function compared(left: CheckOperand, right: CheckOperand): number {
   const [[a, lower = 0], [b, upper = 0]] = [numbersOf(left), numbersOf(right)];
   return a === b ? lower - upper : a - b;
 }
 
-function numbersOf(of: Quantity): readonly [number, number?] {
+function numbersOf(of: CheckOperand): readonly [number, number?] {
   if (typeof of === 'number') return [of];
   if (of !== null && 'term' in of) return [of.term, of.at ?? 0];
   return of !== null && 'ms' in of ? [of.ms] : [NaN];
 }
 
-function checkHolds(check: Check, now: Now, about: WhyQuestion): boolean {
+function checkHolds(check: ExplanationCheck, now: Now, about: WhyQuestion): boolean {
   const { value } = check;
   if (typeof value === 'object' && value !== null && 'left' in value && !compares(value)) return false;
   return !('fact' in check) || facts[check.fact](check, now, about);
 }
 
-const remarks: { readonly [K in Remark['kind']]: (remark: Extract<Remark, { kind: K }>, now: Now, about: WhyQuestion) => boolean } = {
+const remarks: {
+  readonly [K in ExplanationRemark['kind']]: (remark: Extract<ExplanationRemark, { kind: K }>, now: Now, about: WhyQuestion) => boolean;
+} = {
   inForce: ({ nodes }, now, about) => nodes.every((id) => 'index' in about && now.memory(id).configIndex === about.index),
   read: (_, __, about) => 'command' in about && about.command !== null && 'read' in about.command,
   repeats: ({ index, later, again, client }, now, about) => {
@@ -174,13 +176,12 @@ const remarks: { readonly [K in Remark['kind']]: (remark: Extract<Remark, { kind
         (again ? said === undefined : said !== undefined && (later === null || said.what === 'sessionRefused')))
     );
   },
-  foreseen: ({ foresight, spared }, now, about) =>
+  foreseen: ({ dryRun, spared }, now, about) =>
     // What a node has refused is asked again right of its process, paused or not.
-    (about.kind === 'event' ||
-      foresight.waits === (now.slot(foresight.before.node).status === 'paused' && foresight.event.kind === 'deliver')) &&
-    same(stoodOf(now, foresight.before.node), foresight.before) &&
-    spared === sparedBy(foresight, now) &&
-    means(foresight),
+    (about.kind === 'event' || dryRun.waits === (now.slot(dryRun.before.node).status === 'paused' && dryRun.event.kind === 'deliver')) &&
+    same(stoodOf(now, dryRun.before.node), dryRun.before) &&
+    spared === sparedBy(dryRun, now) &&
+    means(dryRun),
 };
 
 /** How many committed entries would go if the node took what it refuses: none if its log and the message’s don’t meet, as then it refuses for that. */
@@ -202,7 +203,9 @@ function means({ event, before, after }: DryRunResult): boolean {
   return message?.type !== 'PreVote' || (after.term === before.term && after.votedFor === before.votedFor);
 }
 
-const links: { readonly [K in CauseLink['kind']]: (link: Extract<CauseLink, { kind: K }>, now: Now, about: WhyQuestion) => boolean } = {
+const links: {
+  readonly [K in CauseChainLink['kind']]: (link: Extract<CauseChainLink, { kind: K }>, now: Now, about: WhyQuestion) => boolean;
+} = {
   event: ({ event, state }, now) => now.run.events[event.id - 1]?.notes === event.notes && event.id > now.at === (state === 'expected'),
   sent: ({ envelope }, now) => envelope.sentBy <= now.at || envelope.deliverAt !== null,
   arrives: ({ envelope: { id, message } }, now) =>
@@ -213,7 +216,7 @@ const links: { readonly [K in CauseLink['kind']]: (link: Extract<CauseLink, { ki
 };
 
 /** Of all that stands beside the answer. */
-export function beside({ about, checks, remarks: told, chain }: Why, now: Now): Claims {
+export function beside({ about, checks, remarks: told, chain }: Explanation, now: Now): Claims {
   const named = checks.map(
     (check) => ['fact' in check ? `value of ${check.fact}` : `numbers of ${check.rule}`, checkHolds(check, now, about)] as const,
   );
@@ -221,12 +224,15 @@ export function beside({ about, checks, remarks: told, chain }: Why, now: Now): 
     (remark) =>
       [
         `remark ${remark.kind}`,
-        (remarks[remark.kind] as (remark: Remark, now: Now, about: WhyQuestion) => boolean)(remark, now, about),
+        (remarks[remark.kind] as (remark: ExplanationRemark, now: Now, about: WhyQuestion) => boolean)(remark, now, about),
       ] as const,
   );
   const came = chain.map(
     (link) =>
-      [`link ${link.kind}`, (links[link.kind] as (link: CauseLink, now: Now, about: WhyQuestion) => boolean)(link, now, about)] as const,
+      [
+        `link ${link.kind}`,
+        (links[link.kind] as (link: CauseChainLink, now: Now, about: WhyQuestion) => boolean)(link, now, about),
+      ] as const,
   );
   const times = chain.map(({ time }) => time).filter((time) => time !== null);
   const all = [

@@ -3,10 +3,10 @@
 import { ArrowLeft, ChevronDown, ChevronUp, Link, Pencil, Power, Split, X, Zap } from 'lucide-react';
 import { memo, useEffect, useRef, useState } from 'react';
 import type { Page } from '../../../session/contract/page.ts';
-import { newestLeader } from '../../../session/facts/clusterFacts.ts';
+import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
-import { whyEvent } from '../../../session/facts/why/chain.ts';
-import { offeredQuestion, type TurnOffer, turnOffers } from '../../../session/facts/yourTurn.ts';
+import { explainEvent } from '../../../session/facts/why/chain.ts';
+import { suggestQuestion, type SuggestedAction, suggestActions } from '../../../session/facts/yourTurn.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
@@ -59,12 +59,12 @@ function Offered() {
   const cluster = useCluster();
   const words = useAllWords().yourTurn;
   const text = useClusterState(({ frame }) => {
-    const question = offeredQuestion(frame);
+    const question = suggestQuestion(frame);
     return question === null ? null : words.question(question);
   });
   if (text === null) return null;
   const ask = () => {
-    const question = offeredQuestion(cluster.store.getState().frame);
+    const question = suggestQuestion(cluster.store.getState().frame);
     if (question === null) return;
     // The question is about this moment, which would be over before the answer is read.
     page.pause();
@@ -84,7 +84,7 @@ function JustNow() {
   const { why, yourTurn: words } = useAllWords();
   const event = useClusterState(({ events, frame }) => eventAt(events, frame.eventCount));
   if (event === null) return null;
-  const { answer } = why.format(whyEvent([], event));
+  const { answer } = why.format(explainEvent([], event));
   return (
     <div className={styles.justNow} role="group" aria-label={words.justNow}>
       <h3>{words.justNow}</h3>
@@ -166,7 +166,7 @@ export const YourTurn = memo(function YourTurn({ away }: { away: boolean }) {
 /** From a run's first leader on, also for a reader who goes back to before that. */
 function useHadLeader(): boolean {
   const setup = useClusterState((state) => state.setup);
-  const led = useClusterState(({ frame }) => (frame.ledTerm ?? 0) > 0 || newestLeader(frame) !== null);
+  const led = useClusterState(({ frame }) => (frame.ledTerm ?? 0) > 0 || currentLeader(frame) !== null);
   const [ledIn, setLedIn] = useState<typeof setup | null>(null);
   if (led && ledIn !== setup) setLedIn(setup);
   return led || ledIn === setup;
@@ -175,7 +175,7 @@ function useHadLeader(): boolean {
 function Offers() {
   const words = useAllWords().yourTurn;
   // Compared as text: most frames offer the same.
-  const offers = JSON.parse(useClusterState(({ frame }) => JSON.stringify(turnOffers(frame)))) as TurnOffer[];
+  const offers = JSON.parse(useClusterState(({ frame }) => JSON.stringify(suggestActions(frame)))) as SuggestedAction[];
   return (
     <div className={styles.offers} role="group" aria-label={words.label}>
       <h3>{words.label}</h3>
@@ -186,7 +186,7 @@ function Offers() {
   );
 }
 
-function Offer({ offer }: { offer: TurnOffer }) {
+function Offer({ offer }: { offer: SuggestedAction }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords().yourTurn;

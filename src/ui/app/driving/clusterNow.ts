@@ -2,7 +2,7 @@
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DriverNodeState } from '../../../session/driving/drivingContract.ts';
-import { leadership, termOnShow } from '../../../session/facts/clusterFacts.ts';
+import { leadershipInFrame, displayedTerm } from '../../../session/facts/clusterFacts.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
 
@@ -12,8 +12,8 @@ export function frameOf(page: Page): Frame {
 
 /** The node that leads and can commit. */
 export function workingLeader(frame: Frame): NodeFrame | null {
-  const { leader, hindrance } = leadership(frame);
-  return hindrance === null ? leader : null;
+  const { leader, blockedBy } = leadershipInFrame(frame);
+  return blockedBy === null ? leader : null;
 }
 
 export function answerOf({ op, to, status, result, reason }: RequestRecord): Answer {
@@ -27,7 +27,7 @@ export function nowOf(frame: Frame): ClusterNow {
     nodes: Object.fromEntries(frame.nodes.map((node) => [node.id, nodeNow(node)])),
     leader: workingLeader(frame)?.id ?? null,
     leaders: frame.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down').map(({ id }) => id),
-    term: termOnShow(frame),
+    term: displayedTerm(frame),
     inFlight: frame.inFlight.map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
     requests: frame.requests.map(answerOf),
     // While a lesson asks a question, `invariants` is empty.

@@ -3,8 +3,8 @@ import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { FaultsOutsideFrame } from '../../../session/contract/inspection.ts';
-import { isCut, leadership, nodeOf, termOnShow } from '../../../session/facts/clusterFacts.ts';
-import { canReach, type Hindrance } from '../../../session/facts/whoLeads.ts';
+import { isLinkCut, leadershipInFrame, findNode, displayedTerm } from '../../../session/facts/clusterFacts.ts';
+import { reachabilityOf, type LeaderBlockReason } from '../../../session/facts/whoLeads.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import { formatNodeError } from '../../../i18n/en/scenarioReport.ts';
@@ -12,17 +12,17 @@ import { formatNodeError } from '../../../i18n/en/scenarioReport.ts';
 const REQUESTS_SHOWN = 5;
 const COMMAND_MAX = 80;
 
-const hindrances: Readonly<Record<Hindrance, string>> = {
+const hindrances: Readonly<Record<LeaderBlockReason, string>> = {
   paused: 'it is paused',
   reach: 'it can’t reach a majority',
   terms: 'a majority is in a later term',
 };
 
 export function noLeaderLine(frame: Frame): string {
-  const { leader, hindrance } = leadership(frame);
-  if (leader !== null && hindrance !== null)
-    return `${leader.id} thinks it leads term ${leader.currentTerm}, but ${hindrances[hindrance]}.`;
-  const canElect = frame.nodes.some((node) => node.status === 'up' && canReach(frame, node).majority);
+  const { leader, blockedBy } = leadershipInFrame(frame);
+  if (leader !== null && blockedBy !== null)
+    return `${leader.id} thinks it leads term ${leader.currentTerm}, but ${hindrances[blockedBy]}.`;
+  const canElect = frame.nodes.some((node) => node.status === 'up' && reachabilityOf(frame, node).majority);
   return canElect ? 'No node leads, though a majority is up and connected.' : 'No node leads, and none can reach a majority.';
 }
 
@@ -45,8 +45,8 @@ function subjectOf(request: RequestRecord): string {
 
 export function pendingLines(frame: Frame, pending: readonly RequestRecord[]): string[] {
   const lines = pending.slice(0, REQUESTS_SHOWN).map((request) => {
-    const node = nodeOf(frame, request.to);
-    const why = node === null || canReach(frame, node).majority ? '' : `, and ${node.id} can’t reach a majority`;
+    const node = findNode(frame, request.to);
+    const why = node === null || reachabilityOf(frame, node).majority ? '' : `, and ${node.id} can’t reach a majority`;
     return `Request ${request.id}, ${requestName(request)}, is pending since ${request.submittedAt} ms${why}.`;
   });
   return pending.length > REQUESTS_SHOWN ? [...lines, `${pending.length - REQUESTS_SHOWN} more requests are pending.`] : lines;
@@ -94,7 +94,7 @@ function cutLines(frame: Frame): string[] {
   const ids = frame.nodes.map(({ id }) => id);
   const sides = new Map<string, { readonly inside: NodeId[]; readonly outside: NodeId[] }>();
   for (const id of ids) {
-    const outside = ids.filter((other) => isCut(frame, id, other) && isCut(frame, other, id));
+    const outside = ids.filter((other) => isLinkCut(frame, id, other) && isLinkCut(frame, other, id));
     const key = JSON.stringify(outside);
     sides.set(key, { inside: [...(sides.get(key)?.inside ?? []), id], outside });
   }
@@ -106,7 +106,7 @@ function cutLines(frame: Frame): string[] {
     for (const id of inside) named.add(id);
   }
   for (const from of ids) {
-    const unreached = ids.filter((to) => isCut(frame, from, to) && !isCut(frame, to, from));
+    const unreached = ids.filter((to) => isLinkCut(frame, from, to) && !isLinkCut(frame, to, from));
     if (unreached.length > 0) lines.push(`The link from ${from} to ${unreached.join(', ')} is cut, in that direction only.`);
   }
   return lines;
@@ -120,5 +120,5 @@ export function summary(frame: Frame): string {
   const each = frame.nodes.map(
     ({ id, status, role, commitIndex }) => `${id}: ${status === 'up' ? role : status}, committed ${commitIndex}`,
   );
-  return `At ${(frame.time / 1000).toFixed(3)} s, event ${frame.eventCount}, term ${termOnShow(frame)}. ${each.join('; ')}.`;
+  return `At ${(frame.time / 1000).toFixed(3)} s, event ${frame.eventCount}, term ${displayedTerm(frame)}. ${each.join('; ')}.`;
 }

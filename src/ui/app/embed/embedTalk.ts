@@ -14,11 +14,11 @@ import {
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';
-import { earlierViolation } from '../../../session/facts/brokenInvariants.ts';
+import { violationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
 import { canPlay } from '../../../session/facts/clusterFacts.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
-import { placeIn, rowsOf, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
-import { isPast, isReached } from '../../../session/facts/story/storyMoments.ts';
+import { storyPosition, storyRows, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
+import { isPastMoment, hasReachedMoment } from '../../../session/facts/story/storyMoments.ts';
 import { EVENTS_MAX } from '../../../trace/inputLimits.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { Json } from '../../../trace/scenario.ts';
@@ -101,14 +101,14 @@ function carryOut(page: Page, order: Order): void {
 
 function chaptersOf({ first }: Page): Extract<StoryRow, { kind: 'chapter' }>[] {
   const { story } = first.store.getState();
-  return story === null ? [] : rowsOf(story).filter((row) => row.kind === 'chapter');
+  return story === null ? [] : storyRows(story).filter((row) => row.kind === 'chapter');
 }
 
 function momentOf({ first, store, clock }: Page, words: FirstWords): Extract<EmbedMessage, { type: 'moment' }> {
   const { frame, setup, story } = first.store.getState();
   const { playing } = store.getState();
-  const place = story === null ? null : placeIn(story, frame);
-  const { title } = words.headline(headlineFacts(frame, setup.cluster.options), earlierViolation(frame), !playing);
+  const place = story === null ? null : storyPosition(story, frame);
+  const { title } = words.headline(headlineFacts(frame, setup.cluster.options), violationBeforeCursor(frame), !playing);
   return {
     type: 'moment',
     ms: clock.now(),
@@ -122,7 +122,7 @@ function momentOf({ first, store, clock }: Page, words: FirstWords): Extract<Emb
 function isAtEnd(state: ClusterState): boolean {
   const { story, frame } = state;
   if (story === null) return !canPlay(state);
-  return isReached(frame, story.end) && !isPast(frame, story.end);
+  return hasReachedMoment(frame, story.end) && !isPastMoment(frame, story.end);
 }
 
 /** `run` soon after a call, and seldom enough for who listens: of several calls the last counts. */

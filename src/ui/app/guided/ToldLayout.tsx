@@ -1,6 +1,6 @@
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
-import { showsLesson, showsTask } from '../../../session/facts/story/storyMoments.ts';
+import { showsLesson, showsHomework } from '../../../session/facts/story/storyMoments.ts';
 import { lazyPart } from '../../components/lazyPart.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
@@ -19,7 +19,7 @@ const ToldLesson = lazyPart(async () => (await import('./ToldLesson.tsx')).ToldL
 /** The calm page of a story, a lesson or a task, at every width. */
 export function ToldLayout(place: ToldPlace) {
   const lesson = useClusterState(showsLesson);
-  const task = useClusterState(showsTask);
+  const task = useClusterState(showsHomework);
   return <CalmPage value>{lesson ? <ToldLesson {...place} /> : task ? <ToldTask {...place} /> : <ToldStory {...place} />}</CalmPage>;
 }
 

@@ -1,6 +1,6 @@
 import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
-import { nextStop } from '../../../session/facts/story/storyMoments.ts';
+import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';
 import { momentsIn } from '../../../session/lessons/lessonAnswers.ts';
 import { stepNeeds } from '../../../session/lessons/practice.ts';
 import { OpenLesson } from '../../features/lesson/LessonPanel.tsx';
@@ -55,7 +55,7 @@ function StepTime({ view: { lesson, at, step } }: { view: LessonView }) {
   const words = useLessonWords();
   const asks = usePhase(lesson.id, at) === 'asks' && step.kind === 'predict';
   const playing = usePageState((state) => state.playing);
-  const over = useClusterState((state) => nextStop(state) === null);
+  const over = useClusterState((state) => nextStoryStop(state) === null);
   const rules = useLessonMarks()?.rules ?? [];
   const moments = useClusterState(({ events }) => momentsIn(rules, events), 'shallow');
   const instead = asks

@@ -4,10 +4,10 @@ import { Ellipsis, Pause, Play, Scissors, SquareTerminal } from 'lucide-react';
 import { type ReactNode, useContext, useRef, useState } from 'react';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
-import { nodeOf } from '../../../session/facts/clusterFacts.ts';
-import { dictTable } from '../../../session/facts/logFacts.ts';
-import { tellsStory } from '../../../session/facts/story/storyMoments.ts';
-import { cursorOf, knownEndOf, positionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { findNode } from '../../../session/facts/clusterFacts.ts';
+import { buildDictTable } from '../../../session/facts/logFacts.ts';
+import { showsStory } from '../../../session/facts/story/storyMoments.ts';
+import { cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -121,9 +121,9 @@ function Line() {
 
 /** What went wrong, in one plain sentence; null: nothing has. A story says that in its text. */
 function alarmOf(state: ClusterState, { told, breach }: Words): string | null {
-  const violation = tellsStory(state) ? null : latestViolation(state.frame);
+  const violation = showsStory(state) ? null : latestViolation(state.frame);
   if (violation === null) return null;
-  const { conflicts, columns } = dictTable(state.frame.nodes);
+  const { conflicts, columns } = buildDictTable(state.frame.nodes);
   const [key] = conflicts;
   if (key === undefined) return plainText(breach(violation.detail));
   const sides = columns.filter(({ wrong }) => wrong).map(({ node, dict }) => ({ node, value: dict.get(key) }));
@@ -139,7 +139,7 @@ function Acts() {
   const row = useRef<HTMLDivElement>(null);
   const [next, setNext] = useState<StageMenu | null>(null);
   const selection = useClusterState((state) => state.selection);
-  const node = useClusterState(({ frame }) => (selection?.kind === 'node' ? nodeOf(frame, selection.node) : null)) ?? null;
+  const node = useClusterState(({ frame }) => (selection?.kind === 'node' ? findNode(frame, selection.node) : null)) ?? null;
   const message = useClusterState(({ frame }) =>
     frame.inFlight.find(({ id }) => selection?.kind === 'message' && id === selection.message),
   );
@@ -220,9 +220,12 @@ export function StretchTime({ instead, moments }: StretchProps) {
   const marks = useRef<HTMLDivElement>(null);
   const width = useBox(marks)?.width ?? 0;
   const end = useClusterState(({ story }) => story?.end ?? null);
-  const span = useClusterState((state) => stripSpan(timelineOf(cluster), knownEndOf(state), cursorOf(state, state.frame.time)), 'shallow');
+  const span = useClusterState(
+    (state) => stripSpan(timelineOf(cluster), recordedEndPosition(state), cursorAxisPosition(state, state.frame.time)),
+    'shallow',
+  );
   const px = ({ event, time }: StoryMoment): number =>
-    stripPx({ left: 0, right: width }, span, positionOf(timelineOf(cluster).axis, { id: event, time }));
+    stripPx({ left: 0, right: width }, span, axisPositionOf(timelineOf(cluster).axis, { id: event, time }));
   const inOrder = moments.toSorted((a, b) => a.event - b.event);
   return (
     <div className={styles.time}>

@@ -4,7 +4,7 @@ import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react';
 import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { showsLesson, tellsStory } from '../../../session/facts/story/storyMoments.ts';
+import { showsLesson, showsStory } from '../../../session/facts/story/storyMoments.ts';
 import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
@@ -207,7 +207,7 @@ function useTold(): ToldTo {
   const all = useAllWords();
   const lesson = useLessonTold();
   const story = useStory();
-  const isTold = useClusterState((state) => tellsStory(state) || showsLesson(state));
+  const isTold = useClusterState((state) => showsStory(state) || showsLesson(state));
   const title = useClusterState((state) => state.title);
   if (lesson !== null) return lesson;
   if (story !== null && isTold) return { slide: storySlide(story, all), told: storyNotes(story, all) };

@@ -3,8 +3,8 @@
 import { Check, ChevronUp, CircleHelp, Hourglass, RotateCcw, UserRoundPlus, X } from 'lucide-react';
 import { useState } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
-import { newestLeader } from '../../../session/facts/clusterFacts.ts';
-import { requestIndex, type RequestStory, requestStory } from '../../../session/facts/eventWindow.ts';
+import { currentLeader } from '../../../session/facts/clusterFacts.ts';
+import { logIndexOfRequest, type RequestSummary, summarizeRequest } from '../../../session/facts/eventWindow.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import { askedBy } from '../../../trace/request.ts';
 import { IconButton } from '../../components/Controls.tsx';
@@ -19,7 +19,7 @@ import requestsStyles from './Requests.module.css';
 import styles from './ClientBar.module.css';
 
 /** Shows a request's state as an icon: an hourglass (waiting), a check (done), a cross (refused) or a question mark (unknown). */
-export function RequestMark({ state }: { state: RequestStory['state'] }) {
+export function RequestMark({ state }: { state: RequestSummary['state'] }) {
   const label = useWords().client.states[state];
   switch (state) {
     case 'waiting':
@@ -51,7 +51,7 @@ export function Redirect({ request, to, client }: { request: RequestRecord; to: 
 export function Retry({ request, client }: { request: RequestRecord; client: ClientBarState }) {
   const words = useWords().client;
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
-  const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
+  const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
   if (request.op === 'change' || request.op === 'transfer') return null;
   const stamped = request.op === 'propose' && request.command?.client !== undefined;
   const again = request.op === 'read' ? 'read' : stamped ? 'once' : 'again';
@@ -120,7 +120,7 @@ function RequestHistory({ client }: { client: ClientBarState }) {
               <RequestList client={client} />
             </Late>
           </Popover>
-          <Redirect request={newest} to={requestStory(newest).redirect} client={client} />
+          <Redirect request={newest} to={summarizeRequest(newest).redirect} client={client} />
           <Retry request={newest} client={client} />
         </>
       )}
@@ -130,9 +130,9 @@ function RequestHistory({ client }: { client: ClientBarState }) {
 
 function NewestWords({ request }: { request: RequestRecord }) {
   const words = useWords().client;
-  const index = useClusterState((state) => requestIndex(request, state.events));
+  const index = useClusterState((state) => logIndexOfRequest(request, state.events));
   const repeated = useClusterState((state) => wasRepeated(request, index, state.events));
-  const { state, tookMs } = requestStory(request);
+  const { state, tookMs } = summarizeRequest(request);
   const command = words.asked(request);
   const outcome = `${words.outcome(request, index)}${repeated ? words.notAgain : ''}`;
   const whole = [command, outcome, words.took(tookMs)].filter((part) => part !== '').join(' · ');

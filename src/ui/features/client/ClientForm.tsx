@@ -4,7 +4,7 @@ import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import type { ClientId, ClientRequest, NodeId, ReadMode } from '../../../raft/types.ts';
-import { entryAt, newestLeader } from '../../../session/facts/clusterFacts.ts';
+import { entryAt, currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { showsLesson } from '../../../session/facts/story/storyMoments.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import { Button } from '../../components/Button.tsx';
@@ -135,7 +135,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const page = usePage();
   const cluster = useCluster();
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
-  const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
+  const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
   const [draft, setDraft] = useState<RequestDraft>(emptyDraft);
   const [tried, setTried] = useState(false);
   const setup = useClusterState((state) => state.openedAs);

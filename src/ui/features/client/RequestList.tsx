@@ -1,6 +1,6 @@
 /** Lists the requests that the user sent by hand with their outcomes, either in the client bar's popover or in the Clients panel. */
-import { answerAhead } from '../../../session/facts/requestAttempts.ts';
-import { requestIndex, requestStory } from '../../../session/facts/eventWindow.ts';
+import { predictClientReply } from '../../../session/facts/requestAttempts.ts';
+import { logIndexOfRequest, summarizeRequest } from '../../../session/facts/eventWindow.ts';
 import { Switch } from '../../components/Field.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
@@ -39,17 +39,17 @@ function Requests({ client }: { client: ClientBarState }) {
   const words = useWords().client;
   const { store } = useCluster();
   // Subscribe to the predicted replies too, because they can change while the requests stay the same.
-  useClusterState((now) => client.requests.slice(-LISTED).map((request) => answerAhead(request, now)?.kind), 'shallow');
+  useClusterState((now) => client.requests.slice(-LISTED).map((request) => predictClientReply(request, now)?.kind), 'shallow');
   const state = store.getState();
   const { events } = state;
   const newestFirst = client.requests.slice(-LISTED).reverse();
   return (
     <ol aria-label={words.recent}>
       {newestFirst.map((request) => {
-        const index = requestIndex(request, events);
-        const story = requestStory(request);
+        const index = logIndexOfRequest(request, events);
+        const story = summarizeRequest(request);
         const command = words.asked(request);
-        const ahead = answerAhead(request, state);
+        const ahead = predictClientReply(request, state);
         return (
           <li key={request.id} className={styles.item}>
             <RequestMark state={story.state} />

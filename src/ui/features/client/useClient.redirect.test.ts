@@ -3,14 +3,14 @@ import { threeNodeSetup } from '../../../session/engine/page.testkit.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { createPageWith } from '../../../session/page/playgroundPage.ts';
 import { Bench, settled } from '../../../session/page/bench.testkit.ts';
-import { newestLeader } from '../../../session/facts/clusterFacts.ts';
+import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { sendOn } from './useClient.ts';
 
 let bench: Bench;
 let page: Page;
 const frame = () => page.first.store.getState().frame;
 const asked = { op: 'propose', command: { set: ['x', '7'] } } as const;
-const leader = () => newestLeader(frame())?.id ?? 'nobody';
+const leader = () => currentLeader(frame())?.id ?? 'nobody';
 const follower = () => frame().nodes.find(({ id, status }) => id !== leader() && status === 'up')?.id ?? 'nobody';
 const sentTo = () => frame().requests.map(({ to, status }) => [to, status]);
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { clientWords } from '../../../i18n/en/clientWords.ts';
 import { checkDraft, draftCommand, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq } from './useClient.ts';
@@ -8,17 +8,17 @@ const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reas
 const sent = (seq: number): RequestRecord => ({ ...fate, op: 'propose', command: { set: ['x', '1'], client: 'alice', seq } });
 
 describe('a client session', () => {
-  const applied = nodeFrame('S1', { sessions: new Map([['alice', { seq: 4, result: null, usedAt: 9, expired: false }]]) });
+  const applied = makeNodeFrame('S1', { sessions: new Map([['alice', { seq: 4, result: null, usedAt: 9, expired: false }]]) });
 
   it('counts on from what was sent and from what the cluster has applied', () => {
-    expect(nextSeq('alice', frameOf([nodeFrame('S1')]))).toBe(1);
-    expect(nextSeq('alice', frameOf([applied], { requests: [sent(2)] }))).toBe(5);
-    expect(nextSeq('alice', frameOf([applied], { requests: [sent(7)] }))).toBe(8);
-    expect(nextSeq('bob', frameOf([applied], { requests: [sent(7)] }))).toBe(1);
+    expect(nextSeq('alice', makeFrame([makeNodeFrame('S1')]))).toBe(1);
+    expect(nextSeq('alice', makeFrame([applied], { requests: [sent(2)] }))).toBe(5);
+    expect(nextSeq('alice', makeFrame([applied], { requests: [sent(7)] }))).toBe(8);
+    expect(nextSeq('bob', makeFrame([applied], { requests: [sent(7)] }))).toBe(1);
   });
 
   it('stamps a command, or leaves it alone without a name', () => {
-    const frame = frameOf([applied]);
+    const frame = makeFrame([applied]);
     expect(inSession({ delete: 'x' }, 'alice', frame)).toEqual({ delete: 'x', client: 'alice', seq: 5 });
     expect(inSession({ delete: 'x' }, '', frame)).toEqual({ delete: 'x' });
   });

@@ -2,7 +2,7 @@
 
 import { Square } from 'lucide-react';
 import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
-import { attemptsOf, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
+import { attemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
 import type { ClientActor, ClientOperation } from '../../../trace/client.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { IconButton } from '../../components/Controls.tsx';
@@ -70,7 +70,7 @@ function Moving({
   const clip = useId();
   const scale = useMemo<Scale>(() => ({ now, span, width }), [now, span, width]);
   const bars = lanes.map((lane) => barsOf(lane, scale, labels));
-  const tries = attemptsOf(
+  const tries = attemptsByOperation(
     bars.flatMap((lane) => lane.map(({ operation }) => operation)),
     events,
     until,

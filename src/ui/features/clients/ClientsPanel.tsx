@@ -2,7 +2,7 @@
 
 import { UserRoundPlus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { attemptsOf, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
+import { attemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { stopClients } from '../../state/clusterActs.ts';
@@ -22,7 +22,7 @@ function OperationDetail() {
   const events = useClusterState((state) => state.events);
   const until = useClusterState((state) => state.frame.eventCount);
   const tries = useMemo(
-    () => (operation === undefined ? undefined : attemptsOf([operation], events, until).get(operation)),
+    () => (operation === undefined ? undefined : attemptsByOperation([operation], events, until).get(operation)),
     [operation, events, until],
   );
   const section = useRef<HTMLElement>(null);

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import type { SetupChange } from '../../../session/contract/comparing.ts';
-import { optionBook } from '../../../session/facts/optionBook.ts';
+import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { OptionField, Switch } from '../../components/Field.tsx';
@@ -49,7 +49,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
   const fixed = bugs.filter((bug) => !kept.includes(bug));
   const remarks = new FormRemarks<OptionKey>(forms);
   const wanted = optionsOfDraft(draft, remarks, optionWords);
-  const differing = optionBook.filter(({ key }) => wanted[key] !== options[key]);
+  const differing = clusterOptionTable.filter(({ key }) => wanted[key] !== options[key]);
   const start = () => {
     onClose();
     const change: SetupChange = {
@@ -86,7 +86,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
             />
           </li>
         ))}
-        {optionBook.map((entry) => (
+        {clusterOptionTable.map((entry) => (
           <li key={entry.key} data-differs={differing.includes(entry)}>
             <OptionField
               entry={entry}

@@ -3,7 +3,7 @@
 import { SlidersHorizontal, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { comparedFigures, differencesOf, figuresKey, type FigureValue } from '../../../session/facts/comparedFigures.ts';
+import { compareMetrics, diffSetups, metricsCacheKey, type MetricValue } from '../../../session/facts/comparedFigures.ts';
 import { differingOptions } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
@@ -21,9 +21,9 @@ function FigureTable({ second }: { second: Cluster }) {
   const cluster = useCluster();
   const words = useAskedWords().compare.figures;
   // Re-render only when a metric changes, which most frames don't do.
-  useClusterState((state) => figuresKey(state.frame));
-  useStateOf(second, (state) => figuresKey(state.frame));
-  const rows = comparedFigures(cluster.store.getState().frame, second.store.getState().frame);
+  useClusterState((state) => metricsCacheKey(state.frame));
+  useStateOf(second, (state) => metricsCacheKey(state.frame));
+  const rows = compareMetrics(cluster.store.getState().frame, second.store.getState().frame);
   return (
     <>
       <table className={styles.table}>
@@ -53,7 +53,7 @@ function FigureTable({ second }: { second: Cluster }) {
 }
 
 /** Renders one metric. Terms and leaders get their term's colour. */
-function Cell({ value }: { value: FigureValue }) {
+function Cell({ value }: { value: MetricValue }) {
   const words = useAskedWords().compare.figures;
   return <td style={'term' in value ? { color: termColours(value.term).ink } : undefined}>{words.value(value)}</td>;
 }
@@ -66,7 +66,7 @@ export function useSides(second: Cluster): { readonly subject: string; readonly 
   const words = useAskedWords().compare;
   const a = useClusterState((state) => state.setup);
   const b = useStateOf(second, (state) => state.setup);
-  const differences = differencesOf(a, b);
+  const differences = diffSetups(a, b);
   return { subject: words.subject(differences), a: words.side(differences, a, 0), b: words.side(differences, b, 1) };
 }
 

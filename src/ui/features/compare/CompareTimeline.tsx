@@ -3,7 +3,7 @@
 import { useEffect, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { axisOf, cursorOf, knownEndOf } from '../../../session/facts/timeline/timelineData.ts';
+import { axisOf, cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
@@ -86,7 +86,7 @@ function rowsOf(
   const [upper, lower] = rowBoxes(box.width, box.height, gutter);
   const facts = (of: Cluster) => {
     const state = of.store.getState();
-    return { timeline: timelineOf(of), cursor: cursorOf(state, clock.now()), end: knownEndOf(state) };
+    return { timeline: timelineOf(of), cursor: cursorAxisPosition(state, clock.now()), end: recordedEndPosition(state) };
   };
   const [a, b] = [facts(first), facts(second)];
   if (axisOf(first.store.getState()) === 'time') {
@@ -145,8 +145,8 @@ function attach(all: Attached): () => void {
     paint(ctx, palette, all);
     if (page.store.getState().playing) return;
     const state = page.first.store.getState();
-    const cursor = cursorOf(state, page.clock.now());
-    slider.setAttribute('aria-valuemax', String(Math.ceil(Math.max(knownEndOf(state), cursor))));
+    const cursor = cursorAxisPosition(state, page.clock.now());
+    slider.setAttribute('aria-valuemax', String(Math.ceil(Math.max(recordedEndPosition(state), cursor))));
     slider.setAttribute('aria-valuenow', String(Math.round(cursor)));
     slider.setAttribute('aria-valuetext', words.ui.place(axisOf(state), cursor));
   };

@@ -2,7 +2,7 @@
 // commits and crashes.
 
 import type { Term } from '../../../raft/types.ts';
-import type { FlagMark, LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import type { CommandMark, LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { paintOf, type Palette } from '../../viz/canvasPalette.ts';
 
 const BAND = 16;
@@ -101,7 +101,7 @@ export function paintCommands(
   palette: Palette,
   { timeline, box, span }: CompareRow,
   bottom: number,
-  labelOf: (flag: FlagMark) => string,
+  labelOf: (flag: CommandMark) => string,
 ): void {
   ctx.font = `11px ${palette.fontUi}`;
   ctx.textBaseline = 'middle';

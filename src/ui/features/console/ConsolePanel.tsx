@@ -4,14 +4,14 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { Copy, Download } from 'lucide-react';
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
-import { isOldLeader } from '../../../session/facts/clusterFacts.ts';
+import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
 import {
   type ConsoleLine,
-  type Consoles,
+  type ConsoleLinesByNode,
   createConsoleReader,
-  type FileName,
-  fileOf,
-  fileText,
+  type NodeFileName,
+  buildNodeFile,
+  formatNodeFile,
   type NodeFile,
 } from '../../../session/facts/console/consoleLines.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
@@ -74,7 +74,7 @@ function VirtualLines({
   );
 }
 
-type ConsoleView = 'tail' | FileName;
+type ConsoleView = 'tail' | NodeFileName;
 
 /** The lab’s own names: a command and three files. */
 const views: readonly { value: ConsoleView; label: string }[] = [
@@ -136,7 +136,7 @@ function Tails({ nodes }: { nodes: readonly NodeId[] }) {
 const NO_LINES = [] as const;
 
 /** Every node's console at the cursor. The reader remembers what it has read, so a frame costs only its new events. */
-function useConsoles(): Consoles {
+function useConsoles(): ConsoleLinesByNode {
   const [reader] = useState(createConsoleReader);
   const events = useClusterState((state) => state.events);
   const frame = useClusterState((state) => state.frame);
@@ -148,7 +148,7 @@ const TailColumn = memo(function TailColumn({ id, lines }: { id: NodeId; lines: 
   const words = useAskedWords().console;
   const status = useClusterState(({ frame }) => {
     const node = frame.nodes.find((each) => each.id === id);
-    return node === undefined ? '' : words.status(node, isOldLeader(node, frame));
+    return node === undefined ? '' : words.status(node, isStaleLeader(node, frame));
   });
   return (
     <div className={styles.column}>
@@ -171,7 +171,7 @@ function Line({ line }: { line: ConsoleLine | undefined }) {
   return (
     <div className={styles.line} data-tone={line.tone} onDoubleClick={() => cluster.select({ kind: 'event', event: line.event })}>
       <span className={styles.time}>{consoleTime(line.time)}</span>
-      <Said text={words.line(line.says)} />
+      <Said text={words.line(line.fact)} />
     </div>
   );
 }
@@ -182,11 +182,11 @@ function consoleTime(time: VirtualMs): string {
 }
 
 /** One file of one node: what its disk has, and below it what a crash would take. */
-function FileView({ id, name }: { id: NodeId; name: FileName }) {
+function FileView({ id, name }: { id: NodeId; name: NodeFileName }) {
   const node = useClusterState(({ frame }) => frame.nodes.find((each) => each.id === id) ?? null);
   const words = useAskedWords().console;
   if (node === null) return null;
-  const file = fileOf(node, name);
+  const file = buildNodeFile(node, name);
   const parted = file.volatile.length > 0 && file.durable.length > 0;
   const inMemory = name === '.state_machine' ? words.inMemory : words.notOnDisk;
   const count = file.durable.length + (file.volatile.length > 0 ? 1 : 0) + file.volatile.length;
@@ -227,7 +227,7 @@ function FileActions({ file }: { file: NodeFile }) {
   const page = usePage();
   const { ui } = useWords();
   const words = useAskedWords().console;
-  const text = fileText(file, words.notOnDisk);
+  const text = formatNodeFile(file, words.notOnDisk);
   const copy = async (): Promise<void> => {
     try {
       await toClipboard(text);

@@ -6,7 +6,7 @@ import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import { type CourseLesson, lecturePlans } from '../../../scenarios/course.ts';
 import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
-import { beyondFigure2, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
+import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } from '../../../session/facts/bookFacts.ts';
 import { fewestActions } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { Late } from '../../components/lazyPart.tsx';
@@ -27,11 +27,11 @@ const groups: readonly {
   readonly name: 'keeps' | 'askedForVote' | 'sentEntries' | 'nodes' | 'beyond';
   readonly rules: readonly RuleId[];
 }[] = [
-  { name: 'keeps', rules: figure2[0].rules },
-  { name: 'askedForVote', rules: figure2[1].rules },
-  { name: 'sentEntries', rules: figure2[2].rules },
-  { name: 'nodes', rules: figure2.slice(3).flatMap(({ rules }) => rules) },
-  { name: 'beyond', rules: beyondFigure2 },
+  { name: 'keeps', rules: figure2Boxes[0].rules },
+  { name: 'askedForVote', rules: figure2Boxes[1].rules },
+  { name: 'sentEntries', rules: figure2Boxes[2].rules },
+  { name: 'nodes', rules: figure2Boxes.slice(3).flatMap(({ rules }) => rules) },
+  { name: 'beyond', rules: rulesBeyondFigure2 },
 ];
 
 /**
@@ -53,7 +53,7 @@ function Groups() {
   return (
     <section aria-label={coverage.title}>
       <h3 className={styles.seenHead}>
-        {coverage.title} <span>{coverage.of(count(seeable), seeable.length)}</span>
+        {coverage.title} <span>{coverage.of(count(rulesWithExampleRun), rulesWithExampleRun.length)}</span>
       </h3>
       <dl>
         {groups.map(({ name, rules }) => (
@@ -65,7 +65,7 @@ function Groups() {
                   <i
                     key={rule}
                     data-seen={seen.has(rule) || undefined}
-                    title={isOfFigure2(rule) ? short[rule] : pageTranslation(ruleDescriptions[rule].sentence)}
+                    title={isFigure2Rule(rule) ? short[rule] : pageTranslation(ruleDescriptions[rule].sentence)}
                   />
                 ))}
               </span>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
 import { restoredFrom } from './DictPanel.tsx';
 
@@ -12,7 +12,7 @@ const installed = note('snapshotInstalled', 'keepsTail', {
   dropped: 0,
 });
 const taken = note('snapshotTaken', 'mayCompact', { from: 0, to: 12, term: 3, bytes: 90 });
-const node = nodeFrame('S1', { snapshotIndex: 12, lastApplied: 12 });
+const node = makeNodeFrame('S1', { snapshotIndex: 12, lastApplied: 12 });
 const at = (id: number, of: string, notes: readonly (typeof installed | typeof taken)[]) => traceEvent({ id, time: id, node: of, notes });
 
 it('is so after an install or a restart, until something is applied', () => {

@@ -5,7 +5,14 @@ import { type CSSProperties, memo, type RefObject, useRef, useState } from 'reac
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { dictMark, type DictMark, dictSummary, dictTable, type DictTable, formatDictValue } from '../../../session/facts/logFacts.ts';
+import {
+  dictValueStatus,
+  type DictValueStatus,
+  summarizeDictTable,
+  buildDictTable,
+  type DictTable,
+  formatDictValue,
+} from '../../../session/facts/logFacts.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { Animated, type StyleChange } from '../../components/Animated.tsx';
 import { NodeName } from '../../components/NodeMarks.tsx';
@@ -33,7 +40,7 @@ export function DictPanel() {
   const shared = mobile || table.columns.length > 5;
   const restored = useClusterState(restoredOf, 'shallow');
   const calm = useCalm();
-  const summary = dictSummary(table);
+  const summary = summarizeDictTable(table);
   return (
     <section className={styles.panel} aria-labelledby="dict-title">
       <header className={styles.header}>
@@ -151,8 +158,8 @@ function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; 
 /** The table of all dicts; the same object until a dict, a lastApplied or a status changes. */
 function useDictTable({ nodes, hidesConclusions = false }: Frame): DictTable {
   const last = useRef<{ nodes: readonly NodeFrame[]; table: DictTable } | null>(null);
-  if (last.current?.table.asked !== hidesConclusions || !sameDicts(last.current.nodes, nodes)) {
-    last.current = { nodes, table: dictTable(nodes, last.current?.table ?? null, hidesConclusions) };
+  if (last.current?.table.hidesConclusions !== hidesConclusions || !sameDicts(last.current.nodes, nodes)) {
+    last.current = { nodes, table: buildDictTable(nodes, last.current?.table ?? null, hidesConclusions) };
   }
   return last.current.table;
 }
@@ -175,7 +182,7 @@ interface DictCellValue {
   readonly node: NodeId;
   readonly down: boolean;
   readonly value: string;
-  readonly mark: DictMark;
+  readonly mark: DictValueStatus;
 }
 
 /** What a row shows of one key, per node. */
@@ -184,7 +191,7 @@ function dictCells(table: DictTable, key: string): DictCellValue[] {
     node: column.node,
     down: column.down,
     value: column.down ? '' : formatDictValue(column.dict.get(key)),
-    mark: dictMark(table, column, key),
+    mark: dictValueStatus(table, column, key),
   }));
 }
 

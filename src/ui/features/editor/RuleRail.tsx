@@ -6,7 +6,7 @@ import { Check, Circle, PencilLine, TriangleAlert, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { ruleArgumentsByName, type RuleCase, formatRuleValue } from '../../../grader/rules/ruleCases.ts';
 import type { ObservedRuleCall } from '../../../grader/rules/ruleHarm.ts';
-import { pillStatus } from '../../../session/facts/invariantsPill.ts';
+import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
 import { Said } from '../../components/Said.tsx';
 import { markLines } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
@@ -71,7 +71,7 @@ export function Ruling({ place }: { place: RulePlace }) {
   const { verdict, text, isStale, told, mistake, at } = useRule(place);
   const { exercise } = place;
   const task = rules[exercise.rule];
-  const isClean = useClusterState(({ frame }) => pillStatus(frame.invariants, false).state === 'holds');
+  const isClean = useClusterState(({ frame }) => summarizeInvariants(frame.invariants, false).state === 'holds');
   const isEmpty = verdict?.is === 'unwritten';
   const gives = !isStale && (verdict?.is === 'wrong' || verdict?.is === 'right') ? told?.gives : undefined;
   useEffect(() => {

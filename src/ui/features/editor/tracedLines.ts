@@ -10,7 +10,7 @@
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { HandlerRunQuery } from '../../../session/contract/pageCode.ts';
-import { eventAt, findBack } from '../../../session/facts/eventWindow.ts';
+import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { CodeMark, CodeTrace } from '../../../trace/code.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
@@ -28,7 +28,7 @@ export function firstBreach({ frame }: Pick<Shown, 'frame'>): Violation | null {
 export function stoppingEvent({ frame, events }: Pick<Shown, 'frame' | 'events'>): TraceEvent | null {
   const stopped = frame.nodes.filter(({ status, error }) => status === 'down' && error !== null);
   const found = stopped.flatMap(
-    ({ id }) => findBack(events, frame.eventCount, ({ node, slip }) => node === id && slip !== undefined) ?? [],
+    ({ id }) => findEventBackward(events, frame.eventCount, ({ node, slip }) => node === id && slip !== undefined) ?? [],
   );
   return found.toSorted((a, b) => a.id - b.id)[0] ?? null;
 }
@@ -50,7 +50,7 @@ export function subjectOf(state: Shown, playing: boolean, follows: boolean): Eve
   if (playing || (mishap !== null && (mishap === frame.eventCount || (!follows && chosen === null)))) return mishap;
   const isMeant = (node: NodeId | null): boolean =>
     node !== null && (chosen === null ? setup.cluster.code?.nodes?.includes(node) !== false : node === chosen);
-  return findBack(events, frame.eventCount, (event) => isMeant(event.node) && runsCode(event))?.id ?? null;
+  return findEventBackward(events, frame.eventCount, (event) => isMeant(event.node) && runsCode(event))?.id ?? null;
 }
 
 function runsCode({ kind, command, sent }: TraceEvent): boolean {

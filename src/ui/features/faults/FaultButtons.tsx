@@ -1,8 +1,8 @@
 // Trouble from the stage's toolbar: crashing the leader, cutting and slowing the network, and the autopilot.
 
 import { Gauge, Split, Zap } from 'lucide-react';
-import { newestLeader } from '../../../session/facts/clusterFacts.ts';
-import { partitionShapes, shapedCut } from '../../../session/facts/partitionShapes.ts';
+import { currentLeader } from '../../../session/facts/clusterFacts.ts';
+import { partitionShapes, planPartition } from '../../../session/facts/partitionShapes.ts';
 import { crashLeader } from '../../../session/page/pageActs.ts';
 import { Button } from '../../components/Button.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
@@ -87,7 +87,7 @@ export function CrashLeaderButton() {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords().faults;
-  const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
+  const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
   const first = useClusterState((state) => state.frame.nodes[0]?.id ?? null);
   return (
     <Button
@@ -115,7 +115,7 @@ function useCuts(): readonly MenuEntry[] {
   const words = useWords().faults.partition;
   const frame = useClusterState((state) => state.frame);
   const shapes = partitionShapes.map((shape) => {
-    const made = shapedCut(frame, shape);
+    const made = planPartition(frame, shape);
     return typeof made === 'string'
       ? { shape, sides: '', reason: made, commands: [] }
       : { shape, sides: made.sides.join(' | '), reason: null, commands: made.commands };

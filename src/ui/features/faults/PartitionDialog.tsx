@@ -1,6 +1,13 @@
 import { useState } from 'react';
-import { type Assignment, assignmentOf, groupsOf, groupWeight, isolated, splitAround } from '../../../session/facts/partitionGroups.ts';
-import { newestLeader } from '../../../session/facts/clusterFacts.ts';
+import {
+  type PartitionAssignment,
+  partitionFromCuts,
+  listPartitionGroups,
+  countGroupVoters,
+  isolateNode,
+  partitionAroundLeader,
+} from '../../../session/facts/partitionGroups.ts';
+import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Segmented } from '../../components/Controls.tsx';
@@ -10,23 +17,23 @@ import styles from './PartitionDialog.module.css';
 
 const letters = 'ABCDEFGHI';
 
-function Shortcuts({ set }: { set: (assignment: Assignment) => void }) {
+function Shortcuts({ set }: { set: (assignment: PartitionAssignment) => void }) {
   const words = useWords().faults.partition;
-  const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
+  const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
-  const voters = useClusterState((state) => newestLeader(state.frame)?.config.voters ?? nodes, 'shallow');
+  const voters = useClusterState((state) => currentLeader(state.frame)?.config.voters ?? nodes, 'shallow');
   const alone = nodes.length < 2 ? words.oneNode : null;
   const reason = alone ?? (leader === null ? words.nobodyLeads : null);
-  const around = (make: (leader: string) => Assignment) => () => leader !== null && set(make(leader));
+  const around = (make: (leader: string) => PartitionAssignment) => () => leader !== null && set(make(leader));
   return (
     <div className={styles.shortcuts}>
-      <Button disabledReason={reason} onClick={around((id) => splitAround(nodes, id, 'minority', voters))}>
+      <Button disabledReason={reason} onClick={around((id) => partitionAroundLeader(nodes, id, 'minority', voters))}>
         {words.leaderInMinority}
       </Button>
-      <Button disabledReason={reason} onClick={around((id) => splitAround(nodes, id, 'majority', voters))}>
+      <Button disabledReason={reason} onClick={around((id) => partitionAroundLeader(nodes, id, 'majority', voters))}>
         {words.leaderInMajority}
       </Button>
-      <Button disabledReason={reason} onClick={around((id) => isolated(nodes, id))}>
+      <Button disabledReason={reason} onClick={around((id) => isolateNode(nodes, id))}>
         {words.isolateLeader}
       </Button>
       <Button disabledReason={alone} onClick={() => set(Object.fromEntries(nodes.map((id, i) => [id, i])))}>
@@ -41,13 +48,13 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
   const cluster = useCluster();
   const words = useWords().faults.partition;
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
-  const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
+  const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
   const voters = useClusterState((state) => state.frame.nodes[0]?.config.voters ?? [], 'shallow');
   // Which group can go on may be what a lesson asks.
   const asked = useClusterState((state) => state.frame.hidesConclusions === true);
   const enough = useClusterState((state) => state.frame.enough);
-  const [assignment, setAssignment] = useState(() => assignmentOf(nodes, cluster.store.getState().frame.cuts));
-  const groups = groupsOf(nodes, assignment);
+  const [assignment, setAssignment] = useState(() => partitionFromCuts(nodes, cluster.store.getState().frame.cuts));
+  const groups = listPartitionGroups(nodes, assignment);
   const options = nodes.slice(0, letters.length).map((_, i) => ({ value: String(i), label: letters[i] ?? '' }));
   const apply = () => {
     void cluster.command(groups.length < 2 ? { type: 'heal', links: null } : { type: 'partition', groups });
@@ -97,7 +104,9 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
           <li key={members.join()}>
             <span className={styles.members}>{members.join(' ')}</span>
             {!asked && (
-              <span className={styles.role}>{words.verdict(groupWeight(members, voters, enough === undefined ? {} : { enough }))}</span>
+              <span className={styles.role}>
+                {words.verdict(countGroupVoters(members, voters, enough === undefined ? {} : { enough }))}
+              </span>
             )}
           </li>
         ))}

@@ -7,7 +7,13 @@ import { formatMsAsSeconds } from '../../../base/numberText.ts';
 import type { Bug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import { ruleExamples } from '../../../scenarios/ruleRuns.ts';
-import { beyondFigure2, bugsOf, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
+import {
+  rulesBeyondFigure2,
+  bugsOverridingRule,
+  figure2Boxes,
+  isFigure2Rule,
+  rulesWithExampleRun,
+} from '../../../session/facts/bookFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
 import { Latest } from '../../../session/page/channel/engineClient.ts';
@@ -105,7 +111,7 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Fir
  */
 function RuleOff({ rule, firing }: { rule: RuleId; firing: Firing | null }) {
   const words = useAskedWords().figure2;
-  const bugs = bugsOf(rule);
+  const bugs = bugsOverridingRule(rule);
   if (bugs.length === 0) return null;
   const label = firing === null ? words.wrong : words.off;
   return (
@@ -175,7 +181,7 @@ export function Figure2Panel() {
     const last = eventAt(events, frame.eventCount);
     return last === null ? null : rulingOf(last);
   });
-  const fired = useClusterState(({ frame }) => seeable.filter((rule) => frame.firings[rule] !== undefined).length);
+  const fired = useClusterState(({ frame }) => rulesWithExampleRun.filter((rule) => frame.firings[rule] !== undefined).length);
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => () => markRule(null), []);
   useEffect(() => {
@@ -190,12 +196,12 @@ export function Figure2Panel() {
         <header className={styles.head}>
           <h2>{words.title}</h2>
           <p className={styles.detail}>{words.detail}</p>
-          <p className={styles.count}>{words.seen(fired, seeable.length)}</p>
+          <p className={styles.count}>{words.seen(fired, rulesWithExampleRun.length)}</p>
           <span className={styles.last}>{words.last}</span>
           <span className={styles.times}>{words.times}</span>
         </header>
         <div className={styles.boxes}>
-          {[figure2.slice(0, 3), figure2.slice(3)].map((boxes, i) => (
+          {[figure2Boxes.slice(0, 3), figure2Boxes.slice(3)].map((boxes, i) => (
             <div key={i}>
               {boxes.map(({ box, rules }) => (
                 <section key={box} className={styles.box}>
@@ -208,7 +214,7 @@ export function Figure2Panel() {
         </div>
         <details className={styles.beyond}>
           <summary>{words.beyond}</summary>
-          <ul>{rows(beyondFigure2)}</ul>
+          <ul>{rows(rulesBeyondFigure2)}</ul>
         </details>
       </div>
       <RuleDetail rule={chosen ?? (playing ? null : lit)} chosen={chosen !== null} />
@@ -244,7 +250,7 @@ const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
         data-never={last === null || undefined}
         onClick={() => markRule(chosen ? null : rule)}
       >
-        <span>{isOfFigure2(rule) ? words.rules[rule] : pageTranslation(ruleDescriptions[rule].sentence)}</span>
+        <span>{isFigure2Rule(rule) ? words.rules[rule] : pageTranslation(ruleDescriptions[rule].sentence)}</span>
         <span className={styles.last}>{last ?? words.never}</span>
         <span className={styles.times} aria-hidden>
           {times > 0 && times}

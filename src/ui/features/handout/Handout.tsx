@@ -2,8 +2,8 @@
 import { useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import type { Term } from '../../../raft/types.ts';
-import { colouredAt, logsAt, type PrintedLog } from '../../../session/facts/handout.ts';
-import { isTold } from '../../../session/facts/story/storyMoments.ts';
+import { termColorsAt, printedLogsAt, type PrintedLog } from '../../../session/facts/handout.ts';
+import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { termVars } from '../../components/termInk.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
@@ -26,7 +26,7 @@ function Sheet() {
   usePaperColours();
   const state = store.getState();
   const { story, frame, title } = state;
-  const told = story !== null && isTold(story, frame) && story.chapters.length > 0 ? story : null;
+  const told = story !== null && isOnStoryBranch(story, frame) && story.chapters.length > 0 ? story : null;
   const pictures: readonly { event: EventId; letter: string | null; name: string; text: readonly string[] }[] =
     told === null
       ? [{ event: frame.eventCount, letter: null, name: words.now(frame.time, frame.eventCount), text: [] }]
@@ -44,10 +44,10 @@ function Sheet() {
       </header>
       <div className={styles.pictures}>
         {pictures.map(({ event, letter, name, text }) => {
-          const logs = logsAt(state, event);
+          const logs = printedLogsAt(state, event);
           return (
             <section key={`${letter} ${event}`}>
-              {logs !== null && <Logs logs={logs} coloured={colouredAt(state, event)} />}
+              {logs !== null && <Logs logs={logs} coloured={termColorsAt(state, event)} />}
               <h2>
                 {letter} {name}
               </h2>

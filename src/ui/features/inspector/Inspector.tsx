@@ -4,11 +4,11 @@ import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { entryAt, entryFate, isCut } from '../../../session/facts/clusterFacts.ts';
-import { eventAt, findBack } from '../../../session/facts/eventWindow.ts';
-import { answerAhead, askersOf } from '../../../session/facts/requestAttempts.ts';
-import { whyEvent } from '../../../session/facts/why/chain.ts';
-import { placesOf, whyEntry } from '../../../session/facts/why/whyEntry.ts';
+import { entryAt, entryStatus, isLinkCut } from '../../../session/facts/clusterFacts.ts';
+import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
+import { predictClientReply, requestsWaitingForEntry } from '../../../session/facts/requestAttempts.ts';
+import { explainEvent } from '../../../session/facts/why/chain.ts';
+import { locateEntry, explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { interestOf } from '../../../trace/grain.ts';
 import type { EventId } from '../../../trace/names.ts';
@@ -32,19 +32,19 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
   const frame = useClusterState((state) => state.frame);
   const events = useClusterState((state) => state.events);
   const node = frame.nodes.find((each) => each.id === id) ?? null;
-  const why = useMemo(() => (node === null ? null : whyEntry(frame, events, node, index)), [frame, events, node, index]);
-  const waiting = useMemo(() => askersOf(id, index, { events, frame }), [id, index, events, frame]);
+  const why = useMemo(() => (node === null ? null : explainEntry(frame, events, node, index)), [frame, events, node, index]);
+  const waiting = useMemo(() => requestsWaitingForEntry(id, index, { events, frame }), [id, index, events, frame]);
   const kicker = own.kicker(index, id);
   if (node === null || why === null) return <Gone kicker={kicker} {...own.gone(index, id)} />;
   const entry = entryAt(node, index);
   const title = entry === null ? own.inSnapshot(index) : own.title(words.command(entry.command), entry.term);
   return (
     <>
-      <InspectorHead kicker={`${kicker}, ${own.fates[entryFate(frame, node, index)]}`} title={title} />
+      <InspectorHead kicker={`${kicker}, ${own.fates[entryStatus(frame, node, index)]}`} title={title} />
       <div className={styles.block}>
         <WhyBlock why={why} />
         {waiting.map((request) => {
-          const answer = answerAhead(request, { events, frame });
+          const answer = predictClientReply(request, { events, frame });
           return (
             answer !== null && (
               <p key={request.id} className={styles.client}>
@@ -59,7 +59,7 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
           <FactTable
             title={own.index(index)}
             columns={[own.there, own.term]}
-            rows={placesOf(frame, node, index).map((place) => ({
+            rows={locateEntry(frame, node, index).map((place) => ({
               label: place.node,
               values: [
                 own.holds[place.holds],
@@ -80,8 +80,8 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
 function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
   const { link: own } = useAllWords().inspector;
   const frame = useClusterState((state) => state.frame);
-  const there = isCut(frame, a, b);
-  const back = isCut(frame, b, a);
+  const there = isLinkCut(frame, a, b);
+  const back = isLinkCut(frame, b, a);
   const state = there && back ? 'cut' : there || back ? 'half' : 'open';
   return (
     <>
@@ -213,7 +213,7 @@ function LedTo({ id }: { id: EventId }) {
 function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   const words = useAllWords();
   const events = useClusterState((state) => state.events);
-  const why = useMemo(() => whyEvent(events, event), [events, event]);
+  const why = useMemo(() => explainEvent(events, event), [events, event]);
   return (
     <>
       <InspectorHead kicker={kicker} title={<Said text={words.happened(event)} />} />
@@ -234,7 +234,7 @@ function LatestInspector() {
   const { latest } = useAllWords().inspector;
   const events = useClusterState((state) => state.events);
   const count = useClusterState((state) => state.frame.eventCount);
-  const event = useMemo(() => findBack(events, count, (each) => interestOf(each) === 'decision'), [events, count]);
+  const event = useMemo(() => findEventBackward(events, count, (each) => interestOf(each) === 'decision'), [events, count]);
   if (event === null) {
     return <Gone {...latest.none} />;
   }

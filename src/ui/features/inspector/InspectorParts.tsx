@@ -3,7 +3,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
-import type { CauseLink, Why } from '../../../session/facts/why/whyQuestions.ts';
+import type { CauseChainLink, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../../trace/names.ts';
 import type { EventSideEffect } from '../../../i18n/en/happened/happened.ts';
@@ -169,7 +169,7 @@ export function MessageRows({
 }
 
 /** Causes as a dotted line through time: what was, what is, and dashed what is to be expected. A click goes there. */
-function CauseChain({ links }: { links: readonly CauseLink[] }) {
+function CauseChain({ links }: { links: readonly CauseChainLink[] }) {
   const { howItCame } = useAllWords().inspector;
   if (links.length === 0) return null;
   return (
@@ -183,7 +183,7 @@ function CauseChain({ links }: { links: readonly CauseLink[] }) {
   );
 }
 
-function Line({ link }: { link: CauseLink }) {
+function Line({ link }: { link: CauseChainLink }) {
   const { inspector, why } = useAllWords();
   const go = useGoTo();
   const target = targetOf(link);
@@ -206,7 +206,7 @@ function Line({ link }: { link: CauseLink }) {
 }
 
 /** Where a click on the line leads; null: to nothing of the run. */
-function targetOf(link: CauseLink): { readonly event: EventId } | { readonly message: MessageId } | null {
+function targetOf(link: CauseChainLink): { readonly event: EventId } | { readonly message: MessageId } | null {
   if (link.kind === 'event') return { event: link.event.id };
   return 'envelope' in link ? { message: link.envelope.id } : null;
 }
@@ -232,7 +232,7 @@ function MoreClauses({ clauses }: { clauses: readonly EventSideEffect[] }) {
 }
 
 /** A question, its answer, the rules with their numbers, how it came about, and what else followed. `answered`: the heading has said it. */
-export function WhyBlock({ why, answered = false }: { why: Why; answered?: boolean }) {
+export function WhyBlock({ why, answered = false }: { why: Explanation; answered?: boolean }) {
   const { inspector, yourTurn, why: words } = useAllWords();
   const calm = useCalm();
   const { question, answer, sections, checks, remark, also } = words.format(why);

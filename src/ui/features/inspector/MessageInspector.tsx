@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { fateOf, findEnvelope, type MessageFate } from '../../../session/facts/requestAttempts.ts';
-import { toForesee, whyMessage } from '../../../session/facts/why/whyMessage.ts';
+import { messageStatus, findEnvelope, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
+import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
@@ -21,10 +21,10 @@ export function MessageInspector({ id }: { id: MessageId }) {
   const events = useClusterState((state) => state.events);
   const found = useMemo(() => {
     const envelope = findEnvelope(frame, events, id);
-    return envelope === null ? null : { envelope, fate: fateOf(frame, events, envelope) };
+    return envelope === null ? null : { envelope, fate: messageStatus(frame, events, envelope) };
   }, [frame, events, id]);
   const supposed = useMemo(() => {
-    const what = found === null ? [] : toForesee(events, found.envelope, found.fate);
+    const what = found === null ? [] : dryRunInputsForMessage(events, found.envelope, found.fate);
     return { key: `${id} ${found?.fate.kind ?? ''} ${what.length}`, what };
   }, [events, found, id]);
   const foreseen = useForesight(supposed);
@@ -32,7 +32,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
     return <Gone {...own.gone(id)} />;
   }
   const { envelope, fate } = found;
-  const why = whyMessage(frame, events, envelope, fate, { arrival: foreseen?.[0] ?? null, again: foreseen?.[1] ?? null });
+  const why = explainMessage(frame, events, envelope, fate, { arrival: foreseen?.[0] ?? null, again: foreseen?.[1] ?? null });
   const { message } = envelope;
   return (
     <>
@@ -70,7 +70,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
 }
 
 /** Both nodes have gone on since the message was decided: says so, and leads to that moment. */
-function Since({ frame, envelope, fate }: { frame: Frame; envelope: Envelope; fate: MessageFate }) {
+function Since({ frame, envelope, fate }: { frame: Frame; envelope: Envelope; fate: MessageStatus }) {
   const { message: own } = useAllWords().inspector;
   const cluster = useCluster();
   const decided =
@@ -94,7 +94,7 @@ function Pair({ frame, envelope }: { frame: Frame; envelope: Envelope }) {
   return <PairTables frame={frame} left={sender} right={receiver} />;
 }
 
-function Where({ envelope, fate }: { envelope: Envelope; fate: MessageFate }) {
+function Where({ envelope, fate }: { envelope: Envelope; fate: MessageStatus }) {
   const { message: own } = useAllWords().inspector;
   const { from, to } = envelope.message;
   const way = own.way(from, to, envelope.copyOf !== null);

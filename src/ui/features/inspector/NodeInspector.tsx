@@ -4,11 +4,11 @@ import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberFacts.ts';
+import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
 import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
-import { messagesTo, supposableSteps, supposing, whyWhatIf } from '../../../session/facts/why/whatIf.ts';
-import { questionOf, whysOf } from '../../../session/facts/why/whyNode.ts';
-import type { SupposedStep, Why } from '../../../session/facts/why/whyQuestions.ts';
+import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainWhatIf } from '../../../session/facts/why/whatIf.ts';
+import { questionKeyOf, explainNode } from '../../../session/facts/why/whyNode.ts';
+import type { WhatIfStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
@@ -34,15 +34,15 @@ const MESSAGES_SHOWN = 5;
 function WhatIf({ node }: { node: NodeFrame }) {
   const words = useAllWords().whatIf;
   const frame = useClusterState((state) => state.frame);
-  const [wanted, setWanted] = useState<SupposedStep | null>(null);
+  const [wanted, setWanted] = useState<WhatIfStep | null>(null);
   const [chosen, choose] = useState<MessageId | null>(null);
-  const steps = supposableSteps(node);
+  const steps = availableWhatIfSteps(node);
   // A timer is a timer, whichever the node has.
   const step = wanted === null ? null : (steps.find((each) => each === wanted) ?? (isTimer(wanted) ? (steps.find(isTimer) ?? null) : null));
-  const messages = step === 'hear' ? messagesTo(frame, node.id) : [];
+  const messages = step === 'hear' ? messagesInFlightTo(frame, node.id) : [];
   const message = messages.find(({ id }) => id === chosen) ?? messages[0] ?? null;
   const supposed = useMemo(() => {
-    const what = step === null ? null : supposing(node.id, step, message);
+    const what = step === null ? null : toHypotheticalInput(node.id, step, message);
     return { key: `${node.id} ${step ?? ''} ${message?.id ?? ''}`, what: what === null ? [] : [what] };
   }, [node.id, step, message]);
   const foresight = useForesight(supposed)?.[0] ?? null;
@@ -69,14 +69,14 @@ function WhatIf({ node }: { node: NodeFrame }) {
       {step === 'hear' && <Messages messages={messages} chosen={message} onChoose={choose} />}
       {foresight !== null && (
         <div ref={answer} className={styles.answer}>
-          <WhyBlock why={whyWhatIf(frame, foresight)} />
+          <WhyBlock why={explainWhatIf(frame, foresight)} />
         </div>
       )}
     </section>
   );
 }
 
-function isTimer(step: SupposedStep): boolean {
+function isTimer(step: WhatIfStep): boolean {
   return step === 'campaign' || step === 'heartbeat';
 }
 
@@ -116,13 +116,13 @@ export function NodeInspector({ id }: { id: NodeId }) {
   const frame = useClusterState((state) => state.frame);
   const events = useClusterState((state) => state.events);
   const node = frame.nodes.find((each) => each.id === id) ?? null;
-  const whys = useMemo(() => (node === null ? null : whysOf(frame, events, node)), [frame, events, node]);
+  const whys = useMemo(() => (node === null ? null : explainNode(frame, events, node)), [frame, events, node]);
   const cluster = useCluster();
   const selection = useClusterState((state) => state.selection);
   const wanted = useUi(({ asked }) => (asked?.about === selection ? asked.question : null));
   const want = (question: string) => askWhy(cluster, { kind: 'node', node: id }, question);
   if (node === null || whys === null) return <Gone kicker={own.kicker} title={id} text={own.gone} />;
-  const why = whys.find((each) => questionOf(each) === wanted) ?? whys[0];
+  const why = whys.find((each) => questionKeyOf(each) === wanted) ?? whys[0];
   return (
     <>
       <InspectorHead
@@ -183,14 +183,14 @@ function NextTimer({ node }: { node: NodeFrame }) {
 }
 
 /** What else can be asked now; a click asks it instead. */
-function OtherQuestions({ whys, onAsk }: { whys: readonly Why[]; onAsk: (question: string) => void }) {
+function OtherQuestions({ whys, onAsk }: { whys: readonly Explanation[]; onAsk: (question: string) => void }) {
   const { others, question } = useAllWords().why;
   if (whys.length === 0) return null;
   return (
     <ul className={inspectorStyles.questions} aria-label={others}>
       {whys.map((why) => (
-        <li key={questionOf(why)}>
-          <button type="button" className={inspectorStyles.link} onClick={() => onAsk(questionOf(why))}>
+        <li key={questionKeyOf(why)}>
+          <button type="button" className={inspectorStyles.link} onClick={() => onAsk(questionKeyOf(why))}>
             <Said text={question(why)} still />
           </button>
         </li>
@@ -207,7 +207,7 @@ function Incoming({ frame, node }: { frame: Frame; node: NodeId }) {
   const { incoming: words } = useAllWords().inspector;
   const playing = usePageState((state) => state.playing);
   if (playing) return null;
-  const messages = messagesTo(frame, node);
+  const messages = messagesInFlightTo(frame, node);
   if (messages.length === 0) return null;
   return (
     <section className={inspectorStyles.block} aria-label={words.title(node, messages.length)}>
@@ -322,7 +322,7 @@ function HandOver({ node }: { node: NodeFrame }) {
       </Button>
     );
   }
-  const targets = successorsOf(frame, node);
+  const targets = leaderTransferTargets(frame, node);
   if (targets.length === 0) return null;
   return (
     <Menu

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { votesNeeded } from '../../../session/facts/clusterFacts.ts';
-import { configOf, halvesOf, membershipIn } from '../../../session/facts/members/memberFacts.ts';
+import { nodeConfig, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { useAllWords, useAskedWords } from '../../state/language.tsx';
@@ -236,19 +236,19 @@ function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
 function ConfigTable({ node }: { node: NodeFrame }) {
   const { config: words } = useAllWords().inspector;
   const { members } = useAskedWords();
-  const { config, index, committed } = configOf(node);
+  const { config, index, committed } = nodeConfig(node);
   return (
     <FactTable
       title={words.title}
       columns={[<span key="s">{words.since(index, committed)}</span>]}
       rows={[
-        ...halvesOf(config).map(({ name, voters, majority }) => ({
+        ...voterSetsOf(config).map(({ name, voters, majority }) => ({
           label: members.halves[name],
           hint: words.inForceHint,
           values: [words.half(voters, majority)],
         })),
         ...(config.learners.length > 0 ? [{ label: words.learners, hint: words.learnersHint, values: [config.learners.join(' ')] }] : []),
-        { label: words.inIt(node.id), values: [members.memberships[membershipIn(config, node.id)]] },
+        { label: words.inIt(node.id), values: [members.memberships[membershipStatus(config, node.id)]] },
       ]}
     />
   );

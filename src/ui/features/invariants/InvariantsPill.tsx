@@ -1,8 +1,8 @@
 /** Renders the pill that summarises the status of the invariants. */
 import { Check, CircleAlert } from 'lucide-react';
 import { useState } from 'react';
-import { pillStatus } from '../../../session/facts/invariantsPill.ts';
-import { stuck } from '../../../session/facts/stuck.ts';
+import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
+import { detectStuckElection } from '../../../session/facts/stuck.ts';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -17,7 +17,7 @@ export function InvariantsPill({ short = false }: { short?: boolean }) {
   const words = useWords().invariants;
   const [open, setOpen] = useState(false);
   const status = useClusterState(
-    (state) => pillStatus(state.frame.invariants, stuck(state.frame, state.setup.cluster.options) !== null),
+    (state) => summarizeInvariants(state.frame.invariants, detectStuckElection(state.frame, state.setup.cluster.options) !== null),
     'shallow',
   );
   const asked = useClusterState((state) => state.frame.hidesConclusions === true);

@@ -4,7 +4,7 @@ import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react
 import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { TaskStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { selectionOf } from '../../../session/facts/story/look.ts';
+import { pointerToSelection } from '../../../session/facts/story/look.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { rightOf } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
@@ -237,7 +237,7 @@ function Practice({ view: { lesson, at }, step }: { view: LessonView; step: Task
   const ask = (kind: Help): void => {
     if (kind === 'solve') void solve(page, lesson, at);
     else changeAttempt(lesson.id, at, { help: [...help.filter((each) => each !== kind), kind] });
-    if (kind === 'show' && step.show.look !== null) page.first.select(selectionOf(step.show.look));
+    if (kind === 'show' && step.show.look !== null) page.first.select(pointerToSelection(step.show.look));
   };
   return (
     <>

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { highestTerm, newestLeader, nodeOf } from '../../../session/facts/clusterFacts.ts';
+import { highestTerm, currentLeader, findNode } from '../../../session/facts/clusterFacts.ts';
 import type { LessonAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import { Button } from '../../components/Button.tsx';
 import { Glossed } from '../../components/Glossed.tsx';
@@ -71,7 +71,7 @@ function Drawing({ node, drawn, onDraw }: DrawingProps) {
   const words = useLessonWords();
   const highest = useClusterState(({ frame }) => highestTerm(frame));
   const own = useTerms(node);
-  const leader = useClusterState(({ frame }) => newestLeader(frame)?.id ?? null);
+  const leader = useClusterState(({ frame }) => currentLeader(frame)?.id ?? null);
   const led = useTerms(leader ?? node);
   const cells = drawn ?? [];
   const add = (term: number): void => {
@@ -132,7 +132,7 @@ function Drawing({ node, drawn, onDraw }: DrawingProps) {
 }
 
 function useTerms(id: NodeId): readonly number[] {
-  return useClusterState(({ frame }) => nodeOf(frame, id)?.entries.map(({ term }) => term) ?? [], 'shallow');
+  return useClusterState(({ frame }) => findNode(frame, id)?.entries.map(({ term }) => term) ?? [], 'shallow');
 }
 
 /** Shows a prediction question and, once the run plays on, its outcome. */

@@ -4,7 +4,7 @@
 import { type CSSProperties, useId, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import type { PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { positionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import { type DecidedRule, decidedRules, momentsIn, removedEntries, rightOf } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { Glossed } from '../../components/Glossed.tsx';
@@ -54,7 +54,7 @@ function Moments({ rules }: { rules: readonly DecidedRule[] }) {
             className={styles.momentsMoment}
             style={
               {
-                '--at': positionOf(axis, { id: moment.event, time: moment.time }),
+                '--at': axisPositionOf(axis, { id: moment.event, time: moment.time }),
                 '--aside': before * (size + 1),
                 top: y,
                 width: size,

@@ -3,8 +3,8 @@
 import { Check, CircleAlert } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
 import { sketches } from 'virtual:sketches';
-import { colouredByNumber } from '../../../session/facts/colouredTerms.ts';
-import { type SketchPath, sketchSize } from '../../../session/facts/sketch.ts';
+import { colorTermsInOrder } from '../../../session/facts/colouredTerms.ts';
+import { type ThumbnailPath, thumbnailSize } from '../../../session/facts/sketch.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { termColours } from '../../components/termInk.ts';
@@ -27,7 +27,7 @@ export function Level({ level }: { level: StoryLevel }) {
 }
 
 interface PictureProps {
-  readonly paths: readonly SketchPath[];
+  readonly paths: readonly ThumbnailPath[];
   readonly small?: boolean;
   /** The cursor's position as a fraction of the width. Null draws no cursor, as for a run that hasn't been opened. */
   readonly playhead?: number | null;
@@ -35,9 +35,9 @@ interface PictureProps {
 
 /** Renders a thumbnail of a run's timeline. It is hidden from screen readers, since the text beside it describes the run. */
 export const Picture = memo(function Picture({ paths, small = false, playhead = null }: PictureProps) {
-  const { terms } = colouredByNumber(paths.flatMap(([mark, term]) => (mark === 'leader' || mark === 'oldLeader' ? [term] : [])));
+  const { terms } = colorTermsInOrder(paths.flatMap(([mark, term]) => (mark === 'leader' || mark === 'oldLeader' ? [term] : [])));
   return (
-    <svg className={small ? styles.small : styles.picture} viewBox={`0 0 ${sketchSize.width} ${sketchSize.height}`} aria-hidden>
+    <svg className={small ? styles.small : styles.picture} viewBox={`0 0 ${thumbnailSize.width} ${thumbnailSize.height}`} aria-hidden>
       {paths.map(([mark, term, path]) => {
         const { fill, line } = termColours(term, terms);
         return (
@@ -49,7 +49,7 @@ export const Picture = memo(function Picture({ paths, small = false, playhead = 
           />
         );
       })}
-      {playhead !== null && <path data-mark="playhead" d={`M${Math.round(playhead * sketchSize.width)} 0V${sketchSize.height}`} />}
+      {playhead !== null && <path data-mark="playhead" d={`M${Math.round(playhead * thumbnailSize.width)} 0V${thumbnailSize.height}`} />}
     </svg>
   );
 });

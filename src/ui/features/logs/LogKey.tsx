@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
-import type { CellFate } from '../../../session/facts/clusterFacts.ts';
+import type { LogCellStatus } from '../../../session/facts/clusterFacts.ts';
 import { termVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { KeyItem } from './matrixModel.ts';
@@ -62,7 +62,7 @@ function Sample({ item }: { item: KeyItem }) {
   }
 }
 
-function Swatch({ fate, down = false }: { fate: CellFate; down?: boolean }) {
+function Swatch({ fate, down = false }: { fate: LogCellStatus; down?: boolean }) {
   return (
     <i className={cellStyles.swatch} data-down={down || undefined} aria-hidden>
       <i className={cellStyles.face} data-fate={fate} />

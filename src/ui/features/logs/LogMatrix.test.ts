@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { moveSelection } from './LogMatrix.tsx';
 
-const frame = frameOf([
-  nodeFrame('S1', { entries: entriesOf([1, 1, 1]) }),
-  nodeFrame('S2'),
-  nodeFrame('S3', { role: 'leader', snapshotIndex: 1, entries: entriesOf([1], 1), commitIndex: 2 }),
+const frame = makeFrame([
+  makeNodeFrame('S1', { entries: makeEntries([1, 1, 1]) }),
+  makeNodeFrame('S2'),
+  makeNodeFrame('S3', { role: 'leader', snapshotIndex: 1, entries: makeEntries([1], 1), commitIndex: 2 }),
 ]);
 const press = (key: string, node: string, index: number) => moveSelection(frame, { node, index }, key, 10);
 
@@ -27,11 +27,11 @@ describe('walking through the entries', () => {
 
   it('begins at the leader’s newest committed entry', () => {
     expect(moveSelection(frame, null, 'ArrowLeft', 10)).toEqual({ node: 'S3', index: 2 });
-    expect(moveSelection(frameOf([nodeFrame('S1', { entries: entriesOf([1, 1, 1]) })]), null, 'End', 10)).toEqual({
+    expect(moveSelection(makeFrame([makeNodeFrame('S1', { entries: makeEntries([1, 1, 1]) })]), null, 'End', 10)).toEqual({
       node: 'S1',
       index: 3,
     });
-    expect(moveSelection(frameOf([nodeFrame('S1')]), null, 'ArrowLeft', 10)).toBeNull();
+    expect(moveSelection(makeFrame([makeNodeFrame('S1')]), null, 'ArrowLeft', 10)).toBeNull();
   });
 
   it('leaves every other key alone', () => {

@@ -17,8 +17,8 @@ import {
 } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { committedIndex, highestTerm, lastLogIndex, newestLeader } from '../../../session/facts/clusterFacts.ts';
-import type { CopiesView } from '../../../session/facts/entryCopies.ts';
+import { committedIndex, highestTerm, lastLogIndex, currentLeader } from '../../../session/facts/clusterFacts.ts';
+import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useMotionGate } from '../../state/motion.ts';
@@ -48,7 +48,17 @@ const DrawnRow = lazyPart(async () => (await loadLessonParts()).DrawnRow);
 const LessonLayer = lazyPart(async () => (await loadLessonParts()).LogsLessonLayer);
 
 /** The logs of all nodes, one below the other, index under index; only columns in view are in the document. `plain`: no copies are counted. */
-export function LogMatrix({ frame, sizes, view, plain = false }: { frame: Frame; sizes: MatrixSizes; view: CopiesView; plain?: boolean }) {
+export function LogMatrix({
+  frame,
+  sizes,
+  view,
+  plain = false,
+}: {
+  frame: Frame;
+  sizes: MatrixSizes;
+  view: CopyCountSource;
+  plain?: boolean;
+}) {
   const words = useAllWords().logs;
   const selection = useClusterState((state) => state.selection);
   const gate = useMotionGate(frame);
@@ -304,7 +314,7 @@ function stepOf(key: string, page: number): { rows: number; columns: number } | 
 
 /** The leader's newest committed entry, or else the first node's that has any. */
 function startPlace(frame: Frame): CellPosition | null {
-  const leader = newestLeader(frame);
+  const leader = currentLeader(frame);
   const index = Math.max(1, committedIndex(frame));
   for (const node of leader === null ? frame.nodes : [leader, ...frame.nodes]) {
     const place = placeOn(node, index);

@@ -3,7 +3,7 @@
 import { memo, useState } from 'react';
 import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
-import { type CellFate, entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
+import { type LogCellStatus, entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 import { Animated, type StyleChange } from '../../components/Animated.tsx';
 import { termVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
@@ -16,7 +16,7 @@ import styles from './LogRow.module.css';
 export interface LogCellProps {
   node: NodeId;
   entry: Entry;
-  fate: CellFate;
+  fate: LogCellStatus;
   /** Position in px from the left end of the axis, and the cell's width. */
   x: number;
   width: number;
@@ -28,14 +28,14 @@ export interface LogCellProps {
 }
 
 const FILL: StyleChange = { styles: { clipPath: ['inset(0% 100% 0% 0%)', 'inset(0% 0% 0% 0%)'] }, seconds: 0.18, linear: true };
-const isCommitted = (fate: CellFate) => fate === 'committed' || fate === 'committedHere';
+const isCommitted = (fate: LogCellStatus) => fate === 'committed' || fate === 'committedHere';
 
 /** One entry of one node. Becoming committed fills it from left to right. */
 const LogCell = memo(function LogCell(props: LogCellProps) {
   const { node, entry, fate, x, width, down, selected, broken, gate } = props;
   const [shown, setShown] = useState(fate);
   // While a cell fills, what it was stays visible beneath.
-  const [fillingFrom, setFillingFrom] = useState<CellFate | null>(null);
+  const [fillingFrom, setFillingFrom] = useState<LogCellStatus | null>(null);
   if (shown !== fate) {
     setShown(fate);
     setFillingFrom(gate.open && isCommitted(fate) && !isCommitted(shown) ? shown : null);
@@ -68,7 +68,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
 });
 
 /** What the cell looks like; also used for the ghost of a removed one. */
-export function CellFace({ entry, fate }: { entry: Entry; fate: CellFate }) {
+export function CellFace({ entry, fate }: { entry: Entry; fate: LogCellStatus }) {
   const words = useAllWords().logs;
   return (
     <div className={logCellStyles.face} data-fate={fate} data-config={(entry.command !== null && 'config' in entry.command) || undefined}>

@@ -1,8 +1,8 @@
 import { useMemo, useRef, useState, type ReactNode } from 'react';
-import { clusterConfig, halvesOf } from '../../../session/facts/members/memberFacts.ts';
-import { spareNodes } from '../../../session/facts/logFacts.ts';
-import { newestLeader } from '../../../session/facts/clusterFacts.ts';
-import type { CopiesView } from '../../../session/facts/entryCopies.ts';
+import { clusterConfig, voterSetsOf } from '../../../session/facts/members/memberFacts.ts';
+import { tolerableNodeFailures } from '../../../session/facts/logFacts.ts';
+import { currentLeader } from '../../../session/facts/clusterFacts.ts';
+import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
 import { Explained } from '../../components/Glossed.tsx';
 import { useLayout, useMediaQuery } from '../../state/roomStore.ts';
 import { axisOf, cellWidth, sizesFor } from './geometry.ts';
@@ -22,7 +22,7 @@ const BOTH_VIEWS = 490;
 export function LogsPanel() {
   const words = useAllWords().logs;
   const frame = useNodesFrame();
-  const [chosen, setChosen] = useState<CopiesView>('leader');
+  const [chosen, setChosen] = useState<CopyCountSource>('leader');
   const layout = useLayout();
   const mobile = layout === 'mobile';
   const tall = useMediaQuery('(min-height: 960px)');
@@ -43,8 +43,8 @@ export function LogsPanel() {
   const plain = calm && !knows;
   const sizes = useMemo(() => sizesFor(count, cell, height), [count, cell, height]);
   const short = width < BOTH_VIEWS;
-  const leader = newestLeader(frame);
-  const spare = spareNodes(frame);
+  const leader = currentLeader(frame);
+  const spare = tolerableNodeFailures(frame);
   const view = leader === null || plain ? 'disks' : chosen;
   return (
     <section ref={panel} className={styles.panel} aria-label={calm ? undefined : words.title}>
@@ -63,7 +63,7 @@ export function LogsPanel() {
           </div>
           {frame.hidesConclusions !== true && (
             <span className={styles.majority}>
-              <Explained what="majority">{words.majority(halvesOf(clusterConfig(frame).config, frame))}</Explained>
+              <Explained what="majority">{words.majority(voterSetsOf(clusterConfig(frame).config, frame))}</Explained>
               {spare !== null && (
                 <span className={styles.spare} title={words.spareTitle(spare)}>
                   {words.spare(spare)}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { logMatrixWords } from '../../../i18n/en/logWords.ts';
 import * as geometry from './geometry.ts';
 import { matrixModel } from './matrixModel.ts';
@@ -8,8 +8,8 @@ import { picturedLogs } from './LogsPicture.tsx';
 const WIDTH = 760;
 const log = (length: number): number[] => Array.from({ length }, () => 1);
 const pictured = (length: number, commitIndex: number) => {
-  const nodes = ['S1', 'S2', 'S3'].map((id) => nodeFrame(id, { entries: entriesOf(log(length)), commitIndex, durableIndex: length }));
-  return picturedLogs(frameOf(nodes), WIDTH, logMatrixWords.need, { ...geometry, matrixModel });
+  const nodes = ['S1', 'S2', 'S3'].map((id) => makeNodeFrame(id, { entries: makeEntries(log(length)), commitIndex, durableIndex: length }));
+  return picturedLogs(makeFrame(nodes), WIDTH, logMatrixWords.need, { ...geometry, matrixModel });
 };
 
 it('logs that have room are there whole', () => {

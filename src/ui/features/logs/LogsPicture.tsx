@@ -4,7 +4,7 @@ import { type CSSProperties, useMemo } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { committedIndex, highestTerm } from '../../../session/facts/clusterFacts.ts';
-import type { CommitNeed } from '../../../session/facts/entryCopies.ts';
+import type { CommitBlocker } from '../../../session/facts/entryCopies.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { MotionGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -106,7 +106,7 @@ export interface PicturedLogs {
 export function picturedLogs(
   frame: Frame,
   width: number,
-  sayNeed: (need: CommitNeed) => string,
+  sayNeed: (need: CommitBlocker) => string,
   { axisOf, cellWidth, matrixModel, sizesFor }: Measures,
 ): PicturedLogs {
   const all = axisOf(frame.nodes);

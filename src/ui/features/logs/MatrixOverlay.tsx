@@ -4,8 +4,8 @@ import { memo } from 'react';
 import type { LogIndex, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, entryAt, lastLogIndex, votesNeeded } from '../../../session/facts/clusterFacts.ts';
-import { type CopiesView, votersOf } from '../../../session/facts/entryCopies.ts';
-import type { DoomedRun } from '../../../session/facts/logFacts.ts';
+import { type CopyCountSource, votersOf } from '../../../session/facts/entryCopies.ts';
+import type { DoomedEntryBlock } from '../../../session/facts/logFacts.ts';
 import { termVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
@@ -44,7 +44,7 @@ function DoomNote({
   height,
   words: place,
 }: {
-  run: DoomedRun;
+  run: DoomedEntryBlock;
   term: Term;
   x: number;
   top: number;
@@ -173,7 +173,7 @@ export function MatrixHeads({
   plain = false,
 }: {
   frame: Frame;
-  view: CopiesView;
+  view: CopyCountSource;
   leader: NodeFrame | null;
   axis: LogColumns;
   sizes: MatrixSizes;

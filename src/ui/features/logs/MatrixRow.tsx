@@ -4,8 +4,8 @@ import { memo, useCallback } from 'react';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { isOldLeader, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
-import { clusterConfig, type Membership, membershipIn } from '../../../session/facts/members/memberFacts.ts';
+import { isStaleLeader, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
+import { clusterConfig, type MembershipStatus, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import { Explained } from '../../components/Glossed.tsx';
 import { NodeName, RoleMark } from '../../components/NodeMarks.tsx';
 import { termVars } from '../../components/termInk.ts';
@@ -28,7 +28,7 @@ const RowHead = memo(
     onSelect,
   }: {
     node: NodeFrame;
-    membership: Membership;
+    membership: MembershipStatus;
     oldLeader: boolean;
     selected: boolean;
     onSelect: (node: NodeFrame['id']) => void;
@@ -169,8 +169,8 @@ export function MatrixRow({
       <div role="rowheader" className={logMatrixStyles.head} style={{ width: sizes.head }}>
         <RowHead
           node={node}
-          oldLeader={isOldLeader(node, frame)}
-          membership={membershipIn(clusterConfig(frame).config, node.id)}
+          oldLeader={isStaleLeader(node, frame)}
+          membership={membershipStatus(clusterConfig(frame).config, node.id)}
           selected={selection?.kind === 'node' && selection.node === node.id}
           onSelect={select}
         />

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeEntries, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { axisOf, cellWidth, columnWindow, columnX, followScroll, indexAt, lineX, revealScroll, sizesFor } from './geometry.ts';
 
 const sizes = sizesFor(5, 41, 'tall');
@@ -16,10 +16,10 @@ describe('cells', () => {
 
 describe('the axis', () => {
   it('begins after what every node has compacted and ends with the next free slot', () => {
-    const compacted = nodeFrame('S1', { snapshotIndex: 12, entries: entriesOf([1, 1], 12) });
-    const older = nodeFrame('S2', { snapshotIndex: 4, entries: entriesOf([1], 4) });
+    const compacted = makeNodeFrame('S1', { snapshotIndex: 12, entries: makeEntries([1, 1], 12) });
+    const older = makeNodeFrame('S2', { snapshotIndex: 4, entries: makeEntries([1], 4) });
     expect(axisOf([compacted, older])).toEqual({ base: 4, last: 15, hasSnapshot: true });
-    expect(axisOf([nodeFrame('S1')])).toEqual({ base: 0, last: 1, hasSnapshot: false });
+    expect(axisOf([makeNodeFrame('S1')])).toEqual({ base: 0, last: 1, hasSnapshot: false });
   });
 
   it('puts the first column after the snapshot slot, and at the left end without one', () => {

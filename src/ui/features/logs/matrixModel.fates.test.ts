@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { fateIn, keyItems, rowFates } from './matrixModel.ts';
 
-const leader = nodeFrame('S1', {
+const leader = makeNodeFrame('S1', {
   role: 'leader',
   currentTerm: 3,
-  entries: entriesOf([1, 3, 3, 3]),
+  entries: makeEntries([1, 3, 3, 3]),
   commitIndex: 2,
   durableIndex: 3,
 });
-const slowDisk = nodeFrame('S2', { entries: entriesOf([1, 3]), durableIndex: 1 });
-const stray = nodeFrame('S3', { entries: entriesOf([1, 2]) });
-const frame = frameOf([leader, slowDisk, stray]);
+const slowDisk = makeNodeFrame('S2', { entries: makeEntries([1, 3]), durableIndex: 1 });
+const stray = makeNodeFrame('S3', { entries: makeEntries([1, 2]) });
+const frame = makeFrame([leader, slowDisk, stray]);
 
 describe('the cells of a row', () => {
   it('are one letter a column, blank where there is nothing', () => {
@@ -21,8 +21,8 @@ describe('the cells of a row', () => {
   });
 
   it('are blank under a snapshot, which is drawn as one', () => {
-    const compacted = nodeFrame('S1', { snapshotIndex: 2, snapshotTerm: 1, entries: entriesOf([1], 2), commitIndex: 3 });
-    expect(rowFates(frameOf([compacted]), compacted, 1, 4)).toBe('  c ');
+    const compacted = makeNodeFrame('S1', { snapshotIndex: 2, snapshotTerm: 1, entries: makeEntries([1], 2), commitIndex: 3 });
+    expect(rowFates(makeFrame([compacted]), compacted, 1, 4)).toBe('  c ');
   });
 
   it('can be read back', () => {
@@ -35,11 +35,11 @@ describe('the key', () => {
   it('lists only what is on screen', () => {
     expect(keyItems(frame, ['cc', 'c '], false)).toEqual(['committed', 'applied']);
     expect(keyItems(frame, ['cd', 'mx'], true)).toEqual(['committed', 'durable', 'memory', 'doomed', 'applied', 'matchIndex', 'nextIndex']);
-    expect(keyItems(frameOf([nodeFrame('S1')]), ['  '], false)).toEqual([]);
+    expect(keyItems(makeFrame([makeNodeFrame('S1')]), ['  '], false)).toEqual([]);
   });
 
   it('explains faded cells and the applied rule when there are any', () => {
-    const down = frameOf([nodeFrame('S1', { status: 'down', entries: entriesOf([1]), lastApplied: 1 })]);
+    const down = makeFrame([makeNodeFrame('S1', { status: 'down', entries: makeEntries([1]), lastApplied: 1 })]);
     expect(keyItems(down, ['d'], false)).toEqual(['durable', 'down', 'applied']);
   });
 });

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { logMatrixWords } from '../../../i18n/en/logWords.ts';
 import { columnX, sizesFor } from './geometry.ts';
 import { brokenIndexes, copyLetters, matrixModel, selectedColumns } from './matrixModel.ts';
 
 const sizes = sizesFor(3, 41, 'tall');
-const leader = nodeFrame('S1', { role: 'leader', currentTerm: 3, entries: entriesOf([1, 3]), commitIndex: 1 });
-const other = nodeFrame('S2', { currentTerm: 3, entries: entriesOf([1, 2, 2]) });
-const frame = frameOf([leader, other, nodeFrame('S3')]);
+const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 1 });
+const other = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2, 2]) });
+const frame = makeFrame([leader, other, makeNodeFrame('S3')]);
 
 describe('the matrix', () => {
   it('has its line after the committed index and says what the next one needs', () => {
@@ -41,20 +41,20 @@ describe('highlights', () => {
     term: 3,
     prevLogIndex: 0,
     prevLogTerm: 0,
-    entries: entriesOf([1, 3]),
+    entries: makeEntries([1, 3]),
     leaderCommit: 0,
     round: 1,
   } as const;
   const envelope: Envelope = { id: 9, message, sentBy: 1, sentAt: 0, deliverAt: 5, lost: null, copyOf: null };
 
   it('are of a selected entry, or of the entries a selected message carries', () => {
-    const flying = frameOf([leader], { inFlight: [envelope] });
+    const flying = makeFrame([leader], { inFlight: [envelope] });
     expect(selectedColumns(flying, { kind: 'entry', node: 'S1', index: 7 })).toEqual([7, 7]);
     expect(selectedColumns(flying, { kind: 'message', message: 9 })).toEqual([1, 2]);
   });
 
   it('are none for anything else', () => {
-    const heartbeat = frameOf([leader], { inFlight: [{ ...envelope, message: { ...message, entries: [] } }] });
+    const heartbeat = makeFrame([leader], { inFlight: [{ ...envelope, message: { ...message, entries: [] } }] });
     expect(selectedColumns(heartbeat, { kind: 'message', message: 9 })).toBeNull();
     expect(selectedColumns(heartbeat, { kind: 'message', message: 8 })).toBeNull();
     expect(selectedColumns(heartbeat, { kind: 'node', node: 'S1' })).toBeNull();
@@ -71,7 +71,7 @@ describe('highlights', () => {
       nodes: ['S2'],
       index: 2,
     };
-    const broken = frameOf([leader, other], {
+    const broken = makeFrame([leader, other], {
       invariants: [
         { ...status, violation },
         { ...status, violation: null },

@@ -4,17 +4,17 @@ import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import {
-  believersOf,
-  type CellFate,
+  nodesAssumingCommit,
+  type LogCellStatus,
   committedIndex,
   entryAt,
-  entryFate,
+  entryStatus,
   lastLogIndex,
-  newestLeader,
+  currentLeader,
   termAt,
 } from '../../../session/facts/clusterFacts.ts';
-import { commitNeed, type CommitNeed, copiesAt, type CopiesView } from '../../../session/facts/entryCopies.ts';
-import { type DoomedRun, doomedRuns } from '../../../session/facts/logFacts.ts';
+import { findCommitBlocker, type CommitBlocker, votersHoldingEntry, type CopyCountSource } from '../../../session/facts/entryCopies.ts';
+import { type DoomedEntryBlock, findDoomedEntryBlocks } from '../../../session/facts/logFacts.ts';
 import { axisOf, columnX, lineX, type LogColumns, type MatrixSizes } from './geometry.ts';
 
 export interface MatrixModel {
@@ -26,7 +26,7 @@ export interface MatrixModel {
   /** Who takes everything before the line for committed; null: it is. */
   readonly believers: readonly NodeId[] | null;
   readonly leader: NodeFrame | null;
-  readonly runs: readonly DoomedRun[];
+  readonly runs: readonly DoomedEntryBlock[];
   /** Width of the axis in px, notes at its right end included. */
   readonly width: number;
 }
@@ -39,14 +39,14 @@ const NEED_PX_PER_CHARACTER = 5.6;
 export function matrixModel(
   frame: Frame,
   sizes: MatrixSizes,
-  sayNeed: (need: CommitNeed) => string,
-  view: CopiesView,
+  sayNeed: (need: CommitBlocker) => string,
+  view: CopyCountSource,
   axis: LogColumns = axisOf(frame.nodes),
 ): MatrixModel {
   const commit = committedIndex(frame);
   const line = lineX(axis, sizes, commit);
-  const need = sayNeed(commitNeed(frame, view));
-  const runs = doomedRuns(frame).flatMap((run) =>
+  const need = sayNeed(findCommitBlocker(frame, view));
+  const runs = findDoomedEntryBlocks(frame).flatMap((run) =>
     run.to <= axis.base || run.from > axis.last ? [] : [{ ...run, to: Math.min(run.to, axis.last) }],
   );
   const ends = [
@@ -59,23 +59,23 @@ export function matrixModel(
     commit,
     line,
     need,
-    believers: believersOf(frame),
-    leader: newestLeader(frame),
+    believers: nodesAssumingCommit(frame),
+    leader: currentLeader(frame),
     runs,
     width: Math.ceil(Math.max(...ends)),
   };
 }
 
 /** Where the bracket of doomed entries stands: right after the last of them. */
-export function bracketX(axis: LogColumns, sizes: MatrixSizes, run: DoomedRun): number {
+export function bracketX(axis: LogColumns, sizes: MatrixSizes, run: DoomedEntryBlock): number {
   return columnX(axis, sizes, run.to + 1) + 2;
 }
 
 /** Copies of one index as letters for the pips; empty where nobody has an entry. */
-export function copyLetters(frame: Frame, index: LogIndex, view: CopiesView): string {
+export function copyLetters(frame: Frame, index: LogIndex, view: CopyCountSource): string {
   const some = index <= committedIndex(frame) || frame.nodes.some((node) => entryAt(node, index) !== null);
   if (!some) return '';
-  return copiesAt(frame, index, view)
+  return votersHoldingEntry(frame, index, view)
     .map((copy) => (copy ? '1' : '0'))
     .join('');
 }
@@ -102,7 +102,7 @@ export function brokenIndexes(frame: Frame, node: NodeId): string {
 
 // What the cells of one row look like, as a string: one letter a column, so that a row can tell at once whether it changed.
 
-const letters: Record<CellFate, string> = {
+const letters: Record<LogCellStatus, string> = {
   committed: 'c',
   committedHere: 'h',
   believed: 'b',
@@ -111,7 +111,9 @@ const letters: Record<CellFate, string> = {
   doomed: 'x',
 };
 
-const byLetter = new Map<string, CellFate>((Object.entries(letters) as [CellFate, string][]).map(([fate, letter]) => [letter, fate]));
+const byLetter = new Map<string, LogCellStatus>(
+  (Object.entries(letters) as [LogCellStatus, string][]).map(([fate, letter]) => [letter, fate]),
+);
 
 /** One letter for each index from `first` to `last`; a blank where the node has no entry (any more). */
 export function rowFates(frame: Frame, node: NodeFrame, first: LogIndex, last: LogIndex): string {
@@ -124,17 +126,17 @@ export function rowFates(frame: Frame, node: NodeFrame, first: LogIndex, last: L
 }
 
 /** The fate at position `at` of a row's string; null where there is no entry. */
-export function fateIn(fates: string, at: number): CellFate | null {
+export function fateIn(fates: string, at: number): LogCellStatus | null {
   return byLetter.get(fates[at] ?? ' ') ?? null;
 }
 
-function cellFate(frame: Frame, node: NodeFrame, index: LogIndex): CellFate {
-  const fate = entryFate(frame, node, index);
+function cellFate(frame: Frame, node: NodeFrame, index: LogIndex): LogCellStatus {
+  const fate = entryStatus(frame, node, index);
   return fate === 'committed' && index > node.durableIndex ? 'committedHere' : fate;
 }
 
 /** Everything the key can explain, in its order. */
-export type KeyItem = CellFate | 'down' | 'applied' | 'matchIndex' | 'nextIndex';
+export type KeyItem = LogCellStatus | 'down' | 'applied' | 'matchIndex' | 'nextIndex';
 
 const keyOrder: readonly KeyItem[] = [
   'committed',

@@ -1,19 +1,19 @@
 import { useState } from 'react';
 import type { RaftOptions } from '../../../raft/types.ts';
 import type { RequestRefusal } from '../../../session/contract/refused.ts';
-import { newestLeader } from '../../../session/facts/clusterFacts.ts';
+import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import {
   clusterConfig,
-  difference,
-  membershipIn,
-  type Plan,
-  planOf,
-  type Seat,
-  type Seats,
-  seatsOf,
-  targetOf,
+  symmetricDifference,
+  membershipStatus,
+  type ConfigChangePlan,
+  planConfigChange,
+  type MemberRole,
+  type MemberRoles,
+  memberRolesOf,
+  targetMembersOf,
 } from '../../../session/facts/members/memberFacts.ts';
-import { refusalOf } from '../../../session/facts/members/requestRefusal.ts';
+import { describeRequestRefusal } from '../../../session/facts/members/requestRefusal.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Said } from '../../components/Said.tsx';
@@ -24,7 +24,7 @@ import { useCluster, useClusterState, usePage } from '../../state/PageProvider.t
 import { useUi } from '../../state/uiStore.ts';
 import styles from './MembersDialog.module.css';
 
-const seats: readonly Seat[] = ['voter', 'learner', 'out'];
+const seats: readonly MemberRole[] = ['voter', 'learner', 'out'];
 
 /** Several nodes get another place in one change; says first what that will do, and afterwards why it was refused. */
 export function MembersDialog({ onClose }: { onClose: () => void }) {
@@ -35,16 +35,17 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   const frame = useClusterState((state) => state.frame);
   const membership = useClusterState((state) => state.setup.cluster.options.membership);
   const starting = useUi((state) => state.starting);
-  const leader = newestLeader(frame);
+  const leader = currentLeader(frame);
   const inForce = clusterConfig(frame);
   const nodes = frame.nodes.map((node) => node.id);
-  const now = seatsOf(nodes, inForce.config);
+  const now = memberRolesOf(nodes, inForce.config);
   // What was chosen here; everybody else stays where they are, also when that changes meanwhile.
-  const [chosen, setChosen] = useState<Seats>({});
+  const [chosen, setChosen] = useState<MemberRoles>({});
   const [refused, setRefused] = useState<RequestRefusal | null>(null);
-  const target = targetOf(nodes, { ...now, ...chosen });
-  const plan = planOf(inForce.config, target, membership, leader?.id ?? null);
-  const moved = difference(inForce.config.voters, target.voters).length + difference(inForce.config.learners, target.learners).length;
+  const target = targetMembersOf(nodes, { ...now, ...chosen });
+  const plan = planConfigChange(inForce.config, target, membership, leader?.id ?? null);
+  const moved =
+    symmetricDifference(inForce.config.voters, target.voters).length + symmetricDifference(inForce.config.learners, target.learners).length;
   const unready = leader === null ? words.nobodyToAsk : moved === 0 ? words.nothingChanges : null;
   const propose = async () => {
     if (leader === null) return;
@@ -56,7 +57,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
     const answer = await answerTo(cluster, result);
     if (answer?.status !== 'refused') return;
     // Refused at once it is said here, later (somebody never caught up) beside the timeline.
-    const refusal = refusalOf(answer, cluster.store.getState().events);
+    const refusal = describeRequestRefusal(answer, cluster.store.getState().events);
     setRefused(refusal);
     if (answer.resolvedAt !== answer.submittedAt) page.notify('info', { kind: 'requestRefused', ...refusal });
   };
@@ -87,7 +88,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
             <span className={styles.name}>
               <strong>{id}</strong>{' '}
               <span className={styles.role}>
-                {id === leader?.id ? words.leader : words.memberships[membershipIn(inForce.config, id)]}
+                {id === leader?.id ? words.leader : words.memberships[membershipStatus(inForce.config, id)]}
                 {status === 'down' && words.crashed}
               </span>
             </span>
@@ -114,7 +115,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
 }
 
 /** What will happen: a sentence, and each majority that it takes. */
-function PlanView({ plan, option }: { plan: Plan; option: RaftOptions['membership'] }) {
+function PlanView({ plan, option }: { plan: ConfigChangePlan; option: RaftOptions['membership'] }) {
   const words = useAskedWords().members;
   const { kind, steps } = plan;
   return (

@@ -4,7 +4,7 @@ import { ChevronDown, ChevronUp, Dices } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { bugZoo } from '../../../bugs/zoo.ts';
-import { optionBook } from '../../../session/facts/optionBook.ts';
+import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
 import { failureOf } from '../../../session/page/channel/engineClient.ts';
 import { keepingOf } from '../../../session/page/storage/keeping.ts';
 import { BarWindow } from '../../components/AtButton.tsx';
@@ -177,7 +177,7 @@ function RaftPart({ form, checked, change }: RunFormPartProps) {
   return (
     <section className={styles.part}>
       <h3>{words.raft}</h3>
-      {optionBook.map((entry) => (
+      {clusterOptionTable.map((entry) => (
         <OptionField
           key={entry.key}
           entry={entry}

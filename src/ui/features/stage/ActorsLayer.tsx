@@ -2,7 +2,7 @@
 
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { type ClientView, clientViews } from '../../../session/facts/clientFacts.ts';
+import { type ClientView, buildClientViews } from '../../../session/facts/clientFacts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useMotion } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -146,7 +146,7 @@ export function ActorsLayer({
   still: boolean;
 }) {
   const events = useClusterState((state) => state.events);
-  const views = clientViews(frame, events);
+  const views = buildClientViews(frame, events);
   return views.map((view, i) => {
     const place = places[i];
     if (place === undefined) return null;

@@ -1,9 +1,9 @@
 // The headline over the stage.
 
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import { earlierViolation } from '../../../session/facts/brokenInvariants.ts';
+import { violationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
 import { headlineFacts, type HeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
-import { type PlainLog, plainLog } from '../../../session/facts/headline/leaderFacts.ts';
+import { type LastWriteStatus, lastWriteStatus } from '../../../session/facts/headline/leaderFacts.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -42,12 +42,12 @@ export function useHeadline(): ReturnType<FirstWords['headline']> {
   const facts = useClusterState((state) =>
     JSON.stringify([
       headlineFacts(state.frame, state.setup.cluster.options),
-      earlierViolation(state.frame),
-      calm ? plainLog(state.frame) : null,
+      violationBeforeCursor(state.frame),
+      calm ? lastWriteStatus(state.frame) : null,
     ]),
   );
   const waits = usePageState((state) => !state.playing);
-  const [now, broken, log] = JSON.parse(facts) as [HeadlineFacts, Violation | null, PlainLog | null];
+  const [now, broken, log] = JSON.parse(facts) as [HeadlineFacts, Violation | null, LastWriteStatus | null];
   return useWords().headline(now, broken, waits, log);
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { frameOf } from '../../../session/facts/frame.testkit.ts';
+import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import { defaultNetwork } from '../../../trace/run.ts';
 import { appendEntries, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
 import { ghostOpacity, lostHoldMs, lostMessages } from './LostMark.tsx';
 
 const network = { ...defaultNetwork, latencyMs: [20, 20] as const };
-const at = (time: number, eventCount: number) => frameOf([], { time, eventCount, network });
+const at = (time: number, eventCount: number) => makeFrame([], { time, eventCount, network });
 const lost = (id: number, sentAt: number) => envelopeOf(appendEntries(), { id, sentAt, deliverAt: sentAt + 20, lost: 'loss' });
 
 describe('lost messages', () => {
@@ -35,7 +35,7 @@ describe('lost messages', () => {
   it('of a manual run, where time stands still, stay for four events', () => {
     const manual = { ...network, mode: 'manual' as const };
     const events = [1, 2, 3, 4, 5].map((id) => traceEvent({ id, time: 0, sent: id === 1 ? [{ ...lost(7, 0), deliverAt: 0 }] : [] }));
-    const shown = (eventCount: number) => lostMessages(events, frameOf([], { time: 0, eventCount, network: manual }), 6);
+    const shown = (eventCount: number) => lostMessages(events, makeFrame([], { time: 0, eventCount, network: manual }), 6);
     expect(shown(4)).toHaveLength(1);
     expect(shown(5)).toHaveLength(0);
   });

@@ -2,9 +2,9 @@
 
 import { memo, useRef } from 'react';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
-import { nodeOf } from '../../../session/facts/clusterFacts.ts';
-import type { Membership } from '../../../session/facts/members/memberFacts.ts';
-import { type NodeView, timerShare } from '../../../session/facts/stageFacts.ts';
+import { findNode } from '../../../session/facts/clusterFacts.ts';
+import type { MembershipStatus } from '../../../session/facts/members/memberFacts.ts';
+import { type NodeView, timerArcFraction } from '../../../session/facts/stageFacts.ts';
 import { NodeShape } from '../../components/StageShapes.tsx';
 import { termVars } from '../../components/termInk.ts';
 import { useCalm } from '../../state/calmParts.ts';
@@ -73,7 +73,7 @@ function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeVi
   const arc = useRef<SVGCircleElement>(null);
   const around = 2 * Math.PI * radius;
   useMotion((now) => {
-    arc.current?.setAttribute('stroke-dasharray', `${(timerShare(timer, now, circleMs) * around).toFixed(1)} 999`);
+    arc.current?.setAttribute('stroke-dasharray', `${(timerArcFraction(timer, now, circleMs) * around).toFixed(1)} 999`);
   }, around / circleMs);
   return (
     <g className={styles.timer}>
@@ -129,7 +129,7 @@ export const NodeMark = memo(function NodeMark({ view, place, geometry, selected
 const signs = { joining: 'M-3.6 0H3.6M0 -3.6V3.6', leaving: 'M-3.6 0H3.6' };
 
 /** In the middle of a change: a plus for who comes, a minus for who goes. */
-function MemberBadge({ membership, radius }: { membership: Membership; radius: number }) {
+function MemberBadge({ membership, radius }: { membership: MembershipStatus; radius: number }) {
   const words = useWords().stage.node;
   if (membership !== 'joining' && membership !== 'leaving') return null;
   return (
@@ -235,7 +235,7 @@ function MiniLog({ view, label }: { view: NodeView; label: LabelPlace }) {
   const { squares, compacted, lastIndex } = view;
   const before = compacted === null ? 0 : 1;
   const calm = useCalm();
-  const value = useClusterState(({ frame }) => (calm && lastIndex <= FEW ? onlyValue(nodeOf(frame, view.id)?.dict) : null));
+  const value = useClusterState(({ frame }) => (calm && lastIndex <= FEW ? onlyValue(findNode(frame, view.id)?.dict) : null));
   if (lastIndex === 0) {
     if (calm) return null;
     return (

@@ -4,7 +4,7 @@ import { type ComponentType, type KeyboardEvent, useEffect, useLayoutEffect, use
 import type { NodeId } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { nodeView, type NodeView, pausedSince } from '../../../session/facts/stageFacts.ts';
+import { buildNodeView, type NodeView, pausedSince } from '../../../session/facts/stageFacts.ts';
 import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
@@ -324,7 +324,7 @@ function useNodeViews(frame: Frame, events: readonly TraceEvent[]): readonly Nod
   const known = useRef(new Map<NodeId, { text: string; view: NodeView }>());
   const pauses = useRef(new Map<NodeId, { node: NodeFrame; at: number }>());
   return frame.nodes.map((node) => {
-    const view = nodeView(frame, node, pauseOf(node, frame, events, pauses.current));
+    const view = buildNodeView(frame, node, pauseOf(node, frame, events, pauses.current));
     const text = JSON.stringify(view);
     const before = known.current.get(node.id);
     if (before?.text === text) return before.view;

@@ -5,7 +5,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { LegendMark } from '../../../session/facts/messageKind.ts';
-import { isCalm, messageLabel, type NodeView } from '../../../session/facts/stageFacts.ts';
+import { hasRoomForLabels, messageLabelFacts, type NodeView } from '../../../session/facts/stageFacts.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
@@ -177,10 +177,10 @@ export function MessagesLayer({
   const selected = selection?.kind === 'message' ? selection.message : null;
   const tabbed = messages.some(({ id }) => id === selected) ? selected : messages[0]?.id;
   const timed = frame.network.mode === 'timed';
-  const calm = isCalm(frame);
+  const calm = hasRoomForLabels(frame);
   const labels = new Map(
     messages.flatMap(({ id, message }) => {
-      const told = messageLabel(frame, message, id === selected, calm);
+      const told = messageLabelFacts(frame, message, id === selected, calm);
       return told === null
         ? []
         : [[id, { text: words.message.name(told.message), detail: told.detail === null ? null : words.message.detail(told.detail) }]];

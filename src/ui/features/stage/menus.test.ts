@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { freshCluster } from '../../../trace/run.ts';
 import { appendEntries, envelopeOf } from '../../../trace/event.testkit.ts';
@@ -10,13 +10,13 @@ import type { MenuEntry } from '../../components/menuEntry.ts';
 import type { NodePair } from '../../viz/cutLines.ts';
 import { linkMenu, messageMenu, nodeMenu, offeredIn } from './menus.ts';
 
-const log = { entries: entriesOf([1, 1]), commitIndex: 2, leaderId: 'S1' };
+const log = { entries: makeEntries([1, 1]), commitIndex: 2, leaderId: 'S1' };
 const nodes = [
-  nodeFrame('S1', { ...log, role: 'leader' }),
-  nodeFrame('S2', log),
-  nodeFrame('S3', log),
-  nodeFrame('S4', { status: 'down' }),
-  nodeFrame('S5', { status: 'paused' }),
+  makeNodeFrame('S1', { ...log, role: 'leader' }),
+  makeNodeFrame('S2', log),
+  makeNodeFrame('S3', log),
+  makeNodeFrame('S4', { status: 'down' }),
+  makeNodeFrame('S5', { status: 'paused' }),
 ];
 
 function clickAll(entries: readonly MenuEntry[]): void {
@@ -36,7 +36,7 @@ describe('the menus of the stage', () => {
   it.each(Object.entries(menus))('%s gives every kind of command that is said to stand in it', (name, menu) => {
     const given: string[] = [];
     const cluster = {
-      store: { getState: () => ({ frame: frameOf(nodes), setup: { cluster: freshCluster(nodes.length) } }) },
+      store: { getState: () => ({ frame: makeFrame(nodes), setup: { cluster: freshCluster(nodes.length) } }) },
       command: ({ type }: RunCommand) => {
         given.push(type);
         return Promise.resolve(null);

@@ -3,7 +3,7 @@ import type { NodeFrame } from '../../../session/contract/frame.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberFacts.ts';
+import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
@@ -148,7 +148,7 @@ function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: Men
     ...(id === 'remove' ? { bad: true } : id === 'transfer' ? { shortcut: 'L' } : {}),
   }));
   if (node.role !== 'leader' || node.status === 'down') return entries;
-  const targets = successorsOf(frame, node).map(({ to, behind, command }): MenuEntry => ({
+  const targets = leaderTransferTargets(frame, node).map(({ to, behind, command }): MenuEntry => ({
     label: memberActions.handOverTo(to, behind),
     run: give(command),
   }));

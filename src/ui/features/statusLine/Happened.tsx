@@ -5,10 +5,10 @@ import { useState } from 'react';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { PageState } from '../../../session/contract/pageState.ts';
 import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
-import { canPlay, isOldLeader, nodeOf } from '../../../session/facts/clusterFacts.ts';
+import { canPlay, isStaleLeader, findNode } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
-import { isAsked } from '../../../session/facts/story/storyMoments.ts';
-import { whyEvent } from '../../../session/facts/why/chain.ts';
+import { isLessonQuestionOpen } from '../../../session/facts/story/storyMoments.ts';
+import { explainEvent } from '../../../session/facts/why/chain.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -60,7 +60,7 @@ export function Happened({ touch }: { touch: boolean }) {
   const cluster = useCluster();
   const words = useAllWords();
   const event = useClusterState(atPlayhead);
-  const asked = useClusterState(isAsked);
+  const asked = useClusterState(isLessonQuestionOpen);
   const playing = usePageState((state) => state.playing);
   const why = (id: EventId) => () => {
     cluster.select({ kind: 'event', event: id });
@@ -81,7 +81,7 @@ export function Happened({ touch }: { touch: boolean }) {
     answer,
     checks: [rule],
     sections,
-  } = words.why.format(whyEvent([], event));
+  } = words.why.format(explainEvent([], event));
   // While time runs the headline is what is read out.
   const spoken = playing ? null : <Spoken text={plainText(answer)} quietMs={QUIET_MS} />;
   if (touch) {
@@ -128,8 +128,8 @@ export function Happened({ touch }: { touch: boolean }) {
 
 /** The form of the node that acted, as it is now. */
 function Actor({ event: { node: id } }: { event: TraceEvent }) {
-  const node = useClusterState(({ frame }) => (id === null ? null : nodeOf(frame, id)));
-  const old = useClusterState(({ frame }) => node !== null && isOldLeader(node, frame));
+  const node = useClusterState(({ frame }) => (id === null ? null : findNode(frame, id)));
+  const old = useClusterState(({ frame }) => node !== null && isStaleLeader(node, frame));
   return node === null ? null : <RoleMark node={node} oldLeader={old} />;
 }
 

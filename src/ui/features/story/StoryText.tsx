@@ -8,8 +8,8 @@ import { bugZoo, findBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { selectionOf } from '../../../session/facts/story/look.ts';
-import { neighbours, placeIn, rowsOf, type StoryPlace, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
+import { pointerToSelection } from '../../../session/facts/story/look.ts';
+import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
 import type { Chapter, NextRun, StoryMoment, StoryPointer, StoryText as StoryDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
@@ -29,7 +29,7 @@ import styles from './StoryText.module.css';
  */
 function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryMoment; onClick: () => void }) {
   const { first } = usePage();
-  const ringing = usePointOut(() => (first.store.getState().frame.eventCount === until.event ? selectionOf(look) : null));
+  const ringing = usePointOut(() => (first.store.getState().frame.eventCount === until.event ? pointerToSelection(look) : null));
   return (
     <button type="button" className={styles.link} onClick={onClick} {...ringing}>
       <Crosshair size={13} aria-hidden />
@@ -45,7 +45,7 @@ export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapt
   const show = (each: StoryPointer) => {
     // The text describes the end of the chapter, so seek there first.
     if (page.first.store.getState().frame.eventCount !== until.event) goToMoment(page, until);
-    page.first.select(selectionOf(each));
+    page.first.select(pointerToSelection(each));
   };
   return (
     <div className={styles.text}>
@@ -110,7 +110,7 @@ async function openTry(page: Page, words: FirstWords, chosen: NextRun): Promise<
 export interface StoryView {
   readonly story: RunStory;
   readonly rows: readonly StoryRow[];
-  readonly place: StoryPlace;
+  readonly place: StoryPosition;
   /** The row whose text is expanded, or null if none is. */
   readonly open: StoryRow | null;
   /** The row that the Next button leads to, or null if none is left. */
@@ -127,9 +127,9 @@ export interface StoryView {
  */
 export function useStory(): StoryView | null {
   const story = useClusterState((state) => state.story);
-  const rows = useMemo(() => (story === null ? [] : rowsOf(story)), [story]);
-  const place = useClusterState(({ frame }) => (story === null ? null : placeIn(story, frame, rows)), 'shallow');
-  const next = useClusterState(({ frame }) => neighbours(rows, frame).next);
+  const rows = useMemo(() => (story === null ? [] : storyRows(story)), [story]);
+  const place = useClusterState(({ frame }) => (story === null ? null : storyPosition(story, frame, rows)), 'shallow');
+  const next = useClusterState(({ frame }) => adjacentStoryRows(rows, frame).next);
   const toldOut = useClusterState(isToldOut);
   const asked = useStore(storyRail, ({ ending }) => ending === story);
   if (story === null || place === null) return null;

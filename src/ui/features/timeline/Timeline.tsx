@@ -3,9 +3,9 @@
 import { Minus, Plus } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { isOldLeader } from '../../../session/facts/clusterFacts.ts';
-import { summaryFacts } from '../../../session/facts/timeline/timelineCauses.ts';
-import { cursorOf, knownEndOf } from '../../../session/facts/timeline/timelineData.ts';
+import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
+import { summarizeTimeline } from '../../../session/facts/timeline/timelineCauses.ts';
+import { cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { MarkKey, MessageFilterControl } from '../../components/MarkKey.tsx';
@@ -33,7 +33,7 @@ function LaneHeads({ layout }: { layout: Layout }) {
   return (
     <div className={styles.heads} data-tight={tight || undefined} style={{ width: layout.left - 4 }}>
       {frame.nodes.map((node, lane) => {
-        const old = isOldLeader(node, frame);
+        const old = isStaleLeader(node, frame);
         const role = words.lane(node, old);
         return (
           <button
@@ -63,7 +63,7 @@ function Summary({ id }: { id: string }) {
   const frame = useClusterState((state) => (playing ? null : state.frame));
   const last = useRef('');
   if (frame !== null && frame.nodes.length > 0) {
-    last.current = words.summary(summaryFacts(timelineOf(cluster), cursorOf(cluster.store.getState(), frame.time)));
+    last.current = words.summary(summarizeTimeline(timelineOf(cluster), cursorAxisPosition(cluster.store.getState(), frame.time)));
   }
   return (
     <p id={id} className="spoken">
@@ -203,7 +203,7 @@ export function pictureLayout(cluster: Cluster, width: number, height: number): 
 
 /** Draws the stretch that the page shows at `now`; where it shows none, the whole run. */
 export function drawOn(pen: Pen, palette: Palette, cluster: Cluster, layout: Layout, now: VirtualMs, words: Words['timeline']): void {
-  const cursor = cursorOf(cluster.store.getState(), now);
+  const cursor = cursorAxisPosition(cluster.store.getState(), now);
   const widthOf = (label: string): number => {
     pen.font = `11px ${palette.fontUi}`;
     return pen.measureText(label).width;
@@ -216,7 +216,7 @@ export function drawOn(pen: Pen, palette: Palette, cluster: Cluster, layout: Lay
 
 /** A picture has no future to leave room for. */
 function viewOf(cluster: Cluster, layout: Layout, cursor: number): TimelineView {
-  const end = Math.max(knownEndOf(cluster.store.getState()), cursor);
+  const end = Math.max(recordedEndPosition(cluster.store.getState()), cursor);
   const start = timelineOf(cluster).start;
   const [from, latest] = spansInView.get(cluster) ?? [start, Math.max(end, start + 1)];
   const to = Math.min(latest, from + Math.max(LEAST * (latest - from), 1.04 * (end - from)));

@@ -231,7 +231,7 @@ function paintFlag({ ctx, palette }: TimelineBrush, scene: TimelineScene, placed
 /** Short strokes on the lanes' upper edge, so many that only their places are read; losses are red. */
 export function paintTouches({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
   const { lanesTop } = scene.layout;
-  for (const { at, command } of scene.timeline.touches) {
+  for (const { at, command } of scene.timeline.manualSteps) {
     if (!inSight(scene, at)) continue;
     ctx.globalAlpha = at > scene.cursor ? 0.4 : 1;
     ctx.fillStyle = command.type === 'drop' ? palette.bad : palette.dots;

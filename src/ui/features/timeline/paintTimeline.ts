@@ -2,7 +2,7 @@
 
 import { ticks } from 'd3';
 import { formatMsAsSeconds } from '../../../base/numberText.ts';
-import { type CauseEdge, type CausePoint, shareOf } from '../../../session/facts/timeline/timelineCauses.ts';
+import { type CauseEdge, type CausePoint, drawnMessageFraction } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import type { ShownMessages } from '../../state/timelineStore.ts';
 import {
@@ -334,17 +334,17 @@ const CROSS = 2.75;
 
 /** Whether the filter shows it at all. */
 export function isShown(message: TimelineMessage, filter: ShownMessages): boolean {
-  return filter !== 'noHeartbeats' || (message.sort !== 'heartbeat' && message.sort !== 'heartbeatAck');
+  return filter !== 'noHeartbeats' || (message.category !== 'heartbeat' && message.category !== 'heartbeatAck');
 }
 
 /** Votes are told in full in every view; the routine only on demand. */
 export function isStrong(message: TimelineMessage, filter: ShownMessages): boolean {
-  return filter !== 'causes' || message.sort === 'vote';
+  return filter !== 'causes' || message.category === 'vote';
 }
 
 /** Whether its loss gets a cross: in the view of causes, lost heartbeats would drown the picture in red. */
 export function showsCross(message: TimelineMessage, filter: ShownMessages): boolean {
-  const routine = message.sort === 'heartbeat' || message.sort === 'heartbeatAck';
+  const routine = message.category === 'heartbeat' || message.category === 'heartbeatAck';
   return filter !== 'causes' || !routine;
 }
 
@@ -364,7 +364,7 @@ export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageS
     // It waits for somebody's hand: a stub.
     return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, lostHere: false };
   }
-  const gone = shareOf(message);
+  const gone = drawnMessageFraction(message);
   const now = Math.max(cursor, knownEnd);
   const way = message.to - message.from;
   const known = message.endEvent !== null && message.end !== 'lost' ? 1 : (now - message.from) / (way || 1);

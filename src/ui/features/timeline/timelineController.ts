@@ -4,10 +4,10 @@
  * gestures into what the page is asked for.
  */
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { tipFacts, type TipFacts } from '../../../session/facts/timeline/timelineCauses.ts';
+import { tooltipFacts, type TooltipFacts } from '../../../session/facts/timeline/timelineCauses.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { axisOf, cursorOf, knownEndOf, positionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { axisOf, cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { goToMoment } from '../../state/storyWalk.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
@@ -131,7 +131,7 @@ export class TimelineController {
     this.#userScale = true;
     const state = this.#cluster.store.getState();
     const start = this.#scene?.timeline.start ?? 0;
-    this.#set(fitted(this.#layout, start, Math.max(knownEndOf(state), this.#cursor()), this.#limits()));
+    this.#set(fitted(this.#layout, start, Math.max(recordedEndPosition(state), this.#cursor()), this.#limits()));
     this.#draw(null);
   }
 
@@ -193,18 +193,18 @@ export class TimelineController {
 
   #cursor(): number {
     const state = this.#cluster.store.getState();
-    return this.#wanted ?? cursorOf(state, this.#page.clock.now());
+    return this.#wanted ?? cursorAxisPosition(state, this.#page.clock.now());
   }
 
   #set(view: TimelineView): void {
-    const knownEnd = Math.max(knownEndOf(this.#cluster.store.getState()), this.#cursor());
+    const knownEnd = Math.max(recordedEndPosition(this.#cluster.store.getState()), this.#cursor());
     this.#view = bounded(view, this.#layout, knownEnd);
     this.#gestures.moved(this.#view);
   }
 
   #userMoved(view: TimelineView): void {
     if (this.#view !== null && Math.abs(view.k - this.#view.k) > 1e-9 * view.k) this.#userScale = true;
-    const knownEnd = Math.max(knownEndOf(this.#cluster.store.getState()), this.#cursor());
+    const knownEnd = Math.max(recordedEndPosition(this.#cluster.store.getState()), this.#cursor());
     this.#view = bounded(view, this.#layout, knownEnd);
     const px = this.#view.applyX(this.#cursor());
     this.#following = px >= this.#layout.left && px <= this.#layout.right;
@@ -229,7 +229,7 @@ export class TimelineController {
     }
     const usual = usualScale(axis, this.#layout, speed, setup.cluster.options.electionTimeoutMs[1]);
     if (story === null || story.changed) return usual;
-    return storyScale(axis, usual, this.#layout, positionOf(axis, { id: story.end.event, time: story.end.time }));
+    return storyScale(axis, usual, this.#layout, axisPositionOf(axis, { id: story.end.event, time: story.end.time }));
   }
 
   /** The view for this drawing: of a new run its beginning, else where the playhead leads it. */
@@ -246,7 +246,7 @@ export class TimelineController {
       if (!this.#fitStretch()) this.#set(opened(k, this.#layout, Math.min(start, cursor), cursor));
     } else if (cursor !== this.#lastCursor && this.#wanted === null && !this.#busy) {
       if (playing && this.#following) this.#set(follow(this.#view, this.#layout, cursor));
-      else if (!playing) this.#revealed(cursor, knownEndOf(state));
+      else if (!playing) this.#revealed(cursor, recordedEndPosition(state));
     }
     this.#lastCursor = cursor;
     return this.#view ?? viewAt(1, 0);
@@ -304,7 +304,7 @@ export class TimelineController {
     const state = this.#cluster.store.getState();
     const { left, right } = this.#layout;
     const at = this.#view.invertX(Math.min(right, Math.max(left, px)));
-    this.#wanted = Math.min(knownEndOf(state), Math.max(0, at));
+    this.#wanted = Math.min(recordedEndPosition(state), Math.max(0, at));
     this.#seek(this.#wanted);
     this.#draw(null);
   }
@@ -322,7 +322,7 @@ export class TimelineController {
     else if (hit?.kind === 'chapter') goToMoment(this.#page, hit.chapter.until);
     else if (hit?.kind === 'violation') this.#cluster.select({ kind: 'event', event: hit.violation.event });
     else if (y >= this.#layout.lanesTop) {
-      this.#goTo(Math.min(knownEndOf(this.#cluster.store.getState()), Math.max(0, this.#view.invertX(x))));
+      this.#goTo(Math.min(recordedEndPosition(this.#cluster.store.getState()), Math.max(0, this.#view.invertX(x))));
     }
   }
 
@@ -341,11 +341,11 @@ export class TimelineController {
     const facts =
       hit === null || point === null || scene === null
         ? null
-        : tipFacts(scene.timeline, this.#cluster.store.getState().events, hit, scene.view.invertX(point.x));
+        : tooltipFacts(scene.timeline, this.#cluster.store.getState().events, hit, scene.view.invertX(point.x));
     this.#tell(facts, point);
   }
 
-  #tell(facts: TipFacts | null, point: { readonly x: number; readonly y: number } | null): void {
+  #tell(facts: TooltipFacts | null, point: { readonly x: number; readonly y: number } | null): void {
     const { tip } = this.#el;
     tip.hidden = facts === null;
     if (facts === null || point === null) return;

@@ -2,7 +2,7 @@
 
 import { type D3ZoomEvent, select, zoom, type ZoomBehavior } from 'd3';
 import type { Page } from '../../../session/contract/page.ts';
-import type { Pointed } from '../../../session/facts/timeline/timelineCauses.ts';
+import type { TimelineHoverTarget } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import { pointIn } from '../../state/pointing.ts';
 import { roomStore } from '../../state/roomStore.ts';
@@ -156,7 +156,7 @@ const ON_LANE = 4;
 const NEAR_LINE = 4;
 
 /** The topmost thing at a point of the timeline's box; null: none. */
-export function hitTest(scene: TimelineScene, x: number, y: number): Pointed | null {
+export function hitTest(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   const { layout } = scene;
   if (x < layout.left - NEAR || x > layout.width || y > layout.lanesBottom) return null;
   const chapter = hitChapter(scene, x, y);
@@ -172,13 +172,13 @@ export function hitTest(scene: TimelineScene, x: number, y: number): Pointed | n
   );
 }
 
-function hitChapter({ layout, chapters }: TimelineScene, x: number, y: number): Pointed | null {
+function hitChapter({ layout, chapters }: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   if (layout.chapters === null || Math.abs(y - layout.chapters) > 11) return null;
   const placed = chapters.find((each) => x >= each.x && x < each.to);
   return placed === undefined ? null : { kind: 'chapter', chapter: placed.chapter };
 }
 
-function hitFlag(scene: TimelineScene, x: number, y: number): Pointed | null {
+function hitFlag(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   for (const { flag, row, room } of scene.flags) {
     const px = scene.view.applyX(flag.at);
     const to = px + Math.max(8, LABEL_GAP + room);
@@ -188,20 +188,20 @@ function hitFlag(scene: TimelineScene, x: number, y: number): Pointed | null {
   return null;
 }
 
-function hitTouch(scene: TimelineScene, x: number, y: number): Pointed | null {
+function hitTouch(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   if (y < scene.layout.lanesTop - 2 * TOUCH) return null;
-  const near = scene.timeline.touches.find(({ at }) => Math.abs(scene.view.applyX(at) - x) <= 3);
+  const near = scene.timeline.manualSteps.find(({ at }) => Math.abs(scene.view.applyX(at) - x) <= 3);
   return near === undefined ? null : { kind: 'event', event: near.event };
 }
 
-function hitPath(scene: TimelineScene, x: number, y: number): Pointed | null {
+function hitPath(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   const point = scene.path.points.find(
     ({ at, lane, event }) => event !== null && Math.hypot(scene.view.applyX(at) - x, laneY(scene, lane) - y) <= NEAR,
   );
   return point === undefined || point.event === null ? null : { kind: 'event', event: point.event };
 }
 
-function hitMark(scene: TimelineScene, x: number, y: number): Pointed | null {
+function hitMark(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   const { commits, elections, milestones, status } = scene.timeline;
   const near = (at: number, lane: number, up: number, reach: number): boolean =>
     Math.abs(scene.view.applyX(at) - x) <= reach && Math.abs(laneY(scene, lane) - up - y) <= NEAR;
@@ -213,14 +213,14 @@ function hitMark(scene: TimelineScene, x: number, y: number): Pointed | null {
   return found === undefined ? null : { kind: 'event', event: found.event };
 }
 
-function hitViolation(scene: TimelineScene, x: number): Pointed | null {
+function hitViolation(scene: TimelineScene, x: number): TimelineHoverTarget | null {
   const violation = [...scene.violations, ...scene.violationsAhead].find(
     (each) => Math.abs(scene.view.applyX(violationAt(scene, each)) - x) <= 4,
   );
   return violation === undefined ? null : { kind: 'violation', violation };
 }
 
-function hitMessage(scene: TimelineScene, x: number, y: number): Pointed | null {
+function hitMessage(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   let best: TimelineMessage | null = null;
   let least = NEAR_LINE;
   const from = scene.view.invertX(x - NEAR_LINE);
@@ -246,7 +246,7 @@ export function toSegment(x: number, y: number, x0: number, y0: number, x1: numb
   return Math.hypot(x - x0 - along * dx, y - y0 - along * dy);
 }
 
-function hitLane(scene: TimelineScene, x: number, y: number, reach: number): Pointed | null {
+function hitLane(scene: TimelineScene, x: number, y: number, reach: number): TimelineHoverTarget | null {
   const lane = scene.layout.lanes.findIndex((middle) => Math.abs(middle - y) <= reach);
   if (lane < 0) return null;
   const at = scene.view.invertX(x);

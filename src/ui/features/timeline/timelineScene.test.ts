@@ -1,9 +1,9 @@
 import { describe, expect, it, test } from 'vitest';
-import type { FlagMark } from '../../../session/facts/timeline/timelineData.ts';
+import type { CommandMark } from '../../../session/facts/timeline/timelineData.ts';
 import { layoutOf } from '../../viz/lanePicture.ts';
 import { bounded, fitLabel, fitted, follow, opened, placeFlags, reveal, scaleLimits, usualScale, viewAt, zoomed } from './timelineScene.ts';
 
-const flag = (at: number): FlagMark => ({
+const flag = (at: number): CommandMark => ({
   at,
   command: { type: 'heal', links: null },
   toLeader: false,
@@ -11,7 +11,7 @@ const flag = (at: number): FlagMark => ({
   refused: false,
   event: at,
 });
-const place = (flags: FlagMark[], k = 1) =>
+const place = (flags: CommandMark[], k = 1) =>
   placeFlags(
     flags,
     k,

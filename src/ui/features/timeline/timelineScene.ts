@@ -4,14 +4,14 @@ import { ZoomTransform } from 'd3';
 import type { Cluster, ClusterState } from '../../../session/contract/cluster.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
-import { isTold } from '../../../session/facts/story/storyMoments.ts';
-import { type CausePath, causePath } from '../../../session/facts/timeline/timelineCauses.ts';
+import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
+import { type CausePath, buildCausePath } from '../../../session/facts/timeline/timelineCauses.ts';
 import {
-  type ArmedTimer,
-  armedTimers,
-  type FlagMark,
-  knownEndOf,
-  positionOf,
+  type InitialElectionTimer,
+  initialElectionTimers,
+  type CommandMark,
+  recordedEndPosition,
+  axisPositionOf,
   type Timeline,
   type TimelineAxis,
   type TimelineMessage,
@@ -42,7 +42,7 @@ export interface TimelineScene {
   readonly violationsAhead: readonly Violation[];
   readonly chapters: readonly PlacedChapter[];
   /** Where timers fire while nothing has happened yet. */
-  readonly armed: readonly ArmedTimer[];
+  readonly armed: readonly InitialElectionTimer[];
   /** The moments of a hunt's find, in order. */
   readonly numbered: readonly { readonly at: number; readonly lane: number }[];
   /** Where the rule that somebody asked about has decided something. */
@@ -76,7 +76,7 @@ export function violationAt(scene: Pick<TimelineScene, 'timeline'>, violation: V
 // Places the flags' labels in rows so that none covers another.
 
 export interface PlacedFlag {
-  readonly flag: FlagMark;
+  readonly flag: CommandMark;
   /** With how many more stand at the same place: `crash S1 +2`. */
   label: string;
   readonly row: number;
@@ -101,10 +101,10 @@ export const FLAG_LEAST_ROOM = 22;
  * on the scale alone, so labels don't jump while the picture slides.
  */
 export function placeFlags(
-  flags: readonly FlagMark[],
+  flags: readonly CommandMark[],
   k: number,
   rows: number,
-  labelOf: (flag: FlagMark) => string,
+  labelOf: (flag: CommandMark) => string,
   widthOf: (label: string) => number,
 ): PlacedFlag[] {
   const last: (PlacedFlag | undefined)[] = Array.from({ length: rows }, () => undefined);
@@ -314,7 +314,7 @@ export class SceneMaker {
     const timeline = timelineOf(this.#cluster);
     const { filter, stretch, rule, numbered } = timelineStore.getState();
     const { revision } = timeline;
-    const knownEnd = Math.max(knownEndOf(state), cursor);
+    const knownEnd = Math.max(recordedEndPosition(state), cursor);
     const complete = (state.events.at(-1)?.id ?? 0) >= state.frame.endEvents;
     const flags = this.#flags.get([timeline, revision, view.k, layout.flagRows.length, stretch], () =>
       placeFlags(
@@ -339,19 +339,20 @@ export class SceneMaker {
       filter,
       flags,
       violations,
-      violationsAhead: story !== null && isTold(story, frame) ? story.violations.filter(({ event }) => event > frame.eventCount) : [],
+      violationsAhead:
+        story !== null && isOnStoryBranch(story, frame) ? story.violations.filter(({ event }) => event > frame.eventCount) : [],
       chapters: placeChapters(chapters, view, layout, widthOf),
-      armed: armedTimers(state),
+      armed: initialElectionTimers(state),
       ruled: this.#ruled.get([timeline, state.events, rule], () =>
         rule === null
           ? []
           : state.events
               .filter((event) => fires(event, rule))
-              .map((event) => ({ at: positionOf(timeline.axis, event), lane: timeline.lanes.indexOf(event.node ?? '') })),
+              .map((event) => ({ at: axisPositionOf(timeline.axis, event), lane: timeline.lanes.indexOf(event.node ?? '') })),
       ),
       // On another branch they're other events.
       numbered: (frame.branch === 0 ? numbered : []).map((event) => ({
-        at: positionOf(timeline.axis, event),
+        at: axisPositionOf(timeline.axis, event),
         lane: timeline.lanes.indexOf(event.node ?? ''),
       })),
       lanesEnd: complete ? knownEnd : Math.max(cursor, timeline.lastEvent),
@@ -363,7 +364,7 @@ export class SceneMaker {
   #selected(state: ClusterState, timeline: Timeline): { path: CausePath; ahead: string | null } {
     const { selection, events } = state;
     return this.#path.get([timeline, timeline.revision, selection], () => {
-      const path = causePath(timeline, events, selection);
+      const path = buildCausePath(timeline, events, selection);
       const chosen: TimelineMessage | undefined =
         selection?.kind === 'message' ? timeline.messages.find(({ envelope }) => envelope.id === selection.message) : undefined;
       const ahead = chosen === undefined ? null : this.#words.ahead(eventAt(events, chosen.endEvent), timeline.lanes[chosen.toLane] ?? '');

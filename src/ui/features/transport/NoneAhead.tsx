@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { isUp, leadershipOf } from '../../../session/facts/whoLeads.ts';
+import { isUp, computeLeadership } from '../../../session/facts/whoLeads.ts';
 import { crashLeader } from '../../../session/page/pageActs.ts';
 import type { Grain } from '../../../trace/grain.ts';
 import { AtButton } from '../../components/AtButton.tsx';
@@ -17,7 +17,7 @@ export function NoneAhead({ notice, grain, searched }: { notice: number; grain: 
   const [held, setHeld] = useState(false);
   const leader = useClusterState(({ frame }) => {
     const { network, cuts, nodes, hidesConclusions } = frame;
-    const id = leadershipOf(frame).leader?.id ?? null;
+    const id = computeLeadership(frame).leader?.id ?? null;
     const heard = cuts.length === 0 && nodes.every((node) => isUp(node) && (node.id === id || node.leaderId === id));
     return heard && network.mode === 'timed' && hidesConclusions !== true ? id : null;
   });

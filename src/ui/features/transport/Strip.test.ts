@@ -13,7 +13,7 @@ const timelineOf = (terms: Timeline['terms'], start = 0): Timeline => ({
   commits: [],
   milestones: [],
   flags: [],
-  touches: [],
+  manualSteps: [],
   terms,
   start,
   lastEvent: 0,

@@ -5,7 +5,7 @@ import type { Term } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
-import { axisOf, cursorOf, knownEndOf, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import { axisOf, cursorAxisPosition, recordedEndPosition, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
@@ -25,7 +25,7 @@ function goTo(page: Page, cluster: Cluster, at: number): void {
 }
 
 function cursorNow(page: Page, cluster: Cluster): number {
-  return cursorOf(cluster.store.getState(), page.clock.now());
+  return cursorAxisPosition(cluster.store.getState(), page.clock.now());
 }
 
 /** Draws the strip whenever time, events or theme have changed. */
@@ -49,7 +49,7 @@ function attachStrip(
     const state = cluster.store.getState();
     const timeline = timelineOf(cluster);
     const cursor = cursorNow(page, cluster);
-    const span = stripSpan(timeline, knownEndOf(state), cursor);
+    const span = stripSpan(timeline, recordedEndPosition(state), cursor);
     // At the end of the run the knob stands still and the strip shrinks under it. The newest term's band begins at its fastest point.
     const fastest = cursor < span[1] ? span[1] : (timeline.terms.at(-1)?.at ?? 0);
     pace = (box.width * (fastest - span[0])) / (span[1] - span[0]) ** 2;
@@ -107,7 +107,7 @@ export function Strip({ bare = false }: { bare?: boolean }) {
 
   const scrub = (px: number): void => {
     if (box === null) return;
-    const span = stripSpan(timelineOf(cluster), knownEndOf(cluster.store.getState()), cursorNow(page, cluster));
+    const span = stripSpan(timelineOf(cluster), recordedEndPosition(cluster.store.getState()), cursorNow(page, cluster));
     goTo(page, cluster, stripAt({ left: PADDING, right: box.width - PADDING }, span, px));
   };
 

@@ -1,6 +1,6 @@
 /** Opens what an address names: a run that comes with the page, or one that is written in the address itself. */
 import { failureOf } from '../../../session/page/channel/engineClient.ts';
-import { rowsOf } from '../../../session/facts/story/storyFacts.ts';
+import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { type LinkContents, LinkDefect, seenOf } from '../../../session/links/linkContents.ts';
 import { isLink, kindOf, readLink } from '../../../session/links/link.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -40,7 +40,7 @@ async function openRun(page: Page, offered: OfferedName, at: string | null): Pro
   else if (!(await openOffered(page, await loadWords('first'), offered))) return false;
   const { story, frame } = page.first.store.getState();
   if (at === null || story === null) return true;
-  const chapter = rowsOf(story).find((row) => row.kind === 'chapter' && row.letter === at);
+  const chapter = storyRows(story).find((row) => row.kind === 'chapter' && row.letter === at);
   const event = /^\d{1,9}$/.test(at) ? Number(at) : Infinity;
   const [, seconds] = /^(\d+(?:\.\d+)?)s$/.exec(at) ?? [];
   if (chapter !== undefined) page.first.seekEvent(chapter.at.event, chapter.at.time);

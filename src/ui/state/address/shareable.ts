@@ -1,8 +1,8 @@
 // The run on show as an address, with as much of it as is wanted.
 
 import type { Page } from '../../../session/contract/page.ts';
-import { rowsOf } from '../../../session/facts/story/storyFacts.ts';
-import { isPast, isReached, isTold } from '../../../session/facts/story/storyMoments.ts';
+import { storyRows } from '../../../session/facts/story/storyFacts.ts';
+import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import { writeLink } from '../../../session/links/link.ts';
 import { type LinkContents, seenOf } from '../../../session/links/linkContents.ts';
 import { viewOf } from '../../../session/page/opening.ts';
@@ -53,7 +53,7 @@ export interface LinkParts {
 /** The step of a lesson on show, where nobody has acted in it; null: none is, or somebody has. */
 function stepOnShow(page: Page): NamedAddress | null {
   const { story, frame } = page.first.store.getState();
-  if (story?.lesson === undefined || !isTold(story, frame) || isPast(frame, story.end)) return null;
+  if (story?.lesson === undefined || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
   return { offered: { lesson: story.lesson.id }, at: String(story.lesson.step + 1) };
 }
 
@@ -63,8 +63,8 @@ export function namedOnShow(page: Page): NamedAddress | null {
   if (story?.lesson !== undefined) return frame.eventCount === story.lesson.begins.event ? stepOnShow(page) : null;
   const key = offeredOnShow({ story });
   const offered = key === null ? null : offeredBy(key);
-  if (offered === null || story === null || !isTold(story, frame) || isPast(frame, story.end)) return null;
-  const chapter = rowsOf(story).find((row) => row.kind === 'chapter' && row.at.event === frame.eventCount && row.at.time === frame.time);
+  if (offered === null || story === null || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
+  const chapter = storyRows(story).find((row) => row.kind === 'chapter' && row.at.event === frame.eventCount && row.at.time === frame.time);
   if (chapter?.kind === 'chapter') return { offered, at: chapter.letter };
   return { offered, at: frame.eventCount === 0 && frame.time === 0 ? null : placeOf(page) };
 }
@@ -78,7 +78,7 @@ export function addressOnShow(page: Page): string | null {
   const named = namedOnShow(page);
   const { story, frame } = page.first.store.getState();
   if (named === null || story === null) return null;
-  const reached = rowsOf(story).findLast((row) => row.kind === 'chapter' && isReached(frame, row.at));
+  const reached = storyRows(story).findLast((row) => row.kind === 'chapter' && hasReachedMoment(frame, row.at));
   return addressOf({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
 }
 

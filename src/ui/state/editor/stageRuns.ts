@@ -1,6 +1,6 @@
 /** The runs that the page puts on the stage for a text: a test's, a rule's, or a cluster at work. They give way to whatever the reader chooses. */
 import type { Page } from '../../../session/contract/page.ts';
-import { untold } from '../../../session/facts/story/untold.ts';
+import { emptyStory } from '../../../session/facts/story/untold.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { firstRun } from '../../../session/page/opening.ts';
 import { defaultClient } from '../../../trace/client.ts';
@@ -46,7 +46,7 @@ export async function showRun(page: Page, { title, run, event, events = event }:
   const commands = all.filter(({ afterEvents }) => afterEvents < events);
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: 0, endEvents: events, commands };
-  const story = { ...untold(title, { event, time: 0 }, isHops(run) ? HOPS_SPEED : null), passing: true as const };
+  const story = { ...emptyStory(title, { event, time: 0 }, isHops(run) ? HOPS_SPEED : null), passing: true as const };
   const opened = page.openSavedRun({ setup, title, story, branches: [branch], branch: 0, time: 0, events: event });
   opening.add(opened);
   const failure = await opened.finally(() => opening.delete(opened));

@@ -15,7 +15,7 @@ import { experimentFromLogs } from '../../../session/experiments/askOfLogs.ts';
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { untold } from '../../../session/facts/story/untold.ts';
+import { emptyStory } from '../../../session/facts/story/untold.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
 import {
   experimentHash,
@@ -203,7 +203,7 @@ function showDot(page: Page, place: TrialId, plays: boolean): Promise<void> {
     });
     if (played === null || !isWanted()) return;
     const title = words.runTitle(plan, place);
-    const story = { ...untold(title, { event: played.endEvents, time: played.endTime }, null), passing: true as const };
+    const story = { ...emptyStory(title, { event: played.endEvents, time: played.endTime }, null), passing: true as const };
     uiStore.setState({ inSight: true });
     timelineStore.setState({ stretch: stretchOf(played) });
     opening += 1;

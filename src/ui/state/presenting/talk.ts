@@ -5,7 +5,7 @@ import { createStore } from 'zustand/vanilla';
 import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scenarios/course.ts';
 import type { LessonStep, PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { playsOutcome, tellsStory } from '../../../session/facts/story/storyMoments.ts';
+import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story/storyMoments.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { isDone } from '../../../session/lessons/practice.ts';
 import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
@@ -263,7 +263,7 @@ function next(page: Page): Promise<void> | void {
   if (clicker !== null) return clicker.next();
   const shown = shownOn(page);
   if (shown !== null) return nextInLesson(page, shown);
-  if (tellsStory(page.first.store.getState())) nextInStory(page);
+  if (showsStory(page.first.store.getState())) nextInStory(page);
   else stepOn(page);
 }
 
@@ -271,7 +271,7 @@ function previous(page: Page): Promise<void> | void {
   if (clicker !== null) return clicker.previous();
   const shown = shownOn(page);
   if (shown !== null) return previousInLesson(page, shown);
-  if (tellsStory(page.first.store.getState())) previousInStory(page);
+  if (showsStory(page.first.store.getState())) previousInStory(page);
   else stepBack(page);
 }
 
@@ -280,7 +280,7 @@ function again(page: Page): void {
   const state = page.first.store.getState();
   if (shownOn(page) !== null) {
     if (state.story?.lesson?.asks === false) playAgain(page);
-  } else if (tellsStory(state)) {
+  } else if (showsStory(state)) {
     previousInStory(page);
     page.play();
   }
@@ -299,7 +299,7 @@ async function nextInLesson(page: Page, shown: ShownStep): Promise<void> {
     talkStore.setState({ asked: questionOf(lesson.id, at) });
     return;
   }
-  if ((page.store.getState().playing && step.kind !== 'play') || playsOutcome(page.first.store.getState())) {
+  if ((page.store.getState().playing && step.kind !== 'play') || isPlayingLessonOutcome(page.first.store.getState())) {
     // What is on its way is there at once.
     page.pause();
     page.seekEnd();

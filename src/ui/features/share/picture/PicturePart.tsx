@@ -3,7 +3,7 @@
 
 import { Copy, Download } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
-import { axisOf, cursorOf } from '../../../../session/facts/timeline/timelineData.ts';
+import { axisOf, cursorAxisPosition } from '../../../../session/facts/timeline/timelineData.ts';
 import { withRun } from '../../../../session/links/runInPicture.ts';
 import { Button } from '../../../components/Button.tsx';
 import { Segmented } from '../../../components/Controls.tsx';
@@ -181,7 +181,7 @@ function useTold(held: LinkParts) {
     const state = page.first.store.getState();
     const { title, setup } = state;
     const name = title ?? words.untitled;
-    const time = all.ui.place(axisOf(state), cursorOf(state, page.clock.now()));
+    const time = all.ui.place(axisOf(state), cursorAxisPosition(state, page.clock.now()));
     return {
       name,
       time,
