@@ -1,9 +1,9 @@
 /** Homework is set from a run, done on a phone, and judged by pasting the link that came back. */
 import { expect, type Locator, showEverything, test } from './support/test.ts';
-import { actionKinds, type Task } from '../src/session/homework/task.ts';
-import { judge } from '../src/session/homework/judgeAnswer.ts';
-import { readAnswer, writeTask } from '../src/session/homework/taskLinks.ts';
-import { answerOf, linkTo, makeTask } from '../src/session/homework/class.testkit.ts';
+import { studentActionKinds, type HomeworkTask } from '../src/session/homework/task.ts';
+import { gradeRunAnswer } from '../src/session/homework/judgeAnswer.ts';
+import { readAnswerLink, writeTaskLink } from '../src/session/homework/taskLinks.ts';
+import { makeAnswer, answerUrl, makeTask } from '../src/session/homework/class.testkit.ts';
 import { complaints } from './support/axe.ts';
 import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
@@ -76,10 +76,10 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
 
 test('the table numbers the rows that its notes name, and its totals are the command’s', { tag: '@full' }, async ({ page }) => {
   const task = await makeTask();
-  const [ada = '', bob = ''] = [await answerOf(task, 'Ada'), await answerOf(task, 'Bob')].map(linkTo);
+  const [ada = '', bob = ''] = [await makeAnswer(task, 'Ada'), await makeAnswer(task, 'Bob')].map(answerUrl);
   const playground = await Playground.open(page);
   await playground.find('homework', /set a task/);
-  await page.getByRole('textbox', { name: 'Links or a table' }).fill([writeTask(task), ada, ada, bob, bob.slice(0, -20)].join('\n'));
+  await page.getByRole('textbox', { name: 'Links or a table' }).fill([writeTaskLink(task), ada, ada, bob, bob.slice(0, -20)].join('\n'));
   await page.getByRole('button', { name: 'Judge answers' }).click();
   await expect(page.getByRole('main').getByRole('row')).toHaveText([/^row/, /^2Ada/, /^3Ada.*same link as row 2/, /^4Bob/, /^5/]);
   for (const total of ['2 of 3 passed', '0 not yet', '1 without a valid answer', '1 not counted'])
@@ -90,11 +90,11 @@ test.describe('a student', () => {
   test.use({ everything: false });
 
   /** Opens a task whose goal is that a follower becomes leader, and gives that follower's name. */
-  async function begin(playground: Playground, rules: Partial<Task>): Promise<{ sheet: Locator; follower: string }> {
+  async function begin(playground: Playground, rules: Partial<HomeworkTask>): Promise<{ sheet: Locator; follower: string }> {
     const task = await makeTask({ ownSeeds: false, ...rules });
     const [leaderIsDown] = task.goals;
     const follower = leaderIsDown?.kind === 'down' && leaderIsDown.node === 'S1' ? 'S2' : 'S1';
-    await playground.page.goto(`./${writeTask({ ...task, goals: [{ kind: 'leader', node: follower }] })}`);
+    await playground.page.goto(`./${writeTaskLink({ ...task, goals: [{ kind: 'leader', node: follower }] })}`);
     const sheet = playground.page.getByRole('region', { name: 'Homework' });
     await sheet.getByRole('textbox', { name: 'Your name' }).fill('Ann');
     await sheet.getByRole('button', { name: 'Begin' }).click();
@@ -154,7 +154,7 @@ test.describe('a student', () => {
     const link = sheet.getByRole('textbox', { name: 'Link' });
     const handIn = async (): Promise<string> => {
       await sheet.getByRole('button', { name: 'Hand in' }).click();
-      return judge(readAnswer(new URL(await link.inputValue()).hash)).kind;
+      return gradeRunAnswer(readAnswerLink(new URL(await link.inputValue()).hash)).kind;
     };
     await playground.chooseOn(follower, 'Trigger timeout');
     await expect(sheet).toContainText('your actions 1');
@@ -173,7 +173,7 @@ test.describe('a student', () => {
 
   test('isn’t asked to hand in an answer that is over a limit, and can undo', { tag: '@full' }, async ({ page }) => {
     const playground = new Playground(page);
-    const { sheet, follower } = await begin(playground, { allowed: actionKinds, most: { actions: 1, ms: 500 } });
+    const { sheet, follower } = await begin(playground, { allowed: studentActionKinds, most: { actions: 1, ms: 500 } });
     const handIn = sheet.getByRole('button', { name: 'Hand in' });
     await playground.chooseOn(follower, 'Trigger timeout');
     await playground.chooseOn(follower, 'Trigger timeout');

@@ -1,6 +1,6 @@
 /** Answers to the stage "Stand" as homework, and the teacher's way to their table. */
 import { WHOLE_RAFT } from '../../src/userCode/texts/wholeRaft.ts';
-import { writeCodeAnswer } from '../../src/session/homework/codeHomework.ts';
+import { writeCodeAnswerLink } from '../../src/session/homework/codeHomework.ts';
 import { Playground } from './playground.ts';
 import type { Page } from './test.ts';
 
@@ -11,7 +11,7 @@ export const electing = (code: string): string => WHOLE_RAFT.replace('function o
 export function classOf(codes: Readonly<Record<string, string>>): string {
   const task = { title: 'Elections', text: '', stage: 'stand' } as const;
   return Object.entries(codes)
-    .map(([name, code]) => writeCodeAnswer({ task, name, code }))
+    .map(([name, code]) => writeCodeAnswerLink({ task, name, code }))
     .join('\n');
 }
 

@@ -14,8 +14,8 @@ import { runWith } from '../cli/parser/command.testkit.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { unpack } from '../session/importedLogs/archives.ts';
 import { textOf } from '../session/importedLogs/decodeBytes.ts';
-import { findAnswers, judgeAll } from '../session/homework/batch.ts';
-import { answerOf, linkTo, makeTask } from '../session/homework/class.testkit.ts';
+import { findSubmissions, gradeBatch } from '../session/homework/batch.ts';
+import { makeAnswer, answerUrl, makeTask } from '../session/homework/class.testkit.ts';
 import { sweep } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-'));
@@ -100,14 +100,14 @@ describe('a table of answers', () => {
       'below a title': Buffer.from(`Homework 3, spring, group B\n;;\n${table.replaceAll(',', ';')}`),
     }),
   )('is the same %s', (_, bytes) => {
-    expect(findAnswers(textOf(bytes)).handed.map(({ name, link }) => `${name} ${link}`)).toEqual([
+    expect(findSubmissions(textOf(bytes)).submissions.map(({ name, link }) => `${name} ${link}`)).toEqual([
       'Jürgen Müller #v1.a.one',
       'Zoë O’Neil #v1.a.two',
     ]);
   });
 
   it('loses no row, however many it has', () => {
-    expect(findAnswers(table + 'Ada,,#v1.a.three\n'.repeat(6000)).handed).toHaveLength(6002);
+    expect(findSubmissions(table + 'Ada,,#v1.a.three\n'.repeat(6000)).submissions).toHaveLength(6002);
   });
 });
 
@@ -150,8 +150,8 @@ describe('damaged', () => {
   });
 
   it('tables and links give a verdict for each row', async () => {
-    const text = `sep=;\nname;answer\n"Jürgen";${linkTo(await answerOf(await makeTask(), 'Jürgen'))}\nZoë;\n`;
+    const text = `sep=;\nname;answer\n"Jürgen";${answerUrl(await makeAnswer(await makeTask(), 'Jürgen'))}\nZoë;\n`;
     for (const bytes of damaged([ansi(text), Buffer.from(text, 'utf16le')]))
-      expect(runToCompletion(judgeAll(textOf(bytes), null)).rows).toHaveLength(findAnswers(textOf(bytes)).handed.length);
+      expect(runToCompletion(gradeBatch(textOf(bytes), null)).rows).toHaveLength(findSubmissions(textOf(bytes)).submissions.length);
   });
 });

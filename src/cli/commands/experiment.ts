@@ -18,7 +18,7 @@ import { experimentWords as words } from '../../i18n/en/askWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
-import { tableText } from '../../session/homework/batch.ts';
+import { formatCsv } from '../../session/homework/batch.ts';
 import { runTrialsOnThreads } from '../experiments/trialThreads.ts';
 import { readFileOrName } from '../io/bundled.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -80,7 +80,7 @@ export const experimentCommand = defineCommand(
     const plan = planExperiment({ ...experiment, times: options.trials ?? experiment.times }, fieldValues(experiment, assignments), system);
     if (options.play !== undefined) return done(trialAsScenario(plan, options.play));
     const trials = await runTrialsOnThreads(plan, terminal, options.threads);
-    if (options.csv) return done(tableText(words.dotTable(plan, trials)));
+    if (options.csv) return done(formatCsv(words.dotTable(plan, trials)));
     const answer = summarizeTrials(plan, trials);
     if (options.json) return done(experimentJson(plan, answer));
     return system === null ? done(experimentText(plan, answer, terminal.style)) : printAdvisedSettings(plan, answer, terminal);

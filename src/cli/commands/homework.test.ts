@@ -8,9 +8,9 @@ import type { CoursePart } from '../../grader/testList.ts';
 import { editReferenceRaft, applyEdits, UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import type { GradingOptions } from '../../session/homework/codeGrading.ts';
-import { writeCodeAnswer } from '../../session/homework/codeHomework.ts';
-import { writeTask } from '../../session/homework/taskLinks.ts';
-import { answerOf, linkTo, makeTask } from '../../session/homework/class.testkit.ts';
+import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
+import { writeTaskLink } from '../../session/homework/taskLinks.ts';
+import { makeAnswer, answerUrl, makeTask } from '../../session/homework/class.testkit.ts';
 import { fullOnly } from '../../testing/sweep.ts';
 import { homeworkCommand } from './homework.ts';
 import { runWith } from '../parser/command.testkit.ts';
@@ -23,7 +23,7 @@ const folder = mkdtempSync(join(tmpdir(), 'homework-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function answers(stage: CoursePart, codes: Record<string, string>): string {
-  const links = Object.entries(codes).map(([name, code]) => writeCodeAnswer({ task: { title: 'Task', text: '', stage }, name, code }));
+  const links = Object.entries(codes).map(([name, code]) => writeCodeAnswerLink({ task: { title: 'Task', text: '', stage }, name, code }));
   writeFileSync(join(folder, 'answers.txt'), links.join('\n'));
   return join(folder, 'answers.txt');
 }
@@ -59,9 +59,9 @@ const dying: GradingOptions['start'] = (_role, listener) => ({ send: () => liste
 
 it('numbers the rows of runs as the file does, and suspects nobody for one action at the start', async () => {
   const task = await makeTask();
-  const [ada = '', bob = ''] = [await answerOf(task, 'Ada'), await answerOf(task, 'Bob')].map(linkTo);
+  const [ada = '', bob = ''] = [await makeAnswer(task, 'Ada'), await makeAnswer(task, 'Bob')].map(answerUrl);
   const file = join(folder, 'runs.txt');
-  writeFileSync(file, [writeTask(task), ada, ada, bob, bob.slice(0, -20)].join('\n'));
+  writeFileSync(file, [writeTaskLink(task), ada, ada, bob, bob.slice(0, -20)].join('\n'));
   const { printed } = await homework([file]);
   expect(printed).toMatch(/: 2 of 3 passed\n\nname .* row +to look at\nAda .* 2\nAda .* 3 .*same link as row 2\nBob .* 4\n/);
   const lines = (await homework([file, '--csv'])).printed.trimEnd().split('\n');

@@ -2,12 +2,12 @@
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { describeLinkError } from '../../i18n/en/shareWords.ts';
 import { writeRaftWords } from '../../i18n/en/writeWords.ts';
-import { judgeAll, tableText } from '../../session/homework/batch.ts';
-import { codeBatchOf } from '../../session/homework/codeBatch.ts';
-import { drawSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';
-import { readCodeTask } from '../../session/homework/codeHomework.ts';
-import { isCounted } from '../../session/homework/duplicates.ts';
-import { readTask } from '../../session/homework/taskLinks.ts';
+import { gradeBatch, formatCsv } from '../../session/homework/batch.ts';
+import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
+import { randomSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';
+import { readCodeTaskLink } from '../../session/homework/codeHomework.ts';
+import { isCountedRow } from '../../session/homework/duplicates.ts';
+import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import { kindOf } from '../../session/links/link.ts';
 import { LinkDefect } from '../../session/links/linkContents.ts';
 import { readTextFile } from '../io/files.ts';
@@ -53,21 +53,21 @@ export const homeworkCommand = defineCommand(
     const text = readTextFile(file);
     const hash = task === undefined ? null : task.slice(Math.max(0, task.indexOf('#')));
     const isCode = hash === null || kindOf(hash) === 'w';
-    const codeBatch = isCode ? codeBatchOf(text, hash === null ? null : parseTask(hash, readCodeTask)) : null;
+    const codeBatch = isCode ? parseCodeBatch(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
     if (codeBatch !== null) {
       if (!runsCode) throw new UsageError(writeRaftWords.homework.needsFlag);
       const { start = startCodeProcess, patienceMs } = context;
-      const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? drawSeed(), version: packageVersion() };
+      const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? randomSeed(), version: packageVersion() };
       return (await gradeClass(codeBatch, format, grading, context)) ? EXIT.ok : EXIT.failed;
     }
     if (seed !== undefined) throw new ArgumentError('--seed is for answers that are code.');
-    const work = judgeAll(text, hash === null || isCode ? null : parseTask(hash, readTask));
+    const work = gradeBatch(text, hash === null || isCode ? null : parseTask(hash, readTaskLink));
     const batch = runWithProgress(work, context, ({ done, of }) => `Grading answer ${done + 1} of ${of}`);
     if (batch.rows.length === 0) throw new UsageError(words.answers.none);
     context.print(
-      format === 'json' ? homeworkJson(batch) : format === 'csv' ? tableText(words.table(batch.rows)) : homeworkTable(batch, context.style),
+      format === 'json' ? homeworkJson(batch) : format === 'csv' ? formatCsv(words.table(batch.rows)) : homeworkTable(batch, context.style),
     );
-    return batch.rows.filter(isCounted).every(({ verdict }) => verdict.kind === 'passed') ? EXIT.ok : EXIT.failed;
+    return batch.rows.filter(isCountedRow).every(({ verdict }) => verdict.kind === 'passed') ? EXIT.ok : EXIT.failed;
   },
 );
 

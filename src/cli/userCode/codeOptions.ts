@@ -1,6 +1,6 @@
 /** What the commands that run a user's code have in common. The command line has no sandbox, so code inside a document runs only on request. */
 import { writeRaftWords } from '../../i18n/en/writeWords.ts';
-import { readSeed } from '../../session/homework/codeGrade.ts';
+import { parseSeed } from '../../session/homework/codeGrade.ts';
 import { displayName } from '../io/files.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 
@@ -12,7 +12,7 @@ export function codeNotAllowed(file: string): UsageError {
 
 /** Parses `--seed` of `test` and `homework`. */
 export function gradingSeed(text: string, option: string): number {
-  const seed = readSeed(text);
+  const seed = parseSeed(text);
   if (seed === null) throw new ArgumentError(`${option}: ${writeRaftWords.homework.badSeed}`);
   return seed;
 }

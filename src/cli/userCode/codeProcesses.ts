@@ -1,6 +1,6 @@
 /** Starts the child processes in which somebody's code is tested or graded. Code that fills the memory or never returns ends only its own. */
 import { fork } from 'node:child_process';
-import type { GradingRole } from '../../session/homework/codeGrading.ts';
+import type { GradingThreadRole } from '../../session/homework/codeGrading.ts';
 import type { SandboxThread, ThreadListener } from '../../session/sandbox/sandboxThread.ts';
 import { childEntry } from '../io/packageFolder.ts';
 
@@ -14,7 +14,7 @@ const FULL = /out of memory|invalid size error|invalid (array|table) (length|siz
 export const OUT_OF_MEMORY = 'out of memory';
 
 /** If the process runs out of memory, `died` gets the error `OUT_OF_MEMORY`. */
-export function startCodeProcess(role: GradingRole | 'test', listener: Pick<ThreadListener, 'hear' | 'died'>): SandboxThread {
+export function startCodeProcess(role: GradingThreadRole | 'test', listener: Pick<ThreadListener, 'hear' | 'died'>): SandboxThread {
   const { path, execArgv } = childEntry('userCode/codeProcess.ts');
   const child = fork(path, [role, String(PROCESS_LIMIT_BYTES)], {
     execArgv: [...execArgv, `--max-old-space-size=${HEAP_LIMIT_MB}`],

@@ -1,8 +1,8 @@
 /** Duplicates among answers that are code. No code runs here: an answer's text names its grade. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { codeBatchOf } from '../../session/homework/codeBatch.ts';
+import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
 import * as grading from '../../session/homework/codeGrading.ts';
-import { writeCodeAnswer } from '../../session/homework/codeHomework.ts';
+import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { silentContext } from '../parser/command.testkit.ts';
 import { gradeClass, type HomeworkFormat } from './gradeClass.ts';
 
@@ -14,13 +14,13 @@ type Handed = readonly [name: string, code: string, author?: string];
 /** `log` has what was printed, and `grades CODE` for each answer at the time when it's graded. */
 async function graded(form: HomeworkFormat, ...handed: readonly Handed[]): Promise<{ allPassed: boolean; log: string[] }> {
   const task = { title: 'Task', text: '', stage: 'vote' } as const;
-  const table = handed.map(([name, code, author = name]) => `${name},${writeCodeAnswer({ task, name: author, code })}`);
+  const table = handed.map(([name, code, author = name]) => `${name},${writeCodeAnswerLink({ task, name: author, code })}`);
   const log: string[] = [];
   vi.spyOn(grading, 'gradeAnswer').mockImplementation((_, code) => {
     log.push(`grades ${code}`);
     return Promise.resolve({ kind: code.startsWith('right') ? 'passed' : 'notYet', passed: 1, of: 1, first: null });
   });
-  const batch = codeBatchOf(['name,link', ...table].join('\n'), null) ?? expect.unreachable();
+  const batch = parseCodeBatch(['name,link', ...table].join('\n'), null) ?? expect.unreachable();
   const options = { start: () => expect.unreachable(), seed: 1, version: '1' };
   return { allPassed: await gradeClass(batch, form, options, { ...silentContext, print: (text) => void log.push(text) }), log };
 }

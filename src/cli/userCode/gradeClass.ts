@@ -2,11 +2,11 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { writeRaftWords } from '../../i18n/en/writeWords.ts';
-import { tableText } from '../../session/homework/batch.ts';
-import { type CodeBatch, type CodeRow, codeTotalsOf } from '../../session/homework/codeBatch.ts';
-import { type GradingTerms, NOT_JUDGED } from '../../session/homework/codeGrade.ts';
+import { formatCsv } from '../../session/homework/batch.ts';
+import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../../session/homework/codeBatch.ts';
+import { type GradingConditions, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
 import { gradeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';
-import { isCounted, isSameStudent, markDuplicates } from '../../session/homework/duplicates.ts';
+import { isCountedRow, isSameStudent, markDuplicates } from '../../session/homework/duplicates.ts';
 import type { Style } from '../io/style.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { colorByVerdict, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
@@ -16,14 +16,14 @@ export type HomeworkFormat = 'table' | 'csv' | 'json';
 /** What one output format prints before the rows, for each, and after them. */
 interface RowPrinter {
   readonly head: string;
-  row(row: CodeRow): string;
-  foot(rows: readonly CodeRow[]): string;
+  row(row: CodeAnswerRow): string;
+  foot(rows: readonly CodeAnswerRow[]): string;
 }
 
-const isGraded = ({ verdict }: CodeRow): boolean => !NOT_JUDGED.includes(verdict.kind);
+const isGraded = ({ verdict }: CodeAnswerRow): boolean => !INCONCLUSIVE_GRADES.includes(verdict.kind);
 
 /** The widths of the columns are known before any verdict is. */
-function tablePrinter({ task, rows: all }: CodeBatch, terms: GradingTerms, style: Style): RowPrinter {
+function tablePrinter({ task, rows: all }: CodeAnswerBatch, terms: GradingConditions, style: Style): RowPrinter {
   const { columns, name, verdict, verdicts, tests, note } = writeRaftWords.homework;
   const widest = (texts: readonly string[]): number =>
     texts.reduce((most, text) => Math.max(most, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
@@ -44,21 +44,21 @@ function tablePrinter({ task, rows: all }: CodeBatch, terms: GradingTerms, style
     row: (row) =>
       `${colorByVerdict(line({ row: `${row.row}`, name: name(row), verdict: verdict(row), tests: tests(row), note: note(row) }), row, style)}\n`,
     foot(marked) {
-      const { passed, students, notJudged } = codeTotalsOf(marked);
+      const { passed, students, notJudged } = codeBatchTotals(marked);
       const rest = notJudged === 0 ? '' : `, ${notJudged} ${writeRaftWords.homework.notJudged}`;
       return `\n${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: ${words.answers.of(passed, students)} ${words.answers.passed}${rest}\n`;
     },
   };
 }
 
-function csvPrinter(_batch: CodeBatch, terms: GradingTerms): RowPrinter {
+function csvPrinter(_batch: CodeAnswerBatch, terms: GradingConditions): RowPrinter {
   const { table } = writeRaftWords.homework;
-  return { head: tableText(table([], terms)), row: (row) => tableText(table([row], terms).slice(1)), foot: () => '' };
+  return { head: formatCsv(table([], terms)), row: (row) => formatCsv(table([row], terms).slice(1)), foot: () => '' };
 }
 
 /** One document, so it's printed at the end. */
-function jsonPrinter({ task }: CodeBatch, terms: GradingTerms): RowPrinter {
-  const answer = (each: CodeRow): object => {
+function jsonPrinter({ task }: CodeAnswerBatch, terms: GradingConditions): RowPrinter {
+  const answer = (each: CodeAnswerRow): object => {
     const { row, name, verdict, linkNames, same } = each;
     const tests =
       'of' in verdict
@@ -97,9 +97,9 @@ const PROGRESS_MS = 200;
 
 /** Returns whether every student has passed. */
 export async function gradeClass(
-  batch: CodeBatch,
+  batch: CodeAnswerBatch,
   format: HomeworkFormat,
-  { version, ...options }: GradingOptions & GradingTerms,
+  { version, ...options }: GradingOptions & GradingConditions,
   { print, progress, style }: Terminal,
 ): Promise<boolean> {
   const printer = printers[format](batch, { seed: options.seed, version }, style);
@@ -122,5 +122,5 @@ export async function gradeClass(
   }
   const marked = markDuplicates(rows);
   print(printer.foot(marked));
-  return marked.filter(isCounted).every(({ verdict }) => verdict.kind === 'passed');
+  return marked.filter(isCountedRow).every(({ verdict }) => verdict.kind === 'passed');
 }

@@ -1,5 +1,5 @@
 /** The parent's side of `test FILE`: starts the child process, prints what it sends, and ends it if it's stuck. */
-import { PATIENCE_MS } from '../../session/homework/codeGrading.ts';
+import { GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
 import { COMMAND } from '../io/invocation.ts';
 import { EXIT } from '../parser/command.ts';
 import type { SourceFile } from '../reports/testReport.ts';
@@ -11,7 +11,7 @@ import { saveRuns, testProgressLine, type TestRunContext, type TestSettings } fr
 export async function testInChildProcess(
   file: SourceFile,
   { selection, nodes, verbose, links, json: isJson, runsFolder }: TestSettings,
-  { print, printError, progress, clearProgress, style, patienceMs = PATIENCE_MS, start = startCodeProcess }: TestRunContext,
+  { print, printError, progress, clearProgress, style, patienceMs = GRADING_TIMEOUT_MS, start = startCodeProcess }: TestRunContext,
   signal?: AbortSignal,
 ): Promise<number> {
   const code = { text: file.text, ...(nodes && { nodes }) };

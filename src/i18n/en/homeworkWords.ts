@@ -4,15 +4,15 @@
  */
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { Judged, NoVerdict } from '../../session/homework/batch.ts';
-import { type Duplicate, isCounted } from '../../session/homework/duplicates.ts';
-import type { ActionKind, TaskGoal } from '../../session/homework/task.ts';
-import type { GoalReached, Reached, TaskVerdict } from '../../session/homework/judgeAnswer.ts';
+import type { GradedRow, UngradableAnswer } from '../../session/homework/batch.ts';
+import { type DuplicateRef, isCountedRow } from '../../session/homework/duplicates.ts';
+import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
+import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/judgeAnswer.ts';
 import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { truncateText, countWithNoun, entry, spellNumber, node, term } from './nouns.ts';
 import { describeLinkError } from './shareWords.ts';
 
-const actionNames: Readonly<Record<ActionKind, string>> = {
+const actionNames: Readonly<Record<StudentActionKind, string>> = {
   request: 'send requests',
   crash: 'crash',
   restart: 'restart',
@@ -43,13 +43,13 @@ function goal(of: TaskGoal): RichText {
   return sentenceFor(goals, of);
 }
 
-const firstUnmetGoal = ({ goals: all }: Reached): GoalReached | undefined => all.find(({ holds }) => !holds);
+const firstUnmetGoal = ({ goals: all }: TaskProgress): GoalProgress | undefined => all.find(({ holds }) => !holds);
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 /** Truncates a student's name for use in a sentence. */
 const shortName = (name: string): string => truncateText(name, 40);
 
 /** The explanation of each verdict, as a clause without a full stop. Empty if the answer passed. */
-const verdictNotes: SentenceTable<TaskVerdict | NoVerdict> = {
+const verdictNotes: SentenceTable<TaskVerdict | UngradableAnswer> = {
   passed: () => [],
   notYet: (reached) => {
     const lacks = firstUnmetGoal(reached);
@@ -67,13 +67,13 @@ const verdictNotes: SentenceTable<TaskVerdict | NoVerdict> = {
   missing: () => say`no link`,
 };
 
-function copyNote({ same, mayBeCopied, verdict }: Judged): string | null {
+function copyNote({ same, mayBeCopied, verdict }: GradedRow): string | null {
   if (same === null || !mayBeCopied) return null;
   const count = 'actions' in verdict ? countWithNoun(verdict.actions, 'action') : 'actions';
   return same.times ? `same ${count} at the same times as ${shortName(same.as)}` : `same ${count} as ${shortName(same.as)}`;
 }
 
-const verdicts: Readonly<Record<(TaskVerdict | NoVerdict)['kind'], string>> = {
+const verdicts: Readonly<Record<(TaskVerdict | UngradableAnswer)['kind'], string>> = {
   passed: 'passed',
   notYet: 'not yet',
   overLimit: 'over the limit',
@@ -95,17 +95,17 @@ const nameless = (row: number): string => `row ${row}`;
 /** The verdict shown for a duplicate answer, so that a spreadsheet that counts "passed" gets the same total as the page. */
 export const NOT_COUNTED_LABEL = 'not counted';
 
-const rowVerdict = (row: Judged): string => (isCounted(row) ? verdicts[row.verdict.kind] : NOT_COUNTED_LABEL);
+const rowVerdict = (row: GradedRow): string => (isCountedRow(row) ? verdicts[row.verdict.kind] : NOT_COUNTED_LABEL);
 
 /** Explains that a row isn't counted because it duplicates another row. Null if it isn't a duplicate. */
-export function duplicateNote(duplicateOf: Duplicate | undefined): string | null {
+export function duplicateNote(duplicateOf: DuplicateRef | undefined): string | null {
   return duplicateOf === undefined
     ? null
     : `${NOT_COUNTED_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
-function note(graded: Judged): string {
+function note(graded: GradedRow): string {
   const { verdict, linkNames } = graded;
   return [
     duplicateNote(graded.duplicateOf),
@@ -117,7 +117,7 @@ function note(graded: Judged): string {
     .join('; ');
 }
 
-const quoted = (kinds: readonly ActionKind[]): string => kinds.map((kind) => `“${actionNames[kind]}”`).join(', ');
+const quoted = (kinds: readonly StudentActionKind[]): string => kinds.map((kind) => `“${actionNames[kind]}”`).join(', ');
 
 export const homeworkWords = {
   title: 'Homework',
@@ -128,7 +128,7 @@ export const homeworkWords = {
   note,
   columns,
   /** Builds the table for export, with a header row first. */
-  table: (rows: readonly Judged[]): (string | number | null)[][] => [
+  table: (rows: readonly GradedRow[]): (string | number | null)[][] => [
     Object.values(columns),
     ...rows.map((graded) => {
       const { verdict, name, row } = graded;
@@ -219,7 +219,7 @@ export const homeworkWords = {
     actions: (count: number, most: number | null) => (most === null ? `your actions ${count}` : `your actions ${count} of ${most}`),
     time: (ms: VirtualMs, most: VirtualMs | null) =>
       most === null ? `${formatMsAsSeconds(ms)} s` : `${formatMsAsSeconds(ms)} of ${formatMsAsSeconds(most)} s`,
-    allowed: (kinds: readonly ActionKind[], others: readonly ActionKind[]) => {
+    allowed: (kinds: readonly StudentActionKind[], others: readonly StudentActionKind[]) => {
       if (others.length === 0) return 'You may use everything.';
       return others.length < kinds.length
         ? `You may not use ${quoted(others)}.`

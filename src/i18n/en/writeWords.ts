@@ -11,11 +11,11 @@ import type { ObservedRuleCall } from '../../grader/rules/ruleHarm.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import type { TestTally } from '../../grader/testVerdict.ts';
 import type { RequestOp } from '../../raft/types.ts';
-import type { CodeRow } from '../../session/homework/codeBatch.ts';
-import type { GradingTerms } from '../../session/homework/codeGrade.ts';
-import type { CodeResult } from '../../session/homework/codeHomework.ts';
+import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
+import type { GradingConditions } from '../../session/homework/codeGrade.ts';
+import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
 import { say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
-import { isCounted } from '../../session/homework/duplicates.ts';
+import { isCountedRow } from '../../session/homework/duplicates.ts';
 import { coursePartTasks, stepTasks } from './courseTasks.ts';
 import { describeFailure } from './huntWords.ts';
 import { describeLinkError } from './shareWords.ts';
@@ -52,7 +52,7 @@ const missingDeclarations = {
 };
 
 /** Explains why the tests gave no score: the code hung, or a declaration that the tests require was removed. */
-function explainUngraded(result: Extract<CodeResult, { kind: 'stuck' | 'evades' }>): string {
+function explainUngraded(result: Extract<CodeTestResult, { kind: 'stuck' | 'evades' }>): string {
   return result.kind === 'stuck' ? 'The code didn’t come back, so the tests were ended.' : missingDeclarations[result.stage];
 }
 
@@ -64,7 +64,7 @@ function groupTally(tally: TestTally, size: number): string {
 
 const NOT_GRADED_LABEL = 'not judged';
 
-const rowVerdicts: Readonly<Record<CodeRow['verdict']['kind'], string>> = {
+const rowVerdicts: Readonly<Record<CodeAnswerRow['verdict']['kind'], string>> = {
   passed: 'passed',
   notYet: 'not yet',
   evades: 'not yet',
@@ -78,7 +78,7 @@ const rowVerdicts: Readonly<Record<CodeRow['verdict']['kind'], string>> = {
   missing: 'missing',
 };
 
-function verdictNote(verdict: CodeRow['verdict']): string | null {
+function verdictNote(verdict: CodeAnswerRow['verdict']): string | null {
   switch (verdict.kind) {
     case 'passed':
     case 'notRun':
@@ -107,7 +107,7 @@ function verdictNote(verdict: CodeRow['verdict']): string | null {
 }
 
 /** Lists the tests that an answer's score doesn't cover. */
-function untestedNotes(verdict: CodeRow['verdict']): string[] {
+function untestedNotes(verdict: CodeAnswerRow['verdict']): string[] {
   const { skipped = 0, leftOut = 0 } = 'of' in verdict ? verdict : {};
   return [
     ...(skipped > 0 ? [`${countWithNoun(skipped, 'test')} skipped`] : []),
@@ -116,7 +116,7 @@ function untestedNotes(verdict: CodeRow['verdict']): string[] {
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
-function rowNote({ verdict, linkNames, same, duplicateOf }: CodeRow): string {
+function rowNote({ verdict, linkNames, same, duplicateOf }: CodeAnswerRow): string {
   const alike = same && `same code as ${same.as === null ? 'the course’s solution' : truncateText(same.as, 40)}`;
   return [
     duplicateNote(duplicateOf),
@@ -129,9 +129,9 @@ function rowNote({ verdict, linkNames, same, duplicateOf }: CodeRow): string {
     .join('; ');
 }
 
-const rowVerdict = (row: CodeRow): string => (isCounted(row) ? rowVerdicts[row.verdict.kind] : NOT_COUNTED_LABEL);
-const rowName = ({ name, row }: CodeRow): string => name ?? `row ${row}`;
-const rowTests = ({ verdict }: CodeRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
+const rowVerdict = (row: CodeAnswerRow): string => (isCountedRow(row) ? rowVerdicts[row.verdict.kind] : NOT_COUNTED_LABEL);
+const rowName = ({ name, row }: CodeAnswerRow): string => name ?? `row ${row}`;
+const rowTests = ({ verdict }: CodeAnswerRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
 const columns = { row: 'row', name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };
 const assignmentTitle = (stage: CoursePart): string =>
   stage === 'holdOut' ? 'A whole Raft' : `Stage ${courseParts.indexOf(stage) + 1}: ${graderWords.stages[stage]}`;
@@ -266,7 +266,8 @@ export const writeRaftWords = {
     retryOf: (name: string) => `Try the code of ${name} again`,
     seed: 'Seed',
     badSeed: 'A seed is a whole number with at most 15 digits.',
-    terms: ({ seed, version }: GradingTerms) => `Graded with seed ${seed} by version ${version}. The same two give the same grades again.`,
+    terms: ({ seed, version }: GradingConditions) =>
+      `Graded with seed ${seed} by version ${version}. The same two give the same grades again.`,
     notJudged: NOT_GRADED_LABEL,
     notSaved: 'This browser can’t save the grades, so a crash would lose them. Use “Save as CSV”.',
     editorTests: 'This is the editor’s verdict. A grade comes from the table of all answers, which also uses your seed.',
@@ -282,7 +283,7 @@ export const writeRaftWords = {
     verdicts: [...Object.values(rowVerdicts), NOT_COUNTED_LABEL],
     note: rowNote,
     /** Builds the table for export, with a header row first. */
-    table: (rows: readonly CodeRow[], terms?: GradingTerms): string[][] => [
+    table: (rows: readonly CodeAnswerRow[], terms?: GradingConditions): string[][] => [
       [columns.name, columns.verdict, columns.tests, columns.note, 'seed', 'version', columns.row],
       ...rows.map((row) => [
         rowName(row),

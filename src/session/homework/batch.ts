@@ -6,18 +6,18 @@ import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/pieces.ts';
 import { kindOf } from '../links/link.ts';
 import { LinkDefect, type LinkTrouble } from '../links/linkContents.ts';
-import { beginningWith, isSeedOf, nameKey } from './beginning.ts';
-import { type Duplicate, isCounted, markDuplicates } from './duplicates.ts';
-import { judge, type TaskVerdict, textOf } from './judgeAnswer.ts';
-import type { HomeworkAnswer, Task } from './task.ts';
-import { readAnswer, readTask } from './taskLinks.ts';
+import { taskStartWithSeed, isStudentSeed, normalizeStudentName } from './beginning.ts';
+import { type DuplicateRef, isCountedRow, markDuplicates } from './duplicates.ts';
+import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './judgeAnswer.ts';
+import type { HomeworkAnswer, HomeworkTask } from './task.ts';
+import { readAnswerLink, readTaskLink } from './taskLinks.ts';
 
 /** One student's submission with its verdict, as a row of the results table. */
-export interface Judged {
+export interface GradedRow {
   readonly row: number;
   /** The student's name from the table, or else from the link. Null if neither has one. */
   readonly name: string | null;
-  readonly verdict: TaskVerdict | NoVerdict;
+  readonly verdict: TaskVerdict | UngradableAnswer;
   readonly answer: HomeworkAnswer | null;
   /** The answer's link, as a URL fragment starting with `#`. */
   readonly link: string | null;
@@ -28,69 +28,72 @@ export interface Judged {
   /** True if the similarity in `same` is unlikely to be a coincidence. */
   readonly mayBeCopied: boolean;
   /** The row that is counted in place of this one. Absent if this row is counted. */
-  readonly duplicateOf?: Duplicate;
+  readonly duplicateOf?: DuplicateRef;
 }
 
 /** Why a submission cannot be graded. */
-export type NoVerdict =
+export type UngradableAnswer =
   /** `trouble` is the link's error, or null if the text is not a link to this kind of answer. */
   | { readonly kind: 'unreadable'; readonly trouble: LinkTrouble | null }
   /** The student's cell in the table is empty. */
   | { readonly kind: 'missing' };
 
 /** The graded answers of a class. */
-export interface Batch {
+export interface GradedBatch {
   /**
    * The task that the answers are graded against: the given one, else one linked in the text, else the one that most answers
    * refer to. Null if there is none.
    */
-  readonly task: Task | null;
-  readonly rows: readonly Judged[];
+  readonly task: HomeworkTask | null;
+  readonly rows: readonly GradedRow[];
 }
 
 /**
  * Grades all answers found in `text`, against the task `given` if there is one. Yields its progress before each answer, so that
  * the caller can pause or cancel.
  */
-export function* judgeAll(text: string, given: Task | null): Resumable<{ readonly done: number; readonly of: number }, Batch> {
-  const { handed, tasks } = findAnswers(text);
-  const read = handed.map(readHanded);
+export function* gradeBatch(
+  text: string,
+  given: HomeworkTask | null,
+): Resumable<{ readonly done: number; readonly of: number }, GradedBatch> {
+  const { submissions, tasks } = findSubmissions(text);
+  const read = submissions.map(parseSubmission);
   const answers = read.flatMap(({ answer }) => (answer === null ? [] : [answer]));
-  const task = given ?? taskIn(tasks) ?? commonest(answers.map((answer) => answer.task));
-  const rows: Judged[] = [];
-  const before = new Map<string, Judged>();
+  const task = given ?? firstReadableTask(tasks) ?? mostCommonTask(answers.map((answer) => answer.task));
+  const rows: GradedRow[] = [];
+  const before = new Map<string, GradedRow>();
   for (const each of read) {
     yield { done: rows.length, of: read.length };
-    if (each.answer === null) rows.push({ ...each, ...LIKE_NOBODY });
-    else rows.push(judgeOne(each, each.answer, assertDefined(task, 'the task of some answer'), answers, before));
+    if (each.answer === null) rows.push({ ...each, ...NOT_SIMILAR });
+    else rows.push(gradeRow(each, each.answer, assertDefined(task, 'the task of some answer'), answers, before));
   }
   return { task, rows: markDuplicates(rows) };
 }
 
 /** Counts a class's results by outcome, for the page and the command line. Each student is counted once. */
-export function totalsOf({ rows }: Batch): Record<'students' | 'passed' | 'notYet' | 'invalid' | 'notCounted', number> {
-  const kinds = rows.filter(isCounted).map(({ verdict }) => verdict.kind);
+export function batchTotals({ rows }: GradedBatch): Record<'students' | 'passed' | 'notYet' | 'invalid' | 'notCounted', number> {
+  const kinds = rows.filter(isCountedRow).map(({ verdict }) => verdict.kind);
   const passed = kinds.filter((kind) => kind === 'passed').length;
   const notYet = kinds.filter((kind) => kind === 'notYet' || kind === 'overLimit').length;
   return { students: kinds.length, passed, notYet, invalid: kinds.length - passed - notYet, notCounted: rows.length - kinds.length };
 }
 
-type Likeness = Pick<Judged, 'same' | 'mayBeCopied'>;
+type Similarity = Pick<GradedRow, 'same' | 'mayBeCopied'>;
 
-const LIKE_NOBODY: Likeness = { same: null, mayBeCopied: false };
+const NOT_SIMILAR: Similarity = { same: null, mayBeCopied: false };
 /** Identical answers with fewer actions, such as a crash and a restart, are often just the obvious solution. */
-const COPIED_ACTIONS_MIN = 3;
+const MIN_ACTIONS_FOR_COPY = 3;
 
-type ReadRow = Omit<Judged, 'verdict' | 'answer' | keyof Likeness> &
-  ({ readonly answer: HomeworkAnswer } | { readonly answer: null; readonly verdict: NoVerdict });
+type ParsedRow = Omit<GradedRow, 'verdict' | 'answer' | keyof Similarity> &
+  ({ readonly answer: HomeworkAnswer } | { readonly answer: null; readonly verdict: UngradableAnswer });
 
-function readHanded({ row, name, link, empty }: Handed): ReadRow {
+function parseSubmission({ row, name, link, empty }: Submission): ParsedRow {
   const unread = { row, name, link, linkNames: null, answer: null };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
   if (kindOf(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
   try {
-    const answer = readAnswer(link);
-    const isOther = name !== null && nameKey(name) !== nameKey(answer.name);
+    const answer = readAnswerLink(link);
+    const isOther = name !== null && normalizeStudentName(name) !== normalizeStudentName(answer.name);
     return { row, name: name ?? answer.name, link, linkNames: isOther ? answer.name : null, answer };
   } catch (error) {
     if (error instanceof LinkDefect) return { ...unread, verdict: { kind: 'unreadable', trouble: error.trouble } };
@@ -98,24 +101,24 @@ function readHanded({ row, name, link, empty }: Handed): ReadRow {
   }
 }
 
-function judgeOne(
-  row: Omit<Judged, 'verdict' | keyof Likeness>,
+function gradeRow(
+  row: Omit<GradedRow, 'verdict' | keyof Similarity>,
   answer: HomeworkAnswer,
-  task: Task,
+  task: HomeworkTask,
   all: readonly HomeworkAnswer[],
-  before: Map<string, Judged>,
-): Judged {
-  const found = judge(answer, task);
-  const verdict = found.kind === 'otherSeed' ? { ...found, of: ownerOf(answer, task, all) } : found;
-  const judged = { ...row, verdict, ...LIKE_NOBODY };
+  before: Map<string, GradedRow>,
+): GradedRow {
+  const found = gradeRunAnswer(answer, task);
+  const verdict = found.kind === 'otherSeed' ? { ...found, of: findSeedOwner(answer, task, all) } : found;
+  const graded = { ...row, verdict, ...NOT_SIMILAR };
   // Invalid answers take no part in the comparison for copying.
-  return 'actions' in verdict ? { ...judged, ...sameAs(judged, answer, task, before) } : judged;
+  return 'actions' in verdict ? { ...graded, ...findSimilarAnswer(graded, answer, task, before) } : graded;
 }
 
-function taskIn(links: readonly string[]): Task | null {
+function firstReadableTask(links: readonly string[]): HomeworkTask | null {
   for (const link of links) {
     try {
-      return readTask(link);
+      return readTaskLink(link);
     } catch (error) {
       if (!(error instanceof LinkDefect)) throw error;
     }
@@ -123,44 +126,48 @@ function taskIn(links: readonly string[]): Task | null {
   return null;
 }
 
-function commonest(tasks: readonly Task[]): Task | null {
-  const alike = new Map<string, Task[]>();
+function mostCommonTask(tasks: readonly HomeworkTask[]): HomeworkTask | null {
+  const alike = new Map<string, HomeworkTask[]>();
   for (const task of tasks) {
-    const key = textOf(task);
+    const key = taskIdentityKey(task);
     if (alike.get(key)?.push(task) === undefined) alike.set(key, [task]);
   }
   return [...alike.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? null;
 }
 
 /** Returns the name of another student whose seed this answer uses, or null. */
-function ownerOf({ name, run }: HomeworkAnswer, task: Task, others: readonly HomeworkAnswer[]): string | null {
+function findSeedOwner({ name, run }: HomeworkAnswer, task: HomeworkTask, others: readonly HomeworkAnswer[]): string | null {
   const { seed } = run.run.setup;
   if (seed === task.start.run.setup.seed) return null;
-  return others.find((other) => nameKey(other.name) !== nameKey(name) && isSeedOf(task, other.name, seed))?.name ?? null;
+  return (
+    others.find((other) => normalizeStudentName(other.name) !== normalizeStudentName(name) && isStudentSeed(task, other.name, seed))
+      ?.name ?? null
+  );
 }
 
 /** Finds the first earlier answer with the same actions, and records this answer's actions in `before`. */
-function sameAs(judged: Judged, { run }: HomeworkAnswer, task: Task, before: Map<string, Judged>): Likeness {
-  const begins = beginningWith(task, run.run.setup.seed);
-  const own = run.run.branches[0]?.commands.slice(begins?.commands.length) ?? [];
-  if (begins === null || own.length === 0) return LIKE_NOBODY;
-  const withTimes = JSON.stringify(own.map(({ time, command }) => [time, command]));
-  const alone = JSON.stringify(own.map(({ command }) => command));
+function findSimilarAnswer(graded: GradedRow, { run }: HomeworkAnswer, task: HomeworkTask, before: Map<string, GradedRow>): Similarity {
+  const begins = taskStartWithSeed(task, run.run.setup.seed);
+  const studentCommands = run.run.branches[0]?.commands.slice(begins?.commands.length) ?? [];
+  if (begins === null || studentCommands.length === 0) return NOT_SIMILAR;
+  const withTimes = JSON.stringify(studentCommands.map(({ time, command }) => [time, command]));
+  const alone = JSON.stringify(studentCommands.map(({ command }) => command));
   const atTimes = before.get(withTimes);
   const first = atTimes ?? before.get(alone);
-  for (const key of [withTimes, alone]) if (!before.has(key)) before.set(key, judged);
+  for (const key of [withTimes, alone]) if (!before.has(key)) before.set(key, graded);
   // A student who submits twice has not copied.
-  if (first === undefined || first.name === null || nameKey(first.name) === nameKey(judged.name ?? '')) return LIKE_NOBODY;
+  if (first === undefined || first.name === null || normalizeStudentName(first.name) === normalizeStudentName(graded.name ?? ''))
+    return NOT_SIMILAR;
   const times = atTimes !== undefined;
   // A task opens paused, so everybody who acts before pressing Play acts at the same time. Links round times to a microsecond.
-  const hasChosenTime = own.some(({ time }) => time - begins.time > 0.001);
-  return { same: { as: first.name, times }, mayBeCopied: (times && hasChosenTime) || own.length >= COPIED_ACTIONS_MIN };
+  const hasChosenTime = studentCommands.some(({ time }) => time - begins.time > 0.001);
+  return { same: { as: first.name, times }, mayBeCopied: (times && hasChosenTime) || studentCommands.length >= MIN_ACTIONS_FOR_COPY };
 }
 
 // Parsing submissions as teachers collect them: links in plain text, or a table exported from a course system with a column of links.
 
 /** One student's submission in the pasted text or table, which may be empty or unreadable. */
-export interface Handed {
+export interface Submission {
   /** The line or row number in the text, starting at 1. */
   readonly row: number;
   /** The student's name in the table, or null if the table has none. */
@@ -171,8 +178,8 @@ export interface Handed {
   readonly empty: boolean;
 }
 
-export interface FoundAnswers {
-  readonly handed: readonly Handed[];
+export interface FoundSubmissions {
+  readonly submissions: readonly Submission[];
   /** The task links found anywhere in the text. */
   readonly tasks: readonly string[];
 }
@@ -182,36 +189,36 @@ const WHOLE_NAME = /^(full |student |display |your )?name( of student)?$|^studen
 const FIRST_NAME = /^(first|given) ?name$/i;
 const LAST_NAME = /^(last|sur|family) ?name$/i;
 /** The number of characters that are examined to guess a table's separator. */
-const TRIED = 100_000;
+const SEPARATOR_SAMPLE_CHARS = 100_000;
 
 /** Finds the answer links and task links in any text. Accepts plain lines, and tables separated by commas, semicolons, tabs or pipes. */
-export function findAnswers(text: string): FoundAnswers {
+export function findSubmissions(text: string): FoundSubmissions {
   // Mail programs that scan links rewrite their `#` as `%23`.
   const plain = text
     .normalize()
     .replace(/^\uFEFF/, '')
     .replaceAll(/%23(?=v\d)/gi, '#');
   const tasks = linksIn(plain, 't');
-  const rows = rowsOf(plain);
-  const column = columnOfLinks(rows);
-  if (column === null) return { handed: lines(plain), tasks };
-  const head = rowOfHeads(rows, column);
+  const rows = parseTable(plain);
+  const column = findLinkColumn(rows);
+  if (column === null) return { submissions: submissionsFromLines(plain), tasks };
+  const head = findHeaderRow(rows, column);
   const nameIn = nameReader(rows[head] ?? null, rows, column);
-  const handed = rows.flatMap((row, i): Handed[] => {
+  const handed = rows.flatMap((row, i): Submission[] => {
     const whole = row.join('\n');
     const [link = null] = linksIn(row[column] ?? '', 'a').concat(linksIn(whole, 'a'));
     if (i <= head || /^(?:```\w*)?$/.test(whole.trim()) || (link === null && linksIn(whole, 't').length > 0)) return [];
     return [{ row: i + 1, name: nameIn(row), link, empty: (row[column] ?? '').trim() === '' }];
   });
-  return { handed, tasks };
+  return { submissions: handed, tasks };
 }
 
 /** Formats `rows` as CSV. Text that a spreadsheet would interpret as a formula is prefixed with an apostrophe. */
-export function tableText(rows: readonly (readonly (string | number | null)[])[]): string {
-  return `${dsvFormat(',').formatRows(rows.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : harmless(cell ?? '')))))}\n`;
+export function formatCsv(rows: readonly (readonly (string | number | null)[])[]): string {
+  return `${dsvFormat(',').formatRows(rows.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : escapeFormula(cell ?? '')))))}\n`;
 }
 
-function harmless(text: string): string {
+function escapeFormula(text: string): string {
   return /^\s*[=+\-@\t\r]/.test(text) ? `'${text}` : text;
 }
 
@@ -221,11 +228,11 @@ function linksIn(text: string, kind: 'a' | 't'): string[] {
 }
 
 /** Splits `text` into cells, using the separator in Excel's `sep=` line, or else the one that occurs in most rows. */
-function rowsOf(text: string): string[][] {
+function parseTable(text: string): string[][] {
   const named = /^"?sep=([,;\t|])/i.exec(text)?.[1];
   const tried = ['\t', ';', ',', '|'].map((separator) => {
     const split = dsvFormat(separator)
-      .parseRows(text.slice(0, TRIED))
+      .parseRows(text.slice(0, SEPARATOR_SAMPLE_CHARS))
       .filter(({ length }) => length > 1);
     return { separator, rows: split.length, cells: split.flat().length };
   });
@@ -234,14 +241,14 @@ function rowsOf(text: string): string[][] {
 }
 
 function widthOf(rows: readonly (readonly string[])[]): number {
-  return rows.reduce((most, { length }) => Math.max(most, length), 0);
+  return rows.reduce((max, { length }) => Math.max(max, length), 0);
 }
 
 /**
  * Returns the index of the header row, or -1 if the table starts with an answer. A title may precede the header, and students
  * without an answer may follow it.
  */
-function rowOfHeads(rows: readonly (readonly string[])[], links: number): number {
+function findHeaderRow(rows: readonly (readonly string[])[], links: number): number {
   const above = rows.slice(
     0,
     rows.findIndex((row) => linksIn(row.join('\n'), 'a').length > 0),
@@ -254,13 +261,13 @@ function rowOfHeads(rows: readonly (readonly string[])[], links: number): number
 }
 
 /** Returns the column with the most answer links, or null if the text is not a table of answers. */
-function columnOfLinks(rows: readonly (readonly string[])[]): number | null {
+function findLinkColumn(rows: readonly (readonly string[])[]): number | null {
   const counts = Array.from({ length: widthOf(rows) }, () => 0);
   if (counts.length < 2) return null;
   for (const row of rows)
     for (const [column, cell] of row.entries()) if (linksIn(cell, 'a').length > 0) counts[column] = (counts[column] ?? 0) + 1;
-  const most = counts.reduce((a, b) => Math.max(a, b));
-  return most === 0 ? null : counts.lastIndexOf(most);
+  const max = counts.reduce((a, b) => Math.max(a, b));
+  return max === 0 ? null : counts.lastIndexOf(max);
 }
 
 /**
@@ -291,8 +298,8 @@ function nameReader(
  * Treats each answer link in plain text as a submission. A line with some other link, except a task link, is reported as
  * unreadable. All other lines are ignored.
  */
-function lines(text: string): Handed[] {
-  return text.split(/\r?\n/).flatMap((line, i): Handed[] => {
+function submissionsFromLines(text: string): Submission[] {
+  return text.split(/\r?\n/).flatMap((line, i): Submission[] => {
     const links = linksIn(line, 'a');
     if (links.length > 0) return links.map((link) => ({ row: i + 1, name: null, link, empty: false }));
     const isOther = /https?:\/\/|#v\d/.test(line) && linksIn(line, 't').length === 0;

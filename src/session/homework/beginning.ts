@@ -17,10 +17,10 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { HomeworkRunInfo } from '../contract/frame.ts';
 import { emptyStory } from '../facts/story/untold.ts';
-import { forbiddenCommands, type HeldRun, type HomeworkAnswer, type Task } from './task.ts';
+import { forbiddenCommands, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 
 /** The run up to the moment at which a student takes over. */
-export interface TaskBeginning {
+export interface TaskStart {
   readonly setup: RunSetup;
   readonly commands: readonly RecordedCommand[];
   readonly time: VirtualMs;
@@ -29,73 +29,73 @@ export interface TaskBeginning {
 }
 
 /** The maximum number of events that a run may have before a homework task starts. */
-export const BEGINNING_EVENTS_MAX = 100_000;
+export const MAX_TASK_START_EVENTS = 100_000;
 /** These two limits keep the search for a student's seed to a fraction of a second. */
-const SEARCHED_EVENTS = 10_000;
-const SEEDS_MOST = 40;
+const SEED_SEARCH_EVENTS = 10_000;
+const MAX_SEEDS_TRIED = 40;
 
 /** Returns the start of the task for the student called `name`. Null if the teacher's run is too long to be the start of a task. */
-export function beginningFor(task: Task, name: string): TaskBeginning | null {
+export function taskStartForStudent(task: HomeworkTask, name: string): TaskStart | null {
   if (task.ownSeeds) {
     for (let nth = 0; nth < seedsTried(task); nth += 1) {
-      const found = beginningWith(task, seedOf(task, name, nth));
+      const found = taskStartWithSeed(task, deriveSeed(task, name, nth));
       if (found !== null) return found;
     }
   }
-  return beginningWith(task, task.start.run.setup.seed);
+  return taskStartWithSeed(task, task.start.run.setup.seed);
 }
 
 /**
  * Returns the start of the task with this seed. Null if the seed does not lead to the same roles, terms and logs as in the
  * teacher's run.
  */
-export function beginningWith(task: Task, seed: number): TaskBeginning | null {
-  const meant = playedTo(task, task.start.run.setup.seed);
-  if (meant === null || seed === task.start.run.setup.seed) return meant?.beginning ?? null;
-  const other = playedTo(task, seed);
-  return other?.stands === meant.stands ? other.beginning : null;
+export function taskStartWithSeed(task: HomeworkTask, seed: number): TaskStart | null {
+  const original = cachedStart(task, task.start.run.setup.seed);
+  if (original === null || seed === task.start.run.setup.seed) return original?.beginning ?? null;
+  const other = cachedStart(task, seed);
+  return other?.fingerprint === original.fingerprint ? other.beginning : null;
 }
 
 /** Returns whether `seed` is one that the task may assign to the student called `name`. */
-export function isSeedOf(task: Task, name: string, seed: number): boolean {
-  if (seed === task.start.run.setup.seed) return !task.ownSeeds || beginningFor(task, name)?.setup.seed === seed;
-  return task.ownSeeds && Array.from({ length: seedsTried(task) }, (_, nth) => seedOf(task, name, nth)).includes(seed);
+export function isStudentSeed(task: HomeworkTask, name: string, seed: number): boolean {
+  if (seed === task.start.run.setup.seed) return !task.ownSeeds || taskStartForStudent(task, name)?.setup.seed === seed;
+  return task.ownSeeds && Array.from({ length: seedsTried(task) }, (_, nth) => deriveSeed(task, name, nth)).includes(seed);
 }
 
 /** Normalises a student's name for comparison, ignoring case, extra white space and Unicode variants. */
-export function nameKey(name: string): string {
+export function normalizeStudentName(name: string): string {
   return name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 }
 
-function seedsTried({ start }: Task): number {
-  return Math.min(SEEDS_MOST, Math.ceil(SEARCHED_EVENTS / Math.max(1, start.run.events)));
+function seedsTried({ start }: HomeworkTask): number {
+  return Math.min(MAX_SEEDS_TRIED, Math.ceil(SEED_SEARCH_EVENTS / Math.max(1, start.run.events)));
 }
 
 /**
  * Derives the student's `nth` candidate seed. It hashes only values that do not depend on the link format, so that later versions
  * derive the same seeds.
  */
-function seedOf({ title, text, start: { run } }: Task, name: string, nth: number): number {
+function deriveSeed({ title, text, start: { run } }: HomeworkTask, name: string, nth: number): number {
   const hash = createHash();
-  for (const part of [title, text, String(run.setup.seed), String(Math.round(run.time * 1000)), nameKey(name), String(nth)])
+  for (const part of [title, text, String(run.setup.seed), String(Math.round(run.time * 1000)), normalizeStudentName(name), String(nth)])
     hashText(hash, part);
   return Number.parseInt(hashDigest(hash).slice(0, 8), 16);
 }
 
-interface PlayedBeginning {
-  readonly beginning: TaskBeginning;
+interface SimulatedStart {
+  readonly beginning: TaskStart;
   /** The roles, terms and logs as a string, which must be the same for every student. */
-  readonly stands: string;
+  readonly fingerprint: string;
 }
 
 /** Caches the simulated starts of each task by seed, because grading a class needs each one several times. */
-const known = new WeakMap<Task, Map<number, PlayedBeginning | null>>();
+const startCache = new WeakMap<HomeworkTask, Map<number, SimulatedStart | null>>();
 
-function playedTo(task: Task, seed: number): PlayedBeginning | null {
-  const bySeed = known.get(task) ?? new Map<number, PlayedBeginning | null>();
-  known.set(task, bySeed);
+function cachedStart(task: HomeworkTask, seed: number): SimulatedStart | null {
+  const bySeed = startCache.get(task) ?? new Map<number, SimulatedStart | null>();
+  startCache.set(task, bySeed);
   let played = bySeed.get(seed);
-  if (played === undefined) bySeed.set(seed, (played = play(task, seed)));
+  if (played === undefined) bySeed.set(seed, (played = simulateStart(task, seed)));
   return played;
 }
 
@@ -103,19 +103,19 @@ function playedTo(task: Task, seed: number): PlayedBeginning | null {
  * Simulates the run up to the task's start. With the teacher's seed this is an exact replay. With another seed, the same commands
  * are issued at the same times; the result is null if one of them is impossible.
  */
-function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
-  if (run.events > BEGINNING_EVENTS_MAX) return null;
+function simulateStart({ start: { run } }: HomeworkTask, seed: number): SimulatedStart | null {
+  if (run.events > MAX_TASK_START_EVENTS) return null;
   const recorded = run.branches[0]?.commands ?? [];
-  const asItWas = seed === run.setup.seed;
+  const isOriginalSeed = seed === run.setup.seed;
   const setup = { ...run.setup, seed };
-  const { simulation, host } = startInlineRun(setup, asItWas ? recorded : []);
+  const { simulation, host } = startInlineRun(setup, isOriginalSeed ? recorded : []);
   // A run that reaches the same state has a similar number of events. The limit is needed because a link is untrusted input.
-  const most = asItWas ? run.events : 2 * run.events + 1000;
+  const maxEvents = isOriginalSeed ? run.events : 2 * run.events + 1000;
   const playTo = (time: VirtualMs): void => {
-    while (simulation.eventCount < most && runOneEvent(simulation, host, time));
+    while (simulation.eventCount < maxEvents && runOneEvent(simulation, host, time));
   };
   try {
-    for (const { time, command } of asItWas ? [] : recorded) {
+    for (const { time, command } of isOriginalSeed ? [] : recorded) {
       playTo(time);
       // A message id has no meaning in a run with another seed.
       if ('message' in command || simulation.whyNot(command) !== null) return null;
@@ -126,14 +126,14 @@ function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
     if (error instanceof LimitReached) return null;
     throw error;
   }
-  if (!asItWas && simulation.eventCount >= most) return null;
-  const stands = simulation.observed.map(({ status, node, disk }) => {
+  if (!isOriginalSeed && simulation.eventCount >= maxEvents) return null;
+  const fingerprint = simulation.observed.map(({ status, node, disk }) => {
     const { currentTerm, log } = node ?? disk;
     return [status, node?.role, currentTerm, node?.commitIndex, log.snapshotIndex, log.entries.map(({ term }) => term)];
   });
   return {
     beginning: { setup, commands: simulation.run().commands, time: run.time, events: simulation.eventCount },
-    stands: JSON.stringify(stands),
+    fingerprint: JSON.stringify(fingerprint),
   };
 }
 
@@ -143,13 +143,13 @@ function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
  * Builds the run on which the student called `name` works. If `name` is null, it has the teacher's seed. Null if the task's start
  * cannot be simulated.
  */
-export function keptTask(task: Task, link: string, name: string | null): SavedRun | null {
-  const begins = beginningFor(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
+export function taskToSavedRun(task: HomeworkTask, link: string, name: string | null): SavedRun | null {
+  const begins = taskStartForStudent(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
   if (begins === null) return null;
   const { setup, commands, time, events } = begins;
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: time, endEvents: events, commands };
   return {
-    ...marked(task, begins, { link, name, answer: null, forbidden: forbiddenCommands(task) }),
+    ...homeworkStory(task, begins, { link, name, answer: null, forbidden: forbiddenCommands(task) }),
     setup,
     branches: [branch],
     branch: 0,
@@ -159,14 +159,14 @@ export function keptTask(task: Task, link: string, name: string | null): SavedRu
 }
 
 /** Builds the run for reviewing a submitted answer, positioned at the moment of submission. */
-export function keptAnswer({ task, name, run: { run } }: HomeworkAnswer, taskLink: string, answer: string): SavedRun {
+export function answerToSavedRun({ task, name, run: { run } }: HomeworkAnswer, taskLink: string, answer: string): SavedRun {
   const { time, events, branches } = task.start.run;
-  return { ...run, ...marked(task, { time, events, commands: branches[0]?.commands ?? [] }, { link: taskLink, name, answer }) };
+  return { ...run, ...homeworkStory(task, { time, events, commands: branches[0]?.commands ?? [] }, { link: taskLink, name, answer }) };
 }
 
-function marked(
-  { title }: Task,
-  { events: event, time, commands }: Omit<TaskBeginning, 'setup'>,
+function homeworkStory(
+  { title }: HomeworkTask,
+  { events: event, time, commands }: Omit<TaskStart, 'setup'>,
   mark: Omit<HomeworkRunInfo, 'begins'>,
 ): Pick<SavedRun, 'title' | 'story'> {
   return { title, story: { ...emptyStory(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };
@@ -176,7 +176,7 @@ function marked(
  * Cuts a run off at its cursor, and drops its other branches and its story. `commands` is the number of commands issued up to the
  * cursor.
  */
-export function endedNow({ run, made }: HeldRun, commands: number): HeldRun {
+export function truncateRunAtCursor({ run, made }: HomeworkRun, commands: number): HomeworkRun {
   const { time, events } = run;
   const shown = assertDefined(
     run.branches.find(({ id }) => id === run.branch),

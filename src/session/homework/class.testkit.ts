@@ -6,12 +6,12 @@ import { TestPage } from '../engine/page.testkit.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { seenOf } from '../links/linkContents.ts';
-import { endedNow, keptTask } from './beginning.ts';
-import { actionKinds, type HeldRun, type HomeworkAnswer, type Task } from './task.ts';
-import { writeAnswer, writeTask } from './taskLinks.ts';
+import { truncateRunAtCursor, taskToSavedRun } from './beginning.ts';
+import { studentActionKinds, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
+import { writeAnswerLink, writeTaskLink } from './taskLinks.ts';
 
 /** A test page on which a teacher prepares a homework task, or a student solves one. */
-export class Desk extends TestPage {
+export class HomeworkTestPage extends TestPage {
   readonly #keeper = new RunKeeper();
 
   override applyUpdate(update: EngineUpdate): EngineUpdate {
@@ -21,17 +21,17 @@ export class Desk extends TestPage {
   }
 
   /** The run up to the cursor, as the page would submit it. */
-  get run(): HeldRun {
+  get run(): HomeworkRun {
     const { frame, events } = this.state;
     const run = assertDefined(this.#keeper.kept({ frame, story: null }, frame.time), 'a run');
-    return endedNow({ run, made: { core: RUN_VERSION, seen: seenOf(frame, events) } }, frame.moment.commands);
+    return truncateRunAtCursor({ run, made: { core: RUN_VERSION, seen: seenOf(frame, events) } }, frame.moment.commands);
   }
 
   /** Opens the task for the student called `name`. */
-  static async begin(task: Task, name: string): Promise<Desk> {
-    const desk = new Desk();
-    desk.applyUpdate(await desk.engine.reopen(assertDefined(keptTask(task, writeTask(task), name), 'its beginning')));
-    return desk;
+  static async begin(task: HomeworkTask, name: string): Promise<HomeworkTestPage> {
+    const page = new HomeworkTestPage();
+    page.applyUpdate(await page.engine.reopen(assertDefined(taskToSavedRun(task, writeTaskLink(task), name), 'its beginning')));
+    return page;
   }
 
   /** Issues a command at the current time. */
@@ -41,16 +41,16 @@ export class Desk extends TestPage {
 }
 
 /** Builds a task on a three-node cluster, whose goal is that the leader is down and another node leads. */
-export async function makeTask(change: Partial<Task> = {}): Promise<Task> {
-  const desk = new Desk();
-  await desk.open();
-  await desk.play(600);
-  const { leader } = desk;
+export async function makeTask(change: Partial<HomeworkTask> = {}): Promise<HomeworkTask> {
+  const page = new HomeworkTestPage();
+  await page.open();
+  await page.play(600);
+  const { leader } = page;
   return {
     title: 'Another leader',
     text: 'Crash the leader, and wait.',
-    start: desk.run,
-    allowed: actionKinds.filter((kind) => kind !== 'timeout'),
+    start: page.run,
+    allowed: studentActionKinds.filter((kind) => kind !== 'timeout'),
     goals: [
       { kind: 'down', node: leader.id },
       { kind: 'leaders', count: 1 },
@@ -62,12 +62,12 @@ export async function makeTask(change: Partial<Task> = {}): Promise<Task> {
 }
 
 /** Builds the answer of a student who crashes the leader `waits` virtual ms after the task's start. */
-export async function answerOf(task: Task, name: string, waits = 0): Promise<HomeworkAnswer> {
-  const desk = await Desk.begin(task, name);
-  if (waits > 0) await desk.play(desk.state.frame.time + waits);
-  await desk.act({ type: 'crash', node: desk.leader.id });
-  await desk.play(desk.state.frame.time + 1000);
-  return { task, name, run: desk.run };
+export async function makeAnswer(task: HomeworkTask, name: string, waits = 0): Promise<HomeworkAnswer> {
+  const page = await HomeworkTestPage.begin(task, name);
+  if (waits > 0) await page.play(page.state.frame.time + waits);
+  await page.act({ type: 'crash', node: page.leader.id });
+  await page.play(page.state.frame.time + 1000);
+  return { task, name, run: page.run };
 }
 
-export const linkTo = (answer: HomeworkAnswer): string => `https://example.org/raft/${writeAnswer(answer)}`;
+export const answerUrl = (answer: HomeworkAnswer): string => `https://example.org/raft/${writeAnswerLink(answer)}`;

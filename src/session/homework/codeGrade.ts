@@ -1,9 +1,9 @@
 /** Defines the grade of an answer to a coding task. codeGrading.ts computes it. */
-import type { CodeResult } from './codeHomework.ts';
+import type { CodeTestResult } from './codeHomework.ts';
 
 export type CodeGrade =
   /** `needsSeed` means that the code passes with the editor's seed but fails with the teacher's. */
-  | (CodeResult & { readonly needsSeed?: true })
+  | (CodeTestResult & { readonly needsSeed?: true })
   | { readonly kind: 'outOfMemory' }
   /** The page was closed or crashed while this answer was running. */
   | { readonly kind: 'interrupted' }
@@ -11,15 +11,15 @@ export type CodeGrade =
   | { readonly kind: 'gradingFailed'; readonly error: string };
 
 /** The kinds of grade that say nothing about the answer, because a slow or failing machine can cause them. */
-export const NOT_JUDGED: readonly string[] = ['stuck', 'interrupted', 'gradingFailed'] satisfies CodeGrade['kind'][];
+export const INCONCLUSIVE_GRADES: readonly string[] = ['stuck', 'interrupted', 'gradingFailed'] satisfies CodeGrade['kind'][];
 
 /** The random seed and the program version used for grading. With the same two, a grade can be reproduced. */
-export interface GradingTerms {
+export interface GradingConditions {
   readonly seed: number;
   readonly version: string;
 }
 
 /** Parses a seed of up to 15 decimal digits. Null if the text is anything else. */
-export function readSeed(text: string): number | null {
+export function parseSeed(text: string): number | null {
   return /^\d{1,15}$/.test(text.trim()) ? Number(text) : null;
 }

@@ -12,20 +12,20 @@
 import type { SubmissionThreadMessage, GraderThreadMessage, GraderReport } from '../../grader/grading/gradingProtocol.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
 import type { SandboxThread, ThreadListener } from '../sandbox/sandboxThread.ts';
-import { type CodeGrade, NOT_JUDGED } from './codeGrade.ts';
-import { type CodeTask, requestOfTask, resultOf } from './codeHomework.ts';
+import { type CodeGrade, INCONCLUSIVE_GRADES } from './codeGrade.ts';
+import { type CodeTask, gradingRequestForTask, summarizeTestVerdicts } from './codeHomework.ts';
 
-export function drawSeed(): number {
+export function randomSeed(): number {
   const [drawn = 0] = crypto.getRandomValues(new Uint32Array(1));
   return drawn;
 }
 
 /** Identifies a grading thread: `answer` runs the student's code, and `grader` checks its output. */
-export type GradingRole = 'answer' | 'grader';
+export type GradingThreadRole = 'answer' | 'grader';
 
 export interface GradingOptions {
   /** Starts a thread, which must reply to each message with `{ reply }` or `{ error }`. */
-  readonly start: (role: GradingRole, listener: ThreadListener) => SandboxThread;
+  readonly start: (role: GradingThreadRole, listener: ThreadListener) => SandboxThread;
   readonly seed: number;
   /** How many ms a thread may take for one batch in the first attempt. */
   readonly patienceMs?: number | undefined;
@@ -33,23 +33,30 @@ export interface GradingOptions {
 }
 
 /** The default time that a grading thread may take for one batch of output. */
-export const PATIENCE_MS = 15_000;
+export const GRADING_TIMEOUT_MS = 15_000;
 /** A whole attempt may take this many times the timeout for one batch. */
-const TRY_FACTOR = 20;
+const ATTEMPT_TIMEOUT_FACTOR = 20;
 /** The second attempt's timeouts are this many times those of the first. */
-const RETRY_FACTOR = 3;
+const RETRY_TIMEOUT_FACTOR = 3;
 
 /**
  * Runs a task's tests against a student's code, and returns the grade. Never rejects; resolves to null if `signal` aborts. Grade
  * one answer at a time, so that a second attempt has the machine to itself.
  */
 export async function gradeAnswer(task: CodeTask, code: string, options: GradingOptions): Promise<CodeGrade | null> {
-  const { patienceMs = PATIENCE_MS } = options;
-  const grade = await tryOnce(task, code, options, patienceMs);
-  return grade !== null && NOT_JUDGED.includes(grade.kind) ? tryOnce(task, code, options, RETRY_FACTOR * patienceMs) : grade;
+  const { patienceMs = GRADING_TIMEOUT_MS } = options;
+  const grade = await attemptGrading(task, code, options, patienceMs);
+  return grade !== null && INCONCLUSIVE_GRADES.includes(grade.kind)
+    ? attemptGrading(task, code, options, RETRY_TIMEOUT_FACTOR * patienceMs)
+    : grade;
 }
 
-function tryOnce(task: CodeTask, code: string, { start, seed, signal }: GradingOptions, patienceMs: number): Promise<CodeGrade | null> {
+function attemptGrading(
+  task: CodeTask,
+  code: string,
+  { start, seed, signal }: GradingOptions,
+  patienceMs: number,
+): Promise<CodeGrade | null> {
   if (signal?.aborted === true) return Promise.resolve(null);
   return new Promise((resolve) => {
     const cleanUps: (() => void)[] = [];
@@ -65,15 +72,15 @@ function tryOnce(task: CodeTask, code: string, { start, seed, signal }: GradingO
       return () => clearTimeout(timer);
     };
     /** Starts a thread, and returns a function that sends it a request. Requests never settle once the attempt has ended. */
-    const connect = (role: GradingRole): ((order: unknown) => Promise<unknown>) => {
-      let owed: { readonly settle: (reply: unknown) => void; readonly cancel: () => void } | null = null;
+    const connect = (role: GradingThreadRole): ((order: unknown) => Promise<unknown>) => {
+      let pending: { readonly settle: (reply: unknown) => void; readonly cancel: () => void } | null = null;
       const thread = start(role, {
-        hear(said) {
-          const { reply, error } = said as { reply?: unknown; error?: unknown };
-          if (owed === null || error !== undefined) return fail(error ?? 'A thread sent what nobody had asked for.');
-          owed.cancel();
-          owed.settle(reply);
-          owed = null;
+        hear(message) {
+          const { reply, error } = message as { reply?: unknown; error?: unknown };
+          if (pending === null || error !== undefined) return fail(error ?? 'A thread sent what nobody had asked for.');
+          pending.cancel();
+          pending.settle(reply);
+          pending = null;
           return undefined;
         },
         died(death) {
@@ -85,25 +92,25 @@ function tryOnce(task: CodeTask, code: string, { start, seed, signal }: GradingO
         owes: () => false,
       });
       cleanUps.push(() => {
-        owed?.cancel();
+        pending?.cancel();
         thread.end();
       });
       return (order) =>
         new Promise((settle) => {
           if (isOver) return;
-          owed = { settle, cancel: deadline(patienceMs) };
+          pending = { settle, cancel: deadline(patienceMs) };
           thread.send(order);
         });
     };
     const abort = (): void => end(null);
     signal?.addEventListener('abort', abort);
-    cleanUps.push(() => signal?.removeEventListener('abort', abort), deadline(TRY_FACTOR * patienceMs));
+    cleanUps.push(() => signal?.removeEventListener('abort', abort), deadline(ATTEMPT_TIMEOUT_FACTOR * patienceMs));
     const grade = async (): Promise<CodeGrade> => {
       const threads = { answer: connect('answer'), grader: connect('grader') } as GradingThreads;
       // An answer that fails in the student's editor must not pass because of a lucky seed.
-      const known = await gradeWith(threads, task, requestOfTask(task, code));
+      const known = await gradeWith(threads, task, gradingRequestForTask(task, code));
       if (known.kind !== 'passed') return known;
-      const drawn = await gradeWith(threads, task, { ...requestOfTask(task, code), seed });
+      const drawn = await gradeWith(threads, task, { ...gradingRequestForTask(task, code), seed });
       return drawn.kind === 'notYet' ? { ...drawn, needsSeed: true } : drawn;
     };
     grade().then(end, fail);
@@ -125,7 +132,7 @@ async function gradeWith({ answer, grader }: GradingThreads, { stage }: CodeTask
     if (report?.is === 'outOfMemory') return { kind: 'outOfMemory' };
     batch = await next;
     if (report === null) continue;
-    const result = resultOf(stage, request.code.text, report.verdicts);
+    const result = summarizeTestVerdicts(stage, request.code.text, report.verdicts);
     // The source can declare that it saves its own state and then undo that at run time, so check what the grader observed.
     return result.kind === 'passed' && stage === 'disk' && !report.traits.savesByHand ? { kind: 'evades', stage } : result;
   }

@@ -3,20 +3,27 @@ import { runToCompletion } from '../../base/pieces.ts';
 import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepTexts.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { LinkDefect } from '../links/linkContents.ts';
-import { judgeAll } from './batch.ts';
-import { type CodeBatch, codeBatchOf } from './codeBatch.ts';
-import { type CodeTask, readCodeAnswer, readCodeTask, resultOf, writeCodeAnswer, writeCodeTask } from './codeHomework.ts';
-import { saveGrades, underTerms, withSavedGrades } from './savedGrades.ts';
+import { gradeBatch } from './batch.ts';
+import { type CodeAnswerBatch, parseCodeBatch } from './codeBatch.ts';
+import {
+  type CodeTask,
+  readCodeAnswerLink,
+  readCodeTaskLink,
+  summarizeTestVerdicts,
+  writeCodeAnswerLink,
+  writeCodeTaskLink,
+} from './codeHomework.ts';
+import { saveGrades, withGradingConditions, withSavedGrades } from './savedGrades.ts';
 
 const task: CodeTask = { title: 'Votes', text: 'Until Friday.', stage: 'vote' };
 const own = starterSourceOfPart('vote');
-const link = (name: string, code = own, to = task): string => `https://example.org/${writeCodeAnswer({ task: to, name, code })}`;
+const link = (name: string, code = own, to = task): string => `https://example.org/${writeCodeAnswerLink({ task: to, name, code })}`;
 
 it('holds a task and an answer whole, and says when a link was cut', () => {
   const answer = { task, name: 'Zoë', code: `${own}\n// § “ü” \t😀\n` };
-  expect([readCodeTask(writeCodeTask(task)), readCodeAnswer(writeCodeAnswer(answer))]).toEqual([task, answer]);
-  expect(() => readCodeAnswer(writeCodeAnswer(answer).slice(0, -9))).toThrow(LinkDefect);
-  expect(() => readCodeTask(writeCodeTask({ ...task, stage: 'later' as never }))).toThrow(LinkDefect);
+  expect([readCodeTaskLink(writeCodeTaskLink(task)), readCodeAnswerLink(writeCodeAnswerLink(answer))]).toEqual([task, answer]);
+  expect(() => readCodeAnswerLink(writeCodeAnswerLink(answer).slice(0, -9))).toThrow(LinkDefect);
+  expect(() => readCodeTaskLink(writeCodeTaskLink({ ...task, stage: 'later' as never }))).toThrow(LinkDefect);
 });
 
 describe('many answers', () => {
@@ -31,7 +38,7 @@ describe('many answers', () => {
       'Flo,',
       `Ann,${link('Ann')}`,
     ];
-    const batch = codeBatchOf(`\uFEFF${table.join('\r\n')}`, null);
+    const batch = parseCodeBatch(`\uFEFF${table.join('\r\n')}`, null);
     expect(batch?.task).toEqual(task);
     expect(batch?.rows.map(({ verdict, same, linkNames }) => [verdict.kind, same, linkNames])).toEqual([
       ['notRun', null, null],
@@ -46,7 +53,7 @@ describe('many answers', () => {
 
   it('are held against the task that is linked among them', () => {
     const other = { ...task, title: 'Another' };
-    expect(codeBatchOf([writeCodeTask(other), link('Ann')].join('\n'), null)?.rows[0]?.verdict).toEqual({
+    expect(parseCodeBatch([writeCodeTaskLink(other), link('Ann')].join('\n'), null)?.rows[0]?.verdict).toEqual({
       kind: 'otherTask',
       title: 'Votes',
     });
@@ -54,27 +61,32 @@ describe('many answers', () => {
 
   it('are no batch of code when most are runs, and one among those is never run', () => {
     const text = ['#v1.a.AAAAAAAA', '#v1.a.BBBBBBBB', link('Ann')].join('\n');
-    expect(codeBatchOf(text, null)).toBeNull();
-    expect(runToCompletion(judgeAll(text, null)).rows[2]?.verdict).toEqual({ kind: 'unreadable', trouble: null });
+    expect(parseCodeBatch(text, null)).toBeNull();
+    expect(runToCompletion(gradeBatch(text, null)).rows[2]?.verdict).toEqual({ kind: 'unreadable', trouble: null });
   });
 });
 
 it('passes no stage whose work was taken out', () => {
   const passed: TestVerdict = { test: 'keepsVote', status: 'passed', finding: null };
   const saving = referenceSourceOfPart('disk');
-  expect(resultOf('disk', saving, [passed]).kind).toBe('passed');
-  expect(resultOf('disk', saving.replace('export const savesByHand', '// $&'), [passed]).kind).toBe('evades');
-  expect(resultOf('snapshots', own, [{ ...passed, status: 'skipped' }]).kind).toBe('evades');
-  expect(resultOf('vote', own, []).kind).toBe('notYet');
-  expect(resultOf('vote', own, [{ ...passed, status: 'skipped' }]).kind).toBe('notYet');
-  expect(resultOf('vote', own, [passed, { ...passed, status: 'waiting' }])).toMatchObject({ kind: 'notYet', passed: 1, of: 2 });
+  expect(summarizeTestVerdicts('disk', saving, [passed]).kind).toBe('passed');
+  expect(summarizeTestVerdicts('disk', saving.replace('export const savesByHand', '// $&'), [passed]).kind).toBe('evades');
+  expect(summarizeTestVerdicts('snapshots', own, [{ ...passed, status: 'skipped' }]).kind).toBe('evades');
+  expect(summarizeTestVerdicts('vote', own, []).kind).toBe('notYet');
+  expect(summarizeTestVerdicts('vote', own, [{ ...passed, status: 'skipped' }]).kind).toBe('notYet');
+  expect(summarizeTestVerdicts('vote', own, [passed, { ...passed, status: 'waiting' }])).toMatchObject({
+    kind: 'notYet',
+    passed: 1,
+    of: 2,
+  });
 });
 
 it('saves each grade for its own link and seed, and the answer under way as interrupted', () => {
   let saved: string | null = null;
   const storage = { read: () => saved, write: (text: string) => ((saved = text), true) };
-  const read = (...links: string[]): CodeBatch => withSavedGrades(storage, codeBatchOf(links.join('\n'), null) ?? expect.unreachable());
-  const kinds = ({ rows }: CodeBatch): string[] => rows.map(({ verdict }) => verdict.kind);
+  const read = (...links: string[]): CodeAnswerBatch =>
+    withSavedGrades(storage, parseCodeBatch(links.join('\n'), null) ?? expect.unreachable());
+  const kinds = ({ rows }: CodeAnswerBatch): string[] => rows.map(({ verdict }) => verdict.kind);
   const terms = { seed: 7, version: '1.0.0' };
   const links = [link('Ann'), link('Ben'), link('Cy')];
   const passed = { kind: 'passed', passed: 1, of: 1, first: null } as const;
@@ -83,9 +95,9 @@ it('saves each grade for its own link and seed, and the answer under way as inte
 
   const restored = read(...links);
   expect([kinds(restored), restored.terms]).toEqual([['passed', 'interrupted', 'notRun'], terms]);
-  expect(underTerms(restored, terms)).toBe(restored);
-  expect(kinds(underTerms(restored, { ...terms, seed: 8 }))).toEqual(['notRun', 'notRun', 'notRun']);
-  expect(kinds(underTerms(restored, { ...terms, version: '1.0.1' }))).toEqual(['notRun', 'notRun', 'notRun']);
+  expect(withGradingConditions(restored, terms)).toBe(restored);
+  expect(kinds(withGradingConditions(restored, { ...terms, seed: 8 }))).toEqual(['notRun', 'notRun', 'notRun']);
+  expect(kinds(withGradingConditions(restored, { ...terms, version: '1.0.1' }))).toEqual(['notRun', 'notRun', 'notRun']);
   const changed = read(link('Ann', `${own}// changed`));
   expect([kinds(changed), changed.terms]).toEqual([['notRun'], undefined]);
   saved = '{"grades":';

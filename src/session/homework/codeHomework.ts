@@ -12,7 +12,7 @@ import { readSourceCode } from '../../scenarios/decode/readSetup.ts';
 import { type DocumentValue, readNonBlankText, readText, readEnum } from '../../scenarios/decode/reader.ts';
 import { packLink, unpackLink } from '../links/link.ts';
 import { elements } from '../links/version1.ts';
-import { NAME_MAX, TEXT_MAX, TITLE_MAX } from './task.ts';
+import { MAX_STUDENT_NAME_LENGTH, MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from './task.ts';
 
 export interface CodeTask {
   readonly title: string;
@@ -28,51 +28,55 @@ export interface CodeAnswer {
   readonly code: string;
 }
 
-const taskList = ({ title, text, stage }: CodeTask): readonly unknown[] => [title, text, stage];
+const taskToArray = ({ title, text, stage }: CodeTask): readonly unknown[] => [title, text, stage];
 
-function taskIn(place: DocumentValue): CodeTask {
+function parseTask(place: DocumentValue): CodeTask {
   const { at } = elements(place, 'a task', 3);
   return {
-    title: readNonBlankText(at(0, 'title'), 'a title', TITLE_MAX),
-    text: readText(at(1, 'text'), 'what there is to do', TEXT_MAX),
+    title: readNonBlankText(at(0, 'title'), 'a title', MAX_TASK_TITLE_LENGTH),
+    text: readText(at(1, 'text'), 'what there is to do', MAX_TASK_TEXT_LENGTH),
     stage: readEnum(at(2, 'stage'), courseParts),
   };
 }
 
-export function writeCodeTask(task: CodeTask): string {
-  return packLink('w', taskList(task));
+export function writeCodeTaskLink(task: CodeTask): string {
+  return packLink('w', taskToArray(task));
 }
 
-export function writeCodeAnswer({ task, name, code }: CodeAnswer): string {
-  return packLink('c', [taskList(task), name, code.split('\n')]);
+export function writeCodeAnswerLink({ task, name, code }: CodeAnswer): string {
+  return packLink('c', [taskToArray(task), name, code.split('\n')]);
 }
 
 /**
  * Parses the URL fragment of a coding task's link.
  * @throws LinkError
  */
-export function readCodeTask(hash: string): CodeTask {
-  return unpackLink(hash, 'w', taskIn);
+export function readCodeTaskLink(hash: string): CodeTask {
+  return unpackLink(hash, 'w', parseTask);
 }
 
 /**
  * Parses the URL fragment of a link to a student's code.
  * @throws LinkError
  */
-export function readCodeAnswer(hash: string): CodeAnswer {
+export function readCodeAnswerLink(hash: string): CodeAnswer {
   return unpackLink(hash, 'c', (place) => {
     const { at } = elements(place, 'an answer', 3);
-    return { task: taskIn(at(0, 'task')), name: readNonBlankText(at(1, 'name'), 'a name', NAME_MAX), code: readSourceCode(at(2, 'code')) };
+    return {
+      task: parseTask(at(0, 'task')),
+      name: readNonBlankText(at(1, 'name'), 'a name', MAX_STUDENT_NAME_LENGTH),
+      code: readSourceCode(at(2, 'code')),
+    };
   });
 }
 
 /** Builds the request that runs the task's tests with `source` on every node. */
-export function requestOfTask({ stage }: CodeTask, text: string): GradeRequest {
-  return { code: { text }, ...(stage !== 'holdOut' && { stages: [stage] }) };
+export function gradingRequestForTask({ stage }: CodeTask, source: string): GradeRequest {
+  return { code: { text: source }, ...(stage !== 'holdOut' && { stages: [stage] }) };
 }
 
 /** The result of running the tests for one part of the course against user code. */
-export type CodeResult =
+export type CodeTestResult =
   /**
    * `first` is the first failed test, or else the first that did not pass. `of` excludes the tests counted in `skipped` and
    * `leftOut` (see `TestTally`); older saved grades lack those two fields.
@@ -91,12 +95,12 @@ export type CodeResult =
   | { readonly kind: 'stuck' };
 
 /** Combines the verdicts of individual tests into one result. Both the course and homework use it. */
-export function resultOf(stage: CoursePart, text: string, verdicts: readonly TestVerdict[]): CodeResult {
-  const asked = verdicts.filter(({ status }) => status !== 'skipped');
-  if (stage === 'disk' && !declaresManualSave(text)) return { kind: 'evades', stage };
-  if (stage === 'snapshots' && asked.length === 0) return { kind: 'evades', stage };
-  const open = asked.filter(({ status }) => status !== 'passed');
+export function summarizeTestVerdicts(stage: CoursePart, source: string, verdicts: readonly TestVerdict[]): CodeTestResult {
+  const required = verdicts.filter(({ status }) => status !== 'skipped');
+  if (stage === 'disk' && !declaresManualSave(source)) return { kind: 'evades', stage };
+  if (stage === 'snapshots' && required.length === 0) return { kind: 'evades', stage };
+  const open = required.filter(({ status }) => status !== 'passed');
   const first = open.find(({ status }) => status === 'failed') ?? open[0] ?? null;
   const { passed, skipped, leftOut } = tallyVerdicts(verdicts);
-  return { kind: first === null && asked.length > 0 ? 'passed' : 'notYet', passed, of: asked.length, first, skipped, leftOut };
+  return { kind: first === null && required.length > 0 ? 'passed' : 'notYet', passed, of: required.length, first, skipped, leftOut };
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { markDuplicates, type ResultRow } from './duplicates.ts';
+import { markDuplicates, type HomeworkResultRow } from './duplicates.ts';
 
 type Handed = readonly [name: string | null, link: string | null, verdict: string, linkNames?: string];
 
 /** For each row, the number of the row that counts in its place, or null. */
 function duplicatesIn(...handed: readonly Handed[]): (number | null)[] {
-  const rows = handed.map(([name, link, kind, linkNames = null], i): ResultRow => ({
+  const rows = handed.map(([name, link, kind, linkNames = null], i): HomeworkResultRow => ({
     row: i + 1,
     name,
     link,

@@ -1,8 +1,8 @@
 /** Finds the rows in a class's results that must not be counted, because their student or their answer is counted in another row. */
-import { nameKey } from './beginning.ts';
+import { normalizeStudentName } from './beginning.ts';
 
 /** The fields of a results row that duplicate detection needs. Rows for run answers and for code answers both have them. */
-export interface ResultRow {
+export interface HomeworkResultRow {
   readonly row: number;
   readonly name: string | null;
   readonly link: string | null;
@@ -10,14 +10,14 @@ export interface ResultRow {
   readonly linkNames: string | null;
   readonly verdict: { readonly kind: string };
   /** The row that is counted in place of this one. Set by `markDuplicates`, and absent if this row is counted. */
-  readonly duplicateOf?: Duplicate;
+  readonly duplicateOf?: DuplicateRef;
 }
 
 /**
  * Points from a duplicate row to the row that is counted instead. `same` is `answer` if both have the same link, and `student` if
  * only the name is the same.
  */
-export interface Duplicate {
+export interface DuplicateRef {
   readonly row: number;
   readonly same: 'answer' | 'student';
 }
@@ -27,14 +27,14 @@ export interface Duplicate {
  * student is named in the link counts. Among a student's rows, a passing one is preferred, then a graded one. Ties go to the
  * first row.
  */
-export function markDuplicates<Row extends ResultRow>(rows: readonly Row[]): Row[] {
+export function markDuplicates<Row extends HomeworkResultRow>(rows: readonly Row[]): Row[] {
   const byLink = bestOfEach(
     rows,
     ({ link }) => link,
     ({ linkNames }) => (linkNames === null ? 1 : 0),
   );
   const distinct = rows.filter((row) => byLink.get(row) === row);
-  const byStudent = bestOfEach(distinct, ({ name }) => (name === null ? null : nameKey(name)), merit);
+  const byStudent = bestOfEach(distinct, ({ name }) => (name === null ? null : normalizeStudentName(name)), rowPriority);
   return rows.map((row) => {
     const sameAnswer = byLink.get(row) ?? row;
     const counted = byStudent.get(sameAnswer) ?? sameAnswer;
@@ -44,16 +44,16 @@ export function markDuplicates<Row extends ResultRow>(rows: readonly Row[]): Row
 }
 
 /** Returns whether a row from `markDuplicates` is counted in the totals. */
-export function isCounted({ duplicateOf }: ResultRow): boolean {
+export function isCountedRow({ duplicateOf }: HomeworkResultRow): boolean {
   return duplicateOf === undefined;
 }
 
 /** Returns whether two rows have the same student name, in which case the verdict of one can decide whether the other is counted. */
-export function isSameStudent(a: ResultRow, b: ResultRow): boolean {
-  return a.name !== null && b.name !== null && nameKey(a.name) === nameKey(b.name);
+export function isSameStudent(a: HomeworkResultRow, b: HomeworkResultRow): boolean {
+  return a.name !== null && b.name !== null && normalizeStudentName(a.name) === normalizeStudentName(b.name);
 }
 
-function merit({ verdict, link }: ResultRow): number {
+function rowPriority({ verdict, link }: HomeworkResultRow): number {
   if (verdict.kind === 'passed') return 3;
   if (verdict.kind === 'notYet') return 2;
   return link === null ? 0 : 1;

@@ -3,17 +3,17 @@ import { runToCompletion } from '../../base/pieces.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { LinkDefect } from '../links/linkContents.ts';
 import { sealed } from '../links/link.ts';
-import { findAnswers, judgeAll, tableText } from './batch.ts';
-import { judge } from './judgeAnswer.ts';
-import type { HomeworkAnswer, Task } from './task.ts';
-import { answerOf, Desk, linkTo, makeTask } from './class.testkit.ts';
-import { readAnswer, readTask, writeAnswer, writeTask } from './taskLinks.ts';
+import { findSubmissions, gradeBatch, formatCsv } from './batch.ts';
+import { gradeRunAnswer } from './judgeAnswer.ts';
+import type { HomeworkAnswer, HomeworkTask } from './task.ts';
+import { makeAnswer, HomeworkTestPage, answerUrl, makeTask } from './class.testkit.ts';
+import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from './taskLinks.ts';
 
-let task: Task;
+let task: HomeworkTask;
 let ada: HomeworkAnswer;
 beforeAll(async () => {
   task = await makeTask();
-  ada = await answerOf(task, 'Ada Lovelace');
+  ada = await makeAnswer(task, 'Ada Lovelace');
 });
 
 /** Made by the first core that had homework: three nodes at 0.6 s; S2 leads, and Ada has crashed it. */
@@ -24,7 +24,7 @@ const goldenAnswer =
 
 describe('links of version 1', () => {
   it('are read for ever', () => {
-    const old = readTask(goldenTask);
+    const old = readTaskLink(goldenTask);
     expect(old).toMatchObject({
       title: 'Another leader',
       text: 'Crash the leader, and wait.',
@@ -37,7 +37,7 @@ describe('links of version 1', () => {
       start: { run: { time: 600, setup: { seed: 3 } }, made: { core: 4 } },
     });
     expect(old.allowed).toEqual(['request', 'crash', 'restart', 'pause', 'cut', 'message', 'members', 'clients', 'conditions']);
-    const answer = readAnswer(goldenAnswer);
+    const answer = readAnswerLink(goldenAnswer);
     expect(answer).toMatchObject({ task: old, name: 'Ada Lovelace', run: { run: { time: 1600 } } });
     expect(answer.run.run.branches[0]?.commands).toMatchObject([{ time: 600, command: { type: 'crash', node: 'S2' } }]);
   });
@@ -45,26 +45,26 @@ describe('links of version 1', () => {
 
 describe('a task', () => {
   it('goes through its link as it is, and so does an answer', () => {
-    expect(readTask(writeTask(task))).toEqual(task);
-    expect(readAnswer(writeAnswer(ada))).toEqual(ada);
-    expect(writeAnswer(ada).length).toBeLessThan(700);
+    expect(readTaskLink(writeTaskLink(task))).toEqual(task);
+    expect(readAnswerLink(writeAnswerLink(ada))).toEqual(ada);
+    expect(writeAnswerLink(ada).length).toBeLessThan(700);
   });
 
   it('begins alike for all names, with a seed for each, and goes on differently', async () => {
-    const desks = await Promise.all(['Ada Lovelace', 'Ben Osei', 'Carla Ruiz'].map((name) => Desk.begin(task, name)));
+    const desks = await Promise.all(['Ada Lovelace', 'Ben Osei', 'Carla Ruiz'].map((name) => HomeworkTestPage.begin(task, name)));
     const teacher = desks.map(({ state }) =>
       state.frame.nodes.map(({ role, currentTerm, entries, commitIndex }) => [role, currentTerm, entries.length, commitIndex]),
     );
     expect(new Set(teacher.map((each) => JSON.stringify(each))).size).toBe(1);
     expect(new Set([task.start.run, ...desks.map(({ run }) => run.run)].map(({ setup }) => setup.seed)).size).toBe(4);
-    const again = await Desk.begin(task, '  ada  LOVELACE ');
+    const again = await HomeworkTestPage.begin(task, '  ada  LOVELACE ');
     expect(again.run.run.setup.seed).toBe(desks[0]?.run.run.setup.seed);
   });
 
   it('passes as soon as all goals hold at once; what is done after that counts for nothing', async () => {
-    const desk = await Desk.begin(task, 'Ada Lovelace');
+    const desk = await HomeworkTestPage.begin(task, 'Ada Lovelace');
     await desk.act({ type: 'crash', node: desk.leader.id });
-    expect(judge({ task, name: 'Ada Lovelace', run: desk.run })).toMatchObject({
+    expect(gradeRunAnswer({ task, name: 'Ada Lovelace', run: desk.run })).toMatchObject({
       kind: 'notYet',
       actions: 1,
       goals: [{ holds: true }, { holds: false }],
@@ -72,53 +72,53 @@ describe('a task', () => {
     await desk.play(desk.state.frame.time + 1000);
     const { time } = desk.state.frame;
     await desk.act({ type: 'campaign', node: desk.leader.id });
-    const verdict = judge({ task, name: 'Ada Lovelace', run: desk.run });
+    const verdict = gradeRunAnswer({ task, name: 'Ada Lovelace', run: desk.run });
     expect(verdict).toMatchObject({ kind: 'passed', actions: 1 });
     expect('ms' in verdict && verdict.ms).toBeLessThan(time - task.start.run.time);
   });
 
   it('holds to its limits', () => {
-    const short: Task = { ...task, most: { actions: null, ms: 1 } };
+    const short: HomeworkTask = { ...task, most: { actions: null, ms: 1 } };
     const used = { ...ada, task: short };
-    expect(judge(used)).toMatchObject({ kind: 'overLimit', of: 'time' });
+    expect(gradeRunAnswer(used)).toMatchObject({ kind: 'overLimit', of: 'time' });
   });
 });
 
 describe('an answer that isn’t one', () => {
   it('to another task, by another seed, from another start, or with what isn’t allowed says so', async () => {
     const other = await makeTask({ title: 'Easy', goals: [{ kind: 'leaders', count: 1 }] });
-    expect(judge(await answerOf(other, 'Ada Lovelace'), task)).toEqual({ kind: 'otherTask', title: 'Easy' });
+    expect(gradeRunAnswer(await makeAnswer(other, 'Ada Lovelace'), task)).toEqual({ kind: 'otherTask', title: 'Easy' });
 
-    expect(judge({ ...ada, name: 'Ben Osei' })).toEqual({ kind: 'otherSeed', of: null });
+    expect(gradeRunAnswer({ ...ada, name: 'Ben Osei' })).toEqual({ kind: 'otherSeed', of: null });
 
     const changed = structuredClone(ada) as { run: { run: { setup: { network: { loss: number } } } } } & HomeworkAnswer;
     changed.run.run.setup.network.loss = 0.5;
-    expect(judge(changed)).toEqual({ kind: 'otherStart' });
+    expect(gradeRunAnswer(changed)).toEqual({ kind: 'otherStart' });
 
-    const before = await Desk.begin(task, 'Ada Lovelace');
+    const before = await HomeworkTestPage.begin(task, 'Ada Lovelace');
     before.applyUpdate(await before.engine.seekTime(100));
     await before.act({ type: 'crash', node: 'S1' });
     await before.play(2000);
-    expect(judge({ ...ada, run: before.run })).toEqual({ kind: 'otherStart' });
+    expect(gradeRunAnswer({ ...ada, run: before.run })).toEqual({ kind: 'otherStart' });
 
-    const desk = await Desk.begin(task, 'Ada Lovelace');
+    const desk = await HomeworkTestPage.begin(task, 'Ada Lovelace');
     const [one = '', another = ''] = desk.state.frame.nodes.filter(({ role }) => role === 'follower').map(({ id }) => id);
     await desk.act({ type: 'pause', node: one });
     await desk.act({ type: 'campaign', node: another });
-    expect(judge({ ...ada, run: desk.run })).toEqual({ kind: 'notAllowed', number: 2, action: 'timeout' });
+    expect(gradeRunAnswer({ ...ada, run: desk.run })).toEqual({ kind: 'notAllowed', number: 2, action: 'timeout' });
   });
 
   it('made by another core counts where it plays as it did, and says so where it doesn’t', () => {
     const { run, made } = ada.run;
     const older = { ...made, core: 3 };
-    expect(judge({ ...ada, run: { run, made: older } }).kind).toBe('passed');
+    expect(gradeRunAnswer({ ...ada, run: { run, made: older } }).kind).toBe('passed');
     const seen = { mark: '000000', term: 1, commitIndex: 0, leader: null };
-    expect(judge({ ...ada, run: { run, made: { ...older, seen } } })).toEqual({ kind: 'otherCore', core: 3 });
+    expect(gradeRunAnswer({ ...ada, run: { run, made: { ...older, seen } } })).toEqual({ kind: 'otherCore', core: 3 });
   });
 
   it('is refused with a reason, whatever it holds (100 links that somebody has tampered with)', () => {
     const prng = createPrng(7);
-    const [head = '', body = ''] = [writeAnswer(ada).slice(0, 6), writeAnswer(ada).slice(10)];
+    const [head = '', body = ''] = [writeAnswerLink(ada).slice(0, 6), writeAnswerLink(ada).slice(10)];
     const found = new Set<string>();
     for (let i = 0; i < 100; i += 1) {
       const characters = Array.from(body);
@@ -126,7 +126,7 @@ describe('an answer that isn’t one', () => {
         characters.splice(nextIntBelow(prng, characters.length), nextIntBelow(prng, 3), 'AZaz09-_'[nextIntBelow(prng, 8)] ?? '');
       }
       try {
-        found.add(judge(readAnswer(head + sealed(characters.join(''))), task).kind);
+        found.add(gradeRunAnswer(readAnswerLink(head + sealed(characters.join(''))), task).kind);
       } catch (error) {
         if (!(error instanceof LinkDefect)) throw error;
         found.add(error.trouble.kind);
@@ -140,22 +140,24 @@ describe('an answer that isn’t one', () => {
 describe('many answers', () => {
   it('are found in lines and in tables, with their names', () => {
     const [a, b] = ['#v1.a.AAAA', '#v1.a.BBBB'];
-    expect(findAnswers(`Hello,\nhere: https://x.org/${a}.\n\nhttps://x.org/nothing\n`).handed.map(({ row, link }) => [row, link])).toEqual([
+    expect(
+      findSubmissions(`Hello,\nhere: https://x.org/${a}.\n\nhttps://x.org/nothing\n`).submissions.map(({ row, link }) => [row, link]),
+    ).toEqual([
       [2, a],
       [4, null],
     ]);
     const moodle = `First name;Last name;Answer\nAda;Lovelace;https://x.org/${a}\nBen;Osei;\n"Carla";"Ruiz";"forgot it"\n`;
-    expect(findAnswers(moodle).handed).toEqual([
+    expect(findSubmissions(moodle).submissions).toEqual([
       { row: 2, name: 'Ada Lovelace', link: a, empty: false },
       { row: 3, name: 'Ben Osei', link: null, empty: true },
       { row: 4, name: 'Carla Ruiz', link: null, empty: false },
     ]);
-    expect(findAnswers(`https://x.org/${a}\nBen,https://x.org/${b}`).handed.map(({ name, link }) => [name, link])).toEqual([
+    expect(findSubmissions(`https://x.org/${a}\nBen,https://x.org/${b}`).submissions.map(({ name, link }) => [name, link])).toEqual([
       [null, a],
       ['Ben', b],
     ]);
     expect(
-      findAnswers(`Ada,https://safe.example/?url=https%3A%2F%2Fx.org%2F%23v1.a.AAAA\nBen,${b}`).handed.map(({ name, link }) => [
+      findSubmissions(`Ada,https://safe.example/?url=https%3A%2F%2Fx.org%2F%23v1.a.AAAA\nBen,${b}`).submissions.map(({ name, link }) => [
         name,
         link,
       ]),
@@ -167,17 +169,21 @@ describe('many answers', () => {
 
   it('are held against one task and each other', async () => {
     const fixed = await makeTask({ ownSeeds: false });
-    const [amina, ben, grace] = [await answerOf(fixed, 'Amina', 5), await answerOf(fixed, 'Ben', 40), await answerOf(fixed, 'Grace', 5)];
+    const [amina, ben, grace] = [
+      await makeAnswer(fixed, 'Amina', 5),
+      await makeAnswer(fixed, 'Ben', 40),
+      await makeAnswer(fixed, 'Grace', 5),
+    ];
     const text = [
       'name,answer',
-      `Amina,${linkTo(amina)}`,
-      `Ben,${linkTo(ben)}`,
-      `Grace,${linkTo(grace)}`,
-      `Hugo,${linkTo(ben)}`,
-      `Ada Lovelace,${linkTo(ada)}`,
+      `Amina,${answerUrl(amina)}`,
+      `Ben,${answerUrl(ben)}`,
+      `Grace,${answerUrl(grace)}`,
+      `Hugo,${answerUrl(ben)}`,
+      `Ada Lovelace,${answerUrl(ada)}`,
       'Mei,none',
     ].join('\n');
-    const { task: asked, rows } = runToCompletion(judgeAll(text, null));
+    const { task: asked, rows } = runToCompletion(gradeBatch(text, null));
     expect(asked).toEqual(fixed);
     expect(rows.map(({ name, verdict, linkNames, same }) => [name, verdict.kind, linkNames, same])).toEqual([
       ['Amina', 'passed', null, null],
@@ -194,20 +200,20 @@ describe('many answers', () => {
       const links: string[] = [];
       for (const [i, wait] of waits.entries()) {
         const name = `Student ${i}`;
-        const desk = await Desk.begin(task, name);
+        const desk = await HomeworkTestPage.begin(task, name);
         if (wait > 0) await desk.play(task.start.run.time + wait);
         for (const node of ['S1', 'S2', 'S3'].slice(0, actions)) await desk.act({ type: 'pause', node });
-        links.push(linkTo({ task, name, run: desk.run }));
+        links.push(answerUrl({ task, name, run: desk.run }));
       }
-      return runToCompletion(judgeAll(links.join('\n'), task)).rows.map(({ mayBeCopied }) => mayBeCopied);
+      return runToCompletion(gradeBatch(links.join('\n'), task)).rows.map(({ mayBeCopied }) => mayBeCopied);
     };
     expect(await suspects([0, 0, 40, 40])).toEqual([false, false, false, true]);
     expect(await suspects([0, 0, 40], 3)).toEqual([false, true, true]);
   });
 
   it('name whose seed somebody has used', async () => {
-    const ben = await answerOf(task, 'Ben');
-    const { rows } = runToCompletion(judgeAll([ada, ben, { ...ada, name: 'Hugo' }].map(linkTo).join('\n'), task));
+    const ben = await makeAnswer(task, 'Ben');
+    const { rows } = runToCompletion(gradeBatch([ada, ben, { ...ada, name: 'Hugo' }].map(answerUrl).join('\n'), task));
     expect(rows.map(({ verdict }) => verdict)).toMatchObject([
       { kind: 'passed' },
       { kind: 'passed' },
@@ -217,7 +223,7 @@ describe('many answers', () => {
 
   it('become a table in which no name is a formula', () => {
     expect(
-      tableText([
+      formatCsv([
         ['name', 'actions'],
         ['=HYPERLINK("x")', 3],
         ['+1', null],

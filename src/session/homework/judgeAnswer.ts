@@ -17,13 +17,21 @@ import { RUN_VERSION } from '../../trace/run.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { markOf } from '../links/linkContents.ts';
-import { BEGINNING_EVENTS_MAX, beginningWith, isSeedOf } from './beginning.ts';
-import { type ActionKind, actionOf, type HeldRun, type HomeworkAnswer, isMet, type Task, type TaskGoal } from './task.ts';
-import { writeTask1 } from './taskLinks.ts';
+import { MAX_TASK_START_EVENTS, taskStartWithSeed, isStudentSeed } from './beginning.ts';
+import {
+  type StudentActionKind,
+  actionKindOf,
+  type HomeworkRun,
+  type HomeworkAnswer,
+  isGoalMet,
+  type HomeworkTask,
+  type TaskGoal,
+} from './task.ts';
+import { writeTaskV1 } from './taskLinks.ts';
 
 /** A student's progress on a task at the moment when grading stopped. */
-export interface Reached {
-  readonly goals: readonly GoalReached[];
+export interface TaskProgress {
+  readonly goals: readonly GoalProgress[];
   /** The number of actions performed so far. */
   readonly actions: number;
   /** The virtual time since the start of the task. */
@@ -31,7 +39,7 @@ export interface Reached {
 }
 
 /** Whether one goal of a task holds when grading stops, and when it first did. */
-export interface GoalReached {
+export interface GoalProgress {
   readonly goal: TaskGoal;
   readonly holds: boolean;
   /** When the goal first held, or null if it never did. */
@@ -40,13 +48,13 @@ export interface GoalReached {
 
 export type TaskVerdict =
   /** All goals held at the same time. The progress is that of the first such moment. */
-  | ({ readonly kind: 'passed' } & Reached)
+  | ({ readonly kind: 'passed' } & TaskProgress)
   /** The answer ended before all goals held at the same time. */
-  | ({ readonly kind: 'notYet' } & Reached)
+  | ({ readonly kind: 'notYet' } & TaskProgress)
   /** The answer exceeded the task's limit `most` on actions or time before reaching the goals. */
-  | ({ readonly kind: 'overLimit'; readonly of: 'actions' | 'time'; readonly most: number } & Reached)
+  | ({ readonly kind: 'overLimit'; readonly of: 'actions' | 'time'; readonly most: number } & TaskProgress)
   /** The answer uses a forbidden action. `number` is its position among the actions, starting at 1. */
-  | { readonly kind: 'notAllowed'; readonly number: number; readonly action: ActionKind }
+  | { readonly kind: 'notAllowed'; readonly number: number; readonly action: StudentActionKind }
   | { readonly kind: 'otherTask'; readonly title: string }
   /** The seed is not this student's. `of` is the student to whom it belongs, if known. */
   | { readonly kind: 'otherSeed'; readonly of: string | null }
@@ -58,14 +66,14 @@ export type TaskVerdict =
   | { readonly kind: 'tooLong'; readonly most: number };
 
 /** The maximum number of events after the task's start. */
-const EVENTS_MOST = 200_000;
+const MAX_GRADED_EVENTS = 200_000;
 
-const texts = new WeakMap<Task, string>();
+const taskKeyCache = new WeakMap<HomeworkTask, string>();
 
 /** Serialises a task into a string that is equal only for equal tasks. The result is cached. */
-export function textOf(task: Task): string {
-  const text = texts.get(task) ?? JSON.stringify(writeTask1(task));
-  texts.set(task, text);
+export function taskIdentityKey(task: HomeworkTask): string {
+  const text = taskKeyCache.get(task) ?? JSON.stringify(writeTaskV1(task));
+  taskKeyCache.set(task, text);
   return text;
 }
 
@@ -73,36 +81,36 @@ export function textOf(task: Task): string {
  * Replays an answer and returns its verdict. `assigned` is the task that the teacher set, which may differ from the one in the
  * answer's link.
  */
-export function judge({ task, name, run }: HomeworkAnswer, asked: Task = task): TaskVerdict {
-  if (textOf(task) !== textOf(asked)) return { kind: 'otherTask', title: task.title };
+export function gradeRunAnswer({ task, name, run }: HomeworkAnswer, assigned: HomeworkTask = task): TaskVerdict {
+  if (taskIdentityKey(task) !== taskIdentityKey(assigned)) return { kind: 'otherTask', title: task.title };
   const { setup, branches, events } = run.run;
   const [{ commands = [], endEvents = 0 } = {}] = branches;
   const { core } = run.made;
   // If this version simulates the start differently from the student's version, a wrong seed or start is not the student's fault.
   const refused = (verdict: TaskVerdict): TaskVerdict =>
-    core !== RUN_VERSION && beginsDifferently(asked, run) ? { kind: 'otherCore', core } : verdict;
-  if (!isSeedOf(asked, name, setup.seed)) return refused({ kind: 'otherSeed', of: null });
-  const begins = beginningWith(asked, setup.seed);
+    core !== RUN_VERSION && startsDifferently(assigned, run) ? { kind: 'otherCore', core } : verdict;
+  if (!isStudentSeed(assigned, name, setup.seed)) return refused({ kind: 'otherSeed', of: null });
+  const begins = taskStartWithSeed(assigned, setup.seed);
   if (begins === null) return refused({ kind: 'otherStart' });
   const before = commands.slice(0, begins.commands.length);
   const isChanged = JSON.stringify([setup, before]) !== JSON.stringify([begins.setup, begins.commands]);
   if (isChanged || (commands[before.length]?.afterEvents ?? Infinity) < begins.events) return refused({ kind: 'otherStart' });
-  if (Math.max(events, endEvents) > begins.events + EVENTS_MOST) return { kind: 'tooLong', most: EVENTS_MOST };
-  if (core !== RUN_VERSION && !playsAlike(run)) return { kind: 'otherCore', core };
-  return new Judging(asked, run).verdict(begins.events, begins.time, before.length);
+  if (Math.max(events, endEvents) > begins.events + MAX_GRADED_EVENTS) return { kind: 'tooLong', most: MAX_GRADED_EVENTS };
+  if (core !== RUN_VERSION && !replaysIdentically(run)) return { kind: 'otherCore', core };
+  return new AnswerReplay(assigned, run).verdict(begins.events, begins.time, before.length);
 }
 
 /**
  * Returns whether the task's start or the answer replays differently in this version. Returns false without replaying if the
  * setups differ, and skips runs that exceed the event limits.
  */
-function beginsDifferently({ start }: Task, answer: HeldRun): boolean {
+function startsDifferently({ start }: HomeworkTask, answer: HomeworkRun): boolean {
   if (JSON.stringify({ ...answer.run.setup, seed: 0 }) !== JSON.stringify({ ...start.run.setup, seed: 0 })) return false;
-  return [start, answer].some((held) => held.run.events <= BEGINNING_EVENTS_MAX + EVENTS_MOST && !playsAlike(held));
+  return [start, answer].some((held) => held.run.events <= MAX_TASK_START_EVENTS + MAX_GRADED_EVENTS && !replaysIdentically(held));
 }
 
 /** Replays the run and compares its newest events with the hash in its link, because another version may simulate it differently. */
-function playsAlike({ run: { setup, branches, events: eventCount }, made: { seen } }: HeldRun): boolean {
+function replaysIdentically({ run: { setup, branches, events: eventCount }, made: { seen } }: HomeworkRun): boolean {
   const events: TraceEvent[] = [];
   const { simulation, host } = startInlineRun(setup, branches[0]?.commands);
   simulation.onEvent((event) => events.push(event));
@@ -110,30 +118,30 @@ function playsAlike({ run: { setup, branches, events: eventCount }, made: { seen
   return seen !== null && markOf(eventCount, events) === seen.mark;
 }
 
-class Judging {
-  readonly #task: Task;
-  readonly #run: HeldRun['run'];
+class AnswerReplay {
+  readonly #task: HomeworkTask;
+  readonly #run: HomeworkRun['run'];
   readonly #simulation: Simulation;
   readonly #host: InlineHost;
-  readonly #look: NodeWatch;
-  readonly #goals: { goal: TaskGoal; holds: boolean; first: GoalReached['first'] }[];
-  readonly #broken: () => readonly string[];
+  readonly #nodeCache: NodeFrameCache;
+  readonly #goals: { goal: TaskGoal; holds: boolean; first: GoalProgress['first'] }[];
+  readonly #violatedProperties: () => readonly string[];
   #actions = 0;
 
-  constructor(task: Task, { run }: HeldRun) {
+  constructor(task: HomeworkTask, { run }: HomeworkRun) {
     this.#task = task;
     this.#run = run;
     const { simulation, host } = startInlineRun(run.setup, run.branches[0]?.commands);
     this.#simulation = simulation;
     this.#host = host;
-    this.#look = new NodeWatch(simulation);
+    this.#nodeCache = new NodeFrameCache(simulation);
     this.#goals = task.goals.map((goal) => ({ goal, holds: false, first: null }));
-    this.#broken = () => [];
+    this.#violatedProperties = () => [];
     // Only `broken` goals need the invariant checker.
     if (task.goals.some(({ kind }) => kind === 'broken')) {
       const checker = createChecker(run.setup.cluster, simulation.observed, { thorough: false });
       simulation.onEvent((event, observed) => checker.afterEvent(event, observed, simulation.requests));
-      this.#broken = () => checker.violations.map(({ property }) => property);
+      this.#violatedProperties = () => checker.violations.map(({ property }) => property);
     }
   }
 
@@ -147,17 +155,17 @@ class Judging {
     for (;;) {
       for (; done < simulation.commandsDone; done += 1) {
         const command = commands[done]?.command;
-        const action = command === undefined ? null : actionOf(command);
+        const action = command === undefined ? null : actionKindOf(command);
         if (action === null) continue;
         this.#actions += 1;
         if (!allowed.includes(action)) return { kind: 'notAllowed', number: this.#actions, action };
       }
       const ms = Math.max(0, simulation.now - since);
       if (most.actions !== null && this.#actions > most.actions)
-        return { kind: 'overLimit', of: 'actions', most: most.actions, ...this.#reached(ms) };
-      if (most.ms !== null && ms > most.ms) return { kind: 'overLimit', of: 'time', most: most.ms, ...this.#reached(ms) };
-      if (this.#ask(ms)) return { kind: 'passed', ...this.#reached(ms) };
-      if (simulation.eventCount >= end || !this.#playTo(simulation.eventCount + 1)) return { kind: 'notYet', ...this.#reached(ms) };
+        return { kind: 'overLimit', of: 'actions', most: most.actions, ...this.#progress(ms) };
+      if (most.ms !== null && ms > most.ms) return { kind: 'overLimit', of: 'time', most: most.ms, ...this.#progress(ms) };
+      if (this.#checkGoals(ms)) return { kind: 'passed', ...this.#progress(ms) };
+      if (simulation.eventCount >= end || !this.#playTo(simulation.eventCount + 1)) return { kind: 'notYet', ...this.#progress(ms) };
     }
   }
 
@@ -173,19 +181,19 @@ class Judging {
   }
 
   /** Updates the goals' progress, and returns whether all of them hold now. */
-  #ask(ms: VirtualMs): boolean {
-    const broken = this.#broken();
-    if (this.#look.again() || broken.length > 0) {
-      const seen = { nodes: this.#look.nodes, events: [], requests: [], broken };
+  #checkGoals(ms: VirtualMs): boolean {
+    const broken = this.#violatedProperties();
+    if (this.#nodeCache.refresh() || broken.length > 0) {
+      const seen = { nodes: this.#nodeCache.nodes, events: [], requests: [], broken };
       for (const each of this.#goals) {
-        each.holds = isMet(each.goal, seen);
+        each.holds = isGoalMet(each.goal, seen);
         if (each.holds) each.first ??= { event: this.#simulation.eventCount, ms };
       }
     }
     return this.#goals.every((each) => each.holds);
   }
 
-  #reached(ms: VirtualMs): Reached {
+  #progress(ms: VirtualMs): TaskProgress {
     return { goals: this.#goals, actions: this.#actions, ms };
   }
 }
@@ -194,9 +202,9 @@ class Judging {
  * Keeps the node frames on which goals are evaluated. Most events change nothing that a goal can test, so a frame is rebuilt only
  * when needed.
  */
-class NodeWatch {
+class NodeFrameCache {
   readonly #simulation: Simulation;
-  readonly #stood: (readonly unknown[])[] = [];
+  readonly #lastStates: (readonly unknown[])[] = [];
   readonly nodes: NodeFrame[] = [];
 
   constructor(simulation: Simulation) {
@@ -204,13 +212,13 @@ class NodeWatch {
   }
 
   /** Rebuilds the frames of the nodes that have changed, and returns whether there were any. */
-  again(): boolean {
+  refresh(): boolean {
     let changed = false;
     this.#simulation.observed.forEach((observed, i) => {
-      const stands = standing(observed);
-      const before = this.#stood[i];
-      if (before !== undefined && stands.every((each, at) => each === before[at])) return;
-      this.#stood[i] = stands;
+      const state = goalRelevantState(observed);
+      const before = this.#lastStates[i];
+      if (before !== undefined && state.every((each, at) => each === before[at])) return;
+      this.#lastStates[i] = state;
       this.nodes[i] = buildNodeFrame(this.#simulation, observed, this.nodes[i] ?? null);
       changed = true;
     });
@@ -222,7 +230,7 @@ class NodeWatch {
  * Returns values that change whenever a goal's result could. The last entry reveals a log that was truncated and regrown, and the
  * dict changes only when entries or a snapshot are applied.
  */
-function standing({ status, node, disk }: ObservedNode): readonly unknown[] {
+function goalRelevantState({ status, node, disk }: ObservedNode): readonly unknown[] {
   const { currentTerm, log } = node ?? disk;
   return [status, node?.role, currentTerm, node?.commitIndex, node?.lastApplied, log.snapshotIndex, log.entries.length, log.entries.at(-1)];
 }

@@ -11,16 +11,16 @@ import { type GoalNow, goalNow } from '../lessons/practice.ts';
 import type { LinkContents } from '../links/linkContents.ts';
 
 /** The run inside a task or an answer: a single branch with a cursor position, and the simulation version that produced it. */
-export type HeldRun = Pick<LinkContents, 'run' | 'made'>;
+export type HomeworkRun = Pick<LinkContents, 'run' | 'made'>;
 
 /** A homework task: starting from `start`, reach all `goals` using only the `allowed` actions. */
-export interface Task {
+export interface HomeworkTask {
   readonly title: string;
   /** The teacher's instructions. */
   readonly text: string;
   /** The run that the teacher prepared. The student takes over at its end. */
-  readonly start: HeldRun;
-  readonly allowed: readonly ActionKind[];
+  readonly start: HomeworkRun;
+  readonly allowed: readonly StudentActionKind[];
   /** The task is solved when all of these hold at the same time. */
   readonly goals: readonly TaskGoal[];
   /** The maximum number of actions, and the maximum virtual time after the start. Null means no limit. */
@@ -34,18 +34,18 @@ export interface Task {
 
 /** A student's answer to a task. It includes the task, so that its link can be graded by itself. */
 export interface HomeworkAnswer {
-  readonly task: Task;
+  readonly task: HomeworkTask;
   readonly name: string;
-  readonly run: HeldRun;
+  readonly run: HomeworkRun;
 }
 
-export const TITLE_MAX = 80;
-export const TEXT_MAX = 1000;
-export const NAME_MAX = 80;
-export const GOALS_MAX = 5;
+export const MAX_TASK_TITLE_LENGTH = 80;
+export const MAX_TASK_TEXT_LENGTH = 1000;
+export const MAX_STUDENT_NAME_LENGTH = 80;
+export const MAX_TASK_GOALS = 5;
 
 /** The kinds of action that a homework task can allow. Each covers a group of related commands, which keeps the list short. */
-export const actionKinds = [
+export const studentActionKinds = [
   'request',
   'crash',
   'restart',
@@ -57,9 +57,9 @@ export const actionKinds = [
   'clients',
   'conditions',
 ] as const;
-export type ActionKind = (typeof actionKinds)[number];
+export type StudentActionKind = (typeof studentActionKinds)[number];
 
-const kindsOfCommands: Readonly<Record<CommandType, ActionKind>> = {
+const actionKindByCommand: Readonly<Record<CommandType, StudentActionKind>> = {
   propose: 'request',
   read: 'request',
   crash: 'crash',
@@ -97,17 +97,17 @@ const kindsOfCommands: Readonly<Record<CommandType, ActionKind>> = {
  * Returns the kind of student action that a command counts as. Null for a crash that was recorded because a node's process died,
  * which no student issued.
  */
-export function actionOf(command: RunCommand): ActionKind | null {
-  return command.type === 'crash' && command.reason !== undefined ? null : kindsOfCommands[command.type];
+export function actionKindOf(command: RunCommand): StudentActionKind | null {
+  return command.type === 'crash' && command.reason !== undefined ? null : actionKindByCommand[command.type];
 }
 
 /** Returns the command types that the task does not allow. */
-export function forbiddenCommands({ allowed }: Pick<Task, 'allowed'>): readonly string[] {
-  return Object.entries(kindsOfCommands).flatMap(([type, kind]) => (allowed.includes(kind) ? [] : [type]));
+export function forbiddenCommands({ allowed }: Pick<HomeworkTask, 'allowed'>): readonly string[] {
+  return Object.entries(actionKindByCommand).flatMap(([type, kind]) => (allowed.includes(kind) ? [] : [type]));
 }
 
-export function actionsIn(commands: readonly RecordedCommand[]): readonly ActionKind[] {
-  return commands.map(({ command }) => actionOf(command)).filter((action) => action !== null);
+export function actionKindsOf(commands: readonly RecordedCommand[]): readonly StudentActionKind[] {
+  return commands.map(({ command }) => actionKindOf(command)).filter((action) => action !== null);
 }
 
 // A condition on the cluster that a student must bring about. `goalToCondition` translates it into a lesson condition, and
@@ -133,7 +133,7 @@ export type TaskGoal =
   /** The property has been violated. */
   | { readonly kind: 'broken'; readonly property: string };
 
-export function conditionOf(goal: TaskGoal): LessonCondition {
+export function goalToCondition(goal: TaskGoal): LessonCondition {
   const of = (node: NodeId, facts: ExpectedValue): LessonCondition => [{ is: 'node', node, facts }];
   switch (goal.kind) {
     case 'leader':
@@ -160,21 +160,21 @@ export function conditionOf(goal: TaskGoal): LessonCondition {
 }
 
 /** Returns false if the goal names a node that has not been added to the cluster yet. Such a goal does not hold. */
-function isThere(goal: TaskGoal, { nodes }: SeenMoment): boolean {
+function goalNodeExists(goal: TaskGoal, { nodes }: SeenMoment): boolean {
   return !('node' in goal) || nodes.some(({ id }) => id === goal.node);
 }
 
-export function isMet(goal: TaskGoal, seen: SeenMoment): boolean {
-  return isThere(goal, seen) && holds(conditionOf(goal), seen);
+export function isGoalMet(goal: TaskGoal, context: SeenMoment): boolean {
+  return goalNodeExists(goal, context) && holds(goalToCondition(goal), context);
 }
 
 /** Evaluates a goal for the student's checklist, where it is labelled `text`. */
-export function taskGoalNow(goal: TaskGoal, text: string, seen: SeenMoment): GoalNow {
-  if (!isThere(goal, seen)) return { text, reached: false, figures: null };
-  return goalNow({ text, when: conditionOf(goal), figures: figuresOf(goal) }, seen);
+export function taskGoalStatus(goal: TaskGoal, text: string, context: SeenMoment): GoalNow {
+  if (!goalNodeExists(goal, context)) return { text, reached: false, figures: null };
+  return goalNow({ text, when: goalToCondition(goal), figures: goalComparison(goal) }, context);
 }
 
-function figuresOf(goal: TaskGoal): LessonGoal['figures'] {
+function goalComparison(goal: TaskGoal): LessonGoal['figures'] {
   const number = (value: number): MeasuredNumber => ({ is: 'number', number: value });
   switch (goal.kind) {
     case 'committed':
@@ -187,19 +187,19 @@ function figuresOf(goal: TaskGoal): LessonGoal['figures'] {
 }
 
 /** The goals that a teacher can choose from when creating a task. Those in `now` hold at the current moment. */
-export interface OfferedGoals {
+export interface SuggestedGoals {
   readonly now: readonly TaskGoal[];
   /** Goals that do not hold yet. */
   readonly notYet: readonly TaskGoal[];
 }
 
 /** Goals are suggested only for this many keys of each node's dict. */
-const KEYS = 4;
+const MAX_SUGGESTED_KEYS = 4;
 /** The keys that act as operators in lesson conditions, and therefore cannot be used as a dict key in a goal. */
-export const OPERATORS: readonly string[] = ['least', 'most', 'not', 'in'];
+export const CONDITION_OPERATORS: readonly string[] = ['least', 'most', 'not', 'in'];
 
 /** The current state, with the values from which goals are suggested. */
-interface Offering extends Pick<SeenMoment, 'nodes' | 'broken'> {
+interface GoalContext extends Pick<SeenMoment, 'nodes' | 'broken'> {
   readonly term: Term;
   /** The highest and the lowest commitIndex of any node. */
   readonly highest: LogIndex;
@@ -208,42 +208,49 @@ interface Offering extends Pick<SeenMoment, 'nodes' | 'broken'> {
 }
 
 /** Generates the suggested goals of each kind, with the most commonly used kinds first. */
-const offers: { readonly [K in TaskGoal['kind']]: (of: Offering) => readonly Extract<TaskGoal, { readonly kind: K }>[] } = {
+const goalGenerators: { readonly [K in TaskGoal['kind']]: (of: GoalContext) => readonly Extract<TaskGoal, { readonly kind: K }>[] } = {
   leader: ({ nodes }) => nodes.map(({ id }) => ({ kind: 'leader', node: id })),
   leaders: () => [0, 1, 2].map((count) => ({ kind: 'leaders', count })),
   term: ({ term }) => [term, term + 1].filter((each) => each > 0).map((each) => ({ kind: 'term', term: each })),
   committed: ({ nodes, highest }) =>
     nodes.flatMap(({ id, commitIndex }) =>
-      places(commitIndex, highest + 1).map((index) => ({ kind: 'committed' as const, node: id, index })),
+      distinctIndexes(commitIndex, highest + 1).map((index) => ({ kind: 'committed' as const, node: id, index })),
     ),
-  committedByAll: ({ lowest, highest }) => places(lowest, highest, highest + 1).map((index) => ({ kind: 'committedByAll', index })),
+  committedByAll: ({ lowest, highest }) =>
+    distinctIndexes(lowest, highest, highest + 1).map((index) => ({ kind: 'committedByAll', index })),
   down: ({ nodes }) => nodes.map(({ id }) => ({ kind: 'down', node: id })),
   entry: ({ nodes, last }) => (last === null ? [] : nodes.map(({ id }) => ({ kind: 'entry', node: id, ...last }))),
   gone: ({ last }) => (last === null ? [] : [{ kind: 'gone', ...last }]),
   value: ({ nodes }) =>
     nodes.flatMap(({ id, dict }) =>
       [...dict]
-        .slice(0, KEYS)
+        .slice(0, MAX_SUGGESTED_KEYS)
         .flatMap(([key, value]) =>
-          typeof value === 'string' && !OPERATORS.includes(key) ? [{ kind: 'value' as const, node: id, key, value }] : [],
+          typeof value === 'string' && !CONDITION_OPERATORS.includes(key) ? [{ kind: 'value' as const, node: id, key, value }] : [],
         ),
     ),
   broken: ({ broken }) => broken.map((property) => ({ kind: 'broken', property })),
 };
 
 /** Removes duplicates and index 0, which has no entry. */
-function places(...indexes: readonly LogIndex[]): readonly LogIndex[] {
+function distinctIndexes(...indexes: readonly LogIndex[]): readonly LogIndex[] {
   return [...new Set(indexes)].filter((index) => index > 0);
 }
 
 /** Suggests goals for a new task from the cluster's current state, divided into those that hold already and those that do not. */
-export function offeredGoals(seen: SeenMoment): OfferedGoals {
-  const { nodes } = seen;
+export function suggestGoals(context: SeenMoment): SuggestedGoals {
+  const { nodes } = context;
   const committed = nodes.map(({ commitIndex }) => commitIndex);
   const term = Math.max(0, ...nodes.map(({ currentTerm }) => currentTerm));
-  const of: Offering = { ...seen, term, highest: Math.max(0, ...committed), lowest: Math.min(...committed), last: newestEntry(nodes) };
-  const all = Object.values(offers).flatMap((offer): readonly TaskGoal[] => offer(of));
-  const now = all.filter((goal) => isMet(goal, seen));
+  const of: GoalContext = {
+    ...context,
+    term,
+    highest: Math.max(0, ...committed),
+    lowest: Math.min(...committed),
+    last: newestEntry(nodes),
+  };
+  const all = Object.values(goalGenerators).flatMap((offer): readonly TaskGoal[] => offer(of));
+  const now = all.filter((goal) => isGoalMet(goal, context));
   return { now, notYet: all.filter((goal) => !now.includes(goal)) };
 }
 

@@ -17,40 +17,40 @@ import { KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
 import { packLink, unpackLink } from '../links/link.ts';
 import { elements, idsAfter, readVersion1, trimmed, writeVersion1 } from '../links/version1.ts';
 import {
-  actionKinds,
-  GOALS_MAX,
-  type HeldRun,
+  studentActionKinds,
+  MAX_TASK_GOALS,
+  type HomeworkRun,
   type HomeworkAnswer,
-  NAME_MAX,
-  OPERATORS,
-  type Task,
+  MAX_STUDENT_NAME_LENGTH,
+  CONDITION_OPERATORS,
+  type HomeworkTask,
   type TaskGoal,
-  TEXT_MAX,
-  TITLE_MAX,
+  MAX_TASK_TEXT_LENGTH,
+  MAX_TASK_TITLE_LENGTH,
 } from './task.ts';
 
-export function writeTask(task: Task): string {
-  return packLink('t', writeTask1(task));
+export function writeTaskLink(task: HomeworkTask): string {
+  return packLink('t', writeTaskV1(task));
 }
 
-export function writeAnswer(answer: HomeworkAnswer): string {
-  return packLink('a', writeAnswer1(answer));
+export function writeAnswerLink(answer: HomeworkAnswer): string {
+  return packLink('a', writeAnswerV1(answer));
 }
 
 /**
  * Parses the URL fragment of a homework task's link.
  * @throws LinkError
  */
-export function readTask(hash: string): Task {
-  return unpackLink(hash, 't', readTask1);
+export function readTaskLink(hash: string): HomeworkTask {
+  return unpackLink(hash, 't', readTaskV1);
 }
 
 /**
  * Parses the URL fragment of a link to a student's answer.
  * @throws LinkError
  */
-export function readAnswer(hash: string): HomeworkAnswer {
-  return unpackLink(hash, 'a', readAnswer1);
+export function readAnswerLink(hash: string): HomeworkAnswer {
+  return unpackLink(hash, 'a', readAnswerV1);
 }
 
 // Version 1 of the link format, which must stay readable for ever. Trailing nulls are omitted, and runs are encoded as in
@@ -59,7 +59,7 @@ export function readAnswer(hash: string): HomeworkAnswer {
 //   task:   [title, text, start, allowed, goals, max actions, max microseconds, per-student seeds]
 //   answer: [task, name, run]
 
-const COUNT = { low: 1, high: MAX_DOCUMENT_NUMBER };
+const COUNT_RANGE = { low: 1, high: MAX_DOCUMENT_NUMBER };
 
 /** For each kind of goal, the fields that follow the kind in its encoded array. */
 const goalFields = {
@@ -77,50 +77,54 @@ const goalFields = {
 const goalKinds = Object.keys(goalFields) as TaskGoal['kind'][];
 
 /** Encodes a task as the JSON array of version 1 of the link format. */
-export function writeTask1({ title, text, start, allowed, goals, most, ownSeeds }: Task): readonly unknown[] {
+export function writeTaskV1({ title, text, start, allowed, goals, most, ownSeeds }: HomeworkTask): readonly unknown[] {
   const micros = most.ms === null ? null : Math.round(most.ms * 1000);
   return trimmed([title, text, writeRun(start), allowed, goals.map(writeGoal), most.actions, micros, ownSeeds ? 1 : null], null);
 }
 
 /** @throws `ScenarioDefect` with the path of the invalid part */
-function readTask1(place: DocumentValue): Task {
+function readTaskV1(place: DocumentValue): HomeworkTask {
   const { at } = elements(place, 'a task', 8);
   const start = readRun(at(2, 'start'));
   const ids = idsAfter(start.run.setup, start.run.branches[0]?.commands ?? []);
-  const goals = readList(at(4, 'goals'), 'a list of goals', GOALS_MAX);
+  const goals = readList(at(4, 'goals'), 'a list of goals', MAX_TASK_GOALS);
   if (goals.length === 0) rejectValue(at(4, 'goals'), 'at least one goal');
   const micros = readNullable(at(6, 'most time'), (most) =>
     readInteger(most, 'microseconds', { low: 1, high: MAX_DOCUMENT_NUMBER * 1000 }),
   );
   return {
-    title: readNonBlankText(at(0, 'title'), 'a title', TITLE_MAX),
-    text: readText(at(1, 'text'), 'what there is to do', TEXT_MAX),
+    title: readNonBlankText(at(0, 'title'), 'a title', MAX_TASK_TITLE_LENGTH),
+    text: readText(at(1, 'text'), 'what there is to do', MAX_TASK_TEXT_LENGTH),
     start,
-    allowed: readList(at(3, 'allowed'), 'a list of actions', actionKinds.length).map((kind) => readEnum(kind, actionKinds)),
+    allowed: readList(at(3, 'allowed'), 'a list of actions', studentActionKinds.length).map((kind) => readEnum(kind, studentActionKinds)),
     goals: goals.map((goal, i) => readGoal({ ...goal, path: `goal ${i + 1}` }, ids)),
     most: {
-      actions: readNullable(at(5, 'most actions'), (most) => readInteger(most, 'a number of actions', COUNT)),
+      actions: readNullable(at(5, 'most actions'), (most) => readInteger(most, 'a number of actions', COUNT_RANGE)),
       ms: micros === null ? null : micros / 1000,
     },
     ownSeeds: readInteger(at(7, 'own seeds', 0), 'whether everybody has a seed', { low: 0, high: 1 }) === 1,
   };
 }
 
-function writeAnswer1({ task, name, run }: HomeworkAnswer): readonly unknown[] {
-  return [writeTask1(task), name, writeRun(run)];
+function writeAnswerV1({ task, name, run }: HomeworkAnswer): readonly unknown[] {
+  return [writeTaskV1(task), name, writeRun(run)];
 }
 
 /** @throws `ScenarioDefect` with the path of the invalid part */
-function readAnswer1(place: DocumentValue): HomeworkAnswer {
+function readAnswerV1(place: DocumentValue): HomeworkAnswer {
   const { at } = elements(place, 'an answer', 3);
-  return { task: readTask1(at(0, 'task')), name: readNonBlankText(at(1, 'name'), 'a name', NAME_MAX), run: readRun(at(2, 'run')) };
+  return {
+    task: readTaskV1(at(0, 'task')),
+    name: readNonBlankText(at(1, 'name'), 'a name', MAX_STUDENT_NAME_LENGTH),
+    run: readRun(at(2, 'run')),
+  };
 }
 
-function writeRun({ run, made }: HeldRun): readonly unknown[] {
+function writeRun({ run, made }: HomeworkRun): readonly unknown[] {
   return writeVersion1({ run, made, view: null, told: null });
 }
 
-function readRun(place: DocumentValue): HeldRun {
+function readRun(place: DocumentValue): HomeworkRun {
   const { run, made } = readVersion1(place);
   return run.branches.length === 1
     ? { run, made }
@@ -155,7 +159,7 @@ function readGoal(place: DocumentValue, ids: readonly string[]): TaskGoal {
       return { kind, index: number(1), term: number(2, 0) };
     case 'value': {
       const key = readText(at(2, place.path), 'a key', KEY_MAX);
-      if (OPERATORS.includes(key)) rejectValue(at(2, place.path), 'a key that is no word of conditions');
+      if (CONDITION_OPERATORS.includes(key)) rejectValue(at(2, place.path), 'a key that is no word of conditions');
       return { kind, node: node(), key, value: readText(at(3, place.path), 'a value', VALUE_MAX) };
     }
     case 'broken':

@@ -7,8 +7,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { TestPage } from '../../session/engine/page.testkit.ts';
-import { judge } from '../../session/homework/judgeAnswer.ts';
-import { readAnswer } from '../../session/homework/taskLinks.ts';
+import { gradeRunAnswer } from '../../session/homework/judgeAnswer.ts';
+import { readAnswerLink } from '../../session/homework/taskLinks.ts';
 import { readLink } from '../../session/links/link.ts';
 import { seenOf } from '../../session/links/linkContents.ts';
 import { readKept } from '../../session/page/storage/readKept.ts';
@@ -37,15 +37,15 @@ it.each([
 const answers = readFileSync(join(import.meta.dirname, 'core5Answers.txt'), 'utf8')
   .trimEnd()
   .split('\n')
-  .map((link) => readAnswer(link.slice(link.indexOf('#'))));
+  .map((link) => readAnswerLink(link.slice(link.indexOf('#'))));
 
 it('an answer is graded as it was where its run is the same, and is put down to the version where it isn’t', () => {
-  expect(answers.slice(3).map((answer) => judge(answer).kind)).toEqual(['passed', 'passed', 'notYet', 'otherCore']);
+  expect(answers.slice(3).map((answer) => gradeRunAnswer(answer).kind)).toEqual(['passed', 'passed', 'notYet', 'otherCore']);
 });
 
 it('no student is said to have changed the start or the seed of a task that now begins differently', () => {
   const otherCore = { kind: 'otherCore', core: 5 };
-  expect(answers.slice(0, 3).map((answer) => judge(answer))).toEqual([otherCore, otherCore, otherCore]);
+  expect(answers.slice(0, 3).map((answer) => gradeRunAnswer(answer))).toEqual([otherCore, otherCore, otherCore]);
 });
 
 it('a saved run opens where it was left, with a remark only if it now plays differently', async () => {

@@ -10,10 +10,10 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
-import { judge } from '../../session/homework/judgeAnswer.ts';
-import type { HeldRun } from '../../session/homework/task.ts';
+import { gradeRunAnswer } from '../../session/homework/judgeAnswer.ts';
+import type { HomeworkRun } from '../../session/homework/task.ts';
 import { readKept } from '../../session/page/storage/readKept.ts';
-import { readAnswer, readTask, writeAnswer, writeTask } from '../../session/homework/taskLinks.ts';
+import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from '../../session/homework/taskLinks.ts';
 import { readLink, unsqueeze, writeLink } from '../../session/links/link.ts';
 import { seenOf } from '../../session/links/linkContents.ts';
 import { runIn } from '../../session/links/runInPicture.ts';
@@ -70,7 +70,7 @@ afterAll(() => {
 });
 
 /** Opens a run where it was left, and gives the mark of what it did last. */
-async function markOf({ run }: HeldRun): Promise<string> {
+async function markOf({ run }: HomeworkRun): Promise<string> {
   const page = new TestPage();
   page.applyUpdate(await page.engine.reopen(run));
   const { frame, events } = page.state;
@@ -156,17 +156,17 @@ it.each([
 
 it('a task begins where it began', async () => {
   for (const address of linesOf('tasks.txt')) {
-    const task = readTask(address);
+    const task = readTaskLink(address);
     expect(await markOf(task.start)).toBe(task.start.made.seen?.mark);
-    expect(heldBy(writeTask(task))).toEqual(heldBy(address));
+    expect(heldBy(writeTaskLink(task))).toEqual(heldBy(address));
   }
 });
 
 it('an answer passes, with the seed that its name had', () => {
   for (const address of linesOf('answers.txt')) {
-    const answer = readAnswer(address);
-    expect(judge(answer, readTask(linesOf('tasks.txt')[0] ?? ''))).toMatchObject({ kind: 'passed', actions: 1 });
-    expect(heldBy(writeAnswer(answer))).toEqual(heldBy(address));
+    const answer = readAnswerLink(address);
+    expect(gradeRunAnswer(answer, readTaskLink(linesOf('tasks.txt')[0] ?? ''))).toMatchObject({ kind: 'passed', actions: 1 });
+    expect(heldBy(writeAnswerLink(answer))).toEqual(heldBy(address));
   }
 });
 

@@ -1,8 +1,8 @@
 /** A limit of the formats may grow and never fall: what could be saved and shared at the limits of the first version is read. */
 import { expect, it } from 'vitest';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import type { Task } from '../../session/homework/task.ts';
-import { readTask, writeTask } from '../../session/homework/taskLinks.ts';
+import type { HomeworkTask } from '../../session/homework/task.ts';
+import { readTaskLink, writeTaskLink } from '../../session/homework/taskLinks.ts';
 import { readLink, writeLink } from '../../session/links/link.ts';
 import * as limits from '../../trace/inputLimits.ts';
 
@@ -59,7 +59,7 @@ it('links and tasks', () => {
   const run = { setup, title: text(200), story: null, branches: [branch, ...others], branch: 999, time: most, events: 5_000_000 };
   const link = { run, made, view: { speed: 0.001, panel: text(40), selection: null, compared: null }, told: text(200) };
   expect(readLink(writeLink(link))).toEqual(link);
-  const task: Task = {
+  const task: HomeworkTask = {
     title: text(80),
     text: text(1000),
     start: { run: { ...run, branches: [branch], branch: 0 }, made },
@@ -68,7 +68,7 @@ it('links and tasks', () => {
     most: { actions: most, ms: most },
     ownSeeds: true,
   };
-  expect(readTask(writeTask(task))).toEqual(task);
+  expect(readTaskLink(writeTaskLink(task))).toEqual(task);
 });
 
 it('runs', () => {

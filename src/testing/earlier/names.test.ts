@@ -6,7 +6,7 @@ import { challenges, courseLessons, findTheBugLessons, lecturePlans } from '../.
 import { comparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import { actionKinds } from '../../session/homework/task.ts';
+import { studentActionKinds } from '../../session/homework/task.ts';
 import lessonSteps from './lessonSteps.json' with { type: 'json' };
 import names from './names.json' with { type: 'json' };
 
@@ -19,7 +19,7 @@ it.each<[where: string, earlier: readonly string[], now: readonly string[]]>([
   ['#lesson=', names.lesson, idsOf([...courseLessons, ...challenges, ...findTheBugLessons])],
   ['#talk=', names.talk.map(String), lecturePlans.map(({ minutes }) => String(minutes))],
   ['properties that a task asks for', names.properties, invariants.map(({ property }) => property)],
-  ['actions that a task allows', names.actions, actionKinds],
+  ['actions that a task allows', names.actions, studentActionKinds],
 ])('%s', (_where, earlier, now) => {
   expect(earlier.filter((name) => !now.includes(name))).toEqual([]);
 });

@@ -11,9 +11,9 @@ import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { UserCodeRun, editReferenceRaft } from '../../userCode/code.testkit.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { codeBatchOf } from '../../session/homework/codeBatch.ts';
-import { gradeAnswer, type GradingOptions, PATIENCE_MS } from '../../session/homework/codeGrading.ts';
-import { resultOf, writeCodeAnswer } from '../../session/homework/codeHomework.ts';
+import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
+import { gradeAnswer, type GradingOptions, GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
+import { summarizeTestVerdicts, writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { writeRaftWords } from '../../i18n/en/writeWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { laterStyles, rightRafts, styles } from './rightRafts.ts';
@@ -113,7 +113,7 @@ describe('one answer', () => {
     vi.useFakeTimers();
     const start = threads(silent);
     const grade = gradeAnswer(task, WHOLE_RAFT, { start, seed: 5 });
-    await vi.advanceTimersByTimeAsync(4 * PATIENCE_MS);
+    await vi.advanceTimersByTimeAsync(4 * GRADING_TIMEOUT_MS);
     expect([(await grade)?.kind, start.tries, start.alive]).toEqual([kind, 2, 0]);
   });
 
@@ -150,13 +150,16 @@ fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t
   const request: GradeRequest = { code: { text: code }, stages: ['repair', 'snapshots'] };
   const report = graded(request);
   const verdicts = 'verdicts' in report ? report.verdicts : expect.unreachable();
-  const link = writeCodeAnswer({ task: { title: 'Task', text: '', stage: 'holdOut' }, name: 'Ann', code });
-  const row = { ...(codeBatchOf(link, null)?.rows[0] ?? expect.unreachable()), verdict: resultOf('holdOut', code, verdicts) };
+  const link = writeCodeAnswerLink({ task: { title: 'Task', text: '', stage: 'holdOut' }, name: 'Ann', code });
+  const row = {
+    ...(parseCodeBatch(link, null)?.rows[0] ?? expect.unreachable()),
+    verdict: summarizeTestVerdicts('holdOut', code, verdicts),
+  };
   const { skipped } = tallyVerdicts(direct(request).verdicts);
   expect(skipped).toBeGreaterThan(1);
   const note = `${skipped} tests skipped; 12 tests of snapshots left out`;
   expect([row.verdict.kind, writeRaftWords.homework.note(row)]).toEqual(['passed', note]);
   expect(writeRaftWords.homework.table([row])[1]).toContain(note);
   const ran = verdicts.filter(({ status }) => status !== 'skipped');
-  expect(writeRaftWords.homework.note({ ...row, verdict: resultOf('holdOut', code, ran) })).toBe('');
+  expect(writeRaftWords.homework.note({ ...row, verdict: summarizeTestVerdicts('holdOut', code, ran) })).toBe('');
 });

@@ -11,7 +11,7 @@ import type { CoursePart, GraderTestId } from '../../grader/testList.ts';
 import { type CodeGradeResult, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { resultOf } from '../../session/homework/codeHomework.ts';
+import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
 import { graderWords } from '../../i18n/en/ownTests.ts';
 import { sampleOf, sweep } from '../sweep.ts';
 import { legalVariants } from './legalVariants.ts';
@@ -130,7 +130,7 @@ describe('a test that didn’t ask its question is no pass', () => {
     const judgement = judged(text, 'snapshots');
     expect(isPassed(judgement)).toBe(false);
     expect(printed(judgement)).not.toMatch(/pass|✓/);
-    expect(resultOf('snapshots', text, judgement.verdicts).kind).not.toBe('passed');
+    expect(summarizeTestVerdicts('snapshots', text, judgement.verdicts).kind).not.toBe('passed');
   });
 
   test('one that waits for a stage that wasn’t asked for keeps the whole from passing', () => {
@@ -138,7 +138,7 @@ describe('a test that didn’t ask its question is no pass', () => {
     const judgement = judged(text, 'vote');
     expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
     expect(isPassed(judgement)).toBe(false);
-    expect(resultOf('vote', text, judgement.verdicts).kind).toBe('notYet');
+    expect(summarizeTestVerdicts('vote', text, judgement.verdicts).kind).toBe('notYet');
   });
 });
 

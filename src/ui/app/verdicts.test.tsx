@@ -12,8 +12,8 @@ import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import type { EngineCall } from '../../session/contract/engineProtocol.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
-import { codeBatchOf, type CodeRow } from '../../session/homework/codeBatch.ts';
-import { writeCodeAnswer } from '../../session/homework/codeHomework.ts';
+import { parseCodeBatch, type CodeAnswerRow } from '../../session/homework/codeBatch.ts';
+import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { trustCode } from '../../session/page/code/consent.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench, TestLine } from '../../session/page/bench.testkit.ts';
@@ -243,9 +243,10 @@ describe('Write Raft', () => {
 });
 
 it('code homework counts as passed only the graded answers that are no duplicates, in the totals, the table and the CSV', async () => {
-  const link = (name: string, code: string): string => writeCodeAnswer({ task: { title: 'Task', text: '', stage: 'vote' }, name, code });
+  const link = (name: string, code: string): string =>
+    writeCodeAnswerLink({ task: { title: 'Task', text: '', stage: 'vote' }, name, code });
   const passed = { kind: 'passed', passed: 2, of: 2, first: null } as const;
-  const handed: readonly (readonly [string, string, CodeRow['verdict'], string])[] = [
+  const handed: readonly (readonly [string, string, CodeAnswerRow['verdict'], string])[] = [
     ['Ann', link('Ann', 'a'), { ...passed, kind: 'notYet', passed: 1 }, 'not counted'],
     ['Ben', link('Ann', 'b'), passed, 'not counted'],
     ['Ann', link('Ann', 'b'), passed, 'passed'],
@@ -255,7 +256,7 @@ it('code homework counts as passed only the graded answers that are no duplicate
     ['Ed', link('Ed', 'f'), { kind: 'outOfMemory' }, 'not yet'],
     ['Flo', link('Flo', 'g'), { kind: 'notRun' }, 'not run'],
   ];
-  const read = codeBatchOf(`name,link\n${handed.map(([name, hash]) => `${name},${hash}`).join('\n')}`, null) ?? expect.unreachable();
+  const read = parseCodeBatch(`name,link\n${handed.map(([name, hash]) => `${name},${hash}`).join('\n')}`, null) ?? expect.unreachable();
   const rows = read.rows.map((row, i) => ({ ...row, verdict: handed[i]?.[2] ?? expect.unreachable() }));
   const drawButton = vi.spyOn(buttons, 'Button');
   const save = vi.spyOn(files, 'saveText').mockReturnValue();

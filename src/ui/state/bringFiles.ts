@@ -4,7 +4,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { fileText } from '../../session/importedLogs/decodeBytes.ts';
-import { findAnswers } from '../../session/homework/batch.ts';
+import { findSubmissions } from '../../session/homework/batch.ts';
 import { isPng, runIn } from '../../session/links/runInPicture.ts';
 import { whileBusy } from '../../session/page/busy.ts';
 import { KEPT_HEAD, readKept } from '../../session/page/storage/readKept.ts';
@@ -65,7 +65,7 @@ const ANSWERS_HEAD = 100_000;
 async function bringAnswers(file: File): Promise<boolean> {
   const head = await fileText(file.slice(0, ANSWERS_HEAD));
   // Findable at a glance: logs are long, and mostly have none.
-  if (!/(#|%23)v\d/i.test(head) || findAnswers(head).handed.every(({ link }) => link === null)) return false;
+  if (!/(#|%23)v\d/i.test(head) || findSubmissions(head).submissions.every(({ link }) => link === null)) return false;
   showOverRun('homework');
   await judgeFile(file);
   return true;

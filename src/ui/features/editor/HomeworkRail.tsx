@@ -3,8 +3,8 @@
  * submission and its test results.
  */
 import { useState } from 'react';
-import { type CodeAnswer, type CodeTask, writeCodeAnswer } from '../../../session/homework/codeHomework.ts';
-import { NAME_MAX } from '../../../session/homework/task.ts';
+import { type CodeAnswer, type CodeTask, writeCodeAnswerLink } from '../../../session/homework/codeHomework.ts';
+import { MAX_STUDENT_NAME_LENGTH } from '../../../session/homework/task.ts';
 import { CODE_MAX } from '../../../trace/inputLimits.ts';
 import { Button } from '../../components/Button.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
@@ -63,7 +63,7 @@ function HandIn({ task }: { task: CodeTask }) {
     return (
       <div className={styles.handed}>
         <Verdict />
-        <LinkField link={withHash(writeCodeAnswer(handed))} />
+        <LinkField link={withHash(writeCodeAnswerLink(handed))} />
         <p className={styles.small}>{words.handed(handed.name)}</p>
         <Button look="quiet" onClick={() => setHanded(null)}>
           {words.otherName}
@@ -81,7 +81,7 @@ function HandIn({ task }: { task: CodeTask }) {
     >
       <input
         value={name}
-        maxLength={NAME_MAX}
+        maxLength={MAX_STUDENT_NAME_LENGTH}
         autoComplete="name"
         placeholder={words.yourName}
         aria-label={words.yourName}

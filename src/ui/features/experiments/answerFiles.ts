@@ -29,7 +29,7 @@ export async function saveAnswer(format: (typeof answerFormats)[number], form: P
   const name = runFileName(asking.question.name, asking.question.seed, format).replace('.raft.', format === 'json' ? '.question.' : '.');
   if (format === 'json') return saveText(`${JSON.stringify(documentOf(state), null, 2)}\n`, name, 'application/json');
   if (format === 'csv') {
-    const { tableText } = await import('../../../session/homework/batch.ts');
+    const { formatCsv: tableText } = await import('../../../session/homework/batch.ts');
     return saveText(tableText(words.dotTable(plan, columns.flat())), name, 'text/csv');
   }
   const canvas = document.createElement('canvas');

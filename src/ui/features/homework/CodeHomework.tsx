@@ -7,13 +7,13 @@ import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { courseParts } from '../../../grader/testList.ts';
-import { tableText } from '../../../session/homework/batch.ts';
-import { isCounted, markDuplicates } from '../../../session/homework/duplicates.ts';
-import { type CodeBatch, type CodeRow, codeTotalsOf } from '../../../session/homework/codeBatch.ts';
-import { NOT_JUDGED, readSeed } from '../../../session/homework/codeGrade.ts';
-import { drawSeed } from '../../../session/homework/codeGrading.ts';
-import { type CodeTask, writeCodeTask } from '../../../session/homework/codeHomework.ts';
-import { TEXT_MAX, TITLE_MAX } from '../../../session/homework/task.ts';
+import { formatCsv } from '../../../session/homework/batch.ts';
+import { isCountedRow, markDuplicates } from '../../../session/homework/duplicates.ts';
+import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../../../session/homework/codeBatch.ts';
+import { INCONCLUSIVE_GRADES, parseSeed } from '../../../session/homework/codeGrade.ts';
+import { randomSeed } from '../../../session/homework/codeGrading.ts';
+import { type CodeTask, writeCodeTaskLink } from '../../../session/homework/codeHomework.ts';
+import { MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from '../../../session/homework/task.ts';
 import { Button } from '../../components/Button.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { saveText } from '../../state/files.ts';
@@ -33,7 +33,7 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
   const words = useWriteWords().homework;
   const draft = useStore(draftStore);
   const [copied, setCopied] = useState<string | null>(null);
-  const link = writeCodeTask({ ...draft, title: draft.title.trim() || words.asked(draft.stage), text: draft.text.trim() });
+  const link = writeCodeTaskLink({ ...draft, title: draft.title.trim() || words.asked(draft.stage), text: draft.text.trim() });
   return (
     <form className={styles.form} aria-label={form.title} onSubmit={(event) => event.preventDefault()}>
       <div className={styles.head}>
@@ -60,14 +60,19 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
         <input
           value={draft.title}
           placeholder={words.asked(draft.stage)}
-          maxLength={TITLE_MAX}
+          maxLength={MAX_TASK_TITLE_LENGTH}
           autoComplete="off"
           onChange={({ target }) => draftStore.setState({ title: target.value })}
         />
       </label>
       <label className={styles.field}>
         <span>{form.text}</span>
-        <textarea rows={3} value={draft.text} maxLength={TEXT_MAX} onChange={({ target }) => draftStore.setState({ text: target.value })} />
+        <textarea
+          rows={3}
+          value={draft.text}
+          maxLength={MAX_TASK_TEXT_LENGTH}
+          onChange={({ target }) => draftStore.setState({ text: target.value })}
+        />
       </label>
       <div className={styles.foot}>
         {copied === link ? (
@@ -88,16 +93,16 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
 const VERSION = String(import.meta.env.PLAYGROUND_VERSION);
 
 /** Shows a batch of submitted code as a table, with controls for grading it and exporting the results as CSV. */
-export function CodeAnswers({ batch }: { batch: CodeBatch }) {
+export function CodeAnswers({ batch }: { batch: CodeAnswerBatch }) {
   const { answers } = useHomeworkWords();
   const words = useWriteWords().homework;
   const { progress } = useAnswers();
   const { isSaved } = useStore(savingStore);
   const { task, terms } = batch;
   const rows = markDuplicates(batch.rows);
-  const [typed, setTyped] = useState(() => String(terms?.seed ?? drawSeed()));
-  const seed = readSeed(typed);
-  const totals = codeTotalsOf(rows);
+  const [typed, setTyped] = useState(() => String(terms?.seed ?? randomSeed()));
+  const seed = parseSeed(typed);
+  const totals = codeBatchTotals(rows);
   const rare = [
     [totals.notJudged, words.notJudged],
     [totals.invalid, answers.invalid],
@@ -110,7 +115,8 @@ export function CodeAnswers({ batch }: { batch: CodeBatch }) {
   ] as const;
   const unrun = rows.filter(({ verdict }) => verdict.kind === 'notRun').length;
   const hasOtherTerms = terms !== undefined && (terms.seed !== seed || terms.version !== VERSION);
-  const retry = terms === undefined || hasOtherTerms || progress !== null ? null : (row: CodeRow) => void gradeAnswers(batch, terms, row);
+  const retry =
+    terms === undefined || hasOtherTerms || progress !== null ? null : (row: CodeAnswerRow) => void gradeAnswers(batch, terms, row);
   return (
     <main className={styles.answers}>
       <header className={styles.answersHead}>
@@ -122,7 +128,7 @@ export function CodeAnswers({ batch }: { batch: CodeBatch }) {
           ) : (
             <Button onClick={stopGrading}>{words.stop}</Button>
           )}
-          <Button onClick={() => saveText(tableText(words.table(rows, terms)), answers.fileName, 'text/csv')}>{answers.save}</Button>
+          <Button onClick={() => saveText(formatCsv(words.table(rows, terms)), answers.fileName, 'text/csv')}>{answers.save}</Button>
         </div>
       </header>
       <p className={styles.held}>
@@ -188,7 +194,7 @@ export function CodeAnswers({ batch }: { batch: CodeBatch }) {
 }
 
 /** Renders one submission. `retry` grades it again, and is null while that isn't possible. */
-function AnswerRow({ row, retry }: { row: CodeRow; retry: (() => void) | null }) {
+function AnswerRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void) | null }) {
   const page = usePage();
   const words = useWriteWords().homework;
   const { verdict, answer, link } = row;
@@ -202,15 +208,15 @@ function AnswerRow({ row, retry }: { row: CodeRow; retry: (() => void) | null })
       </th>
       <td
         className={styles.verdict}
-        data-is={!isCounted(row) ? 'other' : verdict.kind === 'passed' ? 'passed' : isOpen ? 'notYet' : 'other'}
+        data-is={!isCountedRow(row) ? 'other' : verdict.kind === 'passed' ? 'passed' : isOpen ? 'notYet' : 'other'}
       >
-        {verdict.kind === 'passed' && isCounted(row) && <Check size={14} aria-hidden />}
+        {verdict.kind === 'passed' && isCountedRow(row) && <Check size={14} aria-hidden />}
         {words.verdict(row)}
       </td>
       <td className={styles.tableNumber}>{words.tests(row)}</td>
       <td className={styles.note}>
         {words.note(row)}
-        {retry !== null && NOT_JUDGED.includes(verdict.kind) && (
+        {retry !== null && INCONCLUSIVE_GRADES.includes(verdict.kind) && (
           <button type="button" className={styles.retry} aria-label={words.retryOf(name)} onClick={retry}>
             {words.retry}
           </button>

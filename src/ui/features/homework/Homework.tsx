@@ -2,11 +2,19 @@
 
 import { Check, X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
-import { type Batch, type Judged, tableText, totalsOf } from '../../../session/homework/batch.ts';
-import { isCounted } from '../../../session/homework/duplicates.ts';
-import { BEGINNING_EVENTS_MAX } from '../../../session/homework/beginning.ts';
-import { actionKinds, GOALS_MAX, isMet, offeredGoals, type TaskGoal, TEXT_MAX, TITLE_MAX } from '../../../session/homework/task.ts';
-import { writeTask } from '../../../session/homework/taskLinks.ts';
+import { type GradedBatch, type GradedRow, formatCsv, batchTotals } from '../../../session/homework/batch.ts';
+import { isCountedRow } from '../../../session/homework/duplicates.ts';
+import { MAX_TASK_START_EVENTS } from '../../../session/homework/beginning.ts';
+import {
+  studentActionKinds,
+  MAX_TASK_GOALS,
+  isGoalMet,
+  suggestGoals,
+  type TaskGoal,
+  MAX_TASK_TEXT_LENGTH,
+  MAX_TASK_TITLE_LENGTH,
+} from '../../../session/homework/task.ts';
+import { writeTaskLink } from '../../../session/homework/taskLinks.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
@@ -45,10 +53,10 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   const page = usePage();
   const words = useHomeworkWords().form;
   const checked = useMemo(() => checkDraft(draft), [draft]);
-  const link = useMemo(() => (checked.task === null ? null : writeTask(checked.task)), [checked]);
+  const link = useMemo(() => (checked.task === null ? null : writeTaskLink(checked.task)), [checked]);
   const [copied, setCopied] = useState<string | null>(null);
   const need = checked.lacks === null ? null : words.needs[checked.lacks];
-  const reason = typeof need === 'function' ? need(BEGINNING_EVENTS_MAX) : need;
+  const reason = typeof need === 'function' ? need(MAX_TASK_START_EVENTS) : need;
   return (
     <form className={styles.form} aria-label={words.title} onSubmit={(event) => event.preventDefault()}>
       <div className={styles.head}>
@@ -63,14 +71,19 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
         <span>{words.name}</span>
         <input
           value={draft.title}
-          maxLength={TITLE_MAX}
+          maxLength={MAX_TASK_TITLE_LENGTH}
           autoComplete="off"
           onChange={({ target }) => changeDraft({ title: target.value })}
         />
       </label>
       <label className={styles.field}>
         <span>{words.text}</span>
-        <textarea rows={3} value={draft.text} maxLength={TEXT_MAX} onChange={({ target }) => changeDraft({ text: target.value })} />
+        <textarea
+          rows={3}
+          value={draft.text}
+          maxLength={MAX_TASK_TEXT_LENGTH}
+          onChange={({ target }) => changeDraft({ text: target.value })}
+        />
       </label>
       <Start draft={draft} />
       <Goals goals={draft.goals} />
@@ -138,7 +151,7 @@ function Goals({ goals }: { goals: readonly TaskGoal[] }) {
   // Computed once, because the run is paused while this page is open.
   const { seen, offered } = useMemo(() => {
     const now = seenOn(first.store.getState());
-    return { seen: now, offered: offeredGoals(now) };
+    return { seen: now, offered: suggestGoals(now) };
   }, [first]);
   const all = [...offered.now, ...offered.notYet];
   const isNew = (goal: TaskGoal): boolean => goals.every((each) => JSON.stringify(each) !== JSON.stringify(goal));
@@ -158,7 +171,7 @@ function Goals({ goals }: { goals: readonly TaskGoal[] }) {
             <span>
               <Said still text={textOf(goal)} />
             </span>
-            {isMet(goal, seen) && (
+            {isGoalMet(goal, seen) && (
               <span className={styles.now}>
                 <Check size={12} aria-hidden /> {words.holds}
               </span>
@@ -172,7 +185,7 @@ function Goals({ goals }: { goals: readonly TaskGoal[] }) {
           </li>
         ))}
       </ol>
-      {goals.length < GOALS_MAX && (
+      {goals.length < MAX_TASK_GOALS && (
         <select
           className={styles.add}
           aria-label={words.add}
@@ -196,14 +209,14 @@ function Allowed({ draft: { allowed } }: { draft: TaskDraft }) {
   return (
     <fieldset className={styles.allowed}>
       <legend>{words.allowed}</legend>
-      {actionKinds.map((kind) => (
+      {studentActionKinds.map((kind) => (
         <label key={kind}>
           <input
             type="checkbox"
             className="spoken"
             checked={allowed.includes(kind)}
             onChange={({ target }) =>
-              changeDraft({ allowed: actionKinds.filter((each) => (each === kind ? target.checked : allowed.includes(each))) })
+              changeDraft({ allowed: studentActionKinds.filter((each) => (each === kind ? target.checked : allowed.includes(each))) })
             }
           />
           <span>{actionNames[kind]}</span>
@@ -243,16 +256,16 @@ function Limits({ draft: { actions, seconds } }: { draft: TaskDraft }) {
 }
 
 /** Shows one row per answer, each with a button that opens its run. */
-function AnswerTable({ batch }: { batch: Batch }) {
+function AnswerTable({ batch }: { batch: GradedBatch }) {
   const { answers: words, columns } = useHomeworkWords();
   const { rows } = batch;
-  const totals = totalsOf(batch);
+  const totals = batchTotals(batch);
   const counts = [
     [words.of(totals.passed, totals.students), words.passed],
     [totals.notYet, words.notYet],
     ...(['invalid', 'notCounted'] as const).flatMap((key) => (totals[key] > 0 ? [[totals[key], words[key]] as const] : [])),
   ] as const;
-  const passed = rows.filter((row) => isCounted(row) && row.verdict.kind === 'passed');
+  const passed = rows.filter((row) => isCountedRow(row) && row.verdict.kind === 'passed');
   const actions = passed.flatMap(({ verdict }) => ('actions' in verdict ? [verdict.actions] : []));
   const sorted = actions.sort((a, b) => a - b);
   const [lower, upper] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
@@ -291,7 +304,7 @@ function AnswerTable({ batch }: { batch: Batch }) {
   );
 }
 
-function Row({ judged }: { judged: Judged }) {
+function Row({ judged }: { judged: GradedRow }) {
   const page = usePage();
   const words = useHomeworkWords();
   const { verdict, answer, link, row } = judged;
@@ -309,9 +322,9 @@ function Row({ judged }: { judged: Judged }) {
       </th>
       <td
         className={styles.verdict}
-        data-is={!isCounted(judged) ? 'other' : kind === 'passed' ? 'passed' : kind === 'notYet' ? 'notYet' : 'other'}
+        data-is={!isCountedRow(judged) ? 'other' : kind === 'passed' ? 'passed' : kind === 'notYet' ? 'notYet' : 'other'}
       >
-        {kind === 'passed' && isCounted(judged) && <Check size={14} aria-hidden />}
+        {kind === 'passed' && isCountedRow(judged) && <Check size={14} aria-hidden />}
         {words.rowVerdict(judged)}
       </td>
       <td className={styles.tableNumber}>{'actions' in verdict && verdict.actions}</td>
@@ -356,9 +369,9 @@ function HandedAnswers() {
   );
 }
 
-function SaveButton({ batch }: { batch: Batch }) {
+function SaveButton({ batch }: { batch: GradedBatch }) {
   const { answers: words, table } = useHomeworkWords();
-  return <Button onClick={() => saveText(tableText(table(batch.rows)), words.fileName, 'text/csv')}>{words.save}</Button>;
+  return <Button onClick={() => saveText(formatCsv(table(batch.rows)), words.fileName, 'text/csv')}>{words.save}</Button>;
 }
 
 /** Renders the form for pasting answers. `isNone` is true if the last paste contained no answer. */

@@ -4,16 +4,16 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { HomeworkRunInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import {
-  actionKinds,
-  actionsIn,
-  conditionOf,
+  studentActionKinds,
+  actionKindsOf,
+  goalToCondition,
   type HomeworkAnswer,
-  NAME_MAX,
-  type Task,
-  taskGoalNow,
+  MAX_STUDENT_NAME_LENGTH,
+  type HomeworkTask,
+  taskGoalStatus,
 } from '../../../session/homework/task.ts';
-import { judge, type TaskVerdict, textOf } from '../../../session/homework/judgeAnswer.ts';
-import { readAnswer, readTask, writeAnswer } from '../../../session/homework/taskLinks.ts';
+import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/judgeAnswer.ts';
+import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
 import type { GoalNow } from '../../../session/lessons/practice.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
@@ -92,7 +92,7 @@ function Begin({ view: { mark } }: { view: TaskView }) {
       <input
         id={id}
         value={name}
-        maxLength={NAME_MAX}
+        maxLength={MAX_STUDENT_NAME_LENGTH}
         autoComplete="name"
         aria-describedby={`${id}-why`}
         onChange={({ target }) => setName(target.value)}
@@ -112,7 +112,7 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
   const page = usePage();
   const { task: words, summary, goal } = useHomeworkWords();
   const { batch } = useAnswers();
-  const verdict = useMemo(() => judge(answer), [answer]);
+  const verdict = useMemo(() => gradeRunAnswer(answer), [answer]);
   return (
     <>
       <p
@@ -152,12 +152,12 @@ interface HandedIn {
 }
 
 /** Encodes the current run as an answer link, with the verdict that the teacher will get from it. Null if there is no run yet. */
-function answerNow(page: Page, task: Task, name: string): HandedIn | null {
+function answerNow(page: Page, task: HomeworkTask, name: string): HandedIn | null {
   const run = runNow(page);
   if (run === null) return null;
-  const link = writeAnswer({ task, name, run });
-  const work = JSON.stringify([textOf(task), name, run.run.setup, run.run.branches[0]?.commands]);
-  return { link, verdict: judge(readAnswer(link)), work };
+  const link = writeAnswerLink({ task, name, run });
+  const work = JSON.stringify([taskIdentityKey(task), name, run.run.setup, run.run.branches[0]?.commands]);
+  return { link, verdict: gradeRunAnswer(readAnswerLink(link)), work };
 }
 
 /**
@@ -167,7 +167,7 @@ function answerNow(page: Page, task: Task, name: string): HandedIn | null {
  * which goals hold (`ticks`), the commands, the branch, the cluster's settings, whether the time limit has passed and, while
  * paused, the current event. It is also repeated at each hand-in, which is compared with the result.
  */
-function useAnswerSoFar(task: Task, name: string, ticks: string, handed: unknown): HandedIn | null {
+function useAnswerSoFar(task: HomeworkTask, name: string, ticks: string, handed: unknown): HandedIn | null {
   const page = usePage();
   const { start, most } = task;
   const isPlaying = usePageState(({ playing }) => playing);
@@ -202,11 +202,11 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
   const [last, setLast] = useState<HandedIn | 'outdated' | null>(null);
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
-    useClusterState((state) => JSON.stringify(task.goals.map((each) => taskGoalNow(each, plainText(goal(each)), seenOn(state))))),
+    useClusterState((state) => JSON.stringify(task.goals.map((each) => taskGoalStatus(each, plainText(goal(each)), seenOn(state))))),
   ) as GoalNow[];
   const isDone = goals.every(({ reached }) => reached);
   useGhosts(
-    useMemo(() => task.goals.map(conditionOf), [task]),
+    useMemo(() => task.goals.map(goalToCondition), [task]),
     isDone,
   );
   const now = useAnswerSoFar(task, name, goals.map(({ reached }) => reached).join(), last);
@@ -272,7 +272,7 @@ function Used({ view: { task, mark } }: { view: TaskView }) {
   const given = useClusterState(({ frame }) => frame.moment.commands);
   const ms = useClusterState(({ frame }) => (most.ms === null ? null : Math.max(0, Math.floor(frame.time - start.run.time))));
   const run = page.toSavedRun();
-  const actions = actionsIn(run?.branches.find(({ id }) => id === run.branch)?.commands.slice(commands, given) ?? []);
+  const actions = actionKindsOf(run?.branches.find(({ id }) => id === run.branch)?.commands.slice(commands, given) ?? []);
   return (
     <div className={styles.small}>
       <p className={styles.counts}>
@@ -282,7 +282,7 @@ function Used({ view: { task, mark } }: { view: TaskView }) {
       <p>
         {words.allowed(
           allowed,
-          actionKinds.filter((kind) => !allowed.includes(kind)),
+          studentActionKinds.filter((kind) => !allowed.includes(kind)),
         )}
       </p>
     </div>
@@ -291,7 +291,7 @@ function Used({ view: { task, mark } }: { view: TaskView }) {
 
 interface TaskView {
   readonly mark: HomeworkRunInfo;
-  readonly task: Task;
+  readonly task: HomeworkTask;
   /** The submitted answer being reviewed, or null while a student is working on the task. */
   readonly answer: HomeworkAnswer | null;
 }
@@ -302,7 +302,7 @@ function useTask(): TaskView | null {
   return useMemo(() => {
     if (mark === null) return null;
     try {
-      return { mark, task: readTask(mark.link), answer: mark.answer === null ? null : readAnswer(mark.answer) };
+      return { mark, task: readTaskLink(mark.link), answer: mark.answer === null ? null : readAnswerLink(mark.answer) };
     } catch (error) {
       // The run was saved by another version of the page, and its link can't be read.
       if (error instanceof LinkDefect) return null;

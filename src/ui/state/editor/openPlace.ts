@@ -10,7 +10,7 @@ import {
 } from '../../../grader/course/stepTexts.ts';
 import { buildRuleSource } from '../../../grader/rules/ruleExercises.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { readCodeAnswer, readCodeTask } from '../../../session/homework/codeHomework.ts';
+import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';
 import { kindOf } from '../../../session/links/link.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
@@ -100,7 +100,7 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
   const words = await loadWords('write');
   try {
     if (kindOf(link) === 'w') {
-      const { stage } = readCodeTask(link);
+      const { stage } = readCodeTaskLink(link);
       return await openWithCluster(
         page,
         { name: nameOf('task', link), start: starterSourceOfPart(stage), place },
@@ -118,7 +118,7 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
 
 /** The page shows a student's code, and nothing runs it before the reader's click. */
 async function openAnswer(page: Page, place: string): Promise<boolean> {
-  const { name, code, task } = readCodeAnswer(`#${place}`);
+  const { name, code, task } = readCodeAnswerLink(`#${place}`);
   const title = (await loadWords('write')).homework.answerOf(name);
   if (!(await showRun(page, clusterAtWork(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
   writingOf(page);

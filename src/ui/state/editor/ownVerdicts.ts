@@ -8,11 +8,11 @@ import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../../grader
 import type { Page } from '../../../session/contract/page.ts';
 import {
   type CodeAnswer,
-  type CodeResult,
+  type CodeTestResult,
   type CodeTask,
-  readCodeAnswer,
-  readCodeTask,
-  resultOf,
+  readCodeAnswerLink,
+  readCodeTaskLink,
+  summarizeTestVerdicts,
 } from '../../../session/homework/codeHomework.ts';
 import { kindOf } from '../../../session/links/link.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
@@ -42,8 +42,8 @@ export function homeworkAt(place: string | undefined): OpenHomework | null {
   const kind = kindOf(`#${place}`);
   if (place === undefined || (kind !== 'w' && kind !== 'c')) return null;
   if (lastRead?.place !== place) {
-    const answer = kind === 'c' ? readCodeAnswer(`#${place}`) : null;
-    lastRead = { place, homework: { task: answer?.task ?? readCodeTask(`#${place}`), answer } };
+    const answer = kind === 'c' ? readCodeAnswerLink(`#${place}`) : null;
+    lastRead = { place, homework: { task: answer?.task ?? readCodeTaskLink(`#${place}`), answer } };
   }
   return lastRead.homework;
 }
@@ -68,7 +68,7 @@ interface OwnVerdicts extends AboutText {
   /** By `keyOfTest`. All are about `text`. */
   readonly verdicts: ReadonlyMap<string, TestVerdict>;
   /** Null: tests are still running. */
-  readonly result: CodeResult | null;
+  readonly result: CodeTestResult | null;
   /** Null: tests are still running, or didn't come back. */
   readonly summary: CodeGradeResult | null;
   /** The test that the reader has opened. */
@@ -224,7 +224,7 @@ class TestFollower {
     if (end.is === 'cancelled' || signal.aborted || open === null) return;
     const summary = end.is === 'done' ? end.result : null;
     const all = summary?.verdicts ?? [];
-    const result: CodeResult = end.is === 'done' ? resultOf(stageAt(open.place), text, all) : { kind: 'stuck' };
+    const result: CodeTestResult = end.is === 'done' ? summarizeTestVerdicts(stageAt(open.place), text, all) : { kind: 'stuck' };
     verdictStore.setState({ text, verdicts: new Map(all.map((verdict) => [keyOfTest(verdict), verdict])), result, summary });
     setFailedTest(result.kind === 'notYet' ? () => void this.play() : null);
     const place = coursePlaceOf(open.place);

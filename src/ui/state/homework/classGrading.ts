@@ -1,9 +1,9 @@
 /** Grades the pasted answers that are code, one after the other, each in workers of its own. */
 import { createStore } from 'zustand/vanilla';
-import type { CodeBatch, CodeRow } from '../../../session/homework/codeBatch.ts';
-import type { GradingTerms } from '../../../session/homework/codeGrade.ts';
+import type { CodeAnswerBatch, CodeAnswerRow } from '../../../session/homework/codeBatch.ts';
+import type { GradingConditions } from '../../../session/homework/codeGrade.ts';
 import { gradeAnswer } from '../../../session/homework/codeGrading.ts';
-import { saveGrades, underTerms } from '../../../session/homework/savedGrades.ts';
+import { saveGrades, withGradingConditions } from '../../../session/homework/savedGrades.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { sandboxThread } from '../../../session/sandbox/sandboxThread.ts';
 import { answersStore, savedAnswers } from './openHomework.ts';
@@ -18,15 +18,16 @@ export function stopGrading(): void {
 }
 
 /** Grades the answers that haven't run under `terms`, or `only` this one again. */
-export async function gradeAnswers(given: CodeBatch, terms: GradingTerms, only?: CodeRow): Promise<void> {
+export async function gradeAnswers(given: CodeAnswerBatch, terms: GradingConditions, only?: CodeAnswerRow): Promise<void> {
   running.abort();
   const { signal } = (running = new AbortController());
-  let batch = underTerms(given, terms);
+  let batch = withGradingConditions(given, terms);
   const open = batch.rows.filter((row) =>
     only === undefined ? row.verdict.kind === 'notRun' : row.row === only.row && row.link === only.link,
   );
   const hasText = savedAnswers.text.write(answersStore.getState().text);
-  const save = (next: CodeRow | null): void => savingStore.setState({ isSaved: saveGrades(savedAnswers.grades, batch, next) && hasText });
+  const save = (next: CodeAnswerRow | null): void =>
+    savingStore.setState({ isSaved: saveGrades(savedAnswers.grades, batch, next) && hasText });
   // A page that is left in good order hasn't crashed.
   const leave = (): void => save(null);
   addEventListener('pagehide', leave);

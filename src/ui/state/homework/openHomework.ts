@@ -4,12 +4,24 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { type Batch, judgeAll } from '../../../session/homework/batch.ts';
-import { beginningFor, endedNow, keptAnswer, keptTask, type TaskBeginning } from '../../../session/homework/beginning.ts';
-import type { CodeBatch } from '../../../session/homework/codeBatch.ts';
-import { judge } from '../../../session/homework/judgeAnswer.ts';
-import { type ActionKind, actionKinds, type HeldRun, type Task, type TaskGoal } from '../../../session/homework/task.ts';
-import { readAnswer, readTask, writeTask } from '../../../session/homework/taskLinks.ts';
+import { type GradedBatch, gradeBatch } from '../../../session/homework/batch.ts';
+import {
+  taskStartForStudent,
+  truncateRunAtCursor,
+  answerToSavedRun,
+  taskToSavedRun,
+  type TaskStart,
+} from '../../../session/homework/beginning.ts';
+import type { CodeAnswerBatch } from '../../../session/homework/codeBatch.ts';
+import { gradeRunAnswer } from '../../../session/homework/judgeAnswer.ts';
+import {
+  type StudentActionKind,
+  studentActionKinds,
+  type HomeworkRun,
+  type HomeworkTask,
+  type TaskGoal,
+} from '../../../session/homework/task.ts';
+import { readAnswerLink, readTaskLink, writeTaskLink } from '../../../session/homework/taskLinks.ts';
 import { kindOf } from '../../../session/links/link.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
 import { idsAfter } from '../../../session/links/version1.ts';
@@ -29,13 +41,13 @@ export async function openHomework(page: Page, hash: string): Promise<boolean> {
 
 /** The task at its beginning, for `name`; null: nobody has said a name yet. */
 export function openTask(page: Page, link: string, name: string | null): Promise<boolean> {
-  return open(page, () => keptTask(readTask(link), link, name));
+  return open(page, () => taskToSavedRun(readTaskLink(link), link, name));
 }
 
 export function openAnswer(page: Page, link: string): Promise<boolean> {
   return open(page, () => {
-    const answer = readAnswer(link);
-    return keptAnswer(answer, writeTask(answer.task), link);
+    const answer = readAnswerLink(link);
+    return answerToSavedRun(answer, writeTaskLink(answer.task), link);
   });
 }
 
@@ -54,9 +66,12 @@ async function open(page: Page, make: () => SavedRun | null): Promise<boolean> {
 }
 
 /** The run on show up to its moment: what was undone is no part of it. Null: there is none yet. */
-export function runNow(page: Page): HeldRun | null {
+export function runNow(page: Page): HomeworkRun | null {
   if (page.toSavedRun() === null) return null;
-  return endedNow(linkOf(page, { branches: false, moment: true, view: false }), page.first.store.getState().frame.moment.commands);
+  return truncateRunAtCursor(
+    linkOf(page, { branches: false, moment: true, view: false }),
+    page.first.store.getState().frame.moment.commands,
+  );
 }
 
 /** The address of this page with another part from the `#` on. */
@@ -71,9 +86,9 @@ export interface PastedAnswers {
   /** What was pasted. */
   readonly text: string;
   /** Null: none was judged yet, or others are being pasted. */
-  readonly batch: Batch | null;
+  readonly batch: GradedBatch | null;
   /** In place of `batch`, where the answers are code. */
-  readonly codeBatch: CodeBatch | null;
+  readonly codeBatch: CodeAnswerBatch | null;
   /** What it took, in real ms. */
   readonly tookMs: number;
   /** Null: nothing is under way. */
@@ -92,8 +107,8 @@ export function useAnswers(): PastedAnswers {
 /** Answers that are code, and their grades so far (classGrading.ts). */
 export const savedAnswers = { text: deviceStorage('codeAnswers'), grades: deviceStorage('codeGrades') };
 
-async function readCodeAnswers(text: string): Promise<CodeBatch | null> {
-  const [{ codeBatchOf }, { withSavedGrades }] = await Promise.all([
+async function readCodeAnswers(text: string): Promise<CodeAnswerBatch | null> {
+  const [{ parseCodeBatch: codeBatchOf }, { withSavedGrades }] = await Promise.all([
     import('../../../session/homework/codeBatch.ts'),
     import('../../../session/homework/savedGrades.ts'),
   ]);
@@ -109,12 +124,12 @@ export async function restoreAnswers(): Promise<void> {
 }
 
 /** Judges what was pasted. `task`: what was set; null: what the text says. */
-export async function judgeText(text: string, task: Task | null): Promise<void> {
+export async function judgeText(text: string, task: HomeworkTask | null): Promise<void> {
   const codeBatch = /v\d+\.[wc]\./.test(text) ? await readCodeAnswers(text) : null;
   answersStore.setState({ text, batch: null, codeBatch });
   if (codeBatch !== null) return;
   const began = performance.now();
-  const pieces = judgeAll(text, task);
+  const pieces = gradeBatch(text, task);
   let turn = began;
   answersStore.setState({ progress: { done: 0, of: 0 } });
   for (;;) {
@@ -135,8 +150,8 @@ export async function judgeText(text: string, task: Task | null): Promise<void> 
 export interface TaskDraft {
   readonly title: string;
   readonly text: string;
-  readonly start: HeldRun;
-  readonly allowed: readonly ActionKind[];
+  readonly start: HomeworkRun;
+  readonly allowed: readonly StudentActionKind[];
   readonly goals: readonly TaskGoal[];
   /** As they were typed; empty: no limit. */
   readonly actions: string;
@@ -161,20 +176,20 @@ export function beginDraft(page: Page, another = false): void {
   const isWritten = draft !== null && (draft.title !== '' || draft.goals.length > 0);
   if (start === null || (isWritten && !another)) return;
   const mark = page.first.store.getState().story?.task;
-  store.setState({ draft: mark === undefined || another ? { ...nothing, start } : draftOf(readTask(mark.link)) });
+  store.setState({ draft: mark === undefined || another ? { ...nothing, start } : draftOf(readTaskLink(mark.link)) });
 }
 
 const nothing: Omit<TaskDraft, 'start'> = {
   title: '',
   text: '',
-  allowed: actionKinds,
+  allowed: studentActionKinds,
   goals: [],
   actions: '',
   seconds: '',
   ownSeeds: true,
 };
 
-function draftOf({ most, ...task }: Task): TaskDraft {
+function draftOf({ most, ...task }: HomeworkTask): TaskDraft {
   return { ...task, actions: most.actions === null ? '' : String(most.actions), seconds: most.ms === null ? '' : String(most.ms / 1000) };
 }
 
@@ -182,7 +197,7 @@ export type Lacking = keyof HomeworkWords['form']['needs'];
 
 export interface CheckedTask {
   /** Null: `lacks` says why. */
-  readonly task: Task | null;
+  readonly task: HomeworkTask | null;
   readonly lacks: Lacking | null;
   /** Another seed leads to where it begins. */
   readonly hasSeeds: boolean;
@@ -193,7 +208,7 @@ export function checkDraft({ actions, seconds, ...draft }: TaskDraft): CheckedTa
   const limits = { actions: limitOf(actions), ms: limitOf(seconds) };
   const { begins, hasSeeds } = startOf(draft.start);
   const most = { actions: limits.actions ?? null, ms: limits.ms ? limits.ms * 1000 : null };
-  const task: Task = { ...draft, title: draft.title.trim(), text: draft.text.trim(), most, ownSeeds: draft.ownSeeds && hasSeeds };
+  const task: HomeworkTask = { ...draft, title: draft.title.trim(), text: draft.text.trim(), most, ownSeeds: draft.ownSeeds && hasSeeds };
   const lacks = ((): Lacking | null => {
     if (begins === null) return 'long';
     if (task.title === '') return 'title';
@@ -207,30 +222,30 @@ export function checkDraft({ actions, seconds, ...draft }: TaskDraft): CheckedTa
 }
 
 interface Start {
-  readonly begins: TaskBeginning | null;
+  readonly begins: TaskStart | null;
   readonly hasSeeds: boolean;
 }
 
 // While somebody types, where the task starts and what it asks for stay as they are.
-const starts = new WeakMap<HeldRun, Start>();
-const held = new WeakMap<readonly TaskGoal[], { readonly start: HeldRun; readonly holds: boolean }>();
+const starts = new WeakMap<HomeworkRun, Start>();
+const held = new WeakMap<readonly TaskGoal[], { readonly start: HomeworkRun; readonly holds: boolean }>();
 
-function startOf(start: HeldRun): Start {
+function startOf(start: HomeworkRun): Start {
   let known = starts.get(start);
   if (known === undefined) {
-    const task: Task = { title: '', text: '', start, allowed: [], goals: [], most: { actions: null, ms: null }, ownSeeds: true };
-    const begins = beginningFor({ ...task, ownSeeds: false }, '');
-    known = { begins, hasSeeds: begins !== null && beginningFor(task, '')?.setup.seed !== begins.setup.seed };
+    const task: HomeworkTask = { title: '', text: '', start, allowed: [], goals: [], most: { actions: null, ms: null }, ownSeeds: true };
+    const begins = taskStartForStudent({ ...task, ownSeeds: false }, '');
+    known = { begins, hasSeeds: begins !== null && taskStartForStudent(task, '')?.setup.seed !== begins.setup.seed };
     starts.set(start, known);
   }
   return known;
 }
 
-function holdsAtStart(task: Task): boolean {
+function holdsAtStart(task: HomeworkTask): boolean {
   const { start, goals } = task;
   let known = held.get(goals);
   if (known?.start !== start) {
-    known = { start, holds: judge({ task: { ...task, ownSeeds: false }, name: '', run: start }).kind === 'passed' };
+    known = { start, holds: gradeRunAnswer({ task: { ...task, ownSeeds: false }, name: '', run: start }).kind === 'passed' };
     held.set(goals, known);
   }
   return known.holds;
