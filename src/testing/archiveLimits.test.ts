@@ -9,9 +9,9 @@ import { runToCompletion } from '../base/pieces.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { importLogs } from '../importers/read.ts';
-import { type NamedFile, unpack } from '../session/importedLogs/archives.ts';
+import { type NamedFile, unpackArchives } from '../session/importedLogs/archives.ts';
 import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
-import { lookAt, take } from '../session/importedLogs/sources.ts';
+import { inspectLogFile, loadLogSources } from '../session/importedLogs/sources.ts';
 import { importerWords } from '../i18n/en/importerWords.ts';
 import { sampleOf } from './sweep.ts';
 
@@ -99,8 +99,8 @@ it('a size that is no number is damage, not a limit', async () => {
 
 /** As the page reads them: it unpacks all files again when more are added. */
 async function troublesOf(files: readonly NamedFile[], mostBytes: number): Promise<string[]> {
-  const unpacked = await unpack(await unpack(files, mostBytes), mostBytes);
-  const taken = await take(await Promise.all(unpacked.map(({ name, blob }) => lookAt(name, blob, {}))), null);
+  const unpacked = await unpackArchives(await unpackArchives(files, mostBytes), mostBytes);
+  const taken = await loadLogSources(await Promise.all(unpacked.map(({ name, blob }) => inspectLogFile(name, blob, {}))), null);
   const trace = runToCompletion(importLogs('sources' in taken ? taken.sources : [], decodeBytes));
   return trace.troubles.map((trouble) => importerWords.trouble(trace, trouble));
 }
@@ -116,6 +116,6 @@ it.each([
   ['tar', tar(twoLogs)],
 ])('a %s that unpacks to too much is left out whole, with the limit', async (name, bytes) => {
   const files = [{ name, blob: new Blob([new Uint8Array(bytes)]) }];
-  expect(await unpack(files, 1.5 * log.length)).toHaveLength(1);
+  expect(await unpackArchives(files, 1.5 * log.length)).toHaveLength(1);
   expect(await troublesOf(files, 1.5 * log.length)).toEqual([expect.stringContaining('2 GB')]);
 });

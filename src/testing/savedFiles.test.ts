@@ -12,8 +12,8 @@ import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { unpack } from '../session/importedLogs/archives.ts';
-import { textOf } from '../session/importedLogs/decodeBytes.ts';
+import { unpackArchives } from '../session/importedLogs/archives.ts';
+import { decodeFileBytes } from '../session/importedLogs/decodeBytes.ts';
 import { findSubmissions, gradeBatch } from '../session/homework/batch.ts';
 import { makeAnswer, answerUrl, makeTask } from '../session/homework/class.testkit.ts';
 import { sweep } from './sweep.ts';
@@ -100,7 +100,7 @@ describe('a table of answers', () => {
       'below a title': Buffer.from(`Homework 3, spring, group B\n;;\n${table.replaceAll(',', ';')}`),
     }),
   )('is the same %s', (_, bytes) => {
-    expect(findSubmissions(textOf(bytes)).submissions.map(({ name, link }) => `${name} ${link}`)).toEqual([
+    expect(findSubmissions(decodeFileBytes(bytes)).submissions.map(({ name, link }) => `${name} ${link}`)).toEqual([
       'Jürgen Müller #v1.a.one',
       'Zoë O’Neil #v1.a.two',
     ]);
@@ -114,14 +114,14 @@ describe('a table of answers', () => {
 it('opens the manual’s scenario as it is copied, also from Windows-1252', () => {
   const manual = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'scenario-format.md'), 'utf8');
   const example = /```jsonc\n(.*?)```/s.exec(manual)?.[1] ?? '';
-  expect(JSON.stringify(decodeScenario(textOf(ansi(example.replace('old leader returns', 'Zürich // West')))))).toContain(
+  expect(JSON.stringify(decodeScenario(decodeFileBytes(ansi(example.replace('old leader returns', 'Zürich // West')))))).toContain(
     '"name":"Zürich // West"',
   );
 });
 
 it.each(['utf8', 'utf16le'] as const)('reads lines that end with CR alone, in %s', async (encoding) => {
-  const text = textOf(log(1));
-  const files = await unpack([{ name: 'n1.log', blob: new Blob([Buffer.from(text.replaceAll('\n', '\r'), encoding)]) }]);
+  const text = decodeFileBytes(log(1));
+  const files = await unpackArchives([{ name: 'n1.log', blob: new Blob([Buffer.from(text.replaceAll('\n', '\r'), encoding)]) }]);
   expect(await files[0]?.blob.text()).toBe(text);
 });
 
@@ -143,7 +143,7 @@ describe('damaged', () => {
     const room = 200_000;
     const records = Buffer.from(JSON.stringify({ events: [{ message: 'a1 became leader at term 2', timestamp: 1 }] }));
     for (const bytes of damaged([tar, zip, gzipSync(log(1)), gzipSync(Buffer.alloc(2 * room)), records])) {
-      const files = await unpack([{ name: 'logs', blob: new Blob([bytes]) }], room);
+      const files = await unpackArchives([{ name: 'logs', blob: new Blob([bytes]) }], room);
       expect(files.length).toBeGreaterThan(0);
       expect(files.reduce((sum, { blob }) => sum + blob.size, 0)).toBeLessThanOrEqual(room + bytes.length);
     }
@@ -152,6 +152,8 @@ describe('damaged', () => {
   it('tables and links give a verdict for each row', async () => {
     const text = `sep=;\nname;answer\n"Jürgen";${answerUrl(await makeAnswer(await makeTask(), 'Jürgen'))}\nZoë;\n`;
     for (const bytes of damaged([ansi(text), Buffer.from(text, 'utf16le')]))
-      expect(runToCompletion(gradeBatch(textOf(bytes), null)).rows).toHaveLength(findSubmissions(textOf(bytes)).submissions.length);
+      expect(runToCompletion(gradeBatch(decodeFileBytes(bytes), null)).rows).toHaveLength(
+        findSubmissions(decodeFileBytes(bytes)).submissions.length,
+      );
   });
 });

@@ -13,10 +13,17 @@ import { validateExpression } from '../../importers/formats/expression.ts';
 import type { LogSource } from '../../importers/logFile.ts';
 import { importLogs } from '../../importers/read.ts';
 import { logFormats } from '../../importers/sniff.ts';
-import { type NamedFile, unpack } from '../../session/importedLogs/archives.ts';
+import { type NamedFile, unpackArchives } from '../../session/importedLogs/archives.ts';
 import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
-import { type LogRange, rangeIn, readable, textOfTime, type TooMuch, wholeOf } from '../../session/importedLogs/fileRanges.ts';
-import { lookAt, type LookedAt, take } from '../../session/importedLogs/sources.ts';
+import {
+  type LogRange,
+  parseLogRange,
+  READING_LIMITS,
+  formatLogTime,
+  type OversizedLogs,
+  findFullRange,
+} from '../../session/importedLogs/fileRanges.ts';
+import { inspectLogFile, type InspectedLogFile, loadLogSources } from '../../session/importedLogs/sources.ts';
 import { filesBelow, fileSlices } from '../io/fileSlices.ts';
 import { displayName, emptyFileError, fileError } from '../io/files.ts';
 import { shellQuoted, userPath } from '../io/invocation.ts';
@@ -82,19 +89,19 @@ async function openSources(
   if (fault !== null) throw new ArgumentError(importerWords.expressionFault(fault));
   if (format !== undefined && expression !== undefined) throw new ArgumentError('Choose either --format or --expression.');
   const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
-  const files: LookedAt[] = [];
+  const files: InspectedLogFile[] = [];
   for (const name of names) {
     terminal.progress(`Opening ${displayName(name)}`);
     try {
       const found = await filesNamed(name);
       // Among several logs, an empty one only gets a note.
       if (names.length === 1 && found.every(({ blob }) => blob.size === 0)) throw emptyFileError(name);
-      for (const file of await unpack(found)) files.push(await lookAt(file.name, file.blob, choice));
+      for (const file of await unpackArchives(found)) files.push(await inspectLogFile(file.name, file.blob, choice));
     } catch (error) {
       throw fileError(name, 'read', error);
     }
   }
-  const taken = await take(files, await chosenRange(files, from, to));
+  const taken = await loadLogSources(files, await chosenRange(files, from, to));
   if ('offered' in taken) throw new UsageError(tooLargeMessage(taken));
   return taken.sources;
 }
@@ -109,11 +116,11 @@ async function filesNamed(name: string): Promise<NamedFile[]> {
 }
 
 /** The part of the logs that `--from` and `--to` select, or null for all of them. */
-async function chosenRange(files: readonly LookedAt[], from?: string, to?: string): Promise<LogRange | null> {
+async function chosenRange(files: readonly InspectedLogFile[], from?: string, to?: string): Promise<LogRange | null> {
   if (from === undefined && to === undefined) return null;
-  const whole = await wholeOf(files);
+  const whole = await findFullRange(files);
   const [first, last] = endsOf(whole);
-  const range = rangeIn(whole, from ?? first, to ?? last);
+  const range = parseLogRange(whole, from ?? first, to ?? last);
   if (range !== null) return range;
   const given = [from, to].flatMap((end) => (end === undefined ? [] : [escapeAndTruncate(end, 60)])).join(' to ');
   const wanted =
@@ -123,13 +130,13 @@ async function chosenRange(files: readonly LookedAt[], from?: string, to?: strin
   throw new UsageError(`${given} is no part of these logs. Expected are ${wanted}. They go from ${first} to ${last}.`);
 }
 
-function tooLargeMessage({ bytes, lines, offered }: TooMuch): string {
+function tooLargeMessage({ bytes, lines, offered }: OversizedLogs): string {
   const [from, to] = endsOf(offered);
-  return `${importDialogWords.range.detail(bytes, lines, readable.bytes, readable.lines)} Choose a part, such as their end: --from ${shellQuoted(from)} --to ${shellQuoted(to)}`;
+  return `${importDialogWords.range.detail(bytes, lines, READING_LIMITS.bytes, READING_LIMITS.lines)} Choose a part, such as their end: --from ${shellQuoted(from)} --to ${shellQuoted(to)}`;
 }
 
 function endsOf({ of, from, to }: LogRange): [from: string, to: string] {
-  return of === 'time' ? [textOfTime(from), textOfTime(to)] : [String(from), String(to)];
+  return of === 'time' ? [formatLogTime(from), formatLogTime(to)] : [String(from), String(to)];
 }
 
 /** How long a user's regular expression may take for one chunk of a file. */

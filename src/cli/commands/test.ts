@@ -7,7 +7,7 @@ import { courseParts } from '../../grader/testList.ts';
 import type { RegressionTest } from '../../grader/testVerdict.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
-import { plainCode } from '../../session/importedLogs/decodeBytes.ts';
+import { normalizePastedCode } from '../../session/importedLogs/decodeBytes.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
@@ -115,7 +115,7 @@ function testSettings({ stage, quick, regression, seed, verbose, link, json, run
 const MAX_FILE_BYTES = 16_000_000;
 
 function readSource(name: string): string {
-  const text = plainCode(readTextFile(name, MAX_FILE_BYTES));
+  const text = normalizePastedCode(readTextFile(name, MAX_FILE_BYTES));
   if (text.includes('\0')) throw new UsageError(`${displayName(name)} isn’t a text file.`);
   if (text.trim() === '') throw emptyFileError(name);
   return text;

@@ -1,14 +1,14 @@
 /** Files of any size, of which only what is asked for is held. */
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { isLitter } from '../../session/importedLogs/archives.ts';
-import type { Sliced } from '../../session/importedLogs/fileRanges.ts';
+import { isJunkFile } from '../../session/importedLogs/archives.ts';
+import type { SliceableFile } from '../../session/importedLogs/fileRanges.ts';
 
 /** The paths of all files below a folder, from there. Links to files count, as Kubernetes keeps its logs so; links to folders don't. */
 export function filesBelow(folder: string): string[] {
   const paths = readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (isLitter(entry.name)) return [];
+    if (isJunkFile(entry.name)) return [];
     if (entry.isDirectory()) return filesBelow(path).map((below) => join(entry.name, below));
     return statSync(path, { throwIfNoEntry: false })?.isFile() === true ? [entry.name] : [];
   });
@@ -16,7 +16,7 @@ export function filesBelow(folder: string): string[] {
 }
 
 /** What another program hands over as it comes (`<(…)`, `/dev/stdin`) is read at once. @throws Error, why it can't be read */
-export function fileSlices(path: string): Sliced {
+export function fileSlices(path: string): SliceableFile {
   const stat = statSync(path);
   if (!stat.isFile()) return new Blob([readFileSync(path)]);
   const { size } = stat;

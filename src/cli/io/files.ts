@@ -1,7 +1,7 @@
 /** Reads and writes the files that the user names, so that every command words file errors the same way. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { textOf } from '../../session/importedLogs/decodeBytes.ts';
+import { decodeFileBytes } from '../../session/importedLogs/decodeBytes.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
 import { userPath } from './invocation.ts';
 
@@ -51,7 +51,7 @@ export function readTextFile(name: string, maxBytes = Infinity): string {
   return withFile(name, 'read', (path) => {
     const size = name === '-' ? 0 : statSync(path).size;
     if (size > maxBytes) throw new UsageError(`${displayName(name)} is too large: it has ${size} bytes.`);
-    const text = textOf(readFileSync(name === '-' ? 0 : path));
+    const text = decodeFileBytes(readFileSync(name === '-' ? 0 : path));
     if (text.trim() === '') throw emptyFileError(name);
     return text;
   });

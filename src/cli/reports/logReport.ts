@@ -15,7 +15,7 @@ import {
   type LogStatement,
   mostSevereReport,
 } from '../../importers/why/leaderReport.ts';
-import { textOfTime } from '../../session/importedLogs/fileRanges.ts';
+import { formatLogTime } from '../../session/importedLogs/fileRanges.ts';
 import { statusLine, type Style } from '../io/style.ts';
 import { asText } from '../io/terminal.ts';
 
@@ -89,7 +89,7 @@ export function logDocument(trace: ImportedTrace, verdicts: readonly CheckVerdic
 function termsOf(trace: ImportedTrace): object[] {
   const labels = new Map(trace.lanes.map(({ cluster, node, label }) => [`${cluster} ${node}`, label]));
   const when = (ms: number | null): string | null =>
-    ms === null ? null : clockKindOf(ms) === 'date' ? new Date(ms).toJSON() : textOfTime(ms);
+    ms === null ? null : clockKindOf(ms) === 'date' ? new Date(ms).toJSON() : formatLogTime(ms);
   return findLeaderTerms(trace).map(({ cluster, term, leader, from, until }) => ({
     term,
     leader,
@@ -148,7 +148,7 @@ function timeOf({ isTimed }: LeaderReport, { at }: LeaderChange): string | numbe
 function timeText(report: LeaderReport, change: LeaderChange): string {
   const time = timeOf(report, change) ?? '';
   if (typeof time === 'string') return time;
-  return clockKindOf(time) === 'run' ? `${Number(time.toFixed(3))} ms` : textOfTime(time);
+  return clockKindOf(time) === 'run' ? `${Number(time.toFixed(3))} ms` : formatLogTime(time);
 }
 
 function placesOf(trace: ImportedTrace, statements: readonly LogStatement[]): string[] {

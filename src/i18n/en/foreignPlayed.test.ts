@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { importSamples, importTexts } from '../../importers/read.testkit.ts';
 import type { ImportedTrace } from '../../importers/foreignTrace.ts';
-import { axisOf } from '../../session/importedLogs/axis.ts';
-import { followed } from '../../session/importedLogs/played/follow.ts';
-import { toldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
-import { termsOf } from '../../session/importedLogs/logs.ts';
+import { buildTimeAxis } from '../../session/importedLogs/axis.ts';
+import { replayElections } from '../../session/importedLogs/played/follow.ts';
+import { extractElectionHistory } from '../../session/importedLogs/played/electionsFromLogs.ts';
+import { termsAfterEvents } from '../../session/importedLogs/logs.ts';
 import { logReplayWords as words } from './foreignPlayed.ts';
 
 function chapters(trace: ImportedTrace): string[] {
-  const story = toldStory({ trace, terms: termsOf(trace), axis: axisOf(trace) }, 0, Infinity);
+  const story = extractElectionHistory({ trace, terms: termsAfterEvents(trace), axis: buildTimeAxis(trace) }, 0, Infinity);
   if (story === null) return [];
-  const result = followed(story);
+  const result = replayElections(story);
   return story.elections.map((election, i) => `${words.chapter(story, election)}. ${words.text(story, i, result)}`);
 }
 

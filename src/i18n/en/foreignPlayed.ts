@@ -3,8 +3,13 @@
  * narration says so.
  */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { Deviation, Followed } from '../../session/importedLogs/played/follow.ts';
-import type { Down, NodeNumber, ToldElection, ToldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
+import type { ReplayDeviation, ElectionReplay } from '../../session/importedLogs/played/follow.ts';
+import type {
+  DownNode,
+  ReplayNodeIndex,
+  LoggedElection,
+  LoggedElectionHistory,
+} from '../../session/importedLogs/played/electionsFromLogs.ts';
 import { pluralize, countWithNoun } from './nouns.ts';
 
 /** Limits for a chapter: the characters in its title, the characters of a node's name in the title, and the words in its text. */
@@ -12,12 +17,12 @@ const [TITLE_MAX, NAME_MAX, WORDS_MAX] = [40, 20, 60];
 
 const list = new Intl.ListFormat('en-GB', { type: 'conjunction' });
 
-function namesOf({ nodes }: Pick<ToldStory, 'nodes'>, some: readonly NodeNumber[]): string {
+function namesOf({ nodes }: Pick<LoggedElectionHistory, 'nodes'>, some: readonly ReplayNodeIndex[]): string {
   return list.format(some.map((node) => escapeAndTruncate(nodes[node] ?? '', 40)));
 }
 
 /** Returns the chapter title for an election: `Term 3: n3 wins`. */
-function chapter(story: ToldStory, { term, candidates, hasWinner }: ToldElection): string {
+function chapter(story: LoggedElectionHistory, { term, candidates, hasWinner }: LoggedElection): string {
   return `Term ${term}: ${hasWinner ? `${escapeAndTruncate(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX)} wins` : 'no node wins'}`.slice(
     0,
     TITLE_MAX,
@@ -25,13 +30,13 @@ function chapter(story: ToldStory, { term, candidates, hasWinner }: ToldElection
 }
 
 /** Describes what happened before the election at index `at`, including the crashes and cuts that the replay assumes. */
-function describeBefore(story: ToldStory, at: number, resigned: readonly NodeNumber[]): string[] {
+function describeBefore(story: LoggedElectionHistory, at: number, resigned: readonly ReplayNodeIndex[]): string[] {
   const [election, last] = [story.elections[at], story.elections[at - 1]];
   if (election === undefined) return [];
   const wasDown = (last?.down ?? []).filter(({ back }) => back === null);
   const fresh = election.down.filter(({ node }) => !wasDown.some((each) => each.node === node));
   const back = wasDown.filter(({ node }) => !election.down.some((each) => each.node === node));
-  const listNames = (some: readonly Down[]): string =>
+  const listNames = (some: readonly DownNode[]): string =>
     namesOf(
       story,
       some.map(({ node }) => node),
@@ -58,7 +63,10 @@ function describeBefore(story: ToldStory, at: number, resigned: readonly NodeNum
   ];
 }
 
-function describeElection(story: ToldStory, { term, candidates, hasWinner, isHandedOver, down, unheard }: ToldElection): string {
+function describeElection(
+  story: LoggedElectionHistory,
+  { term, candidates, hasWinner, isHandedOver, down, unheard }: LoggedElection,
+): string {
   const all = namesOf(story, candidates);
   const winner = namesOf(story, candidates.slice(0, 1));
   if (isHandedOver) return `${winner} is handed the leadership, and wins term ${term}.`;
@@ -70,7 +78,7 @@ function describeElection(story: ToldStory, { term, candidates, hasWinner, isHan
   return `${all} ${pluralize(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no node wins.${isAlone ? '' : ' This run drops the answers. The real reason may be another.'}`;
 }
 
-function describeAfter(story: ToldStory, { written, down, unheard, hasWinner }: ToldElection, writes: number): string[] {
+function describeAfter(story: LoggedElectionHistory, { written, down, unheard, hasWinner }: LoggedElection, writes: number): string[] {
   const back = down.flatMap(({ node, back: at }) => (at === null ? [] : [node]));
   const heard = unheard.flatMap(({ node, heard: at }) => (at === null ? [] : [node]));
   return [
@@ -84,7 +92,7 @@ function describeAfter(story: ToldStory, { written, down, unheard, hasWinner }: 
   ];
 }
 
-const deviationReasons: Readonly<Record<Deviation, (who: string) => string>> = {
+const deviationReasons: Readonly<Record<ReplayDeviation, (who: string) => string>> = {
   noMajority: (who) => `according to the lines, too few nodes can be reached for ${who} to win. Changes of members aren’t followed.`,
   refused: (who) => `according to the lines, the log of ${who} is behind, so it isn’t elected here.`,
   laterTerm: (who) => `${who} is in a later term here already.`,
@@ -95,7 +103,7 @@ const deviationReasons: Readonly<Record<Deviation, (who: string) => string>> = {
 export const logReplayWords = {
   chapter,
   /** Returns the chapter text for the election at index `at`. */
-  text: (story: ToldStory, at: number, { writes, resigned }: Pick<Followed, 'writes' | 'resigned'>): string => {
+  text: (story: LoggedElectionHistory, at: number, { writes, resigned }: Pick<ElectionReplay, 'writes' | 'resigned'>): string => {
     const logged = story.elections[at];
     return logged === undefined
       ? ''
@@ -110,7 +118,7 @@ export const logReplayWords = {
     'Made from other systems’ logs: the same nodes campaign, win, fail and come back in the same order. Times, delays and the entries’ contents are made up.',
   ending: 'The run followed the logs up to here. From now on the nodes act on their own.',
   /** Explains why the replay stopped following the logs at the log position `where`. */
-  stopped: (story: ToldStory, logged: ToldElection, why: Deviation, where: string) =>
+  stopped: (story: LoggedElectionHistory, logged: LoggedElection, why: ReplayDeviation, where: string) =>
     `Not followed from ${where} on: ${deviationReasons[why](namesOf(story, logged.candidates.slice(0, 1)))}`,
   twoLeaders: (term: number, where: string) => `Not followed from ${where} on: two nodes lead term ${term}, which no correct Raft does.`,
   leftOut: (before: number, after: number) =>

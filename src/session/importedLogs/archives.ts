@@ -8,16 +8,16 @@ import { splitHistoryIntoLines, isHistoryOnOneLine } from '../../importers/forma
 import { detectEncoding } from '../../importers/lines.ts';
 import { SNIFFED_BYTES } from '../../importers/sniff.ts';
 import { looksLikeLogExport, exportToJsonLines } from '../../importers/wrappers/envelopes.ts';
-import { textOf } from './decodeBytes.ts';
-import { bytesOf, type Sliced } from './fileRanges.ts';
+import { decodeFileBytes } from './decodeBytes.ts';
+import { readBytes, type SliceableFile } from './fileRanges.ts';
 
-export interface NamedFile<Content extends Sliced = Sliced> {
+export interface NamedFile<Content extends SliceableFile = SliceableFile> {
   readonly name: string;
   readonly blob: Content;
 }
 
 /** The remaining budget of bytes and files for one unpacking. */
-interface UnpackingRoom {
+interface UnpackBudget {
   bytes: number;
   files: number;
 }
@@ -32,10 +32,10 @@ class LimitExceeded extends Error {
 }
 
 /** An export that is larger than this many bytes can't be parsed in one piece. */
-const EXPORT_MAX = 400e6;
+const MAX_EXPORT_BYTES = 400e6;
 
 /** Returns whether a path is metadata that file managers or version control leave in folders, such as `.DS_Store` or `.git`. */
-export function isLitter(path: string): boolean {
+export function isJunkFile(path: string): boolean {
   return /(?:^|\/)(?:__MACOSX|\.git|\.DS_Store|Thumbs\.db|\._[^/]*)(?:\/|$)/.test(path);
 }
 
@@ -47,38 +47,38 @@ export function isLitter(path: string): boolean {
  * One that exceeds the byte limit gives no files at all: the part before the limit would be too large to read, and would end at
  * an arbitrary line.
  */
-export function unpack<Content extends Sliced>(
+export function unpackArchives<Content extends SliceableFile>(
   files: readonly NamedFile<Content>[],
-  mostBytes: number = ARCHIVE_LIMITS.bytes,
+  maxBytes: number = ARCHIVE_LIMITS.bytes,
 ): Promise<NamedFile<Content | Blob>[]> {
-  return unpackWithin(files, { bytes: mostBytes, files: ARCHIVE_LIMITS.entries }, 0);
+  return unpackWithin(files, { bytes: maxBytes, files: ARCHIVE_LIMITS.entries }, 0);
 }
 
-async function unpackWithin<Content extends Sliced>(
+async function unpackWithin<Content extends SliceableFile>(
   files: readonly NamedFile<Content>[],
-  room: UnpackingRoom,
+  budget: UnpackBudget,
   depth: number,
 ): Promise<NamedFile<Content | Blob>[]> {
   const all: NamedFile<Content | Blob>[] = [];
   for (const file of files) {
-    const head = await bytesOf(file.blob, 0, SNIFFED_BYTES);
+    const head = await readBytes(file.blob, 0, SNIFFED_BYTES);
     const kind = detectArchiveKind(head);
     const open = kind === 'gzip' ? gunzip : kind === 'zip' ? unzip : kind === 'tar' ? untar : null;
     if (open === null) {
-      const lined = kind === null && file.blob.size <= room.bytes && endsLinesWithCr(head) ? await withLineFeeds(file, head) : file;
-      all.push((await asRecords(lined, head)) ?? lined);
+      const lined = kind === null && file.blob.size <= budget.bytes && endsLinesWithCr(head) ? await withLineFeeds(file, head) : file;
+      all.push((await splitIntoRecords(lined, head)) ?? lined);
       continue;
     }
-    const inside: NamedFile<Blob>[] = [];
+    const extracted: NamedFile<Blob>[] = [];
     const outcome =
       depth === ARCHIVE_LIMITS.depth
         ? 'depth'
-        : await open(file, room, inside).then(
-            () => (inside.length > 0 ? 'opened' : 'failed'),
+        : await open(file, budget, extracted).then(
+            () => (extracted.length > 0 ? 'opened' : 'failed'),
             (error: unknown) => (error instanceof LimitExceeded ? error.limit : 'failed'),
           );
-    if (outcome !== 'bytes') all.push(...(await unpackWithin(inside, room, depth + 1)));
-    if (outcome !== 'opened') all.push(outcome === 'failed' ? file : markedWith(outcome, file));
+    if (outcome !== 'bytes') all.push(...(await unpackWithin(extracted, budget, depth + 1)));
+    if (outcome !== 'opened') all.push(outcome === 'failed' ? file : withLimitMarker(outcome, file));
   }
   return all;
 }
@@ -87,73 +87,77 @@ async function unpackWithin<Content extends Sliced>(
  * Puts a limit marker in front of an archive. The archive itself is kept, because the page shows each file's size. This is cheap,
  * since a Blob refers to its parts without copying them.
  */
-function markedWith(limit: ArchiveLimit, { name, blob }: NamedFile): NamedFile<Blob> {
+function withLimitMarker(limit: ArchiveLimit, { name, blob }: NamedFile): NamedFile<Blob> {
   return { name, blob: new Blob([archiveLimitMarker(limit), ...(blob instanceof Blob ? [blob] : [])]) };
 }
 
 /** Returns whether lines end with CR alone. A final LF is ignored, since an editor may have added it. */
 function endsLinesWithCr(head: Uint8Array): boolean {
-  const text = textOf(head).trimEnd();
+  const text = decodeFileBytes(head).trimEnd();
   return text.includes('\r') && !text.includes('\n');
 }
 
-const CONVERTED_PIECE = 1 << 22;
+const CONVERT_CHUNK_BYTES = 1 << 22;
 
 /** Converts a file to UTF-8 with LF line breaks. */
 async function withLineFeeds({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob>> {
   const decoder = new TextDecoder(detectEncoding(head));
   const parts: Blob[] = [];
-  for (let at = 0; at < blob.size; at += CONVERTED_PIECE) {
-    const text = decoder.decode(await bytesOf(blob, at, at + CONVERTED_PIECE), { stream: true });
+  for (let at = 0; at < blob.size; at += CONVERT_CHUNK_BYTES) {
+    const text = decoder.decode(await readBytes(blob, at, at + CONVERT_CHUNK_BYTES), { stream: true });
     parts.push(new Blob([text.replaceAll(/\r\n?/g, '\n')]));
   }
   return { name, blob: new Blob(parts) };
 }
 
-async function asRecords({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob> | null> {
-  const split = isHistoryOnOneLine(textOf(head)) ? splitHistoryIntoLines : looksLikeLogExport(textOf(head)) ? exportToJsonLines : null;
-  const lines = split !== null && blob.size <= EXPORT_MAX ? split(textOf(await bytesOf(blob))) : [];
+async function splitIntoRecords({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob> | null> {
+  const split = isHistoryOnOneLine(decodeFileBytes(head))
+    ? splitHistoryIntoLines
+    : looksLikeLogExport(decodeFileBytes(head))
+      ? exportToJsonLines
+      : null;
+  const lines = split !== null && blob.size <= MAX_EXPORT_BYTES ? split(decodeFileBytes(await readBytes(blob))) : [];
   return lines.length === 0 ? null : { name: `${name} (records)`, blob: new Blob([lines.join('\n'), '\n']) };
 }
 
-function spend(room: UnpackingRoom, bytes: number, files: number): void {
+function spend(budget: UnpackBudget, bytes: number, files: number): void {
   if (!(bytes >= 0)) throw new RangeError('the size of an entry is damaged');
-  if (files > room.files) throw new LimitExceeded('entries');
-  if (bytes > room.bytes) throw new LimitExceeded('bytes');
-  room.bytes -= bytes;
-  room.files -= files;
+  if (files > budget.files) throw new LimitExceeded('entries');
+  if (bytes > budget.bytes) throw new LimitExceeded('bytes');
+  budget.bytes -= bytes;
+  budget.files -= files;
 }
 
 /**
  * The number of compressed bytes per step. It is small enough that the page can draw between steps, and that one step can't
  * exhaust memory.
  */
-const PACKED_PIECE = 1 << 16;
+const GUNZIP_CHUNK_BYTES = 1 << 16;
 
 /** Decompresses a gzip file. If the file is truncated, the data before the cut is kept. */
-async function gunzip({ name, blob }: NamedFile, room: UnpackingRoom, inside: NamedFile<Blob>[]): Promise<void> {
+async function gunzip({ name, blob }: NamedFile, budget: UnpackBudget, extracted: NamedFile<Blob>[]): Promise<void> {
   const parts: Blob[] = [];
   const stream = new Gunzip((part) => {
-    spend(room, part.length, 0);
+    spend(budget, part.length, 0);
     if (part.length > 0) parts.push(new Blob([part]));
   });
   try {
-    for (let at = 0; at < blob.size; at += PACKED_PIECE) stream.push(await bytesOf(blob, at, at + PACKED_PIECE));
+    for (let at = 0; at < blob.size; at += GUNZIP_CHUNK_BYTES) stream.push(await readBytes(blob, at, at + GUNZIP_CHUNK_BYTES));
     stream.push(new Uint8Array(), true);
   } finally {
-    if (parts.length > 0) inside.push({ name: name.replace(/\.gz$/i, ''), blob: new Blob(parts) });
+    if (parts.length > 0) extracted.push({ name: name.replace(/\.gz$/i, ''), blob: new Blob(parts) });
   }
 }
 
-async function unzip({ name, blob }: NamedFile, room: UnpackingRoom, inside: NamedFile<Blob>[]): Promise<void> {
+async function unzip({ name, blob }: NamedFile, budget: UnpackBudget, extracted: NamedFile<Blob>[]): Promise<void> {
   if (blob.size > ARCHIVE_LIMITS.bytes) throw new LimitExceeded('bytes');
-  const files = unzipSync(await bytesOf(blob), {
+  const files = unzipSync(await readBytes(blob), {
     filter(entry) {
-      spend(room, Math.max(entry.size, entry.originalSize), 1);
-      return entry.originalSize > 0 && !isLitter(entry.name);
+      spend(budget, Math.max(entry.size, entry.originalSize), 1);
+      return entry.originalSize > 0 && !isJunkFile(entry.name);
     },
   });
-  for (const [path, bytes] of Object.entries(files)) inside.push({ name: `${name}/${path}`, blob: new Blob([bytes]) });
+  for (const [path, bytes] of Object.entries(files)) extracted.push({ name: `${name}/${path}`, blob: new Blob([bytes]) });
 }
 
 const TAR_BLOCK = 512;
@@ -162,25 +166,26 @@ const TAR_BLOCK = 512;
  * Extracts a tar archive. Each file is preceded by a header block with its name, size and type. A long name is stored as an extra
  * entry before that.
  */
-async function untar({ name, blob }: NamedFile, room: UnpackingRoom, inside: NamedFile<Blob>[]): Promise<void> {
+async function untar({ name, blob }: NamedFile, budget: UnpackBudget, extracted: NamedFile<Blob>[]): Promise<void> {
   let longName: string | undefined;
   for (let at = 0; at < blob.size;) {
-    const head = await bytesOf(blob, at, at + TAR_BLOCK);
+    const head = await readBytes(blob, at, at + TAR_BLOCK);
     if (head[0] === 0) return;
-    const field = (from: number, length: number): string => beforeZero(head.subarray(from, from + length));
+    const field = (from: number, length: number): string => readCString(head.subarray(from, from + length));
     const [size, kind] = [Number.parseInt(field(124, 12), 8), field(156, 1)];
     // A size that reaches past the end means that the archive is truncated, not that it is too large.
-    spend(room, Math.min(size, blob.size - at), 1);
-    const bytes = await bytesOf(blob, at + TAR_BLOCK, at + TAR_BLOCK + size);
+    spend(budget, Math.min(size, blob.size - at), 1);
+    const bytes = await readBytes(blob, at + TAR_BLOCK, at + TAR_BLOCK + size);
     const folder = field(257, 6) === 'ustar' ? field(345, 155) : '';
     const path = (longName ?? `${folder}/${field(0, 100)}`).replace(/^(?:\.?\/)+/, '');
-    if ((kind === '0' || kind === '') && size > 0 && !isLitter(path)) inside.push({ name: `${name}/${path}`, blob: new Blob([bytes]) });
+    if ((kind === '0' || kind === '') && size > 0 && !isJunkFile(path))
+      extracted.push({ name: `${name}/${path}`, blob: new Blob([bytes]) });
     if (bytes.length < size) throw new RangeError('the archive is cut');
-    longName = kind === 'L' ? beforeZero(bytes) : kind === 'x' ? /^\d+ path=(.*)$/m.exec(textOf(bytes))?.[1] : undefined;
+    longName = kind === 'L' ? readCString(bytes) : kind === 'x' ? /^\d+ path=(.*)$/m.exec(decodeFileBytes(bytes))?.[1] : undefined;
     at += TAR_BLOCK * (1 + Math.ceil(size / TAR_BLOCK));
   }
 }
 
-function beforeZero(bytes: Uint8Array): string {
-  return textOf(bytes.includes(0) ? bytes.subarray(0, bytes.indexOf(0)) : bytes);
+function readCString(bytes: Uint8Array): string {
+  return decodeFileBytes(bytes.includes(0) ? bytes.subarray(0, bytes.indexOf(0)) : bytes);
 }

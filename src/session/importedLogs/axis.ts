@@ -11,17 +11,17 @@ export interface TimeAxis {
 }
 
 /** The finest resolution in ms. Smaller differences wouldn't be visible. */
-const FINEST = 0.001;
+const MIN_RESOLUTION_MS = 0.001;
 
 /**
  * Builds the axis for a trace. Events whose timestamps fall into the same interval of `resolution` are spread evenly across it,
  * in order.
  */
-export function axisOf({ events, files }: Pick<ImportedTrace, 'events' | 'files'>): TimeAxis {
-  const told = files.filter(({ told: lines }) => lines > 0);
-  const isTimed = new Set(told.map(({ clock }) => clock)).size === 1 && events.every(({ time }) => time !== null);
+export function buildTimeAxis({ events, files }: Pick<ImportedTrace, 'events' | 'files'>): TimeAxis {
+  const parsedFiles = files.filter(({ told: lines }) => lines > 0);
+  const isTimed = new Set(parsedFiles.map(({ clock }) => clock)).size === 1 && events.every(({ time }) => time !== null);
   if (!isTimed) return { of: 'order', at: Float64Array.from(events, (_, i) => i), resolution: 1 };
-  const resolution = Math.max(FINEST, ...told.map((file) => file.resolution));
+  const resolution = Math.max(MIN_RESOLUTION_MS, ...parsedFiles.map((file) => file.resolution));
   const cellOf = (time: number | null): number => Math.floor((time ?? 0) / resolution);
   const counts = new Map<number, number>();
   for (const { time } of events) counts.set(cellOf(time), (counts.get(cellOf(time)) ?? 0) + 1);

@@ -12,7 +12,7 @@ export const decodeBytes: DecodeBytes = (bytes, encoding) =>
   (decoders[encoding] ??= new TextDecoder(encoding)).decode(bytes, { stream: encoding === 'windows-1252' });
 
 /** Decodes a whole file after detecting its encoding, since spreadsheets and shells don't always save UTF-8. */
-export function textOf(bytes: Uint8Array): string {
+export function decodeFileBytes(bytes: Uint8Array): string {
   return decodeBytes(bytes, detectEncoding(bytes, bytes.length));
 }
 
@@ -20,13 +20,13 @@ export function textOf(bytes: Uint8Array): string {
  * Cleans up source code from an editor or an AI assistant: removes a byte order mark, converts line breaks to LF, and removes a
  * Markdown fence around the whole text.
  */
-export function plainCode(given: string): string {
+export function normalizePastedCode(given: string): string {
   const text = given.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
   const [, , fenced] = /^(`{3,}|~{3,})[^\n]*\n([^]*\n)\1$/.exec(text.trim()) ?? [];
   return fenced ?? text;
 }
 
 /** Reads a file as text, detecting its encoding. */
-export async function fileText(file: Blob): Promise<string> {
-  return textOf(new Uint8Array(await file.arrayBuffer()));
+export async function readFileText(file: Blob): Promise<string> {
+  return decodeFileBytes(new Uint8Array(await file.arrayBuffer()));
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseDateTimeAt, parseTimestamp } from '../../importers/stamps.ts';
 import type { TextEncoding } from '../../importers/foreignTrace.ts';
-import { type LargeFile, type LogRange, partsOf, rangeIn, textOfTime, wholeOf } from './fileRanges.ts';
+import { type SeekableLogFile, type LogRange, selectFileRanges, parseLogRange, formatLogTime, findFullRange } from './fileRanges.ts';
 
 /** Counts what is read at once, as a file of gigabytes must never be held. */
 class Watched extends Blob {
@@ -21,7 +21,7 @@ const second = (line: number): string => new Date(line * 1000 + Date.UTC(2026, 1
 /** A line a second, and under every third one without a time. */
 const lines = Array.from({ length: LINES }, (_, i) => (i % 3 === 2 ? `   at ${'é'.repeat(i % 50)}` : `${second(i + 1)} line ${i + 1}`));
 
-function file(text: string, encoding: TextEncoding = 'utf-8'): LargeFile & { readonly blob: Blob } {
+function file(text: string, encoding: TextEncoding = 'utf-8'): SeekableLogFile & { readonly blob: Blob } {
   const blob = new Watched([encoding === 'utf-8' ? text : Uint8Array.from(Buffer.from(text, 'utf16le'))]);
   return { blob, encoding, stampOf: (line) => parseDateTimeAt(line) };
 }
@@ -29,7 +29,7 @@ function file(text: string, encoding: TextEncoding = 'utf-8'): LargeFile & { rea
 const limits = { bytes: 1e6, lines: 10_000 };
 
 async function chosen(from: ReturnType<typeof file>, range: LogRange): Promise<unknown> {
-  const parts = await partsOf([from], range, limits);
+  const parts = await selectFileRanges([from], range, limits);
   if (!Array.isArray(parts)) return parts;
   const text = new TextDecoder(from.encoding)
     .decode(await new Blob([from.blob]).slice(parts[0].from, parts[0].to).arrayBuffer())
@@ -38,14 +38,14 @@ async function chosen(from: ReturnType<typeof file>, range: LogRange): Promise<u
 }
 
 it('what is small is read whole, and of what isn’t a range is offered that may be read', async () => {
-  expect(await partsOf([file('a\nb')], null, limits)).toBeNull();
+  expect(await selectFileRanges([file('a\nb')], null, limits)).toBeNull();
   const large = file(`${lines.join('\n')}\n`);
-  const asked = await partsOf([large], null, limits);
+  const asked = await selectFileRanges([large], null, limits);
   expect(asked).toMatchObject({
     lines: LINES,
     whole: { of: 'time', from: Date.parse(`${second(1)}Z`), to: Date.parse(`${second(LINES - 1)}Z`) },
   });
-  const offered = asked !== null && 'offered' in asked ? await partsOf([large], asked.offered, limits) : null;
+  const offered = asked !== null && 'offered' in asked ? await selectFileRanges([large], asked.offered, limits) : null;
   expect(offered).toMatchObject([{ to: large.blob.size }]);
   expect(Watched.most).toBeLessThanOrEqual(1 << 22);
 });
@@ -57,31 +57,35 @@ it.each(['utf-8', 'utf-16le'] as const)('by time and by line the same lines are 
   expect(await chosen(large, { of: 'time', from, to })).toEqual(same);
   expect(await chosen(large, { of: 'line', from: 1000, to: 1999 })).toEqual(same);
   // Beyond its ends there is nothing, and too much is asked about again.
-  expect(await partsOf([large], { of: 'time', from: to * 2, to: to * 3 }, limits)).toMatchObject([{ lines: 0 }]);
-  expect(await partsOf([large], { of: 'line', from: 1, to: LINES }, limits)).toMatchObject({ lines: LINES });
+  expect(await selectFileRanges([large], { of: 'time', from: to * 2, to: to * 3 }, limits)).toMatchObject([{ lines: 0 }]);
+  expect(await selectFileRanges([large], { of: 'line', from: 1, to: LINES }, limits)).toMatchObject({ lines: LINES });
 });
 
 it('without times lines are offered', async () => {
-  expect(await partsOf([file('line\n'.repeat(LINES))], null, limits)).toMatchObject({
+  expect(await selectFileRanges([file('line\n'.repeat(LINES))], null, limits)).toMatchObject({
     offered: { of: 'line', from: LINES - 9000 + 1, to: LINES },
   });
 });
 
 it.each(['2026-11-27 17:44:19.074', '17:44:19.074', '1234'])('a time is offered as it may be written: %s', (text) => {
-  expect(textOfTime(parseTimestamp(text)?.ms ?? NaN)).toBe(text);
+  expect(formatLogTime(parseTimestamp(text)?.ms ?? NaN)).toBe(text);
 });
 
 it('an end is written as the logs have it: a time, of their day if it names none, or the number of a line', async () => {
-  const day = await wholeOf([file(lines.slice(0, 9).join('\n'))]);
+  const day = await findFullRange([file(lines.slice(0, 9).join('\n'))]);
   expect(day).toEqual({ of: 'time', from: Date.parse(`${second(1)}Z`), to: Date.parse(`${second(8)}Z`) });
   // Who gives a second means all of it.
   const range = { of: 'time', from: Date.parse(`${second(2)}Z`), to: Date.parse(`${second(4)}Z`) + 999 };
-  expect([rangeIn(day, second(2), second(4)), rangeIn(day, '00:00:02', '00:00:04')]).toEqual([range, range]);
-  expect([rangeIn(day, '00:00:04', '00:00:02'), rangeIn(day, '3', '4'), rangeIn(day, 'noon', second(4))]).toEqual([null, null, null]);
+  expect([parseLogRange(day, second(2), second(4)), parseLogRange(day, '00:00:02', '00:00:04')]).toEqual([range, range]);
+  expect([parseLogRange(day, '00:00:04', '00:00:02'), parseLogRange(day, '3', '4'), parseLogRange(day, 'noon', second(4))]).toEqual([
+    null,
+    null,
+    null,
+  ]);
   // Of several days it has to be said which.
-  expect(rangeIn({ ...day, to: day.to + 86_400_000 }, '00:00:02', '00:00:04')).toBeNull();
-  const numbered = await wholeOf([file('line\n'.repeat(5))]);
-  expect([rangeIn(numbered, '2', ' 4 '), rangeIn(numbered, '0', '4'), rangeIn(numbered, '00:00:02', '4')]).toEqual([
+  expect(parseLogRange({ ...day, to: day.to + 86_400_000 }, '00:00:02', '00:00:04')).toBeNull();
+  const numbered = await findFullRange([file('line\n'.repeat(5))]);
+  expect([parseLogRange(numbered, '2', ' 4 '), parseLogRange(numbered, '0', '4'), parseLogRange(numbered, '00:00:02', '4')]).toEqual([
     { of: 'line', from: 2, to: 4 },
     null,
     null,

@@ -16,7 +16,7 @@ export interface ReadingLimits {
   readonly bytes: number;
   readonly lines: number;
 }
-export const readable: ReadingLimits = { bytes: 1e9, lines: MAX_LINES };
+export const READING_LIMITS: ReadingLimits = { bytes: 1e9, lines: MAX_LINES };
 
 /** An inclusive range of times or line numbers that selects a part of the logs. A range of lines applies to every file. */
 export interface LogRange {
@@ -35,7 +35,7 @@ export interface FileRange {
 }
 
 /** The result when logs are too large to read: their size, their full range, and a smaller range that would fit. */
-export interface TooMuch {
+export interface OversizedLogs {
   readonly bytes: number;
   readonly lines: number;
   /** The full range of the logs. */
@@ -45,28 +45,28 @@ export interface TooMuch {
 }
 
 /** A file that can be read in slices, so that gigabytes needn't be held in memory. A browser's `Blob` satisfies this interface. */
-export interface Sliced {
+export interface SliceableFile {
   readonly size: number;
   slice(from?: number, to?: number): Pick<Blob, 'arrayBuffer'>;
 }
 
 /** A log file with the information that is needed to search it by time or line number without reading all of it. */
-export interface LargeFile {
-  readonly blob: Sliced;
+export interface SeekableLogFile {
+  readonly blob: SliceableFile;
   readonly encoding: TextEncoding;
   readonly stampOf: (line: string) => Timestamp | null;
   readonly isNewestFirst?: boolean;
 }
 
 /** The number of bytes per chunk. It is even, so that no UTF-16 code unit is split. */
-const PIECE = 1 << 22;
+const CHUNK_BYTES = 1 << 22;
 /** The number of bytes to read when probing one position. */
-const NEAR = 1 << 16;
+const PROBE_BYTES = 1 << 16;
 /** The suggested range uses only this fraction of the limits, because lines vary in length. */
-const SURE = 0.9;
+const SAFETY_FACTOR = 0.9;
 
 /** Formats a log time as a user would type it for one end of a range. `parseTimestamp` reads it back. */
-export function textOfTime(ms: LogTimeMs): string {
+export function formatLogTime(ms: LogTimeMs): string {
   const clock = clockKindOf(ms);
   if (clock === 'run') return String(ms);
   if (clock === 'year') {
@@ -83,9 +83,9 @@ export function textOfTime(ms: LogTimeMs): string {
  * Parses the two ends of a range that the user typed. They are times or line numbers, depending on `whole.of`. A time without a
  * date is accepted if the logs cover a single day. Returns null if an end is invalid, or if the range ends before it starts.
  */
-export function rangeIn(whole: LogRange, from: string, to: string): LogRange | null {
+export function parseLogRange(whole: LogRange, from: string, to: string): LogRange | null {
   const [first, last] = [from, to].map((text) =>
-    whole.of === 'time' ? timeWithin(whole, text) : { ms: /^\s*[1-9]\d*\s*$/.test(text) ? Number(text) : NaN, resolution: 1 },
+    whole.of === 'time' ? parseRangeTime(whole, text) : { ms: /^\s*[1-9]\d*\s*$/.test(text) ? Number(text) : NaN, resolution: 1 },
   ) as [Timestamp, Timestamp];
   // An end that is given in whole seconds includes all of that second.
   const end = last.ms + last.resolution - 1;
@@ -94,7 +94,7 @@ export function rangeIn(whole: LogRange, from: string, to: string): LogRange | n
 
 const DAY_MS = 86_400_000;
 
-function timeWithin(whole: LogRange, text: string): Timestamp {
+function parseRangeTime(whole: LogRange, text: string): Timestamp {
   const { ms, resolution } = parseTimestamp(text) ?? { ms: NaN, resolution: 1 };
   const [clock, wanted] = [clockKindOf(ms), clockKindOf(whole.from)];
   if (clock === wanted) return { ms, resolution };
@@ -103,8 +103,8 @@ function timeWithin(whole: LogRange, text: string): Timestamp {
 }
 
 /** Returns the range that covers all of the logs: times if all files have comparable timestamps, else line numbers. */
-export async function wholeOf(files: readonly LargeFile[]): Promise<LogRange> {
-  return (await rangesOf(files, wholeParts(files, await Promise.all(files.map(Breaks.count))), 1)).whole;
+export async function findFullRange(files: readonly SeekableLogFile[]): Promise<LogRange> {
+  return (await suggestRanges(files, wholeFileRanges(files, await Promise.all(files.map(LineIndex.count))), 1)).whole;
 }
 
 /**
@@ -112,37 +112,37 @@ export async function wholeOf(files: readonly LargeFile[]): Promise<LogRange> {
  * range is given and the whole files fit.
  * @param range null if the user hasn't chosen a range
  */
-export async function partsOf(
-  files: readonly LargeFile[],
+export async function selectFileRanges(
+  files: readonly SeekableLogFile[],
   range: LogRange | null,
-  limits: ReadingLimits = readable,
-): Promise<readonly FileRange[] | TooMuch | null> {
+  limits: ReadingLimits = READING_LIMITS,
+): Promise<readonly FileRange[] | OversizedLogs | null> {
   const size = files.reduce((sum, { blob }) => sum + blob.size, 0);
   // Each line has at least one byte, so small files fit without counting their lines.
   if (range === null && size <= Math.min(limits.bytes, limits.lines)) return null;
-  const counts = await Promise.all(files.map(Breaks.count));
-  const all = wholeParts(files, counts);
-  const parts = range === null ? all : await Promise.all(files.map((file, i) => partOf(file, counts[i] as Breaks, range)));
+  const counts = await Promise.all(files.map(LineIndex.count));
+  const all = wholeFileRanges(files, counts);
+  const parts = range === null ? all : await Promise.all(files.map((file, i) => selectFileRange(file, counts[i] as LineIndex, range)));
   const bytes = parts.reduce((sum, { from, to }) => sum + to - from, 0);
   const lines = parts.reduce((sum, part) => sum + part.lines, 0);
   if (bytes <= limits.bytes && lines <= limits.lines) return range === null ? null : parts;
   const allLines = all.reduce((sum, part) => sum + part.lines, 0);
-  const share = SURE * Math.min(1, limits.bytes / size, limits.lines / allLines);
-  return { bytes, lines, ...(await rangesOf(files, all, share)) };
+  const share = SAFETY_FACTOR * Math.min(1, limits.bytes / size, limits.lines / allLines);
+  return { bytes, lines, ...(await suggestRanges(files, all, share)) };
 }
 
-function wholeParts(files: readonly LargeFile[], counts: readonly Breaks[]): FileRange[] {
+function wholeFileRanges(files: readonly SeekableLogFile[], counts: readonly LineIndex[]): FileRange[] {
   return counts.map(({ lines }, i) => ({ from: 0, to: files[i]?.blob.size ?? 0, firstLine: 1, lines }));
 }
 
-async function rangesOf(
-  files: readonly LargeFile[],
+async function suggestRanges(
+  files: readonly SeekableLogFile[],
   all: readonly FileRange[],
   share: number,
-): Promise<Pick<TooMuch, 'whole' | 'offered'>> {
-  const busy = files.filter(({ blob }) => blob.size > 0);
+): Promise<Pick<OversizedLogs, 'whole' | 'offered'>> {
+  const nonEmpty = files.filter(({ blob }) => blob.size > 0);
   const times = await Promise.all(
-    busy.map(async (file) => {
+    nonEmpty.map(async (file) => {
       const ends = [(await lineWithTime(file, 0))?.ms, await lastTime(file)];
       const [first, last] = file.isNewestFirst === true ? ends.toReversed() : ends;
       const from = Math.floor(file.blob.size * (file.isNewestFirst === true ? share : 1 - share));
@@ -151,7 +151,7 @@ async function rangesOf(
   );
   const [firsts, lasts, offered] = (['first', 'last', 'offered'] as const).map((key) => times.flatMap((each) => each[key] ?? []));
   const areAlike = new Set(firsts?.map(clockKindOf)).size === 1;
-  if (areAlike && firsts?.length === busy.length && lasts?.length === busy.length && offered?.length === busy.length) {
+  if (areAlike && firsts?.length === nonEmpty.length && lasts?.length === nonEmpty.length && offered?.length === nonEmpty.length) {
     const to = Math.max(...lasts);
     return { whole: { of: 'time', from: Math.min(...firsts), to }, offered: { of: 'time', from: Math.max(...offered), to } };
   }
@@ -159,25 +159,25 @@ async function rangesOf(
   return { whole: { of: 'line', from: 1, to }, offered: { of: 'line', from: to - Math.floor(to * share) + 1, to } };
 }
 
-async function partOf(file: LargeFile, breaks: Breaks, range: LogRange): Promise<FileRange> {
+async function selectFileRange(file: SeekableLogFile, lineIndex: LineIndex, range: LogRange): Promise<FileRange> {
   if (range.of === 'line') {
-    const firstLine = Math.min(range.from, breaks.lines + 1);
-    const end = Math.max(firstLine, Math.min(range.to, breaks.lines) + 1);
-    return { from: await breaks.placeOf(firstLine), to: await breaks.placeOf(end), firstLine, lines: end - firstLine };
+    const firstLine = Math.min(range.from, lineIndex.lines + 1);
+    const end = Math.max(firstLine, Math.min(range.to, lineIndex.lines) + 1);
+    return { from: await lineIndex.offsetOf(firstLine), to: await lineIndex.offsetOf(end), firstLine, lines: end - firstLine };
   }
   // The end of the range includes all of its millisecond.
-  const ends = [await firstFrom(file, range.from), await firstFrom(file, Math.floor(range.to) + 1)];
+  const ends = [await offsetOfTime(file, range.from), await offsetOfTime(file, Math.floor(range.to) + 1)];
   const [from = 0, end = 0] = file.isNewestFirst === true ? ends.toReversed() : ends;
   const to = Math.max(from, end);
-  const firstLine = await breaks.lineAt(from);
-  return { from, to, firstLine, lines: (await breaks.lineAt(to)) - firstLine };
+  const firstLine = await lineIndex.lineAt(from);
+  return { from, to, firstLine, lines: (await lineIndex.lineAt(to)) - firstLine };
 }
 
 /**
  * Returns the byte offset at which the timestamps cross `ms`, or the file's size if they never do. Assumes that the timestamps
  * are sorted.
  */
-async function firstFrom(file: LargeFile, ms: LogTimeMs): Promise<number> {
+async function offsetOfTime(file: SeekableLogFile, ms: LogTimeMs): Promise<number> {
   let [low, high] = [0, file.blob.size];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
@@ -189,58 +189,58 @@ async function firstFrom(file: LargeFile, ms: LogTimeMs): Promise<number> {
 }
 
 /** The maximum number of lines to search for a timestamp. */
-const LOOKED_AT = 10_000;
+const MAX_SEARCHED_LINES = 10_000;
 
 /** Returns the first line with a timestamp that starts at or after offset `from`, or null if there is none nearby. */
-async function lineWithTime(file: LargeFile, from: number): Promise<{ readonly at: number; readonly ms: LogTimeMs } | null> {
-  let looked = 0;
+async function lineWithTime(file: SeekableLogFile, from: number): Promise<{ readonly at: number; readonly ms: LogTimeMs } | null> {
+  let searched = 0;
   for await (const { at, text } of linesFrom(file, from)) {
     const stamp = file.stampOf(text);
     if (stamp !== null) return { at, ms: stamp.ms };
-    looked += 1;
-    if (looked === LOOKED_AT) break;
+    searched += 1;
+    if (searched === MAX_SEARCHED_LINES) break;
   }
   return null;
 }
 
-async function lastTime(file: LargeFile): Promise<LogTimeMs | undefined> {
+async function lastTime(file: SeekableLogFile): Promise<LogTimeMs | undefined> {
   let last: LogTimeMs | undefined;
-  for await (const { text } of linesFrom(file, Math.max(0, file.blob.size - NEAR))) last = file.stampOf(text)?.ms ?? last;
+  for await (const { text } of linesFrom(file, Math.max(0, file.blob.size - PROBE_BYTES))) last = file.stampOf(text)?.ms ?? last;
   return last;
 }
 
 /** Yields the lines that start at or after offset `from`, with their byte offsets. Skips lines that are too long to be log lines. */
 async function* linesFrom(
-  { blob, encoding }: LargeFile,
+  { blob, encoding }: SeekableLogFile,
   from: number,
 ): AsyncGenerator<{ readonly at: number; readonly text: string }, void, undefined> {
   const width = bytesPerCodeUnit(encoding);
   // Start one character early, to see whether a line starts exactly at `from`.
   let isInside = from > 0;
   let at = from + (from % width) - (isInside ? width : 0);
-  let length = NEAR;
+  let length = PROBE_BYTES;
   while (at < blob.size) {
-    const bytes = await bytesOf(blob, at, at + length);
+    const bytes = await readBytes(blob, at, at + length);
     let begin = 0;
-    for (let end = breakFrom(bytes, 0, encoding); end >= 0; end = breakFrom(bytes, begin, encoding)) {
-      if (!isInside) yield { at: at + begin, text: textOf(bytes.subarray(begin, end), encoding) };
+    for (let end = nextLineStart(bytes, 0, encoding); end >= 0; end = nextLineStart(bytes, begin, encoding)) {
+      if (!isInside) yield { at: at + begin, text: decodeLine(bytes.subarray(begin, end), encoding) };
       isInside = false;
       begin = end;
     }
     const isEnd = at + bytes.length >= blob.size;
-    if (isEnd && !isInside && begin < bytes.length) yield { at: at + begin, text: textOf(bytes.subarray(begin), encoding) };
+    if (isEnd && !isInside && begin < bytes.length) yield { at: at + begin, text: decodeLine(bytes.subarray(begin), encoding) };
     if (isEnd) return;
-    if (begin === 0 && (isInside || length >= PIECE)) {
+    if (begin === 0 && (isInside || length >= CHUNK_BYTES)) {
       isInside = true;
       at += bytes.length;
     } else {
-      length = begin === 0 ? 2 * length : NEAR;
+      length = begin === 0 ? 2 * length : PROBE_BYTES;
       at += begin;
     }
   }
 }
 
-function textOf(bytes: Uint8Array, encoding: TextEncoding): string {
+function decodeLine(bytes: Uint8Array, encoding: TextEncoding): string {
   return decodeBytes(bytes, encoding).trimEnd();
 }
 
@@ -248,56 +248,58 @@ function textOf(bytes: Uint8Array, encoding: TextEncoding): string {
  * Converts between line numbers and byte offsets. It stores the line count at the start of each chunk, and scans within a chunk
  * on demand.
  */
-class Breaks {
-  readonly #file: LargeFile;
+class LineIndex {
+  readonly #file: SeekableLogFile;
   /** The number of line breaks before each chunk. */
   readonly #before: readonly number[];
   readonly lines: number;
 
-  static async count(this: void, file: LargeFile): Promise<Breaks> {
+  static async count(this: void, file: SeekableLogFile): Promise<LineIndex> {
     const before = [0];
     let last = new Uint8Array();
-    for (let at = 0; at < file.blob.size; at += PIECE) {
-      last = await bytesOf(file.blob, at, at + PIECE);
-      before.push((before.at(-1) ?? 0) + breaksIn(last, file.encoding));
+    for (let at = 0; at < file.blob.size; at += CHUNK_BYTES) {
+      last = await readBytes(file.blob, at, at + CHUNK_BYTES);
+      before.push((before.at(-1) ?? 0) + countLineBreaks(last, file.encoding));
     }
-    const isOpen = last.length > 0 && breakFrom(last, last.length - bytesPerCodeUnit(file.encoding), file.encoding) < 0;
-    return new Breaks(file, before, (before.at(-1) ?? 0) + Number(isOpen));
+    const isOpen = last.length > 0 && nextLineStart(last, last.length - bytesPerCodeUnit(file.encoding), file.encoding) < 0;
+    return new LineIndex(file, before, (before.at(-1) ?? 0) + Number(isOpen));
   }
 
-  private constructor(file: LargeFile, before: readonly number[], lines: number) {
+  private constructor(file: SeekableLogFile, before: readonly number[], lines: number) {
     this.#file = file;
     this.#before = before;
     this.lines = lines;
   }
 
   /** Returns the number of the line that starts at a byte offset. The end of the file gives the last line's number plus one. */
-  async lineAt(place: number): Promise<number> {
-    if (place === this.#file.blob.size) return this.lines + 1;
-    const piece = Math.floor(place / PIECE);
-    return (this.#before[piece] ?? 0) + breaksIn(await bytesOf(this.#file.blob, piece * PIECE, place), this.#file.encoding) + 1;
+  async lineAt(offset: number): Promise<number> {
+    if (offset === this.#file.blob.size) return this.lines + 1;
+    const chunk = Math.floor(offset / CHUNK_BYTES);
+    return (
+      (this.#before[chunk] ?? 0) + countLineBreaks(await readBytes(this.#file.blob, chunk * CHUNK_BYTES, offset), this.#file.encoding) + 1
+    );
   }
 
   /** Returns the byte offset at which a line starts, or the file's size if the line is past the end. */
-  async placeOf(line: number): Promise<number> {
+  async offsetOf(line: number): Promise<number> {
     if (line > this.lines) return this.#file.blob.size;
     if (line <= 1) return 0;
-    const piece = this.#before.findLastIndex((before) => before < line - 1);
-    const bytes = await bytesOf(this.#file.blob, piece * PIECE, (piece + 1) * PIECE);
+    const chunk = this.#before.findLastIndex((before) => before < line - 1);
+    const bytes = await readBytes(this.#file.blob, chunk * CHUNK_BYTES, (chunk + 1) * CHUNK_BYTES);
     let at = 0;
-    for (let left = line - 1 - (this.#before[piece] ?? 0); left > 0; left -= 1) at = breakFrom(bytes, at, this.#file.encoding);
-    return piece * PIECE + at;
+    for (let left = line - 1 - (this.#before[chunk] ?? 0); left > 0; left -= 1) at = nextLineStart(bytes, at, this.#file.encoding);
+    return chunk * CHUNK_BYTES + at;
   }
 }
 
 /** Reads a range of bytes from a file. The default is the whole file. */
-export async function bytesOf(blob: Sliced, from?: number, to?: number): Promise<Uint8Array<ArrayBuffer>> {
+export async function readBytes(blob: SliceableFile, from?: number, to?: number): Promise<Uint8Array<ArrayBuffer>> {
   return new Uint8Array(await blob.slice(from, to).arrayBuffer());
 }
 
-function breaksIn(bytes: Uint8Array, encoding: TextEncoding): number {
+function countLineBreaks(bytes: Uint8Array, encoding: TextEncoding): number {
   let count = 0;
-  for (let at = breakFrom(bytes, 0, encoding); at >= 0; at = breakFrom(bytes, at, encoding)) count += 1;
+  for (let at = nextLineStart(bytes, 0, encoding); at >= 0; at = nextLineStart(bytes, at, encoding)) count += 1;
   return count;
 }
 
@@ -305,11 +307,11 @@ function breaksIn(bytes: Uint8Array, encoding: TextEncoding): number {
  * Returns the offset just after the first line break at or after `from`, or -1 if there is none. `from` must be on a character
  * boundary.
  */
-function breakFrom(bytes: Uint8Array, from: number, encoding: TextEncoding): number {
+function nextLineStart(bytes: Uint8Array, from: number, encoding: TextEncoding): number {
   if (bytesPerCodeUnit(encoding) === 1) return bytes.indexOf(LF, from) + 1 || -1;
-  const [place, other] = encoding === 'utf-16le' ? [0, 1] : [1, -1];
+  const [offset, other] = encoding === 'utf-16le' ? [0, 1] : [1, -1];
   for (let lf = bytes.indexOf(LF, from); lf >= 0; lf = bytes.indexOf(LF, lf + 1))
-    if (lf % 2 === place && bytes[lf + other] === 0) return lf - place + 2;
+    if (lf % 2 === offset && bytes[lf + other] === 0) return lf - offset + 2;
   return -1;
 }
 

@@ -12,28 +12,28 @@ import type { ExpressionMatch } from '../../importers/formats/expression.ts';
 import type { DetectedFormat } from '../../importers/sniff.ts';
 import type { LogFormatId } from '../../importers/stamps.ts';
 import type { TimeAxis } from './axis.ts';
-import type { LogRange, TooMuch } from './fileRanges.ts';
-import type { ToldStory } from './played/electionsFromLogs.ts';
-import type { Followed } from './played/follow.ts';
+import type { LogRange, OversizedLogs } from './fileRanges.ts';
+import type { LoggedElectionHistory } from './played/electionsFromLogs.ts';
+import type { ElectionReplay } from './played/follow.ts';
 
 /** The result of reading logs in the worker: the parsed logs, or the reason why they weren't read. */
-export type ReadingOutcome =
-  | { readonly kind: 'read'; readonly logs: ReadLogs }
-  | { readonly kind: 'tooMuch'; readonly tooMuch: TooMuch }
+export type LogImportResult =
+  | { readonly kind: 'read'; readonly logs: LogImportData }
+  | { readonly kind: 'tooMuch'; readonly tooMuch: OversizedLogs }
   /** The user's regular expression took too long, and was stopped at this line. */
   | { readonly kind: 'slow'; readonly file: number; readonly line: number };
 
 /** A running import of logs, which can be cancelled. */
-export interface LogReading {
+export interface LogImportJob {
   /** Rejects with an Error if the worker crashes. Never settles if the job is cancelled. */
-  readonly done: Promise<ReadingOutcome>;
+  readonly done: Promise<LogImportResult>;
   cancel(): void;
 }
 
 /** The files to import, the user's choice of format for each, and the range to read (null for everything). */
-export interface ReadingRequest {
+export interface LogImportRequest {
   readonly files: readonly File[];
-  readonly choices: readonly ReadingChoice[];
+  readonly choices: readonly LogFormatChoice[];
   readonly range: LogRange | null;
 }
 
@@ -42,90 +42,97 @@ export interface ReadingRequest {
  * @param onProgress receives first the detected format of each file, and then repeatedly the fraction of each file that has been
  * read
  */
-export function readLogs(
-  { files, choices, range }: ReadingRequest,
-  tell: (told: { readonly signs: ReadLogs['signs'] } | { readonly done: readonly number[] }) => void,
-): LogReading {
-  let parts: Extract<ReaderAnswer, { readonly kind: 'begins' }>['parts'] = [];
+export function importLogsInWorker(
+  { files, choices, range }: LogImportRequest,
+  onProgress: (progress: { readonly signs: LogImportData['signs'] } | { readonly done: readonly number[] }) => void,
+): LogImportJob {
+  let parts: Extract<LogImportMessage, { readonly kind: 'begins' }>['parts'] = [];
   /** The position up to which lines have been read. */
   let at = { file: 0, bytes: 0, line: 0 };
-  const beginOf = (file: number): typeof at =>
-    parts[file]?.size === 0 ? beginOf(file + 1) : { file, bytes: 0, line: (parts[file]?.firstLine ?? 1) - 1 };
-  let naming: Trying | null = null;
-  const isExpressed = choices.some(({ expression }) => expression !== undefined);
-  const thread = begin<ReaderAnswer, ReadingOutcome>({ kind: 'read', files, choices, range }, (answer, { resolve, watch }) => {
-    switch (answer.kind) {
+  const startOfFile = (file: number): typeof at =>
+    parts[file]?.size === 0 ? startOfFile(file + 1) : { file, bytes: 0, line: (parts[file]?.firstLine ?? 1) - 1 };
+  let slowLineSearch: ExpressionPreviewJob | null = null;
+  const usesExpression = choices.some(({ expression }) => expression !== undefined);
+  const thread = startWorker<LogImportMessage, LogImportResult>({ kind: 'read', files, choices, range }, (message, { resolve, watch }) => {
+    switch (message.kind) {
       case 'recognised':
-        return tell({ signs: answer.signs });
+        return onProgress({ signs: message.signs });
       case 'begins':
-        parts = answer.parts;
-        at = beginOf(0);
-        if (!isExpressed) return;
+        parts = message.parts;
+        at = startOfFile(0);
+        if (!usesExpression) return;
         return watch.begin(() => {
           const { file, bytes, line } = at;
           const from = (parts[file]?.from ?? 0) + bytes;
           // Repeat the unfinished block line by line, to find the slow line.
-          naming = tryExpression(files[file]?.slice(from, from + NAMED_BYTES) ?? new Blob(), choices[file]?.expression ?? '');
+          slowLineSearch = previewExpression(
+            files[file]?.slice(from, from + SLOW_LINE_SEARCH_BYTES) ?? new Blob(),
+            choices[file]?.expression ?? '',
+          );
           // If the block is slow as a whole but no single line is, report its first line.
           const first = { slowAt: 1 };
-          void naming.done
+          void slowLineSearch.done
             .catch(() => first)
             .then((tried) => resolve({ kind: 'slow', file, line: line + ('slowAt' in tried ? tried : first).slowAt }));
         });
       case 'progress':
-        at = answer.bytes === parts[answer.file]?.size ? beginOf(answer.file + 1) : answer;
-        watch.renew();
+        at = message.bytes === parts[message.file]?.size ? startOfFile(message.file + 1) : message;
+        watch.reset();
         // The expression is used only while lines are read, so the later work needs no time limit.
-        if (answer.file === files.length) watch.end();
-        return tell({ done: parts.map(({ size }, i) => (i < at.file ? 1 : i > at.file ? 0 : at.bytes / size)) });
+        if (message.file === files.length) watch.end();
+        return onProgress({ done: parts.map(({ size }, i) => (i < at.file ? 1 : i > at.file ? 0 : at.bytes / size)) });
       case 'tooMuch':
       case 'read':
-        return resolve(answer);
+        return resolve(message);
     }
   });
   return {
     done: thread.done,
     cancel: () => {
       thread.cancel();
-      naming?.cancel();
+      slowLineSearch?.cancel();
     },
   };
 }
 
 /** The number of bytes to search for the slow line. It is larger than a block that the importer reads at once. */
-const NAMED_BYTES = 1 << 21;
+const SLOW_LINE_SEARCH_BYTES = 1 << 21;
 
 /** A running preview of a user's regular expression, which can be cancelled. */
-export interface Trying {
+export interface ExpressionPreviewJob {
   /** Resolves to `slowAt`, a line number in the text, if the expression had to be stopped on that line. */
-  readonly done: Promise<ExpressionTrial | { readonly slowAt: number }>;
+  readonly done: Promise<ExpressionPreview | { readonly slowAt: number }>;
   cancel(): void;
 }
 
 /** Starts testing a valid regular expression in a new worker, on a text of at most a few thousand lines. */
-export function tryExpression(text: Blob, expression: string): Trying {
+export function previewExpression(text: Blob, expression: string): ExpressionPreviewJob {
   let at = 0;
-  return begin<TrialAnswer, ExpressionTrial | { readonly slowAt: number }>(
+  return startWorker<ExpressionPreviewMessage, ExpressionPreview | { readonly slowAt: number }>(
     { kind: 'try', text, expression },
-    (answer, { resolve, watch }) => {
-      if (answer.kind === 'tried') return resolve(answer.trial);
+    (message, { resolve, watch }) => {
+      if (message.kind === 'tried') return resolve(message.preview);
       if (at === 0) watch.begin(() => resolve({ slowAt: at }));
-      at = answer.line;
+      at = message.line;
     },
   );
 }
 
 /** Replays the elections from imported logs on simulated nodes, in a new worker. Rejects with an Error if the worker crashes. */
-export function followLogs(story: ToldStory): Promise<Followed> {
-  return begin<FollowedAnswer, Followed>({ kind: 'follow', story }, ({ followed }, { resolve }) => resolve(followed)).done;
+export function replayElectionsInWorker(story: LoggedElectionHistory): Promise<ElectionReplay> {
+  return startWorker<ElectionReplayMessage, ElectionReplay>({ kind: 'follow', story }, ({ followed }, { resolve }) => resolve(followed))
+    .done;
 }
 
-interface Hands<T> {
+interface JobControls<T> {
   readonly resolve: (result: T) => void;
   readonly watch: Watchdog;
 }
 
-function begin<A, T>(call: ReaderCall, hear: (answer: A, hands: Hands<T>) => void): { readonly done: Promise<T>; cancel(): void } {
+function startWorker<A, T>(
+  request: LogWorkerRequest,
+  onMessage: (message: A, controls: JobControls<T>) => void,
+): { readonly done: Promise<T>; cancel(): void } {
   const worker = new Worker(new URL('./worker/readLogs.ts', import.meta.url), { type: 'module', name: 'logs' });
   const watch = new Watchdog(() => worker.terminate());
   const end = (): void => {
@@ -133,14 +140,14 @@ function begin<A, T>(call: ReaderCall, hear: (answer: A, hands: Hands<T>) => voi
     watch.end();
   };
   const done = new Promise<T>((resolve, reject) => {
-    const hands = {
+    const controls = {
       watch,
       resolve: (result: T) => {
         end();
         resolve(result);
       },
     };
-    worker.onmessage = ({ data }: MessageEvent<A>) => hear(data, hands);
+    worker.onmessage = ({ data }: MessageEvent<A>) => onMessage(data, controls);
     worker.onerror = (event) => {
       // The error is reported through the promise, so it shouldn't also surface as an uncaught error on the page.
       event.preventDefault();
@@ -148,12 +155,12 @@ function begin<A, T>(call: ReaderCall, hear: (answer: A, hands: Hands<T>) => voi
       reject(new Error(event.message || 'the worker that reads logs could not be loaded'));
     };
   });
-  worker.postMessage(call);
+  worker.postMessage(request);
   return { done, cancel: end };
 }
 
 /** The worker may go this many watchdog ticks without progress, which is 2 s. */
-const BEATS_MAX = 4;
+const MAX_IDLE_BEATS = 4;
 
 /** Stops work that makes no progress. Time in which this thread itself wasn't running doesn't count. */
 class Watchdog {
@@ -169,14 +176,14 @@ class Watchdog {
     const pulse = new WatchdogTimer();
     this.#timer = setInterval(() => {
       this.#beats = pulse.beat(performance.now()) ? this.#beats + 1 : 0;
-      if (this.#beats < BEATS_MAX) return;
+      if (this.#beats < MAX_IDLE_BEATS) return;
       this.end();
       this.#stop();
       giveUp();
     }, WATCHDOG_BEAT_MS);
   }
 
-  renew(): void {
+  reset(): void {
     this.#beats = 0;
   }
 
@@ -188,23 +195,28 @@ class Watchdog {
 // The messages between the page and the worker.
 
 /** The user's choice of how to parse one file. If it is empty, the format is detected. */
-export interface ReadingChoice {
+export interface LogFormatChoice {
   readonly format?: LogFormatId;
   /** A regular expression to use instead of a format. */
   readonly expression?: string;
 }
 
 /** The single request that the page sends to a log worker. */
-export type ReaderCall =
+export type LogWorkerRequest =
   /** Import these files, which are sorted by name. */
-  | { readonly kind: 'read'; readonly files: readonly File[]; readonly choices: readonly ReadingChoice[]; readonly range: LogRange | null }
+  | {
+      readonly kind: 'read';
+      readonly files: readonly File[];
+      readonly choices: readonly LogFormatChoice[];
+      readonly range: LogRange | null;
+    }
   /** Preview a regular expression on these lines. */
   | { readonly kind: 'try'; readonly text: Blob; readonly expression: string }
   /** Replay these elections on simulated nodes. */
-  | { readonly kind: 'follow'; readonly story: ToldStory };
+  | { readonly kind: 'follow'; readonly story: LoggedElectionHistory };
 
 /** A message from the log worker while it handles a `read` request. */
-export type ReaderAnswer =
+export type LogImportMessage =
   /** `signs` has the detected format of each file, or null if it is unknown. */
   | { readonly kind: 'recognised'; readonly signs: readonly (DetectedFormat | null)[] }
   /** Parsing starts. `parts` has the byte range to be read from each file. */
@@ -212,30 +224,30 @@ export type ReaderAnswer =
   /** This many bytes of the file have been read, up to and including `line`. All earlier files are finished. */
   | { readonly kind: 'progress'; readonly file: number; readonly bytes: number; readonly line: number }
   /** The logs are too large, and nothing was read. */
-  | { readonly kind: 'tooMuch'; readonly tooMuch: TooMuch }
-  | { readonly kind: 'read'; readonly logs: ReadLogs };
+  | { readonly kind: 'tooMuch'; readonly tooMuch: OversizedLogs }
+  | { readonly kind: 'read'; readonly logs: LogImportData };
 
 /** A message from the log worker while it previews a regular expression. */
-export type TrialAnswer =
+export type ExpressionPreviewMessage =
   /** `line` is sent before each line is matched, so that the page knows where a slow expression got stuck. */
-  { readonly kind: 'line'; readonly line: number } | { readonly kind: 'tried'; readonly trial: ExpressionTrial };
+  { readonly kind: 'line'; readonly line: number } | { readonly kind: 'tried'; readonly preview: ExpressionPreview };
 
 /** The log worker's reply to a `follow` request. */
-export interface FollowedAnswer {
-  readonly followed: Followed;
+export interface ElectionReplayMessage {
+  readonly followed: ElectionReplay;
 }
 
 /** The result of testing a user's regular expression on some lines. */
-export interface ExpressionTrial {
+export interface ExpressionPreview {
   readonly lines: number;
   /** The number of lines from which the expression extracted an event. */
-  readonly told: number;
+  readonly parsedLines: number;
   /** The first few lines, with the expression's matches in each. */
-  readonly shown: readonly { readonly text: string; readonly finds: readonly ExpressionMatch[] }[];
+  readonly sampleLines: readonly { readonly text: string; readonly matches: readonly ExpressionMatch[] }[];
 }
 
 /** Everything that the worker produces from a set of log files: the trace, the verdicts and the data for displaying them. */
-export interface ReadLogs {
+export interface LogImportData {
   readonly trace: ImportedTrace;
   readonly verdicts: readonly CheckVerdict[];
   /** The detected format of each file. Null if it is unknown. */

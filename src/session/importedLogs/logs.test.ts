@@ -3,17 +3,17 @@ import { runToCompletion } from '../../base/pieces.ts';
 import { checkImportedTrace } from '../../importers/checks/checkForeign.ts';
 import type { LineRef } from '../../importers/stamps.ts';
 import { importSamples, importTexts, sampleBytes } from '../../importers/read.testkit.ts';
-import { axisOf } from './axis.ts';
-import { findLine, ForeignLogs } from './logs.ts';
+import { buildTimeAxis } from './axis.ts';
+import { searchLogLines, ImportedLogs } from './logs.ts';
 
 const names = ['etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log'];
 const trace = importSamples(...names);
-const logs = new ForeignLogs({
+const logs = new ImportedLogs({
   trace,
   texts: names.map(sampleBytes),
   verdicts: runToCompletion(checkImportedTrace(trace)),
   signs: [],
-  axis: axisOf(trace),
+  axis: buildTimeAxis(trace),
   terms: new Int32Array(),
 });
 const n1 = (line: number): LineRef => ({ file: 0, line });
@@ -34,14 +34,14 @@ it('goes by event through all files, and to another file at the same moment', ()
   const vote = logs.event(heard === null ? null : (logs.messageOf(heard)?.sent ?? null));
   expect(vote).toMatchObject({ file: 2, line: 120 });
   // Going on from any line and back again ends where it began, or at the event before a line that tells nothing.
-  const next = logs.event(logs.nextTo(n1(163), 1));
-  expect(logs.event(logs.nextTo(next ?? n1(1), -1))).toMatchObject({ line: 163, file: 0 });
-  expect(logs.placeIn(2, n1(163)).line).toBeGreaterThanOrEqual(120);
-  expect(logs.nextTo(n1(1), -1)).toBeNull();
+  const next = logs.event(logs.adjacentEvent(n1(163), 1));
+  expect(logs.event(logs.adjacentEvent(next ?? n1(1), -1))).toMatchObject({ line: 163, file: 0 });
+  expect(logs.correspondingLine(2, n1(163)).line).toBeGreaterThanOrEqual(120);
+  expect(logs.adjacentEvent(n1(1), -1)).toBeNull();
 });
 
 it('finds text in any case, on through the files and round', () => {
-  const found = (text: string, from: LineRef, step: -1 | 1): LineRef | null => runToCompletion(findLine(logs, [text], from, step));
+  const found = (text: string, from: LineRef, step: -1 | 1): LineRef | null => runToCompletion(searchLogLines(logs, [text], from, step));
   expect(found('BECAME leader', n1(1), 1)).toEqual(n1(69));
   expect(found('became leader', n1(165), 1)).toMatchObject({ file: 2 });
   expect(found('became leader', n1(69), -1)).toMatchObject({ file: 2 });
@@ -49,7 +49,7 @@ it('finds text in any case, on through the files and round', () => {
 });
 
 it('puts events whose clock can’t tell them apart side by side in their order', () => {
-  const { of, at, resolution } = axisOf(trace);
+  const { of, at, resolution } = buildTimeAxis(trace);
   expect([of, resolution]).toEqual(['time', 1000]);
   const { messages, events } = trace;
   for (const { sent, received } of messages) if (sent !== null && received !== null) expect(at[received]).toBeGreaterThan(at[sent] ?? 0);
@@ -58,5 +58,5 @@ it('puts events whose clock can’t tell them apart side by side in their order'
 
 it('counts events where times can’t be compared', () => {
   const unlike = importTexts('@raft {"n": "S1", "t": 5, "term": 1}\n', '@raft {"n": "S2", "t": 1797568568054, "term": 1}\n');
-  expect(axisOf(unlike)).toMatchObject({ of: 'order', at: new Float64Array([0, 1]) });
+  expect(buildTimeAxis(unlike)).toMatchObject({ of: 'order', at: new Float64Array([0, 1]) });
 });

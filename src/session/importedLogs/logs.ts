@@ -10,29 +10,29 @@ import { lineText } from '../../importers/lines.ts';
 import type { LineRef } from '../../importers/stamps.ts';
 import { unwrapLine } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
-import type { ReadLogs } from './logReader.ts';
+import type { LogImportData } from './logReader.ts';
 
 /** Indexes the result of an import, for navigating between log lines, events and node states. */
-export class ForeignLogs {
-  readonly read: ReadLogs;
+export class ImportedLogs {
+  readonly read: LogImportData;
   /** For each file, the indexes of its events in line order. */
   readonly eventsOf: readonly Int32Array[];
   /** For each file, the indexes of its events in the order in which they happened. */
-  readonly #happened: readonly Int32Array[];
+  readonly #eventsByTime: readonly Int32Array[];
   /** For each file, the numbers of the lines that have an event or a client operation, in ascending order. */
-  readonly #told: readonly Int32Array[];
-  readonly #violated: ReadonlyMap<string, LineOfViolation>;
+  readonly #parsedLines: readonly Int32Array[];
+  readonly #violationLines: ReadonlyMap<string, LineOfViolation>;
   #known: { readonly nodes: NodeStateTracker[]; count: number };
 
-  constructor(read: ReadLogs) {
+  constructor(read: LogImportData) {
     this.read = read;
     const lists = read.trace.files.map((): number[] => []);
     read.trace.events.forEach(({ file }, i) => lists[file]?.push(i));
-    this.#happened = lists.map((list) => Int32Array.from(list));
+    this.#eventsByTime = lists.map((list) => Int32Array.from(list));
     this.eventsOf = lists.map((list) => Int32Array.from(list.sort((a, b) => (this.event(a)?.line ?? 0) - (this.event(b)?.line ?? 0))));
-    this.#told = toldLines(read.trace);
-    this.#violated = violatedLines(read);
-    this.#known = this.#nothing();
+    this.#parsedLines = findParsedLines(read.trace);
+    this.#violationLines = findViolationLines(read);
+    this.#known = this.#emptyStates();
   }
 
   event(at: number | null): ImportedEvent | null {
@@ -66,22 +66,22 @@ export class ForeignLogs {
   }
 
   /** Returns the numbers of a file's lines that have an event or a client operation, in ascending order. */
-  toldLines(file: number): Int32Array {
-    return this.#told[file] ?? new Int32Array();
+  parsedLines(file: number): Int32Array {
+    return this.#parsedLines[file] ?? new Int32Array();
   }
 
   /** Returns how many lines before `line` have an event or a client operation. */
-  toldBefore(file: number, line: number): number {
-    return countBelow(this.toldLines(file), line, (each) => each);
+  countParsedBefore(file: number, line: number): number {
+    return countBelow(this.parsedLines(file), line, (each) => each);
   }
 
-  tells({ file, line }: LineRef): boolean {
-    return this.toldLines(file)[this.toldBefore(file, line)] === line;
+  isParsed({ file, line }: LineRef): boolean {
+    return this.parsedLines(file)[this.countParsedBefore(file, line)] === line;
   }
 
   /** Returns `breaks` if the line violates a rule, `supports` if it is a part of the evidence for a violation, and otherwise null. */
   violationAt({ file, line }: LineRef): LineOfViolation | null {
-    return this.#violated.get(`${file} ${line}`) ?? null;
+    return this.#violationLines.get(`${file} ${line}`) ?? null;
   }
 
   /** Returns the term of an event's node after that event, or null if it is unknown. */
@@ -97,9 +97,9 @@ export class ForeignLogs {
   }
 
   /** Returns the line of `file` that corresponds in time to `place`: its last line with an event by then, or else its first line. */
-  placeIn(file: number, place: LineRef): LineRef {
+  correspondingLine(file: number, place: LineRef): LineRef {
     if (file === place.file) return place;
-    const events = this.#happened[file] ?? new Int32Array();
+    const events = this.#eventsByTime[file] ?? new Int32Array();
     const before = countBelow(events, this.momentAt(place) + 1, (each) => each);
     return { file, line: this.event(events[before - 1] ?? null)?.line ?? this.firstLine(file) };
   }
@@ -113,7 +113,7 @@ export class ForeignLogs {
   }
 
   /** Returns the previous or next event from a line, in the merged order of all files. Returns null if there is none. */
-  nextTo(place: LineRef, step: -1 | 1): number | null {
+  adjacentEvent(place: LineRef, step: -1 | 1): number | null {
     const at = this.eventAt(place);
     const from = at ?? this.momentAt(place) + (step < 0 ? 1 : 0);
     const line = this.event(at);
@@ -127,7 +127,7 @@ export class ForeignLogs {
 
   /** Returns the known state of each lane's node after the event with index `moment`. */
   knownAt(moment: number): readonly KnownNodeState[] {
-    if (moment + 1 < this.#known.count) this.#known = this.#nothing();
+    if (moment + 1 < this.#known.count) this.#known = this.#emptyStates();
     const { nodes } = this.#known;
     for (; this.#known.count <= moment; this.#known.count += 1) {
       const event = this.event(this.#known.count);
@@ -145,7 +145,7 @@ export class ForeignLogs {
     }));
   }
 
-  #nothing(): { readonly nodes: NodeStateTracker[]; count: number } {
+  #emptyStates(): { readonly nodes: NodeStateTracker[]; count: number } {
     return { nodes: this.read.trace.lanes.map(() => new NodeStateTracker()), count: 0 };
   }
 
@@ -167,7 +167,7 @@ function countBelow(list: Int32Array, limit: number, valueOf: (each: number) => 
   return low;
 }
 
-function toldLines({ files, events, operations }: ImportedTrace): Int32Array[] {
+function findParsedLines({ files, events, operations }: ImportedTrace): Int32Array[] {
   const lists = files.map(() => new Set<number>());
   const add = (place: LineRef | null): void => void (place === null || lists[place.file]?.add(place.line));
   events.forEach(add);
@@ -181,7 +181,7 @@ type LineOfViolation = 'breaks' | 'supports';
  * Marks the lines of all stored violations. For linearizability, only the last line breaks the rule, and the others support it.
  * For any other violation, such as two votes, all its lines break the rule.
  */
-function violatedLines({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdicts'>): Map<string, LineOfViolation> {
+function findViolationLines({ trace, verdicts }: Pick<LogImportData, 'trace' | 'verdicts'>): Map<string, LineOfViolation> {
   const lines = new Map<string, LineOfViolation>();
   for (const found of verdicts.flatMap((verdict) => (verdict.result === 'violated' ? verdict.found : []))) {
     const places = linesOfViolation(trace, found);
@@ -194,7 +194,7 @@ function violatedLines({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdicts'>
 }
 
 /** Returns, for each event, its node's term after the event, or -1 if that is unknown. */
-export function termsOf({ lanes, events }: ImportedTrace): Int32Array {
+export function termsAfterEvents({ lanes, events }: ImportedTrace): Int32Array {
   const nodes = lanes.map(() => new NodeStateTracker());
   return Int32Array.from(events, (event) => {
     const node = nodes[event.lane];
@@ -207,7 +207,7 @@ export function termsOf({ lanes, events }: ImportedTrace): Int32Array {
  * Returns the terms that are known to have had a leader, each with the first event that shows it.
  * @param terms the result of `termsAfterEvents`
  */
-export function ledTermsOf({ events }: ImportedTrace, terms: Int32Array): { term: number; event: number }[] {
+export function termsWithLeader({ events }: ImportedTrace, terms: Int32Array): { term: number; event: number }[] {
   const first = new Map<number, number>();
   events.forEach(({ says }, event) => {
     const term = terms[event] ?? -1;
@@ -217,19 +217,24 @@ export function ledTermsOf({ events }: ImportedTrace, terms: Int32Array): { term
 }
 
 /** The number of lines between two yields. */
-const PIECE = 5000;
+const LINES_PER_YIELD = 5000;
 
 /**
  * Finds the next line after `from` (or before it, if `step` is -1) that contains any of the `wanted` strings, ignoring case. The
  * search continues through all files and wraps around. Returns null if no line matches.
  */
-export function* findLine(logs: ForeignLogs, wanted: readonly string[], from: LineRef, step: -1 | 1): Resumable<null, LineRef | null> {
+export function* searchLogLines(
+  logs: ImportedLogs,
+  wanted: readonly string[],
+  from: LineRef,
+  step: -1 | 1,
+): Resumable<null, LineRef | null> {
   const needles = wanted.map((text) => text.toLowerCase());
   const count = logs.read.trace.files.length;
   let all = 0;
   for (let i = 0; i < count; i += 1) all += logs.lineCount(i);
   let { file, line } = from;
-  for (let looked = 1; looked <= all; looked += 1) {
+  for (let searched = 1; searched <= all; searched += 1) {
     line += step;
     while (line < logs.firstLine(file) || line > logs.lastLine(file)) {
       file = (file + step + count) % count;
@@ -237,7 +242,7 @@ export function* findLine(logs: ForeignLogs, wanted: readonly string[], from: Li
     }
     const text = logs.text({ file, line }).toLowerCase();
     if (needles.some((needle) => text.includes(needle))) return { file, line };
-    if (looked % PIECE === 0) yield null;
+    if (searched % LINES_PER_YIELD === 0) yield null;
   }
   return null;
 }
@@ -245,31 +250,33 @@ export function* findLine(logs: ForeignLogs, wanted: readonly string[], from: Li
 /** Matches the timestamp, level and source at the start of a text line. */
 const PREAMBLE =
   /^\s*(?:raft|\[)?\d{4}[-/]\d\d[-/]\d\d[ T][\d:.]+(?:Z| ?[+-]\d\d:?\d\d)?\]?\s+(?:[A-Z] \| |[A-Z]+: |\[[A-Z]+\] +)?(?:[a-z][\w./]*: )?/;
-const SAYS_NOTHING = /^@|^(?:level|ts|caller|logger|msg|local-member-id|cluster-id|stream-\w+-type|round-tripper-name|rtt|stacktrace)$/;
-const GIST_MAX = 260;
+const OMITTED_KEYS = /^@|^(?:level|ts|caller|logger|msg|local-member-id|cluster-id|stream-\w+-type|round-tripper-name|rtt|stacktrace)$/;
+const MAX_SUMMARY_LENGTH = 260;
 
 /**
  * Returns a line's message without its wrapper, timestamp, level and source, shortened if it is long. It is for views that show
  * those details separately.
  */
-export function lineGist(line: string): string {
+export function summarizeLogLine(line: string): string {
   const { text } = unwrapLine(line);
   const fields = text.startsWith('{') ? parseJsonObject(text) : null;
   const message = fields?.['msg'] ?? fields?.['@message'];
   const rest = Object.entries(fields ?? {}).flatMap(([key, value]) =>
-    SAYS_NOTHING.test(key) ? [] : `${key}=${asName(value) ?? JSON.stringify(value)}`,
+    OMITTED_KEYS.test(key) ? [] : `${key}=${asName(value) ?? JSON.stringify(value)}`,
   );
-  const gist = typeof message === 'string' ? [message, ...rest].join(' ') : text.replace(PREAMBLE, '');
+  const summary = typeof message === 'string' ? [message, ...rest].join(' ') : text.replace(PREAMBLE, '');
   // Omit the middle, because the error text comes last.
-  return gist.length <= GIST_MAX ? gist : `${gist.slice(0, GIST_MAX / 2)} … ${gist.slice(-GIST_MAX / 2)}`;
+  return summary.length <= MAX_SUMMARY_LENGTH
+    ? summary
+    : `${summary.slice(0, MAX_SUMMARY_LENGTH / 2)} … ${summary.slice(-MAX_SUMMARY_LENGTH / 2)}`;
 }
 
 /**
  * Reformats a JSON log line as its time, writer and message, because the message would otherwise be far to the right. Other lines
  * are returned unchanged.
  */
-export function readableLine(line: string): string {
+export function compactJsonLogLine(line: string): string {
   if (!line.includes('{"')) return line;
   const time = /\d\d:\d\d:\d\d(?:\.\d{3})?/.exec(line)?.[0];
-  return time === undefined ? line : [time, unwrapLine(line).writer, lineGist(line)].filter((part) => part !== '').join(' ');
+  return time === undefined ? line : [time, unwrapLine(line).writer, summarizeLogLine(line)].filter((part) => part !== '').join(' ');
 }

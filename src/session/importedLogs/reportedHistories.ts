@@ -2,29 +2,29 @@
 import type { NonLinearizableHistory } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedOperation } from '../../importers/foreignTrace.ts';
 import type { LineRef } from '../../importers/stamps.ts';
-import type { ReadLogs } from './logReader.ts';
+import type { LogImportData } from './logReader.ts';
 
 /** A client operation from imported logs, with its index. */
-export interface ReportedOperation extends ImportedOperation {
+export interface HistoryOperation extends ImportedOperation {
   /** The operation's index in the trace's `operations`. */
   readonly id: number;
 }
 
 /** The client operations on one key in one imported file, and the linearizability violation among them, if any. */
-export interface ReportedHistory {
+export interface ImportedHistory {
   readonly file: number;
   /** Empty if the history has a single register. */
   readonly key: string;
   /** In the order of invocation. */
-  readonly operations: readonly ReportedOperation[];
+  readonly operations: readonly HistoryOperation[];
   /** The linearizability violation. Null if none was found. */
   readonly found: NonLinearizableHistory | null;
   readonly lastLine: number;
 }
 
 /** Groups the trace's client operations by file and key. Histories that aren't linearizable come first. */
-export function historiesOf({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdicts'>): ReportedHistory[] {
-  const groups = new Map<string, ReportedOperation[]>();
+export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 'trace' | 'verdicts'>): ImportedHistory[] {
+  const groups = new Map<string, HistoryOperation[]>();
   trace.operations.forEach((operation, id) => {
     const name = `${operation.asked.file} ${operation.key}`;
     const group = groups.get(name);
@@ -38,7 +38,7 @@ export function historiesOf({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdi
       if (each.kind === 'notLinearizable')
         found.set(`${trace.operations[each.history.operation]?.asked.file} ${each.history.key}`, each.history);
   }
-  const histories = [...groups].map(([name, operations]): ReportedHistory => ({
+  const histories = [...groups].map(([name, operations]): ImportedHistory => ({
     file: operations[0]?.asked.file ?? 0,
     key: operations[0]?.key ?? '',
     operations,
@@ -49,9 +49,9 @@ export function historiesOf({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdi
 }
 
 /** Returns the history that has an operation on this line, or else the first history of the line's file, or else the first of all. */
-export function historyAt(histories: readonly ReportedHistory[], place: LineRef): ReportedHistory | null {
+export function historyAtLine(histories: readonly ImportedHistory[], place: LineRef): ImportedHistory | null {
   return (
-    histories.find((history) => history.operations.some((operation) => isOf(operation, place))) ??
+    histories.find((history) => history.operations.some((operation) => isLineOfOperation(operation, place))) ??
     histories.find(({ file }) => file === place.file) ??
     histories[0] ??
     null
@@ -59,23 +59,23 @@ export function historyAt(histories: readonly ReportedHistory[], place: LineRef)
 }
 
 /** Returns whether a line is the operation's invocation or its response. */
-export function isOf({ asked, answered }: ImportedOperation, { file, line }: LineRef): boolean {
+export function isLineOfOperation({ asked, answered }: ImportedOperation, { file, line }: LineRef): boolean {
   return asked.file === file && (asked.line === line || answered?.line === line);
 }
 
 /** Returns the outcome to display. A compare-and-set that found another value changed nothing, so it counts as `refused`. */
-export function outcomeOf({ outcome, answer }: ImportedOperation): ImportedOperation['outcome'] {
+export function displayedOutcomeOf({ outcome, answer }: ImportedOperation): ImportedOperation['outcome'] {
   return outcome === 'ok' && answer === false ? 'refused' : outcome;
 }
 
 /** Returns the distinct clients of these operations, sorted by name with numbers in numeric order. */
-export function clientsOf(operations: readonly ImportedOperation[]): string[] {
+export function sortedClientNames(operations: readonly ImportedOperation[]): string[] {
   const order = new Intl.Collator('en', { numeric: true });
   return [...new Set(operations.map(({ client }) => client))].sort(order.compare);
 }
 
 /** Merges consecutive lines over which the register could hold the same set of values into spans. */
-export function heldSpans({
+export function possibleValueSpans({
   held,
   line,
 }: NonLinearizableHistory): { readonly from: number; readonly to: number; readonly values: readonly (string | null)[] }[] {

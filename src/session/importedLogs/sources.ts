@@ -9,16 +9,25 @@ import type { LogSource } from '../../importers/logFile.ts';
 import { logFormats, firstLinesOf, detectFormat, type DetectedFormat } from '../../importers/sniff.ts';
 import { LogFileLayout } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
-import { bytesOf, type FileRange, type LargeFile, type LogRange, partsOf, readable, type Sliced, type TooMuch } from './fileRanges.ts';
-import type { ExpressionTrial, ReadingChoice } from './logReader.ts';
+import {
+  readBytes,
+  type FileRange,
+  type SeekableLogFile,
+  type LogRange,
+  selectFileRanges,
+  READING_LIMITS,
+  type SliceableFile,
+  type OversizedLogs,
+} from './fileRanges.ts';
+import type { ExpressionPreview, LogFormatChoice } from './logReader.ts';
 
 /** A log file whose format, encoding and layout have been detected, but which hasn't been loaded yet. */
-export interface LookedAt extends LargeFile {
+export interface InspectedLogFile extends SeekableLogFile {
   readonly name: string;
   readonly head: readonly string[];
   /** The detected format. Null if it is unknown. */
-  readonly sign: DetectedFormat | null;
-  readonly choice: ReadingChoice;
+  readonly detected: DetectedFormat | null;
+  readonly choice: LogFormatChoice;
   readonly expression: LogLineRegex | undefined;
   /**
    * The first bytes of an archive that wasn't unpacked. They are enough for the warning, whatever the archive's size and the
@@ -28,19 +37,20 @@ export interface LookedAt extends LargeFile {
 }
 
 /** Most logs reveal their format within this many bytes. */
-const FIRST_LOOK = 1 << 20;
+const INITIAL_READ_BYTES = 1 << 20;
 
 /** Detects a file's format, encoding and layout. It reads only the start of the file, and more only if the format isn't found there. */
-export async function lookAt(name: string, file: Sliced, choice: ReadingChoice): Promise<LookedAt> {
-  const bytes = await bytesOf(file, 0, FIRST_LOOK);
+export async function inspectLogFile(name: string, file: SliceableFile, choice: LogFormatChoice): Promise<InspectedLogFile> {
+  const bytes = await readBytes(file, 0, INITIAL_READ_BYTES);
   const archive = detectArchiveKind(bytes) === null ? null : bytes;
   const blob = archive === null ? file : new Blob();
-  let sign = detectFormat(bytes, decodeBytes);
+  let detected = detectFormat(bytes, decodeBytes);
   // Keep looking further in, since Raft may be silent for days while the rest of the program logs.
-  const most = choice.expression === undefined && choice.format === undefined ? Math.min(blob.size, readable.bytes) : 0;
-  for (let seen = FIRST_LOOK; sign === null && seen < most; seen *= 32) sign = detectFormat(await bytesOf(blob, 0, 32 * seen), decodeBytes);
+  const maxBytes = choice.expression === undefined && choice.format === undefined ? Math.min(blob.size, READING_LIMITS.bytes) : 0;
+  for (let seen = INITIAL_READ_BYTES; detected === null && seen < maxBytes; seen *= 32)
+    detected = detectFormat(await readBytes(blob, 0, 32 * seen), decodeBytes);
   const expression = choice.expression === undefined ? undefined : new LogLineRegex(choice.expression);
-  const format = expression?.format('') ?? logFormats.find(({ id }) => id === (choice.format ?? sign?.format));
+  const format = expression?.format('') ?? logFormats.find(({ id }) => id === (choice.format ?? detected?.format));
   const head = firstLinesOf(bytes, decodeBytes);
   const layout = format === undefined ? undefined : new LogFileLayout(head, format);
   return {
@@ -48,7 +58,7 @@ export async function lookAt(name: string, file: Sliced, choice: ReadingChoice):
     blob,
     head,
     encoding: detectEncoding(bytes),
-    sign,
+    detected,
     choice,
     expression,
     archive,
@@ -58,7 +68,7 @@ export async function lookAt(name: string, file: Sliced, choice: ReadingChoice):
 }
 
 /** The loaded bytes of each file, ready for `importLogs`. */
-export interface Taken {
+export interface LoadedLogSources {
   readonly sources: readonly LogSource[];
   /** The range that was loaded from each file. Null if the files were loaded whole. */
   readonly parts: readonly FileRange[] | null;
@@ -68,41 +78,44 @@ export interface Taken {
  * Loads the selected range of each file into memory, or returns an `OversizedLogs` if that would exceed the limits.
  * @param range null if the user hasn't chosen a range
  */
-export async function take(files: readonly LookedAt[], range: LogRange | null): Promise<Taken | TooMuch> {
-  const parts = await partsOf(files, range);
+export async function loadLogSources(
+  files: readonly InspectedLogFile[],
+  range: LogRange | null,
+): Promise<LoadedLogSources | OversizedLogs> {
+  const parts = await selectFileRanges(files, range);
   if (parts !== null && 'offered' in parts) return parts;
-  const sources = files.map(async ({ name, blob, head, expression, choice, sign, archive }, i): Promise<LogSource> => ({
+  const sources = files.map(async ({ name, blob, head, expression, choice, detected, archive }, i): Promise<LogSource> => ({
     name,
-    bytes: archive ?? (await bytesOf(blob, parts?.[i]?.from, parts?.[i]?.to)),
+    bytes: archive ?? (await readBytes(blob, parts?.[i]?.from, parts?.[i]?.to)),
     head,
     expression,
     // Pass on the detected format, since a part of the file may have no line that identifies it.
-    format: parts === null ? choice.format : (choice.format ?? sign?.format),
+    format: parts === null ? choice.format : (choice.format ?? detected?.format),
     firstLine: parts?.[i]?.firstLine,
   }));
   return { sources: await Promise.all(sources), parts };
 }
 
 /** Limits on the number and length of the sample lines in the preview of a regular expression. */
-const SHOWN_LINES = 40;
-const SHOWN_LENGTH = 400;
+const MAX_SAMPLE_LINES = 40;
+const MAX_SAMPLE_LENGTH = 400;
 
 /**
  * Applies a user's regular expression to each line of `bytes`, and returns counts and sample matches.
  * @param onLine is called before each line is matched, so that the line is known if the expression hangs
  */
-export function tryLines(bytes: Uint8Array, source: string, begin: (line: number) => void): ExpressionTrial {
+export function runExpressionPreview(bytes: Uint8Array, source: string, onLine: (line: number) => void): ExpressionPreview {
   const expression = new LogLineRegex(source);
-  const shown: ExpressionTrial['shown'][number][] = [];
-  let [lines, told] = [0, 0];
+  const sampleLines: ExpressionPreview['sampleLines'][number][] = [];
+  let [lines, parsedLines] = [0, 0];
   const line = (text: string, number: number): void => {
-    begin(number);
-    const finds = expression.matchGroups(text);
+    onLine(number);
+    const matches = expression.matchGroups(text);
     lines = number;
-    if (finds.length > 0) told += 1;
-    if (text !== '' && shown.length < SHOWN_LINES)
-      shown.push({ text: text.slice(0, SHOWN_LENGTH), finds: finds.filter(({ to }) => to <= SHOWN_LENGTH) });
+    if (matches.length > 0) parsedLines += 1;
+    if (text !== '' && sampleLines.length < MAX_SAMPLE_LINES)
+      sampleLines.push({ text: text.slice(0, MAX_SAMPLE_LENGTH), matches: matches.filter(({ to }) => to <= MAX_SAMPLE_LENGTH) });
   };
   runToCompletion(scanLines(bytes, detectEncoding(bytes), decodeBytes, { line, warn: () => undefined }));
-  return { lines, told, shown };
+  return { lines, parsedLines, sampleLines };
 }

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/colouredTerms.ts';
-import { ledTermsOf } from '../../session/importedLogs/logs.ts';
+import { termsWithLeader } from '../../session/importedLogs/logs.ts';
 import { useTermColours } from '../components/termInk.ts';
 import { ForeignView } from '../features/importedLogs/ForeignView.tsx';
 import { PlayedStory, RunHead } from '../features/importedLogs/PlayedRun.tsx';
@@ -65,8 +65,8 @@ export function ForeignPage(run: RunBesideProps) {
 /** A log is read as a whole, so leaders after the selected line have colours too, while some are free. The run beside it gets what's left. */
 function ColoursOfLogs(): null {
   const logs = useLogs();
-  const led = useMemo(() => ledTermsOf(logs.read.trace, logs.read.terms), [logs]);
-  const next = useForeign(({ place }) => logs.nextTo(place, 1)) ?? Infinity;
+  const led = useMemo(() => termsWithLeader(logs.read.trace, logs.read.terms), [logs]);
+  const next = useForeign(({ place }) => logs.adjacentEvent(place, 1)) ?? Infinity;
   const ofRun = useClusterState(({ frame }) => frame.termsByColor ?? [], 'shallow');
   const beside = useForeign((state) => state.beside);
   const known = led.filter(({ event }, i) => i < TERM_COLOR_COUNT || event < next).map(({ term }) => term);

@@ -3,7 +3,7 @@
 
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { fileText } from '../../session/importedLogs/decodeBytes.ts';
+import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findSubmissions } from '../../session/homework/batch.ts';
 import { isPng, runIn } from '../../session/links/runInPicture.ts';
 import { whileBusy } from '../../session/page/busy.ts';
@@ -22,8 +22,8 @@ const NAME_SHOWN = 60;
 
 /** Opens what `file` holds if it is a kept run, or says why that can’t be; false: it is none, and nothing was done. */
 async function bringKept(page: Page, file: File): Promise<boolean> {
-  if (!KEPT_HEAD.test(await fileText(file.slice(0, 200)))) return false;
-  const kept = readKept(await fileText(file));
+  if (!KEPT_HEAD.test(await readFileText(file.slice(0, 200)))) return false;
+  const kept = readKept(await readFileText(file));
   const failure = 'run' in kept ? await openLeft(page, kept) : kept;
   if (failure !== null) {
     const reason = typeof failure === 'string' ? { kind: 'notMade' as const, error: failure } : failure;
@@ -63,7 +63,7 @@ const ANSWERS_HEAD = 100_000;
 
 /** Judges the answers in `file`, beside the form for a task; false: there is none, and nothing was done. */
 async function bringAnswers(file: File): Promise<boolean> {
-  const head = await fileText(file.slice(0, ANSWERS_HEAD));
+  const head = await readFileText(file.slice(0, ANSWERS_HEAD));
   // Findable at a glance: logs are long, and mostly have none.
   if (!/(#|%23)v\d/i.test(head) || findSubmissions(head).submissions.every(({ link }) => link === null)) return false;
   showOverRun('homework');
@@ -72,7 +72,7 @@ async function bringAnswers(file: File): Promise<boolean> {
 }
 
 export async function judgeFile(file: File): Promise<void> {
-  await judgeText(await fileText(file), null);
+  await judgeText(await readFileText(file), null);
 }
 
 /** Larger than any question. */
@@ -80,7 +80,7 @@ const QUESTION_MAX = 200_000;
 
 /** Shows the question of "Ask with numbers" in `file`, or says what is wrong with it; false: it is none, and nothing was done. */
 async function bringQuestion(page: Page, file: File): Promise<boolean> {
-  const text = file.size > QUESTION_MAX ? '' : await fileText(file);
+  const text = file.size > QUESTION_MAX ? '' : await readFileText(file);
   // A scenario has none of these keys, and a question with a slip in one still has another.
   if (!/^\s*(?:(?:```|~~~).*\s*)?\{/.test(text) || !/"(?:measure|vary|leavesOut)"\s*:/.test(text) || /"cluster"\s*:/.test(text))
     return false;
@@ -89,7 +89,7 @@ async function bringQuestion(page: Page, file: File): Promise<boolean> {
 }
 
 export { filesIn } from './importedLogs/bringLogs.ts';
-export { fileText } from '../../session/importedLogs/decodeBytes.ts';
+export { readFileText as fileText } from '../../session/importedLogs/decodeBytes.ts';
 
 /** Opens the first picture, kept run, question or file of answers, or all logs; false: there are none, and nothing was done. */
 export async function bringOthers(page: Page, files: readonly File[]): Promise<boolean> {

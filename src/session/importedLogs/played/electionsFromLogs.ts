@@ -9,31 +9,31 @@ import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 
 /** A node's index in `LoggedElectionHistory.nodes`. */
-export type NodeNumber = number;
+export type ReplayNodeIndex = number;
 
 /** One term's election as imported logs show it. */
-export interface ToldElection {
+export interface LoggedElection {
   readonly term: Term;
   /** The winner, if there is one, comes first. */
-  readonly candidates: readonly NodeNumber[];
+  readonly candidates: readonly ReplayNodeIndex[];
   readonly hasWinner: boolean;
   /** The index of the event that shows the win, or else the first candidacy. */
   readonly at: number;
   /** True if the previous leader transferred leadership to the winner. */
   readonly isHandedOver: boolean;
-  readonly down: readonly Down[];
+  readonly down: readonly DownNode[];
   /**
    * The nodes that heard of this term late or not at all. `heard` is the event at which they did, or null if not before the next
    * election.
    */
-  readonly unheard: readonly { readonly node: NodeNumber; readonly heard: number | null }[];
+  readonly unheard: readonly { readonly node: ReplayNodeIndex; readonly heard: number | null }[];
   /** The number of entries that clients wrote in this term, as far as the logs show. */
   readonly written: number;
 }
 
 /** A node that was down when an election started. */
-export interface Down {
-  readonly node: NodeNumber;
+export interface DownNode {
+  readonly node: ReplayNodeIndex;
   /**
    * How its process ended. `file` means that its log ends and no other node hears from it again. `unborn` means that it hadn't
    * started yet.
@@ -44,10 +44,10 @@ export interface Down {
 }
 
 /** The elections of one cluster in imported logs, in the form in which they are replayed. */
-export interface ToldStory {
+export interface LoggedElectionHistory {
   readonly nodes: readonly NodeId[];
   /** Sorted by term. */
-  readonly elections: readonly ToldElection[];
+  readonly elections: readonly LoggedElection[];
   /** The number of earlier elections that were omitted because there are too many. `after` is the same for later ones. */
   readonly before: number;
   readonly after: number;
@@ -56,11 +56,11 @@ export interface ToldStory {
 }
 
 /** The maximum number of elections to replay. Nobody would read a story with more chapters. */
-const ELECTIONS_MAX = 20;
+const MAX_ELECTIONS = 20;
 /** A node that hears of a leader later than this is assumed to have been partitioned. A heartbeat interval is a tenth of it. */
 const LATE_MS = 1000;
 
-interface LogsRead {
+interface ElectionSource {
   readonly trace: ImportedTrace;
   /** For each event, its node's term after the event, or -1 if that is unknown. */
   readonly terms: Int32Array;
@@ -71,21 +71,28 @@ interface LogsRead {
  * Extracts the elections of one cluster. Returns null if the logs show no candidate and no leader.
  * @param moment an event index; if there are too many elections, those leading up to this event are kept
  */
-export function toldStory({ trace, terms, axis }: LogsRead, cluster: number, moment: number): ToldStory | null {
+export function extractElectionHistory(
+  { trace, terms, axis }: ElectionSource,
+  cluster: number,
+  moment: number,
+): LoggedElectionHistory | null {
   const logs = new ClusterLogs(trace, terms, axis.of === 'time', cluster);
   const all = logs.terms();
-  const wrong = all.findIndex(({ led }) => led.size > 1);
-  const lawful = wrong < 0 ? all : all.slice(0, wrong);
+  const firstWithTwoLeaders = all.findIndex(({ led }) => led.size > 1);
+  const validTerms = firstWithTwoLeaders < 0 ? all : all.slice(0, firstWithTwoLeaders);
   if (all.length === 0) return null;
-  const reached = lawful.filter(({ at }) => at <= moment).length;
-  const to = Math.min(lawful.length, Math.max(ELECTIONS_MAX, reached));
-  const from = Math.max(0, to - ELECTIONS_MAX);
-  const twoLeaders = wrong >= 0 && to === wrong ? { term: all[wrong]?.term ?? 0, at: [...(all[wrong]?.led.values() ?? [])][1] ?? 0 } : null;
+  const reached = validTerms.filter(({ at }) => at <= moment).length;
+  const to = Math.min(validTerms.length, Math.max(MAX_ELECTIONS, reached));
+  const from = Math.max(0, to - MAX_ELECTIONS);
+  const twoLeaders =
+    firstWithTwoLeaders >= 0 && to === firstWithTwoLeaders
+      ? { term: all[firstWithTwoLeaders]?.term ?? 0, at: [...(all[firstWithTwoLeaders]?.led.values() ?? [])][1] ?? 0 }
+      : null;
   return {
     nodes: logs.names(),
-    elections: lawful.slice(from, to).map((report, i) => logs.election(report, all[from + i + 1]?.began ?? Infinity)),
+    elections: validTerms.slice(from, to).map((report, i) => logs.election(report, all[from + i + 1]?.began ?? Infinity)),
     before: from,
-    after: lawful.length - to,
+    after: validTerms.length - to,
     twoLeaders,
   };
 }
@@ -93,15 +100,15 @@ export function toldStory({ trace, terms, axis }: LogsRead, cluster: number, mom
 /** The candidates (`stood`) and the leaders (`led`) of one term, each with the event that first shows it. */
 interface TermReport {
   readonly term: Term;
-  readonly stood: ReadonlyMap<NodeNumber, number>;
-  readonly led: ReadonlyMap<NodeNumber, number>;
+  readonly stood: ReadonlyMap<ReplayNodeIndex, number>;
+  readonly led: ReadonlyMap<ReplayNodeIndex, number>;
   readonly began: number;
   /** The event that shows the win, or else the one that started the election. */
   readonly at: number;
 }
 
 /** Converts a name to a valid node id. A long name keeps its end, where names are more likely to differ. */
-function nameOf(called: string): NodeId {
+function toNodeId(called: string): NodeId {
   const name = called.replace(/\p{C}/gu, '').trim();
   return name.length > NODE_ID_MAX ? `…${name.slice(1 - NODE_ID_MAX).trim()}` : name;
 }
@@ -113,14 +120,14 @@ class ClusterLogs {
   readonly #isTimed: boolean;
   readonly #resolution: number;
   readonly #ids: NodeId[];
-  readonly #numbers: ReadonlyMap<NodeId, NodeNumber>;
+  readonly #numbers: ReadonlyMap<NodeId, ReplayNodeIndex>;
   /** Each node's lane. Undefined if the node's own log wasn't imported. */
   readonly #lanes: readonly (NodeLane | undefined)[];
   readonly #events: readonly number[];
   /** For each node, the last event of each of its process lifetimes. */
-  readonly #lastOfLife: readonly (readonly number[])[];
+  readonly #lastEventOfLifetime: readonly (readonly number[])[];
   /** By term: the highest log index that is known to have that term. Term 0 stands for the empty start of the log. */
-  readonly #ends = new Map<Term, number>();
+  readonly #lastIndexByTerm = new Map<Term, number>();
   /** For each node, the last event at which another node received a message from it. */
   readonly #lastHeard: readonly number[];
 
@@ -129,17 +136,17 @@ class ClusterLogs {
     this.#terms = terms;
     this.#isTimed = isTimed;
     this.#resolution = isTimed ? Math.max(...trace.files.map((file) => file.resolution)) : 1;
-    const isOurs = trace.lanes.map((lane) => lane.cluster === cluster);
-    this.#events = trace.events.flatMap(({ lane }, i) => (isOurs[lane] === true ? [i] : []));
-    const messages = trace.messages.filter(({ sent, received }) => isOurs[trace.events[sent ?? received ?? -1]?.lane ?? -1] === true);
+    const isInCluster = trace.lanes.map((lane) => lane.cluster === cluster);
+    this.#events = trace.events.flatMap(({ lane }, i) => (isInCluster[lane] === true ? [i] : []));
+    const messages = trace.messages.filter(({ sent, received }) => isInCluster[trace.events[sent ?? received ?? -1]?.lane ?? -1] === true);
     this.#ids = [
       ...new Set([
-        ...trace.lanes.flatMap(({ node }, i) => (isOurs[i] === true ? [node] : [])),
+        ...trace.lanes.flatMap(({ node }, i) => (isInCluster[i] === true ? [node] : [])),
         ...messages.flatMap(({ from, to }) => [from, to]),
       ]),
     ];
     this.#numbers = new Map(this.#ids.map((id, node) => [id, node]));
-    const lanes = new Map(trace.lanes.flatMap((lane, i) => (isOurs[i] === true ? [[lane.node, lane]] : [])));
+    const lanes = new Map(trace.lanes.flatMap((lane, i) => (isInCluster[i] === true ? [[lane.node, lane]] : [])));
     this.#lanes = this.#ids.map((id) => lanes.get(id));
     const lastOfLife = this.#lanes.map((): number[] => []);
     for (const i of this.#events) {
@@ -149,12 +156,12 @@ class ClusterLogs {
       if (lives[last.length]?.from === i) last.push(i);
       else last[last.length - 1] = i;
     }
-    this.#lastOfLife = lastOfLife;
+    this.#lastEventOfLifetime = lastOfLife;
     for (const i of this.#events) {
       const log = trace.events[i]?.says.log;
-      if (log?.from === 1 && typeof log.terms[0] === 'number') this.#ends.set(0, 0);
+      if (log?.from === 1 && typeof log.terms[0] === 'number') this.#lastIndexByTerm.set(0, 0);
       log?.terms.forEach((term, k) => {
-        if (term !== null) this.#ends.set(term, Math.max(this.#ends.get(term) ?? 0, log.from + k));
+        if (term !== null) this.#lastIndexByTerm.set(term, Math.max(this.#lastIndexByTerm.get(term) ?? 0, log.from + k));
       });
     }
     const lastHeard = new Map<NodeId, number>();
@@ -167,7 +174,7 @@ class ClusterLogs {
    * distinct. The fallback is S1, S2 and so on.
    */
   names(): NodeId[] {
-    const called = [this.#ids.map((id, i) => this.#lanes[i]?.label ?? id), this.#ids].map((names) => names.map(nameOf));
+    const called = [this.#ids.map((id, i) => this.#lanes[i]?.label ?? id), this.#ids].map((names) => names.map(toNodeId));
     return (
       called.find((names) => new Set(names).size === names.length && names.every((name) => name !== '' && !(name in {}))) ??
       this.#ids.map((_, i) => `S${i + 1}`)
@@ -176,8 +183,8 @@ class ClusterLogs {
 
   /** Returns the candidates and leaders of each term, sorted by term. */
   terms(): TermReport[] {
-    const found = new Map<Term, { stood: Map<NodeNumber, number>; led: Map<NodeNumber, number> }>();
-    const add = (what: 'stood' | 'led', term: Term, node: NodeNumber, at: number): void => {
+    const found = new Map<Term, { stood: Map<ReplayNodeIndex, number>; led: Map<ReplayNodeIndex, number> }>();
+    const add = (what: 'stood' | 'led', term: Term, node: ReplayNodeIndex, at: number): void => {
       const report = found.get(term) ?? { stood: new Map(), led: new Map() };
       found.set(term, report);
       if (!report[what].has(node)) report[what].set(node, at);
@@ -203,7 +210,7 @@ class ClusterLogs {
   }
 
   /** @param until the event at which the next election starts */
-  election({ term, stood, led, began, at }: TermReport, until: number): ToldElection {
+  election({ term, stood, led, began, at }: TermReport, until: number): LoggedElection {
     const candidates = [...new Set([...led.keys(), ...stood.keys()])];
     const others = this.#ids.flatMap((_, node) => (candidates.includes(node) ? [] : [node]));
     const down = others.flatMap((node) => this.#downAt(node, { began, at, until }) ?? []);
@@ -213,22 +220,22 @@ class ClusterLogs {
       candidates,
       hasWinner: led.size > 0,
       at,
-      isHandedOver: led.size > 0 && this.#isAsked(candidates[0] ?? -1, began),
+      isHandedOver: led.size > 0 && this.#wasTransferTarget(candidates[0] ?? -1, began),
       down,
-      unheard: up.flatMap((node) => this.#unheard(node, term, at, until) ?? []),
-      written: this.#written(term),
+      unheard: up.flatMap((node) => this.#heardLate(node, term, at, until) ?? []),
+      written: this.#countWrites(term),
     };
   }
 
   /** Returns the number of known entries in a term, not counting the no-op with which a leader starts. */
-  #written(term: Term): number {
+  #countWrites(term: Term): number {
     let before = -1;
-    for (const [other, last] of this.#ends) if (other < term) before = Math.max(before, last);
-    return before < 0 ? 0 : Math.max(0, (this.#ends.get(term) ?? 0) - before - 1);
+    for (const [other, last] of this.#lastIndexByTerm) if (other < term) before = Math.max(before, last);
+    return before < 0 ? 0 : Math.max(0, (this.#lastIndexByTerm.get(term) ?? 0) - before - 1);
   }
 
   /** Returns whether the winner received TimeoutNow just before the election. */
-  #isAsked(winner: NodeNumber, began: number): boolean {
+  #wasTransferTarget(winner: ReplayNodeIndex, began: number): boolean {
     return this.#trace.messages.some(
       ({ type, to, received }) =>
         type === 'TimeoutNow' &&
@@ -240,9 +247,12 @@ class ClusterLogs {
   }
 
   /** Returns how a node was down during an election, or null if it was up or that is unknown. */
-  #downAt(node: NodeNumber, { began, at, until }: { readonly began: number; readonly at: number; readonly until: number }): Down | null {
+  #downAt(
+    node: ReplayNodeIndex,
+    { began, at, until }: { readonly began: number; readonly at: number; readonly until: number },
+  ): DownNode | null {
     const lives = this.#lanes[node]?.lives ?? [];
-    const lastOf = (life: number): number => this.#lastOfLife[node]?.[life] ?? -1;
+    const lastOf = (life: number): number => this.#lastEventOfLifetime[node]?.[life] ?? -1;
     const isOver = ({ until: end }: ProcessLifetime, life: number): boolean =>
       lastOf(life) < began && (!this.#isTimed || end.time === null || end.time < this.#timeOf(began));
     // A node that merely has no line yet may be up. Also, whole-second timestamps can't order events within a second.
@@ -252,22 +262,22 @@ class ClusterLogs {
     const before = lives.findLastIndex((life) => !isAhead(life));
     const end = lives[before]?.end ?? 'unborn';
     // Its log ends, but others still hear from it, or it may be running without logging.
-    if (end === 'file' && ((this.#lastHeard[node] ?? -1) > began || !this.#writesAsFollower(node))) return null;
+    if (end === 'file' && ((this.#lastHeard[node] ?? -1) > began || !this.#logsFollowerRole(node))) return null;
     const next = lives[before + 1]?.from ?? Infinity;
     return { node, end, back: next < until ? next : null };
   }
 
   /** Returns when a node heard of a term, if that was late or never. Returns null if it heard in time or that is unknown. */
-  #unheard(node: NodeNumber, term: Term, at: number, until: number): ToldElection['unheard'][number] | null {
+  #heardLate(node: ReplayNodeIndex, term: Term, at: number, until: number): LoggedElection['unheard'][number] | null {
     const spans = this.#lanes[node]?.spans ?? [];
-    if (!this.#writesAsFollower(node) || spans.some((span) => span.term === null)) return null;
+    if (!this.#logsFollowerRole(node) || spans.some((span) => span.term === null)) return null;
     const heard = spans.find((span) => (span.term ?? 0) >= term)?.from ?? Infinity;
     if (heard >= until) return { node, heard: null };
     return this.#isTimed && this.#timeOf(heard) - this.#timeOf(at) > LATE_MS + this.#resolution ? { node, heard } : null;
   }
 
   /** Returns whether a node ever logs being a follower. Some programs don't, and their silence then proves nothing. */
-  #writesAsFollower(node: NodeNumber): boolean {
+  #logsFollowerRole(node: ReplayNodeIndex): boolean {
     return this.#lanes[node]?.spans.some(({ role }) => role === 'follower') === true;
   }
 

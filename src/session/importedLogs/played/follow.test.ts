@@ -8,13 +8,13 @@ import { runScenario } from '../../../scenarios/runner.ts';
 import { kindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { StepDocument } from '../../../trace/scenario.ts';
 import { createInlineWorld } from '../../engine/inlineWorld.ts';
-import { axisOf } from '../axis.ts';
-import { termsOf } from '../logs.ts';
-import { followed, type Followed } from './follow.ts';
-import { toldStory, type ToldStory } from './electionsFromLogs.ts';
+import { buildTimeAxis } from '../axis.ts';
+import { termsAfterEvents } from '../logs.ts';
+import { replayElections, type ElectionReplay } from './follow.ts';
+import { extractElectionHistory, type LoggedElectionHistory } from './electionsFromLogs.ts';
 
-function told(trace: ImportedTrace, moment = Infinity): ToldStory {
-  const story = toldStory({ trace, terms: termsOf(trace), axis: axisOf(trace) }, 0, moment);
+function told(trace: ImportedTrace, moment = Infinity): LoggedElectionHistory {
+  const story = extractElectionHistory({ trace, terms: termsAfterEvents(trace), axis: buildTimeAxis(trace) }, 0, moment);
   if (story === null) throw new Error('no election is told');
   return story;
 }
@@ -27,7 +27,7 @@ function leadersOf({ lanes }: ImportedTrace): string[] {
   return [...new Set(spans.toSorted((a, b) => a.from - b.from).map(({ said }) => said))];
 }
 
-function leadersHere({ document }: Followed): string[] {
+function leadersHere({ document }: ElectionReplay): string[] {
   const scenario = decodeScenario(JSON.stringify(document));
   const leaders = new Set<string>();
   const world = createInlineWorld(scenario.setup, {
@@ -49,13 +49,13 @@ it.each([
   [['lab.log'], ['S0 in 1', 'S2 in 2']],
 ])('%s: the same nodes lead the same terms', (names, leaders) => {
   const trace = importSamples(...names);
-  const result = followed(told(trace));
+  const result = replayElections(told(trace));
   expect(leadersOf(trace).slice(0, leaders.length)).toEqual(leaders);
   expect([leadersHere(result), result.stopped]).toEqual([leaders, null]);
 });
 
 it('who was killed is down, who was asked to lead is handed the leadership, and nobody answers who stood alone', () => {
-  const { document, resigned } = followed(told(importSamples(...three('etcd-text', 'n'))));
+  const { document, resigned } = replayElections(told(importSamples(...three('etcd-text', 'n'))));
   const acts = (document.steps ?? []).filter((step) => !('run' in step || 'propose' in step));
   expect(acts).toEqual<StepDocument[]>([
     { campaign: 'n1' },
@@ -75,13 +75,13 @@ it('who was killed is down, who was asked to lead is handed the leadership, and 
 });
 
 it('of one member’s log alone the leaders are known by what it believes', () => {
-  const result = followed(told(importSamples('etcd-zap/n1.log')));
+  const result = replayElections(told(importSamples('etcd-zap/n1.log')));
   expect(leadersHere(result)).toEqual(['5cae315174de75b1 in 2', '71a84c8821a8935d in 3', '5cae315174de75b1 in 4']);
 });
 
 it('silence means nothing of a program that writes only who leads', () => {
   const files = ['A', 'B', 'C'].map((node, i) => `@raft {"t": ${1000 + 5000 * i}, "n": "${node}", "role": "leader", "term": ${i + 1}}\n`);
-  expect(leadersHere(followed(told(importTexts(...files))))).toEqual(['n1 in 1', 'n2 in 2', 'n3 in 3']);
+  expect(leadersHere(replayElections(told(importTexts(...files))))).toEqual(['n1 in 1', 'n2 in 2', 'n3 in 3']);
 });
 
 /** Lines of one program for all its nodes: `ms node fields`. */
@@ -102,7 +102,7 @@ it('who hears of a term late is cut off until then', () => {
     follower(2010, 'C', 2),
     follower(9000, 'A', 2),
   );
-  const result = followed(told(trace));
+  const result = replayElections(told(trace));
   expect(leadersHere(result)).toEqual(['A in 1', 'B in 2']);
   const cuts = (result.document.steps ?? []).filter((step) => 'partition' in step || 'heal' in step);
   expect(cuts).toEqual([{ partition: [['B', 'C'], ['A']] }, { heal: true }]);
@@ -119,7 +119,7 @@ it('an election that Raft doesn’t allow isn’t followed, nor what comes after
     follower(5010, 'B', 2),
     leader(9000, 'A', 3, [1, 1, 1, 3]),
   );
-  const refused = followed(told(behind));
+  const refused = replayElections(told(behind));
   expect([leadersHere(refused), refused.ends.length, refused.stopped]).toEqual([['A in 1'], 1, 'refused']);
   const both = told(raftLines(leader(100, 'A', 1, [1]), leader(200, 'B', 2, [1, 2]), leader(210, 'C', 2, [1, 2])));
   expect([both.elections.map(({ term }) => term), both.twoLeaders]).toEqual([[1], { term: 2, at: 2 }]);
@@ -146,6 +146,6 @@ it('names that can’t be names here, and terms out of nowhere, harm nobody', ()
     ['…the-cluster-in-the-second-room-1', '…the-cluster-in-the-second-room-2'].map((name) => `…${name.slice(-31)}`),
   );
   expect(named(['constructor', 'B'])).toEqual(['S1', 'S2']);
-  const far = followed(told(raftLines(leader(100, 'A', 1, [1]), leader(5000, 'B', 9e15, [1]))));
+  const far = replayElections(told(raftLines(leader(100, 'A', 1, [1]), leader(5000, 'B', 9e15, [1]))));
   expect([far.ends.length, far.stopped]).toEqual([1, 'gap']);
 });

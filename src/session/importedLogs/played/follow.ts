@@ -17,10 +17,10 @@ import type { ObservedNode } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
 import { createInlineWorld } from '../../engine/inlineWorld.ts';
-import type { NodeNumber, ToldElection, ToldStory } from './electionsFromLogs.ts';
+import type { ReplayNodeIndex, LoggedElection, LoggedElectionHistory } from './electionsFromLogs.ts';
 
 /** A scenario that replays logged elections, with the positions of those elections in it. */
-export interface Followed {
+export interface ElectionReplay {
   /** The scenario, without any narration. */
   readonly document: ScenarioDocument;
   /** For each replayed election, the number of steps after which it is over, including its writes and the return of absent nodes. */
@@ -32,15 +32,15 @@ export interface Followed {
    * CheckQuorum. In the paper's Raft a leader continues until it sees a higher term, so they are restarted instead, which keeps
    * their term and log.
    */
-  readonly resigned: readonly (readonly NodeNumber[])[];
+  readonly resigned: readonly (readonly ReplayNodeIndex[])[];
   /** The maximum number of entries that the scenario writes per term. */
   readonly writes: number;
   /** The reason why the next election couldn't be replayed. Null if all elections were. */
-  readonly stopped: Deviation | null;
+  readonly stopped: ReplayDeviation | null;
 }
 
 /** The reason why a logged election can't be reproduced in the simulation. */
-export type Deviation =
+export type ReplayDeviation =
   /** Too few nodes are up and reachable, or the real membership differs from what the logs suggest. */
   | 'noMajority'
   /** A node whose vote was needed has a more up-to-date log. */
@@ -53,13 +53,13 @@ export type Deviation =
   | 'wins';
 
 /** Returns a scenario that replays the logged elections, up to the first one that the simulation can't reproduce. */
-export function followed(story: ToldStory): Followed {
-  let count = story.elections.length;
-  let stopped: Followed['stopped'] = null;
+export function replayElections(history: LoggedElectionHistory): ElectionReplay {
+  let count = history.elections.length;
+  let stopped: ElectionReplay['stopped'] = null;
   for (;;) {
-    const { document, checks, unwritten, ...told } = written(story, count);
-    const found = unwritten ?? firstDeviation(document, story, checks);
-    if (found === null) return { document, ...told, writes: WRITTEN_MAX, stopped };
+    const { document, checks, unwritten, ...logged } = writeScenario(history, count);
+    const found = unwritten ?? firstDeviation(document, history, checks);
+    if (found === null) return { document, ...logged, writes: MAX_WRITES_PER_TERM, stopped };
     stopped = found.why;
     count = found.election;
   }
@@ -71,33 +71,33 @@ export function followed(story: ToldStory): Followed {
  */
 const WAITS = { change: 60, asked: 15, counted: 65, written: 40, back: 160 } as const;
 /** An election is over at least this long before the next step. */
-const SEEN_MS = 20;
+const ELECTION_MARGIN_MS = 20;
 /** The same as etcd's default. */
 const HEARTBEAT_MS = 100;
 const LATENCY_MS = 10;
 /** A candidate reaches its logged term by campaigning once for each skipped term, up to this many times. */
-const GAP_MAX = 50;
+const MAX_TERM_GAP = 50;
 /** Writing more entries per term would show nothing new. */
-const WRITTEN_MAX = 3;
+const MAX_WRITES_PER_TERM = 3;
 
-interface WrittenScenario extends Pick<Followed, 'document' | 'ends' | 'counted' | 'resigned'> {
+interface DraftScenario extends Pick<ElectionReplay, 'document' | 'ends' | 'counted' | 'resigned'> {
   /** For each election, the step after which its result is checked. */
   readonly checks: readonly number[];
   /** The first election that couldn't even be set up. */
-  readonly unwritten: Deviating | null;
+  readonly unwritten: DeviatingElection | null;
 }
 
-interface Deviating {
+interface DeviatingElection {
   readonly election: number;
-  readonly why: Deviation;
+  readonly why: ReplayDeviation;
 }
 
-function written(story: ToldStory, count: number): WrittenScenario {
-  const writer = new ScenarioWriter(story);
-  const elections = story.elections.slice(0, count);
-  let unwritten: Deviating | null = null;
+function writeScenario(history: LoggedElectionHistory, count: number): DraftScenario {
+  const writer = new ScenarioWriter(history);
+  const elections = history.elections.slice(0, count);
+  let unwritten: DeviatingElection | null = null;
   for (const [i, election] of elections.entries()) {
-    const why = writer.election(election);
+    const why = writer.addElection(election);
     if (why !== null) {
       unwritten = { election: i, why };
       break;
@@ -106,12 +106,12 @@ function written(story: ToldStory, count: number): WrittenScenario {
   const { steps, checks, ends, counted, resigned } = writer;
   // Make the election timeout longer than the scenario, so that only the logged elections happen.
   const timeout = 500 * Math.ceil(writer.time / 500 + 1);
-  const before = (story.elections[0]?.term ?? 1) - 1;
+  const before = (history.elections[0]?.term ?? 1) - 1;
   const document: ScenarioDocument = {
     version: SCENARIO_VERSION,
     seed: 1,
     cluster: {
-      nodes: story.nodes.map((id) => (before === 0 ? id : { id, term: before })),
+      nodes: history.nodes.map((id) => (before === 0 ? id : { id, term: before })),
       options: { electionTimeoutMs: [timeout, 2 * timeout], heartbeatMs: HEARTBEAT_MS },
     },
     network: { mode: 'timed', latencyMs: [LATENCY_MS, LATENCY_MS] },
@@ -125,65 +125,65 @@ class ScenarioWriter {
   readonly checks: number[] = [];
   readonly ends: number[] = [];
   readonly counted: VirtualMs[] = [];
-  readonly resigned: NodeNumber[][] = [];
+  readonly resigned: ReplayNodeIndex[][] = [];
   time: VirtualMs = 0;
   readonly #ids: readonly NodeId[];
   readonly #terms: Term[];
-  #down = new Set<NodeNumber>();
-  #cut = new Set<NodeNumber>();
+  #down = new Set<ReplayNodeIndex>();
+  #partitioned = new Set<ReplayNodeIndex>();
   /** The nodes that consider themselves leader. */
-  readonly #leaders = new Set<NodeNumber>();
+  readonly #leaders = new Set<ReplayNodeIndex>();
 
-  constructor({ nodes, elections }: ToldStory) {
+  constructor({ nodes, elections }: LoggedElectionHistory) {
     this.#ids = nodes;
     this.#terms = nodes.map(() => (elections[0]?.term ?? 1) - 1);
   }
 
   /** Appends the steps for one election. Returns null on success, or the reason why its candidates can't campaign in that term. */
-  election({ term, candidates, hasWinner, isHandedOver, down, unheard, written }: ToldElection): Deviation | null {
+  addElection({ term, candidates, hasWinner, isHandedOver, down, unheard, written }: LoggedElection): ReplayDeviation | null {
     const from = this.steps.length;
-    this.#turn(new Set(down.map(({ node }) => node)));
-    this.#separate(new Set(unheard.map(({ node }) => node)));
+    this.#setDown(new Set(down.map(({ node }) => node)));
+    this.#setPartitioned(new Set(unheard.map(({ node }) => node)));
     const resigned = candidates.filter((node) => this.#leaders.delete(node));
     for (const node of resigned) this.steps.push({ crash: this.#id(node) }, { restart: this.#id(node) });
     if (this.steps.length > from) this.#wait('change');
     if (candidates.some((node) => this.#termOf(node) >= term)) return 'laterTerm';
-    if (candidates.some((node) => term - this.#termOf(node) > GAP_MAX)) return 'gap';
+    if (candidates.some((node) => term - this.#termOf(node) > MAX_TERM_GAP)) return 'gap';
     const [winner = -1] = candidates;
-    const leader = [...this.#leaders].find((node) => this.#isInReach(node));
+    const leader = [...this.#leaders].find((node) => this.#isReachable(node));
     if (isHandedOver && leader !== undefined && this.#termOf(winner) === term - 1)
       this.steps.push({ transfer: { from: this.#id(leader), to: this.#id(winner) } });
     else
       for (const node of candidates) for (let own = this.#termOf(node); own < term; own += 1) this.steps.push({ campaign: this.#id(node) });
     this.#wait('asked');
-    const voters = this.#ids.flatMap((_, node) => (this.#isInReach(node) && !candidates.includes(node) ? [node] : []));
+    const voters = this.#ids.flatMap((_, node) => (this.#isReachable(node) && !candidates.includes(node) ? [node] : []));
     if (!hasWinner && voters.length > 0)
       this.steps.push({ drop: { type: 'RequestVoteReply', from: voters.map((node) => this.#id(node)) } });
     this.#wait('counted');
     this.checks.push(this.steps.length);
-    this.counted.push(this.time - SEEN_MS);
+    this.counted.push(this.time - ELECTION_MARGIN_MS);
     this.resigned.push(resigned);
-    this.#hear(term);
+    this.#spreadTerm(term);
     if (hasWinner) {
       this.#leaders.add(winner);
-      for (let i = 1; i <= Math.min(written, WRITTEN_MAX); i += 1) {
+      for (let i = 1; i <= Math.min(written, MAX_WRITES_PER_TERM); i += 1) {
         this.steps.push({ propose: { to: this.#id(winner), set: ['x', `${term}.${i}`] } });
         this.#wait('written');
       }
     }
-    const [wasDown, wasCut] = [this.#down.size, this.#cut.size];
-    this.#turn(new Set(down.flatMap(({ node, back }) => (back === null ? [node] : []))));
-    this.#separate(new Set(unheard.flatMap(({ node, heard }) => (heard === null ? [node] : []))));
-    if (this.#down.size < wasDown || this.#cut.size < wasCut) {
+    const [wasDown, wasCut] = [this.#down.size, this.#partitioned.size];
+    this.#setDown(new Set(down.flatMap(({ node, back }) => (back === null ? [node] : []))));
+    this.#setPartitioned(new Set(unheard.flatMap(({ node, heard }) => (heard === null ? [node] : []))));
+    if (this.#down.size < wasDown || this.#partitioned.size < wasCut) {
       this.#wait('back');
-      if (hasWinner) this.#hear(term, winner);
+      if (hasWinner) this.#spreadTerm(term, winner);
     }
     this.ends.push(this.steps.length);
     return null;
   }
 
   /** Crashes and restarts nodes so that exactly these are down. */
-  #turn(down: Set<NodeNumber>): void {
+  #setDown(down: Set<ReplayNodeIndex>): void {
     for (const node of this.#down) if (!down.has(node)) this.steps.push({ restart: this.#id(node) });
     for (const node of down) {
       if (!this.#down.has(node)) this.steps.push({ crash: this.#id(node) });
@@ -193,34 +193,34 @@ class ScenarioWriter {
   }
 
   /** Partitions exactly these nodes from the others. */
-  #separate(cut: Set<NodeNumber>): void {
-    if (cut.size === this.#cut.size && [...cut].every((node) => this.#cut.has(node))) return;
+  #setPartitioned(cut: Set<ReplayNodeIndex>): void {
+    if (cut.size === this.#partitioned.size && [...cut].every((node) => this.#partitioned.has(node))) return;
     const groups = [false, true].map((isCut) => this.#ids.filter((_, node) => cut.has(node) === isCut));
     this.steps.push(cut.size === 0 ? { heal: true } : { partition: groups });
-    this.#cut = cut;
+    this.#partitioned = cut;
   }
 
-  #isInReach(node: NodeNumber): boolean {
-    return !this.#down.has(node) && !this.#cut.has(node);
+  #isReachable(node: ReplayNodeIndex): boolean {
+    return !this.#down.has(node) && !this.#partitioned.has(node);
   }
 
   /**
    * Notes that all reachable nodes have moved to `term`.
    * @param leader the only reachable node that remains leader
    */
-  #hear(term: Term, leader?: NodeNumber): void {
+  #spreadTerm(term: Term, leader?: ReplayNodeIndex): void {
     this.#terms.forEach((_, node) => {
-      if (!this.#isInReach(node)) return;
+      if (!this.#isReachable(node)) return;
       this.#terms[node] = term;
       if (node !== leader) this.#leaders.delete(node);
     });
   }
 
-  #termOf(node: NodeNumber): Term {
+  #termOf(node: ReplayNodeIndex): Term {
     return this.#terms[node] ?? 0;
   }
 
-  #id(node: NodeNumber): NodeId {
+  #id(node: ReplayNodeIndex): NodeId {
     return this.#ids[node] ?? '';
   }
 
@@ -231,26 +231,26 @@ class ScenarioWriter {
 }
 
 /** Runs the scenario, and returns the first election whose result differs from the logs, or null if none does. */
-function firstDeviation(document: ScenarioDocument, story: ToldStory, checks: readonly number[]): Deviating | null {
+function firstDeviation(document: ScenarioDocument, history: LoggedElectionHistory, checks: readonly number[]): DeviatingElection | null {
   const scenario = decodeScenario(JSON.stringify(document));
   const world = createInlineWorld(scenario.setup);
-  let found: Deviating | null = null;
-  const look = (step: number): void => {
+  let found: DeviatingElection | null = null;
+  const checkStep = (step: number): void => {
     const election = checks.indexOf(step);
-    const told = story.elections[election];
-    if (told === undefined || found !== null) return;
-    const why = deviation(told, story.nodes, world.simulation.observed);
+    const logged = history.elections[election];
+    if (logged === undefined || found !== null) return;
+    const why = compareElection(logged, history.nodes, world.simulation.observed);
     if (why !== null) found = { election, why };
   };
-  runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter, look));
+  runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter, checkStep));
   return found;
 }
 
-function deviation(
-  { term, candidates, hasWinner, down, unheard }: ToldElection,
+function compareElection(
+  { term, candidates, hasWinner, down, unheard }: LoggedElection,
   nodes: readonly NodeId[],
   observed: readonly ObservedNode[],
-): Deviation | null {
+): ReplayDeviation | null {
   if (!hasWinner) return observed.some(({ node }) => node?.role === 'leader' && node.currentTerm === term) ? 'wins' : null;
   const first = observed.find(({ id }) => id === nodes[candidates[0] ?? -1])?.node;
   if (first?.role === 'leader' && first.currentTerm === term) return null;

@@ -5,68 +5,72 @@
 import type { Resumable } from '../../../base/pieces.ts';
 import { checkImportedTrace } from '../../../importers/checks/checkForeign.ts';
 import { type ImportProgress, importLogs } from '../../../importers/read.ts';
-import { axisOf } from '../axis.ts';
+import { buildTimeAxis } from '../axis.ts';
 import { decodeBytes } from '../decodeBytes.ts';
-import type { FollowedAnswer, ReaderAnswer, ReaderCall, TrialAnswer } from '../logReader.ts';
-import { lookAt, take, tryLines } from '../sources.ts';
-import { termsOf } from '../logs.ts';
+import type { ElectionReplayMessage, LogImportMessage, LogWorkerRequest, ExpressionPreviewMessage } from '../logReader.ts';
+import { inspectLogFile, loadLogSources, runExpressionPreview } from '../sources.ts';
+import { termsAfterEvents } from '../logs.ts';
 
 /** The interval between two progress messages, in real ms. */
-const TOLD_EVERY = 60;
+const PROGRESS_INTERVAL_MS = 60;
 
-self.onmessage = ({ data: call }: MessageEvent<ReaderCall>) => {
+self.onmessage = ({ data: call }: MessageEvent<LogWorkerRequest>) => {
   // The page receives a worker's errors but not its unhandled rejections, so report those as errors.
-  (call.kind === 'try' ? tryOn(call) : call.kind === 'follow' ? follow(call) : read(call)).catch(reportError);
+  (call.kind === 'try' ? handlePreview(call) : call.kind === 'follow' ? handleReplay(call) : handleImport(call)).catch(reportError);
 };
 
-async function tryOn({ text, expression }: Extract<ReaderCall, { readonly kind: 'try' }>): Promise<void> {
-  const trial = tryLines(new Uint8Array(await text.arrayBuffer()), expression, (line) => say({ kind: 'line', line }));
-  say({ kind: 'tried', trial });
+async function handlePreview({ text, expression }: Extract<LogWorkerRequest, { readonly kind: 'try' }>): Promise<void> {
+  const preview = runExpressionPreview(new Uint8Array(await text.arrayBuffer()), expression, (line) => post({ kind: 'line', line }));
+  post({ kind: 'tried', preview });
 }
 
 /** Imports the replay code on demand, because it includes the simulator, which few imports need. */
-async function follow({ story }: Extract<ReaderCall, { readonly kind: 'follow' }>): Promise<void> {
-  const { followed } = await import('../played/follow.ts');
-  say({ followed: followed(story) });
+async function handleReplay({ story }: Extract<LogWorkerRequest, { readonly kind: 'follow' }>): Promise<void> {
+  const { replayElections: followed } = await import('../played/follow.ts');
+  post({ followed: followed(story) });
 }
 
-async function read({ files, choices, range }: Extract<ReaderCall, { readonly kind: 'read' }>): Promise<void> {
-  const looked = await Promise.all(files.map((file, i) => lookAt(file.name, file, choices[i] ?? {})));
-  const signs = looked.map(({ sign }) => sign);
-  say({ kind: 'recognised', signs });
-  const taken = await take(looked, range);
-  if ('offered' in taken) return say({ kind: 'tooMuch', tooMuch: taken });
-  const { sources, parts } = taken;
+async function handleImport({ files, choices, range }: Extract<LogWorkerRequest, { readonly kind: 'read' }>): Promise<void> {
+  const inspected = await Promise.all(files.map((file, i) => inspectLogFile(file.name, file, choices[i] ?? {})));
+  const signs = inspected.map(({ detected }) => detected);
+  post({ kind: 'recognised', signs });
+  const loaded = await loadLogSources(inspected, range);
+  if ('offered' in loaded) return post({ kind: 'tooMuch', tooMuch: loaded });
+  const { sources, parts } = loaded;
   const texts = sources.map(({ bytes }) => bytes);
-  say({
+  post({
     kind: 'begins',
     parts: texts.map(({ length }, i) => ({ from: parts?.[i]?.from ?? 0, size: length, firstLine: parts?.[i]?.firstLine ?? 1 })),
   });
-  const trace = told(
+  const trace = runWithProgress(
     importLogs(sources, decodeBytes),
-    looked.some(({ expression }) => expression !== undefined),
-    ({ file, bytes, line }) => say({ kind: 'progress', file, bytes, line }),
+    inspected.some(({ expression }) => expression !== undefined),
+    ({ file, bytes, line }) => post({ kind: 'progress', file, bytes, line }),
   );
-  const verdicts = told(checkImportedTrace(trace), false, () => undefined);
-  const logs = { trace, verdicts, signs, texts, axis: axisOf(trace), terms: termsOf(trace) };
-  say({ kind: 'read', logs }, [...texts.map(({ buffer }) => buffer), logs.axis.at.buffer, logs.terms.buffer]);
+  const verdicts = runWithProgress(checkImportedTrace(trace), false, () => undefined);
+  const logs = { trace, verdicts, signs, texts, axis: buildTimeAxis(trace), terms: termsAfterEvents(trace) };
+  post({ kind: 'read', logs }, [...texts.map(({ buffer }) => buffer), logs.axis.at.buffer, logs.terms.buffer]);
 }
 
-function say(answer: ReaderAnswer | TrialAnswer | FollowedAnswer, given: Transferable[] = []): void {
-  self.postMessage(answer, given);
+function post(message: LogImportMessage | ExpressionPreviewMessage | ElectionReplayMessage, transfer: Transferable[] = []): void {
+  self.postMessage(message, transfer);
 }
 
 /**
  * Runs a resumable computation to its end, and calls `onProgress` at intervals. With `reportsEveryStep` it reports every step,
  * because the watchdog for a regular expression must know where the work stopped.
  */
-function told<P extends ImportProgress | number, T>(pieces: Resumable<P, T>, ofEvery: boolean, tell: (progress: P) => void): T {
+function runWithProgress<P extends ImportProgress | number, T>(
+  work: Resumable<P, T>,
+  reportsEveryStep: boolean,
+  onProgress: (progress: P) => void,
+): T {
   let last = performance.now();
   for (;;) {
-    const next = pieces.next();
+    const next = work.next();
     if (next.done === true) return next.value;
-    if (!ofEvery && performance.now() - last < TOLD_EVERY) continue;
+    if (!reportsEveryStep && performance.now() - last < PROGRESS_INTERVAL_MS) continue;
     last = performance.now();
-    tell(next.value);
+    onProgress(next.value);
   }
 }

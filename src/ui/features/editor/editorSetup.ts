@@ -32,7 +32,7 @@ import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap,
 import { highlightCode, tags } from '@lezer/highlight';
 import { NODE_HANDLERS, type NodeApiMember, NODE_STATE_FIELDS, NODE_API_MEMBERS } from '../../../userCode/texts/nodeInterface.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
-import { plainCode } from '../../../session/importedLogs/decodeBytes.ts';
+import { normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { lineMarks } from './editorMarks.ts';
 
 type EditorWords = WordsOf<'editor'>;
@@ -128,7 +128,7 @@ function leave(view: EditorView): boolean {
  */
 function insertLines({ inputType, data, cancelable }: InputEvent, view: EditorView): boolean {
   if (inputType !== 'insertText' || data?.includes('\n') !== true || !cancelable || view.state.readOnly) return false;
-  view.dispatch(view.state.replaceSelection(plainCode(data)), { scrollIntoView: true, userEvent: 'input.paste' });
+  view.dispatch(view.state.replaceSelection(normalizePastedCode(data)), { scrollIntoView: true, userEvent: 'input.paste' });
   return true;
 }
 
@@ -166,7 +166,7 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
     // Fixed positioning would be wrong when the page is zoomed for larger type.
     tooltips({ position: 'absolute', ...(numbered && { tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }) }),
     EditorView.lineWrapping,
-    EditorView.clipboardInputFilter.of(plainCode),
+    EditorView.clipboardInputFilter.of(normalizePastedCode),
     EditorState.tabSize.of(2),
     EditorState.phrases.of(words.phrases),
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': words.keys, tabindex: '0' }),

@@ -5,12 +5,12 @@
 import { ticks } from 'd3';
 import { useRef } from 'react';
 import {
-  clientsOf,
-  heldSpans,
-  isOf,
-  outcomeOf,
-  type ReportedHistory,
-  type ReportedOperation,
+  sortedClientNames,
+  possibleValueSpans,
+  isLineOfOperation,
+  displayedOutcomeOf,
+  type ImportedHistory,
+  type HistoryOperation,
 } from '../../../session/importedLogs/reportedHistories.ts';
 import { selectLine, useForeign } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
@@ -24,7 +24,7 @@ const BAR = 18;
 const HELD = 24;
 
 /** Draws the operations near the selected line and, under them, the values that the register could hold. */
-export function HistoryChart({ history }: { history: ReportedHistory }) {
+export function HistoryChart({ history }: { history: ImportedHistory }) {
   const words = useForeignWords().history;
   const area = useRef<HTMLDivElement>(null);
   const box = useBox(area);
@@ -33,8 +33,8 @@ export function HistoryChart({ history }: { history: ReportedHistory }) {
   const scale = scaleOf(history, place.line, box.width);
   const { found } = history;
   const shown = history.operations.filter((operation) => operation.asked.line <= scale.to && endOf(operation, history) >= scale.from);
-  const clients = clientsOf(shown);
-  const spans = found === null ? [] : heldSpans(found).filter(({ from, to }) => from <= scale.to && to >= scale.from);
+  const clients = sortedClientNames(shown);
+  const spans = found === null ? [] : possibleValueSpans(found).filter(({ from, to }) => from <= scale.to && to >= scale.from);
   const depth = Math.max(0, ...spans.map(({ values }) => Math.min(values.length, 4)));
   const heldHeight = depth === 0 ? 0 : depth * HELD + 20;
   const pitch = Math.max(34, Math.min(72, (box.height - AXIS - heldHeight) / Math.max(1, clients.length)));
@@ -77,7 +77,7 @@ export function HistoryChart({ history }: { history: ReportedHistory }) {
                   history={history}
                   scale={scale}
                   y={pitch / 2 - 2}
-                  isSelected={isOf(operation, place)}
+                  isSelected={isLineOfOperation(operation, place)}
                 />
               ))}
           </g>
@@ -127,7 +127,7 @@ export function HistoryChart({ history }: { history: ReportedHistory }) {
  * Returns the line at which an operation ends. An operation without a reply may take effect at any later time, so it extends past
  * the last line.
  */
-function endOf({ answered }: ReportedOperation, { lastLine }: ReportedHistory): number {
+function endOf({ answered }: HistoryOperation, { lastLine }: ImportedHistory): number {
   return answered?.line ?? lastLine + 1;
 }
 
@@ -138,8 +138,8 @@ function Interval({
   y,
   isSelected,
 }: {
-  operation: ReportedOperation;
-  history: ReportedHistory;
+  operation: HistoryOperation;
+  history: ImportedHistory;
   scale: LineScale;
   y: number;
   isSelected: boolean;
@@ -153,7 +153,7 @@ function Interval({
   return (
     <g
       className={styles.operation}
-      data-outcome={outcomeOf(operation)}
+      data-outcome={displayedOutcomeOf(operation)}
       data-part={part}
       data-selected={isSelected || undefined}
       role="button"
@@ -169,7 +169,7 @@ function Interval({
     >
       <title>{words.spoken(operation)}</title>
       <rect x={from} y={y} width={width} height={BAR} rx={3} />
-      {outcomeOf(operation) === 'refused' && <line x1={from + 4} x2={from + width - 4} y1={y + BAR / 2} y2={y + BAR / 2} />}
+      {displayedOutcomeOf(operation) === 'refused' && <line x1={from + 4} x2={from + width - 4} y1={y + BAR / 2} y2={y + BAR / 2} />}
       <text x={Math.max(scale.left + 2, from)} y={y - 5}>
         {said}
       </text>
@@ -178,7 +178,7 @@ function Interval({
 }
 
 /** Draws an arrow from each operation of the counterexample to the next, if that one was invoked after the first had returned. */
-function Order({ part, scale, yOf }: { part: readonly ReportedOperation[]; scale: LineScale; yOf: (client: string) => number }) {
+function Order({ part, scale, yOf }: { part: readonly HistoryOperation[]; scale: LineScale; yOf: (client: string) => number }) {
   return part.slice(1).map((next, i) => {
     const before = part[i];
     if (before === undefined || before.answered === null || before.answered.line >= next.asked.line) return null;
@@ -240,7 +240,7 @@ const LINE_PX = 24;
 const LEFT = 78;
 
 /** Returns a scale that shows the selected line and, if it fits, the whole counterexample. */
-function scaleOf({ found, operations, lastLine }: ReportedHistory, line: number, width: number): LineScale {
+function scaleOf({ found, operations, lastLine }: ImportedHistory, line: number, width: number): LineScale {
   const first = operations[0]?.asked.line ?? 1;
   const count = Math.min(lastLine - first + 2, Math.max(8, Math.floor((width - LEFT - 16) / LINE_PX)));
   const proofFrom =

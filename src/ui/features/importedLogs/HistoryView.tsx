@@ -3,12 +3,12 @@
 
 import { useMemo, useRef } from 'react';
 import {
-  clientsOf,
-  historiesOf,
-  historyAt,
-  outcomeOf,
-  type ReportedHistory,
-  type ReportedOperation,
+  sortedClientNames,
+  groupClientHistories,
+  historyAtLine,
+  displayedOutcomeOf,
+  type ImportedHistory,
+  type HistoryOperation,
 } from '../../../session/importedLogs/reportedHistories.ts';
 import { selectLine, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
@@ -22,12 +22,14 @@ import styles from './HistoryView.module.css';
  * Shows the linearizability result: a small set of operations that no order can explain, if there is one, and how much of the
  * history was checked.
  */
-export function HistoryProof({ history }: { history: ReportedHistory }) {
+export function HistoryProof({ history }: { history: ImportedHistory }) {
   const { history: words, ...all } = useForeignWords();
   const { verdicts } = useLogs().read;
   const { found, operations, lastLine } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
-  const counts = (['ok', 'refused', 'unknown'] as const).map((outcome) => operations.filter((each) => outcomeOf(each) === outcome).length);
+  const counts = (['ok', 'refused', 'unknown'] as const).map(
+    (outcome) => operations.filter((each) => displayedOutcomeOf(each) === outcome).length,
+  );
   return (
     <section className={styles.proof} aria-label={all.checks.linearizability}>
       {found !== null && (
@@ -76,7 +78,7 @@ export function HistoryProof({ history }: { history: ReportedHistory }) {
   );
 }
 
-function Part({ operation, isMisfit }: { operation: ReportedOperation; isMisfit: boolean }) {
+function Part({ operation, isMisfit }: { operation: HistoryOperation; isMisfit: boolean }) {
   const { history: words } = useForeignWords();
   const line = useForeign((state) => state.place.line);
   const { asked, answered } = operation;
@@ -101,18 +103,18 @@ const LEFT = 16;
 const ROW = 7;
 
 /** Draws an overview of the whole history, with one stroke per operation. A click selects the log line at that position. */
-function WholeHistory({ history }: { history: ReportedHistory }) {
+function WholeHistory({ history }: { history: ImportedHistory }) {
   const words = useForeignWords().history;
   const area = useRef<HTMLDivElement>(null);
   const box = useBox(area);
   const place = useForeign((state) => state.place);
   const { operations, lastLine, found, file } = history;
-  const clients = clientsOf(operations);
+  const clients = sortedClientNames(operations);
   const rows = new Map(clients.map((client, i) => [client, i]));
   const width = (box?.width ?? 0) - 2 * LEFT;
   const pitch = Math.min(ROW, ((box?.height ?? 0) - 8) / Math.max(1, clients.length));
   const x = (line: number): number => LEFT + ((line - 1) / Math.max(1, lastLine - 1)) * width;
-  const strokes = (of: readonly ReportedOperation[]): string =>
+  const strokes = (of: readonly HistoryOperation[]): string =>
     of
       .map(
         ({ client, asked, answered }) =>
@@ -151,16 +153,16 @@ function WholeHistory({ history }: { history: ReportedHistory }) {
 
 /** The client history being shown, and all histories in the logs. */
 export interface ShownHistory {
-  readonly all: readonly ReportedHistory[];
-  readonly history: ReportedHistory;
+  readonly all: readonly ImportedHistory[];
+  readonly history: ImportedHistory;
 }
 
 /** Returns the client history that the selected line belongs to, or null if the logs contain no client operations. */
 export function useHistory(): ShownHistory | null {
   const { read } = useLogs();
   const place = useForeign((state) => state.place);
-  const all = useMemo(() => historiesOf(read), [read]);
-  const history = useMemo(() => historyAt(all, place), [all, place]);
+  const all = useMemo(() => groupClientHistories(read), [read]);
+  const history = useMemo(() => historyAtLine(all, place), [all, place]);
   return history === null ? null : { all, history };
 }
 

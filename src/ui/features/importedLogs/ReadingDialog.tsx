@@ -4,8 +4,8 @@
 import { useEffect, useState } from 'react';
 import { EXPRESSION_GROUP_NAMES, validateExpression } from '../../../importers/formats/expression.ts';
 import type { LogFormatId } from '../../../importers/stamps.ts';
-import { rangeIn, readable, textOfTime, type TooMuch } from '../../../session/importedLogs/fileRanges.ts';
-import { type ExpressionTrial, tryExpression } from '../../../session/importedLogs/logReader.ts';
+import { parseLogRange, READING_LIMITS, formatLogTime, type OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
+import { type ExpressionPreview, previewExpression } from '../../../session/importedLogs/logReader.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { closeIntake, express, lastExpression, readAs, readRange } from '../../state/importedLogs/bringLogs.ts';
@@ -16,13 +16,13 @@ import styles from './ReadingDialog.module.css';
 const RANGE_FORM = 'log-range';
 
 /** Asks which part to import of logs that are too large: a time range if the lines have timestamps, or else a range of line numbers. */
-function RangeForm({ whole, offered }: TooMuch) {
+function RangeForm({ whole, offered }: OversizedLogs) {
   const words = useForeignWords().reading.range;
   const { of } = whole;
-  const textOf = of === 'time' ? textOfTime : String;
+  const textOf = of === 'time' ? formatLogTime : String;
   const [from, setFrom] = useState(textOf(offered.from));
   const [to, setTo] = useState(textOf(offered.to));
-  const range = rangeIn(whole, from, to);
+  const range = parseLogRange(whole, from, to);
   const isWrong = range === null;
   const field = {
     className: styles.field,
@@ -84,7 +84,7 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
         ? words.slowExpression(`${file.name}:${slowAt}`)
         : trial === null
           ? expression.trying
-          : expression.found(trial.told, trial.lines, file.size <= TRIED_BYTES);
+          : expression.found(trial.parsedLines, trial.lines, file.size <= TRIED_BYTES);
   const isWrong = fault !== null || slowAt !== null;
   return (
     <form
@@ -127,7 +127,7 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
 
 interface TriedExpression {
   /** The result of the last expression that finished in time. */
-  readonly trial: ExpressionTrial | null;
+  readonly trial: ExpressionPreview | null;
   readonly slowAt: number | null;
 }
 
@@ -138,7 +138,7 @@ function useTrial(file: File, source: string | null): TriedExpression {
     if (source === null) return;
     let cancel = (): void => undefined;
     const timer = setTimeout(() => {
-      const trying = tryExpression(file.slice(0, TRIED_BYTES), source);
+      const trying = previewExpression(file.slice(0, TRIED_BYTES), source);
       ({ cancel } = trying);
       trying.done
         .then((result) =>
@@ -157,14 +157,14 @@ function useTrial(file: File, source: string | null): TriedExpression {
   return { trial: tried.trial, slowAt: tried.of === source ? tried.slowAt : null };
 }
 
-function Preview({ trial: { shown } }: { trial: ExpressionTrial }) {
+function Preview({ trial: { sampleLines } }: { trial: ExpressionPreview }) {
   const { preview } = useForeignWords().reading.expression;
   return (
     <ol className={styles.preview} aria-label={preview} tabIndex={0}>
-      {shown.map(({ text, finds }, i) => {
-        const places = finds.toSorted((a, b) => a.from - b.from);
+      {sampleLines.map(({ text, matches }, i) => {
+        const places = matches.toSorted((a, b) => a.from - b.from);
         return (
-          <li key={i} data-told={finds.length > 0 || undefined}>
+          <li key={i} data-told={matches.length > 0 || undefined}>
             {places.map(({ group, from, to }, at) => (
               <span key={group}>
                 {text.slice(places[at - 1]?.to ?? 0, from)}
@@ -260,7 +260,7 @@ function headOf(
   if ('tooMuch' in state)
     return {
       title: words.range.title,
-      detail: words.range.detail(state.tooMuch.bytes, state.tooMuch.lines, readable.bytes, readable.lines),
+      detail: words.range.detail(state.tooMuch.bytes, state.tooMuch.lines, READING_LIMITS.bytes, READING_LIMITS.lines),
     };
   return { title: 'unread' in state ? words.unread : words.stopped, detail: words.unreadDetail };
 }

@@ -3,7 +3,7 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { Search } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
-import { findLine, type ForeignLogs, readableLine } from '../../../session/importedLogs/logs.ts';
+import { searchLogLines, type ImportedLogs, compactJsonLogLine } from '../../../session/importedLogs/logs.ts';
 import { Segmented } from '../../components/Controls.tsx';
 import { showReading } from '../../state/importedLogs/bringLogs.ts';
 import { foreignStore, selectLine, showFile, showOnlyTold, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
@@ -21,7 +21,7 @@ export function TextColumn() {
   const onlyTold = useForeign((state) => state.onlyTold);
   const { files, events } = logs.read.trace;
   const format = files[place.file]?.format;
-  const hasOthers = files.some((_, i) => logs.toldLines(i).length < logs.lineCount(i));
+  const hasOthers = files.some((_, i) => logs.parsedLines(i).length < logs.lineCount(i));
   return (
     <section className={styles.column} aria-label={words.text.label}>
       <div className={styles.files} role="group" aria-label={words.text.files}>
@@ -45,7 +45,7 @@ export function TextColumn() {
               {
                 value: 'told',
                 label: words.text.told,
-                title: words.text.toldOf(logs.toldLines(place.file).length, logs.lineCount(place.file)),
+                title: words.text.toldOf(logs.parsedLines(place.file).length, logs.lineCount(place.file)),
               },
             ]}
             onChange={(value) => showOnlyTold(value === 'told')}
@@ -58,14 +58,14 @@ export function TextColumn() {
   );
 }
 
-function Lines({ logs, file, selected, onlyTold }: { logs: ForeignLogs; file: number; selected: number; onlyTold: boolean }) {
+function Lines({ logs, file, selected, onlyTold }: { logs: ImportedLogs; file: number; selected: number; onlyTold: boolean }) {
   const words = useForeignWords();
   const scroller = useRef<HTMLDivElement>(null);
-  const told = onlyTold ? logs.toldLines(file) : null;
+  const told = onlyTold ? logs.parsedLines(file) : null;
   const count = told?.length ?? logs.lineCount(file);
   const list = useVirtualizer({ count, getScrollElement: () => scroller.current, estimateSize: () => LINE_PX, overscan: 12 });
   const first = logs.firstLine(file);
-  const at = told === null ? selected - first : logs.toldBefore(file, selected + 1) - 1;
+  const at = told === null ? selected - first : logs.countParsedBefore(file, selected + 1) - 1;
   const isFirst = useRef(true);
   useEffect(() => {
     if (at >= 0) list.scrollToIndex(at, { align: isFirst.current ? 'center' : 'auto' });
@@ -93,7 +93,7 @@ function Lines({ logs, file, selected, onlyTold }: { logs: ForeignLogs; file: nu
   );
 }
 
-function Line({ logs, file, line, isSelected, top }: { logs: ForeignLogs; file: number; line: number; isSelected: boolean; top: number }) {
+function Line({ logs, file, line, isSelected, top }: { logs: ImportedLogs; file: number; line: number; isSelected: boolean; top: number }) {
   const names = useNames();
   const text = logs.text({ file, line });
   const at = logs.eventAt({ file, line });
@@ -105,7 +105,7 @@ function Line({ logs, file, line, isSelected, top }: { logs: ForeignLogs; file: 
       aria-selected={isSelected}
       className={styles.line}
       style={{ transform: `translateY(${top}px)` }}
-      data-told={logs.tells({ file, line }) || undefined}
+      data-told={logs.isParsed({ file, line }) || undefined}
       data-violation={logs.violationAt({ file, line }) ?? undefined}
       title={text.slice(0, 2000)}
       onClick={() => selectLine({ file, line })}
@@ -116,7 +116,7 @@ function Line({ logs, file, line, isSelected, top }: { logs: ForeignLogs; file: 
       </span>
       <span className={styles.text}>
         {names
-          .inLine(logs.read.trace.files[file]?.isServerLog === true ? readableLine(text) : text)
+          .inLine(logs.read.trace.files[file]?.isServerLog === true ? compactJsonLogLine(text) : text)
           .map((stretch, i) => (stretch.isName ? <strong key={i}>{stretch.text}</strong> : stretch.text))}
       </span>
     </div>
@@ -148,7 +148,7 @@ function Causes() {
   };
   return (
     <p className={styles.causes}>
-      {event === null && !logs.tells(place) && words.nothing}
+      {event === null && !logs.isParsed(place) && words.nothing}
       {event !== null && event.receives !== null && end(messages[event.receives], true, 'receives')}
       {event?.sends.map((sent) => end(messages[sent], false, String(sent)))}
     </p>
@@ -171,7 +171,7 @@ function FindField() {
     const number = (search.current += 1);
     if (query === '') return;
     const byId = logs.read.trace.lanes.reduce((text, { node, label }) => text.replaceAll(label, node), query);
-    const pieces = findLine(logs, [query, byId], foreignStore.getState().place, step);
+    const pieces = searchLogLines(logs, [query, byId], foreignStore.getState().place, step);
     for (let next = pieces.next(); ; next = pieces.next()) {
       if (number !== search.current) return;
       if (next.done === true) {

@@ -4,7 +4,7 @@
 import { scaleUtc, ticks } from 'd3';
 import type { ImportedMessage, ProcessLifetime } from '../../../importers/foreignTrace.ts';
 import { clockKindOf } from '../../../importers/stamps.ts';
-import type { ForeignLogs } from '../../../session/importedLogs/logs.ts';
+import type { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 import { type LeaderChoice, numberedOf } from '../../state/importedLogs/foreignStore.ts';
 import { paintOf } from '../../viz/canvasPalette.ts';
@@ -209,7 +209,7 @@ export interface AxisView {
 
 /** Everything needed to draw the timeline of imported logs once. */
 export interface LaneScene {
-  readonly logs: ForeignLogs;
+  readonly logs: ImportedLogs;
   /** The indexes of one cluster's lanes, from top to bottom. */
   readonly lanes: readonly number[];
   readonly view: AxisView;
@@ -244,14 +244,14 @@ export function atOf({ view, layout: { left, right } }: LaneScene, x: number): n
 }
 
 /** Returns the axis position at which a process lifetime ends. That is its last log line, whether or not Raft wrote it. */
-function endOf(logs: ForeignLogs, { until }: ProcessLifetime): number {
+function endOf(logs: ImportedLogs, { until }: ProcessLifetime): number {
   const { axis } = logs.read;
   const last = axis.at[logs.momentAt(until)] ?? 0;
   return axis.of === 'time' && until.time !== null ? Math.max(last, until.time) : last;
 }
 
 /** Returns the axis range that covers all events of the given lanes, with a small margin. */
-export function wholeView(logs: ForeignLogs, lanes: readonly number[]): AxisView {
+export function wholeView(logs: ImportedLogs, lanes: readonly number[]): AxisView {
   const { axis, trace } = logs.read;
   const lives = lanes.flatMap((lane) => trace.lanes[lane]?.lives ?? []);
   // The cause of a lost leader can be logged before Raft's first line.
@@ -312,7 +312,7 @@ export interface AxisTick {
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 
-function ticksOf(logs: ForeignLogs, { from, to }: AxisView, count: number): AxisTick[] {
+function ticksOf(logs: ImportedLogs, { from, to }: AxisView, count: number): AxisTick[] {
   const { axis } = logs.read;
   if (axis.of === 'order')
     return ticks(from, to, count)
@@ -340,11 +340,11 @@ function ticksOf(logs: ForeignLogs, { from, to }: AxisView, count: number): Axis
  * Formats a timestamp as a time of day (`17:44:34`), or as seconds since the start if the logs have no wall clock. `withMillis`
  * adds milliseconds.
  */
-export function timeText(logs: ForeignLogs, ms: number, isFine: boolean): string {
+export function timeText(logs: ImportedLogs, ms: number, isFine: boolean): string {
   if (isDated(logs) || clockKindOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, isFine ? 23 : 19);
   return `${(ms / SECOND).toFixed(isFine ? 3 : 0)} s`;
 }
 
-function isDated({ read }: ForeignLogs): boolean {
+function isDated({ read }: ImportedLogs): boolean {
   return read.trace.files.some(({ clock }) => clock !== null && clock !== 'run');
 }

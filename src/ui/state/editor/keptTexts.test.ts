@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SharedTextStorage } from '../../../session/page/storage/deviceStorage.ts';
-import { plainCode } from '../../../session/importedLogs/decodeBytes.ts';
+import { normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { changedLines, KeptText } from './keptTexts.ts';
 
 const START = Array.from({ length: 20 }, (_, i) => `line ${i + 1}`).join('\n');
@@ -147,7 +147,7 @@ describe('storage that refuses', () => {
 });
 
 it.each(['\uFEFFa\r\nb\r\n', '```js\na\nb\n```', '\n~~~ typescript\r\na\r\nb\r\n~~~\r\n'])('%j is plain code', (given) => {
-  expect(plainCode(given)).toBe('a\nb\n');
+  expect(normalizePastedCode(given)).toBe('a\nb\n');
 });
 
 it('names the lines that are new, or the place where some are gone', () => {

@@ -3,7 +3,7 @@ import { escapeAndTruncate } from '../../../base/quote.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { fileText, plainCode } from '../../../session/importedLogs/decodeBytes.ts';
+import { readFileText, normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isStopped, isTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { firstRun } from '../../../session/page/opening.ts';
@@ -88,13 +88,13 @@ export async function bringCode(page: Page, file: File): Promise<void> {
   const { files: words } = await loadWords('editor');
   const name = escapeAndTruncate(file.name, NAME_SHOWN);
   if (file.size > FILE_MAX) return page.notify('bad', words.tooLarge(name, file.size));
-  const read = await fileText(file).catch(() => null);
+  const read = await readFileText(file).catch(() => null);
   if (read === null || read.includes('\0')) return page.notify('bad', words.noText(name));
   if (read.trim() === '') return page.notify('bad', words.empty(name));
   const open = hasCode(page) ? deskStore.getState().open : null;
   const kept = open?.kept ?? keptText(MY_RAFT, WHOLE_RAFT);
   const before = kept.store.getState().text;
-  kept.replace(plainCode(read), 'file');
+  kept.replace(normalizePastedCode(read), 'file');
   if (open === null) await openWrite(page);
   showOverRun(null);
   showTab('right', 'code');
@@ -104,7 +104,7 @@ export async function bringCode(page: Page, file: File): Promise<void> {
 
 /** The page shows what a file on the reader's machine says now. It's kept apart from the Raft that they write here. */
 export async function followFile(page: Page, file: string, read: string): Promise<void> {
-  const text = plainCode(read);
+  const text = normalizePastedCode(read);
   const name = 'watched';
   keptText(name, text).replace(text, 'file');
   // A rail or a run that somebody has opened meanwhile stays.

@@ -5,10 +5,10 @@ import { detectArchiveKind } from '../../../importers/archiveKind.ts';
 import { detectFormat, SNIFFED_BYTES } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/stamps.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { isLitter, unpack } from '../../../session/importedLogs/archives.ts';
-import { decodeBytes, textOf } from '../../../session/importedLogs/decodeBytes.ts';
+import { isJunkFile, unpackArchives } from '../../../session/importedLogs/archives.ts';
+import { decodeBytes, decodeFileBytes } from '../../../session/importedLogs/decodeBytes.ts';
 import type { LogRange } from '../../../session/importedLogs/fileRanges.ts';
-import { type ReadingChoice, type ReadingRequest, readLogs } from '../../../session/importedLogs/logReader.ts';
+import { type LogFormatChoice, type LogImportRequest, importLogsInWorker } from '../../../session/importedLogs/logReader.ts';
 import { deviceStorage, visitStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { chooseFiles } from '../files.ts';
 import { loadWords } from '../language.tsx';
@@ -26,7 +26,7 @@ const storage = visitStorage('logs');
 const placeStorage = visitStorage('logs-place');
 
 /** Written and read by the same page. */
-interface KeptLogs extends Omit<ReadingRequest, 'files'> {
+interface KeptLogs extends Omit<LogImportRequest, 'files'> {
   /** `text`: squeezed; null: there was no room. */
   readonly files: readonly { readonly name: string; readonly text: string | null }[];
 }
@@ -41,7 +41,7 @@ export function hasKeptLogs(): boolean {
 
 let turns = 0;
 
-async function keepLogs(wanted: ReadingRequest): Promise<void> {
+async function keepLogs(wanted: LogImportRequest): Promise<void> {
   const turn = (turns += 1);
   const write = (texts: readonly string[] | null): boolean => {
     const files = wanted.files.map(({ name }, i) => ({ name, text: texts?.[i] ?? null }));
@@ -58,7 +58,7 @@ function keepPlace(place: KeptPlace): void {
 }
 
 /** What this tab had open; null: nothing. Names alone: it was too much to be kept. */
-async function keptLogs(): Promise<{ readonly wanted: ReadingRequest; readonly place: KeptPlace } | readonly string[] | null> {
+async function keptLogs(): Promise<{ readonly wanted: LogImportRequest; readonly place: KeptPlace } | readonly string[] | null> {
   try {
     const { files, choices, range } = JSON.parse(storage.read() ?? '') as KeptLogs;
     const place = JSON.parse(placeStorage.read() ?? '{"file":0,"line":1}') as KeptPlace;
@@ -103,7 +103,7 @@ const SHOWN_LINES = 3;
 
 /** Reads the files if they are logs, and then shows them; false: none is, and nothing was done. */
 export async function bringLogs(brought: readonly File[]): Promise<boolean> {
-  const unpacked = await unpack(brought.map((file) => ({ name: file.name, blob: file })));
+  const unpacked = await unpackArchives(brought.map((file) => ({ name: file.name, blob: file })));
   const from = commonFolder(unpacked.map(({ name }) => name)).length;
   const files = unpacked.map(({ name, blob }) => (blob instanceof File && from === 0 ? blob : new File([blob], name.slice(from))));
   const logs = await Promise.all(files.map(isLog));
@@ -122,7 +122,7 @@ function commonFolder(paths: readonly string[]): string {
 /** The files that were dropped, and those in the folders that were, named by their paths. */
 export async function filesIn(entries: readonly FileSystemEntry[]): Promise<File[]> {
   const files: File[] = [];
-  for (const entry of entries.filter(({ name }) => !isLitter(name))) {
+  for (const entry of entries.filter(({ name }) => !isJunkFile(name))) {
     if (entry.isFile) {
       const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
       files.push(new File([file], entry.fullPath.slice(1)));
@@ -169,14 +169,14 @@ const JSON_LINES = /^\{.*\}\r?\n\{/;
 /** A scenario is one JSON document; several lines of anything else are a log, if perhaps of a kind that nobody knows. */
 async function isLog(file: File): Promise<boolean> {
   const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
-  const text = textOf(head);
+  const text = decodeFileBytes(head);
   // A scenario may quote a log in its description.
   if (/^\s*(?:\/[/*]|\{\s*"(?:\$schema|version|seed|cluster|steps)")/.test(text) && !JSON_LINES.test(text)) return false;
   if (detectArchiveKind(head) !== null || JSON_LINES.test(text) || detectFormat(head, decodeBytes) !== null) return true;
   return !file.name.endsWith('.json') && !/^\s*\{/.test(text) && head.includes(10);
 }
 
-async function read(wanted: ReadingRequest): Promise<void> {
+async function read(wanted: LogImportRequest): Promise<void> {
   const { files } = wanted;
   foreignStore.getState().intake?.cancel();
   // What is asked for tells one reading from another, also of the same files.
@@ -185,7 +185,7 @@ async function read(wanted: ReadingRequest): Promise<void> {
     const { intake } = foreignStore.getState();
     if (intake !== null && isCurrent()) foreignStore.setState({ intake: { ...intake, ...changed } });
   };
-  const reading = readLogs(wanted, change);
+  const reading = importLogsInWorker(wanted, change);
   const timer = setTimeout(() => openDialog('reading'), UNSEEN_MS);
   const cancel = (): void => {
     clearTimeout(timer);
@@ -224,13 +224,13 @@ export function closeIntake(): void {
 }
 
 /** Reads the same files anew. */
-function readAgain(changed: Partial<ReadingRequest> = {}): void {
+function readAgain(changed: Partial<LogImportRequest> = {}): void {
   const { intake } = foreignStore.getState();
   if (intake !== null) void read({ files: intake.files, range: intake.range, choices: [...intake.choices], ...changed });
 }
 
 /** Reads the same files anew, one of them in another way. */
-export function readAs(file: number, choice: ReadingChoice): void {
+export function readAs(file: number, choice: LogFormatChoice): void {
   if (choice.expression !== undefined) lastExpression.write(choice.expression);
   readAgain({ choices: foreignStore.getState().intake?.choices.map((before, i) => (i === file ? choice : before)) ?? [] });
 }
@@ -264,6 +264,6 @@ export const lastExpression = deviceStorage('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {
   const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
-  const lines = detectArchiveKind(head) === null ? textOf(head).split(/\r?\n/) : [];
+  const lines = detectArchiveKind(head) === null ? decodeFileBytes(head).split(/\r?\n/) : [];
   return lines.filter((line) => line.trim() !== '').slice(0, SHOWN_LINES);
 }

@@ -8,16 +8,16 @@ import type { DetectedFormat } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/stamps.ts';
 import { type LeaderChange, type LeaderReport, type LogStatement, mostSevereReport } from '../../../importers/why/leaderReport.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import type { TooMuch } from '../../../session/importedLogs/fileRanges.ts';
-import { followLogs, type ReadingRequest, type ReadLogs } from '../../../session/importedLogs/logReader.ts';
-import { ForeignLogs } from '../../../session/importedLogs/logs.ts';
-import { type ToldStory, toldStory } from '../../../session/importedLogs/played/electionsFromLogs.ts';
-import type { Followed } from '../../../session/importedLogs/played/follow.ts';
+import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
+import { replayElectionsInWorker, type LogImportRequest, type LogImportData } from '../../../session/importedLogs/logReader.ts';
+import { ImportedLogs } from '../../../session/importedLogs/logs.ts';
+import { type LoggedElectionHistory, extractElectionHistory } from '../../../session/importedLogs/played/electionsFromLogs.ts';
+import type { ElectionReplay } from '../../../session/importedLogs/played/follow.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 
 /** Files on their way into the page, or, once they are open, how they were read. */
-export interface Intake extends ReadingRequest {
+export interface Intake extends LogImportRequest {
   /** null: nobody has looked yet. */
   readonly signs: readonly (DetectedFormat | null)[] | null;
   /** Which share of each file is read. */
@@ -27,8 +27,8 @@ export interface Intake extends ReadingRequest {
     | 'open'
     | { readonly failed: string }
     /** Nothing in them could be read, and `heads` are their first lines. */
-    | { readonly unread: ReadLogs; readonly heads: readonly (readonly string[])[] }
-    | { readonly tooMuch: TooMuch }
+    | { readonly unread: LogImportData; readonly heads: readonly (readonly string[])[] }
+    | { readonly tooMuch: OversizedLogs }
     | { readonly slow: LineRef };
   /** The file for which an expression is being written. */
   readonly expressing: number | null;
@@ -37,9 +37,9 @@ export interface Intake extends ReadingRequest {
 
 /** Logs that are followed by a run here. */
 export interface FollowedLogs {
-  readonly logs: ForeignLogs;
-  readonly story: ToldStory;
-  readonly followed: Followed;
+  readonly logs: ImportedLogs;
+  readonly story: LoggedElectionHistory;
+  readonly followed: ElectionReplay;
   /** The scenario, as it was opened. */
   readonly document: string;
 }
@@ -48,9 +48,9 @@ export type LogTab = 'leader' | 'text' | 'picture' | 'lanes' | 'history' | 'verd
 
 interface ForeignState {
   readonly intake: Intake | null;
-  readonly logs: ForeignLogs | null;
+  readonly logs: ImportedLogs | null;
   /** How the open logs were read. */
-  readonly wanted: ReadingRequest | null;
+  readonly wanted: LogImportRequest | null;
   readonly place: LineRef;
   /** Lines that tell nothing are left out of the text. */
   readonly onlyTold: boolean;
@@ -81,7 +81,7 @@ export function useForeign<T>(selector: (state: ForeignState) => T): T {
 }
 
 /** The open logs; only their own view asks. */
-export function useLogs(): ForeignLogs {
+export function useLogs(): ImportedLogs {
   const logs = useForeign((state) => state.logs);
   if (logs === null) throw new Error('no logs are open');
   return logs;
@@ -98,8 +98,8 @@ export function selectEvent(at: number | null): void {
 }
 
 /** Shows them from the line that matters most: where a rule is broken, else why servers lost their leader, else the last election. */
-export function openRead(read: ReadLogs, wanted: ReadingRequest): void {
-  const logs = new ForeignLogs(read);
+export function openRead(read: LogImportData, wanted: LogImportRequest): void {
+  const logs = new ImportedLogs(read);
   const broken = firstLogViolation(read.verdicts)?.found;
   const place =
     broken === undefined
@@ -163,14 +163,16 @@ export function stepLine(step: -1 | 1): void {
     onlyTold,
   } = foreignStore.getState();
   if (logs === null) return;
-  const next = onlyTold ? logs.toldLines(file)[step > 0 ? logs.toldBefore(file, line + 1) : logs.toldBefore(file, line) - 1] : line + step;
+  const next = onlyTold
+    ? logs.parsedLines(file)[step > 0 ? logs.countParsedBefore(file, line + 1) : logs.countParsedBefore(file, line) - 1]
+    : line + step;
   if (next !== undefined && next >= logs.firstLine(file) && next <= logs.lastLine(file)) selectLine({ file, line: next });
 }
 
 /** Goes to the next event of all files, or the one before. */
 export function stepEvent(step: -1 | 1): void {
   const { logs, place } = foreignStore.getState();
-  const next = logs?.event(logs.nextTo(place, step)) ?? null;
+  const next = logs?.event(logs.adjacentEvent(place, step)) ?? null;
   if (next !== null) selectLine(next);
   else if (logs?.read.trace.events.length === 0) stepLine(step);
 }
@@ -178,7 +180,7 @@ export function stepEvent(step: -1 | 1): void {
 /** Shows another file, at the same moment. */
 export function showFile(file: number): void {
   const { logs, place } = foreignStore.getState();
-  if (logs !== null && file < logs.read.trace.files.length) selectLine(logs.placeIn(file, place));
+  if (logs !== null && file < logs.read.trace.files.length) selectLine(logs.correspondingLine(file, place));
 }
 
 // Which change of leader is explained, and which of its sentences is chosen.
@@ -222,12 +224,12 @@ export async function playHere(page: Page, words: ImportedLogWords): Promise<voi
   if (logs === null) return;
   const moment = logs.momentAt(place);
   const cluster = logs.read.trace.lanes[logs.event(moment)?.lane ?? 0]?.cluster ?? 0;
-  const story = toldStory(logs.read, cluster, moment);
+  const story = extractElectionHistory(logs.read, cluster, moment);
   if (story === null) return page.notify('info', words.played.noElection);
   showBeside(true);
-  let followed: Followed;
+  let followed: ElectionReplay;
   try {
-    followed = await followLogs(story);
+    followed = await replayElectionsInWorker(story);
   } catch (error) {
     return page.notify('bad', words.played.failed(error instanceof Error ? error.message : String(error)));
   }
@@ -252,8 +254,8 @@ export function whyStopped({ logs, story, followed }: Omit<FollowedLogs, 'docume
 }
 
 function told(
-  story: ToldStory,
-  followed: Followed,
+  story: LoggedElectionHistory,
+  followed: ElectionReplay,
   name: string,
   stopped: string | null,
   { played: words }: ImportedLogWords,

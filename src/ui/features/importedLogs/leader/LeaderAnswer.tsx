@@ -5,7 +5,7 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { Check, Copy, Minus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { groupChangesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
-import { lineGist } from '../../../../session/importedLogs/logs.ts';
+import { summarizeLogLine } from '../../../../session/importedLogs/logs.ts';
 import { Button } from '../../../components/Button.tsx';
 import { IconButton, Segmented } from '../../../components/Controls.tsx';
 import { termVars } from '../../../components/termInk.ts';
@@ -196,7 +196,7 @@ function LinesOfSentence({ statement }: { statement: LogStatement }) {
               {event !== null && <EventMark event={event} message={logs.messageOf(event)} term={logs.termAt(at)} />}
             </span>
             <span className={styles.text}>
-              {names.inLine(lineGist(text)).map((span, k) => (span.isName ? <strong key={k}>{span.text}</strong> : span.text))}
+              {names.inLine(summarizeLogLine(text)).map((span, k) => (span.isName ? <strong key={k}>{span.text}</strong> : span.text))}
             </span>
           </button>
         );
