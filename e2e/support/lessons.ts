@@ -5,8 +5,14 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 import { challenges, courseLessons, type CourseLesson, findTheBugLessons } from '../../src/scenarios/course.ts';
 import type { TaskStep, PredictStep, RevealStep } from '../../src/scenarios/lesson/lessonDocument.ts';
-import { answerOf, heardBy, type LessonAnswer, rightOf, sameAnswer } from '../../src/session/lessons/lessonAnswers.ts';
-import { lessonSegment } from '../../src/session/lessons/lessonRun.ts';
+import {
+  correctAnswerOf,
+  feedbackForAnswer,
+  type LessonAnswer,
+  correctOptionIndexes,
+  isSameAnswer,
+} from '../../src/session/lessons/lessonAnswers.ts';
+import { simulateLessonSegment } from '../../src/session/lessons/lessonRun.ts';
 import { CONCLUSION } from '../../src/testing/conclusions.ts';
 import type { Visitor } from './visitor.ts';
 
@@ -119,13 +125,13 @@ async function press(panel: Locator, name: string, hand: Hand): Promise<void> {
 
 /** Answers a question, and hears what comes of it. */
 export async function predict(panel: Locator, step: PredictStep, rightly: boolean, hand: Hand): Promise<void> {
-  const right = answerOf(step);
+  const right = correctAnswerOf(step);
   const answer = rightly ? right : tempting(step, right);
-  expect(sameAnswer(answer, right)).toBe(rightly);
+  expect(isSameAnswer(answer, right)).toBe(rightly);
   await give(panel, step, answer, hand);
   await press(panel, 'Find out', hand);
   await expect(panel).toContainText(rightly ? /\S is right\./ : 'It’s ');
-  await expect(panel).toContainText(heardBy(step, answer, right));
+  await expect(panel).toContainText(feedbackForAnswer(step, answer, right));
 }
 
 /** What somebody believes who hasn't understood: a slip that the lesson foresees, else another answer than the right one. */
@@ -138,7 +144,7 @@ function tempting({ asks, run }: PredictStep, right: LessonAnswer): LessonAnswer
     case 'numbers':
     case 'drawing': {
       const slips = 'slips' in asks ? asks.slips.flatMap((slip) => ('said' in slip ? [slip.said] : [])) : [];
-      const said = slips.find((each) => !sameAnswer({ by: right.by, numbers: each }, right));
+      const said = slips.find((each) => !isSameAnswer({ by: right.by, numbers: each }, right));
       return { by: right.by, numbers: said ?? (right.by === 'drawing' ? [...right.numbers, 1] : right.numbers.map((each) => each + 1)) };
     }
   }
@@ -164,7 +170,7 @@ async function look(panel: Locator, step: RevealStep, hand: Hand): Promise<void>
   await expect(panel.getByRole('button', { name: /^Moment \d$/ })).toHaveCount(step.rules.length);
   if (step.saw.length === 0) return;
   await press(panel, 'Next', hand);
-  const [right = 0] = rightOf(step.saw, lessonSegment(step.run, step.at, step.until));
+  const [right = 0] = correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until));
   for (const [i, { text, because }] of step.saw.entries()) {
     if (i === right) continue;
     await hand.choose(panel.getByRole('radio', { name: text, exact: true }));

@@ -8,7 +8,7 @@ import { predictClientReply } from '../session/facts/requestAttempts.ts';
 import { nodesAssumingCommit, documentTitleFacts } from '../session/facts/clusterFacts.ts';
 import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
 import { buildNodeView } from '../session/facts/stageFacts.ts';
-import { keptStep, lessonSegment } from '../session/lessons/lessonRun.ts';
+import { lessonStepToSavedRun, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { createPageWith } from '../session/page/playgroundPage.ts';
 import { Bench } from '../session/page/bench.testkit.ts';
 import type { Page } from '../session/contract/page.ts';
@@ -55,7 +55,9 @@ beforeEach(() => {
 
 describe.each(sampleOf(questions, 8))('%s', (_question, lesson, step, at) => {
   it('is asked by a page that concludes nothing', async () => {
-    await page.openSavedRun(keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'asks' }));
+    await page.openSavedRun(
+      lessonStepToSavedRun({ lesson, at, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'asks' }),
+    );
     expect(saidOn(page).filter((said) => CONCLUSION.test(said))).toEqual([]);
     expect(page.first.store.getState().frame).toMatchObject({ hidesConclusions: true, invariants: [], bugs: [] });
   });
@@ -66,7 +68,7 @@ it('the same moment in a run of one’s own is judged', async () => {
   const step = lesson?.steps[4];
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('lesson 1 ends with a question');
   await page.openSavedRun({
-    ...keptStep({ lesson, at: 4, segment: lessonSegment(step.run, step.at, step.at), shown: 'plain' }),
+    ...lessonStepToSavedRun({ lesson, at: 4, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'plain' }),
     story: null,
   });
   expect(saidOn(page).filter((said) => CONCLUSION.test(said))).not.toEqual([]);

@@ -8,47 +8,48 @@ import { bugNames } from '../bugs/registry.ts';
 import { challenges, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
 import type { TaskStep, AnswerOption, PredictStep, RevealStep } from '../scenarios/lesson/lessonDocument.ts';
-import { answerOf, decidedRules, heardBy, rightOf } from '../session/lessons/lessonAnswers.ts';
-import { holds, type SeenMoment } from '../session/lessons/holds.ts';
-import { acted, type LessonSegment, lessonSegment } from '../session/lessons/lessonRun.ts';
-import { isDone } from '../session/lessons/practice.ts';
+import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../session/lessons/lessonAnswers.ts';
+import { conditionHolds, type ConditionContext } from '../session/lessons/holds.ts';
+import { simulateLessonActions, type LessonSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
+import { isPracticeStepDone } from '../session/lessons/practice.ts';
 import { sampleOf } from './sweep.ts';
 
 /** The texts of those that hold. */
-const right = (options: readonly AnswerOption[], seen: SeenMoment): string[] => rightOf(options, seen).map((i) => options[i]?.text ?? '');
+const right = (options: readonly AnswerOption[], seen: ConditionContext): string[] =>
+  correctOptionIndexes(options, seen).map((i) => options[i]?.text ?? '');
 
 function checkPrediction(step: PredictStep): void {
   const { run, at, until, asks } = step;
-  if (asks.by === 'choice') expect(right(asks.options, lessonSegment(run, at, until)), step.question).toHaveLength(1);
-  const answer = answerOf(step);
-  expect(heardBy(step, answer, answer), step.question).not.toBe('');
+  if (asks.by === 'choice') expect(right(asks.options, simulateLessonSegment(run, at, until)), step.question).toHaveLength(1);
+  const answer = correctAnswerOf(step);
+  expect(feedbackForAnswer(step, answer, answer), step.question).not.toBe('');
   if (asks.by !== 'numbers' && asks.by !== 'drawing') return;
   // What is foreseen as a mistake is none of the right answers.
   expect(
     asks.slips.map(({ because }) => because),
     step.question,
-  ).not.toContain(heardBy(step, answer, answer));
+  ).not.toContain(feedbackForAnswer(step, answer, answer));
 }
 
 function checkReveal(step: RevealStep): void {
-  expect(() => decidedRules(step)).not.toThrow();
-  if (step.saw.length > 0) expect(right(step.saw, lessonSegment(step.run, step.at, step.until)), step.title).toHaveLength(1);
+  expect(() => evaluateRevealedRules(step)).not.toThrow();
+  if (step.saw.length > 0) expect(right(step.saw, simulateLessonSegment(step.run, step.at, step.until)), step.title).toHaveLength(1);
 }
 
 function checkGoals(step: TaskStep): void {
   const { run, at, goals, title, solve, ways, misses } = step;
   const after = (steps: TaskStep['solve']): LessonSegment => {
-    const seen = acted(run, at, steps);
-    expect(seen.idle, `${title}: steps that had nothing to do`).toBe(0);
+    const seen = simulateLessonActions(run, at, steps);
+    expect(seen.ineffectiveSteps, `${title}: steps that had nothing to do`).toBe(0);
     return seen;
   };
-  expect(isDone(step, after([])), `${title}: done before anybody acts`).toBe(false);
+  expect(isPracticeStepDone(step, after([])), `${title}: done before anybody acts`).toBe(false);
   expect(
-    goals.filter(({ when }) => !holds(when, after(solve))).map(({ text }) => text),
+    goals.filter(({ when }) => !conditionHolds(when, after(solve))).map(({ text }) => text),
     `${title}: not reached by solve`,
   ).toEqual([]);
-  for (const steps of [solve, ...ways]) expect(isDone(step, after(steps)), `${title}: ${JSON.stringify(steps)}`).toBe(true);
-  for (const steps of misses) expect(isDone(step, after(steps)), `${title}: done by ${JSON.stringify(steps)}`).toBe(false);
+  for (const steps of [solve, ...ways]) expect(isPracticeStepDone(step, after(steps)), `${title}: ${JSON.stringify(steps)}`).toBe(true);
+  for (const steps of misses) expect(isPracticeStepDone(step, after(steps)), `${title}: done by ${JSON.stringify(steps)}`).toBe(false);
   expect([ways.length, misses.length], `${title}: another way, and a miss`).not.toContain(0);
 }
 
@@ -61,7 +62,7 @@ it.each([
 
 it('the right drawing is the log of the node that is asked about', () => {
   const steps = courseLessons.find(({ id }) => id === 'old-leader-returns')?.steps ?? [];
-  const drawings = steps.flatMap((step) => (step.kind === 'predict' && step.asks.by === 'drawing' ? [answerOf(step)] : []));
+  const drawings = steps.flatMap((step) => (step.kind === 'predict' && step.asks.by === 'drawing' ? [correctAnswerOf(step)] : []));
   // Heartbeats alone delete nothing, so the old leader keeps both entries that nobody else has.
   expect(drawings[0]).toEqual({ by: 'drawing', numbers: [1, 1, 1] });
 });
@@ -88,7 +89,7 @@ it('lets every bug of the zoo be found', () => {
 describe.each(sampleOf(findTheBugLessons, 6).map((hunt) => [hunt.bug.name, hunt] as const))(
   'find %s',
   (_name, { bug, steps: [show, question] }) => {
-    const broken = (run: Scenario): readonly string[] => lessonSegment(run, show.at, show.until).broken;
+    const broken = (run: Scenario): readonly string[] => simulateLessonSegment(run, show.at, show.until).broken;
 
     it('is one of the rules', () => {
       checkPrediction(question);

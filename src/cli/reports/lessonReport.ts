@@ -2,10 +2,10 @@
 import { describeEvent } from '../../i18n/en/happened/happened.ts';
 import { plainText } from '../../i18n/text.ts';
 import type { TaskStep, Lesson, LessonStep, AnswerOption, PredictStep, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
-import type { SeenMoment } from '../../session/lessons/holds.ts';
-import { answerOf, decidedRules, heardBy, rightOf } from '../../session/lessons/lessonAnswers.ts';
-import { acted, lessonSegment } from '../../session/lessons/lessonRun.ts';
-import { fewestActions, goalNow, isDone } from '../../session/lessons/practice.ts';
+import type { ConditionContext } from '../../session/lessons/holds.ts';
+import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../../session/lessons/lessonAnswers.ts';
+import { simulateLessonActions, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
+import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../session/lessons/practice.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { interestOf } from '../../trace/grain.ts';
 
@@ -20,7 +20,10 @@ function whenOf(step: LessonStep): string {
 function linesOf(step: LessonStep): string[] {
   switch (step.kind) {
     case 'show':
-      return [...eventsOf(lessonSegment(step.run, step.at, step.until)), ...nodesOf(lessonSegment(step.run, step.at, step.until))];
+      return [
+        ...eventsOf(simulateLessonSegment(step.run, step.at, step.until)),
+        ...nodesOf(simulateLessonSegment(step.run, step.at, step.until)),
+      ];
     case 'predict':
       return prediction(step);
     case 'reveal':
@@ -28,30 +31,30 @@ function linesOf(step: LessonStep): string[] {
     case 'do':
       return practice(step);
     case 'play':
-      return nodesOf(lessonSegment(step.run, step.at, step.at));
+      return nodesOf(simulateLessonSegment(step.run, step.at, step.at));
   }
 }
 
 function prediction(step: PredictStep): string[] {
-  const seen = lessonSegment(step.run, step.at, step.until);
-  const answer = answerOf(step);
+  const seen = simulateLessonSegment(step.run, step.at, step.until);
+  const answer = correctAnswerOf(step);
   const options = step.asks.by === 'choice' ? marked(step.asks.options, seen) : [`  answer: ${JSON.stringify(answer)}`];
-  return [...eventsOf(seen), ...nodesOf(seen), `  ${step.question}`, ...options, `  hears: ${heardBy(step, answer, answer)}`];
+  return [...eventsOf(seen), ...nodesOf(seen), `  ${step.question}`, ...options, `  hears: ${feedbackForAnswer(step, answer, answer)}`];
 }
 
 function reveal(step: RevealStep): string[] {
-  const rules = decidedRules(step).map(
+  const rules = evaluateRevealedRules(step).map(
     ({ event, left, sign, right, names, so }) => `  event ${event}: ${left} ${sign} ${right} (${names}) ${so}`,
   );
-  return [...rules, ...marked(step.saw, lessonSegment(step.run, step.at, step.until))];
+  return [...rules, ...marked(step.saw, simulateLessonSegment(step.run, step.at, step.until))];
 }
 
 function practice(step: TaskStep): string[] {
   const tried = (what: string, steps: TaskStep['solve']): string[] => {
-    const seen = acted(step.run, step.at, steps);
-    const goals = step.goals.map((goal) => goalNow(goal, seen));
+    const seen = simulateLessonActions(step.run, step.at, steps);
+    const goals = step.goals.map((goal) => goalStatus(goal, seen));
     return [
-      `  ${what}, ${seen.time} ms: ${isDone(step, seen) ? 'done' : 'not done'}`,
+      `  ${what}, ${seen.time} ms: ${isPracticeStepDone(step, seen) ? 'done' : 'not done'}`,
       ...eventsOf(seen),
       ...goals.map(
         ({ reached, text, figures }) =>
@@ -60,7 +63,7 @@ function practice(step: TaskStep): string[] {
     ];
   };
   return [
-    `  fewest known: ${fewestActions(step)}`,
+    `  fewest known: ${fewestActionsToSolve(step)}`,
     ...tried('before', []),
     ...tried('solve', step.solve),
     ...step.ways.flatMap((steps, i) => tried(`way ${i + 1}`, steps)),
@@ -68,8 +71,8 @@ function practice(step: TaskStep): string[] {
   ];
 }
 
-function marked(options: readonly AnswerOption[], seen: SeenMoment): string[] {
-  const right = rightOf(options, seen);
+function marked(options: readonly AnswerOption[], seen: ConditionContext): string[] {
+  const right = correctOptionIndexes(options, seen);
   return options.map(({ text }, i) => `  ${right.includes(i) ? 'x' : ' '} ${text}`);
 }
 
@@ -82,7 +85,7 @@ function eventsOf({ events }: { readonly events: readonly TraceEvent[] }): strin
     );
 }
 
-function nodesOf({ nodes }: Pick<SeenMoment, 'nodes'>): string[] {
+function nodesOf({ nodes }: Pick<ConditionContext, 'nodes'>): string[] {
   return nodes.map(
     ({ id, status, role, currentTerm, entries, commitIndex }) =>
       `  ${id} ${status === 'up' ? role : status}, term ${currentTerm}, log ${entries.map(({ term }) => term).join(' ') || 'empty'}, committed ${commitIndex}`,

@@ -6,8 +6,8 @@ import type { ExpectedValue, LessonGoal, LessonCondition, MeasuredNumber } from 
 import type { CommandType, RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { holds, type SeenMoment } from '../lessons/holds.ts';
-import { type GoalNow, goalNow } from '../lessons/practice.ts';
+import { conditionHolds, type ConditionContext } from '../lessons/holds.ts';
+import { type GoalStatus, goalStatus } from '../lessons/practice.ts';
 import type { LinkContents } from '../links/linkContents.ts';
 
 /** The run inside a task or an answer: a single branch with a cursor position, and the simulation version that produced it. */
@@ -160,18 +160,18 @@ export function goalToCondition(goal: TaskGoal): LessonCondition {
 }
 
 /** Returns false if the goal names a node that has not been added to the cluster yet. Such a goal does not hold. */
-function goalNodeExists(goal: TaskGoal, { nodes }: SeenMoment): boolean {
+function goalNodeExists(goal: TaskGoal, { nodes }: ConditionContext): boolean {
   return !('node' in goal) || nodes.some(({ id }) => id === goal.node);
 }
 
-export function isGoalMet(goal: TaskGoal, context: SeenMoment): boolean {
-  return goalNodeExists(goal, context) && holds(goalToCondition(goal), context);
+export function isGoalMet(goal: TaskGoal, context: ConditionContext): boolean {
+  return goalNodeExists(goal, context) && conditionHolds(goalToCondition(goal), context);
 }
 
 /** Evaluates a goal for the student's checklist, where it is labelled `text`. */
-export function taskGoalStatus(goal: TaskGoal, text: string, context: SeenMoment): GoalNow {
+export function taskGoalStatus(goal: TaskGoal, text: string, context: ConditionContext): GoalStatus {
   if (!goalNodeExists(goal, context)) return { text, reached: false, figures: null };
-  return goalNow({ text, when: goalToCondition(goal), figures: goalComparison(goal) }, context);
+  return goalStatus({ text, when: goalToCondition(goal), figures: goalComparison(goal) }, context);
 }
 
 function goalComparison(goal: TaskGoal): LessonGoal['figures'] {
@@ -199,7 +199,7 @@ const MAX_SUGGESTED_KEYS = 4;
 export const CONDITION_OPERATORS: readonly string[] = ['least', 'most', 'not', 'in'];
 
 /** The current state, with the values from which goals are suggested. */
-interface GoalContext extends Pick<SeenMoment, 'nodes' | 'broken'> {
+interface GoalContext extends Pick<ConditionContext, 'nodes' | 'broken'> {
   readonly term: Term;
   /** The highest and the lowest commitIndex of any node. */
   readonly highest: LogIndex;
@@ -238,7 +238,7 @@ function distinctIndexes(...indexes: readonly LogIndex[]): readonly LogIndex[] {
 }
 
 /** Suggests goals for a new task from the cluster's current state, divided into those that hold already and those that do not. */
-export function suggestGoals(context: SeenMoment): SuggestedGoals {
+export function suggestGoals(context: ConditionContext): SuggestedGoals {
   const { nodes } = context;
   const committed = nodes.map(({ commitIndex }) => commitIndex);
   const term = Math.max(0, ...nodes.map(({ currentTerm }) => currentTerm));

@@ -11,9 +11,9 @@ import { createPageWith } from '../page/playgroundPage.ts';
 import { Bench, settled } from '../page/bench.testkit.ts';
 import { findCommitBlocker } from '../facts/entryCopies.ts';
 import { findDoomedEntryBlocks } from '../facts/logFacts.ts';
-import { keptStep, lessonSegment } from './lessonRun.ts';
-import { answerOf } from './lessonAnswers.ts';
-import { seenOn } from './holds.ts';
+import { lessonStepToSavedRun, simulateLessonSegment } from './lessonRun.ts';
+import { correctAnswerOf } from './lessonAnswers.ts';
+import { conditionContextOf } from './holds.ts';
 
 const FRAME_MS = 50;
 
@@ -32,24 +32,29 @@ const questions = courseLessons.flatMap((lesson) =>
 
 describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
   it('stands where it asks, with nothing of the future, and no conclusion', async () => {
-    const shown = lessonSegment(step.run, step.at, step.at);
-    expect(await page.openSavedRun(keptStep({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();
+    const shown = simulateLessonSegment(step.run, step.at, step.at);
+    expect(await page.openSavedRun(lessonStepToSavedRun({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();
     const { frame } = state();
     expect(frame).toMatchObject({ hidesConclusions: true, time: step.at, endTime: step.at, endEvents: frame.eventCount });
     expect(headlineFacts(frame, state().setup.cluster.options).kind).toBe('asked');
     expect(findDoomedEntryBlocks(frame)).toEqual([]);
     expect(['none', 'asked']).toContain(findCommitBlocker(frame, 'leader').kind);
-    expect(seenOn(state())).toEqual({ nodes: shown.nodes, events: [], requests: shown.requests, broken: expect.any(Array) as string[] });
-    expect(new Set(seenOn(state()).broken)).toEqual(new Set(shown.broken));
+    expect(conditionContextOf(state())).toEqual({
+      nodes: shown.nodes,
+      events: [],
+      requests: shown.requests,
+      broken: expect.any(Array) as string[],
+    });
+    expect(new Set(conditionContextOf(state()).broken)).toEqual(new Set(shown.broken));
   });
 
   it('is answered by a picture that plays to what the answers speak of, in 2 to 5 seconds', async () => {
     const next = lesson.steps[at + 1];
     const [tells, { run, at: from, until }] = next?.kind === 'reveal' ? [at + 1, next] : [at, step];
-    const whole = lessonSegment(run, from, until);
+    const whole = simulateLessonSegment(run, from, until);
     // A reveal may go on to tell what followed, but it never stops before the answer is in the picture.
-    expect(answerOf({ ...step, until: Math.min(until, step.until) })).toEqual(answerOf(step));
-    await page.openSavedRun(keptStep({ lesson, at: tells, segment: whole, shown: 'outcome' }));
+    expect(correctAnswerOf({ ...step, until: Math.min(until, step.until) })).toEqual(correctAnswerOf(step));
+    await page.openSavedRun(lessonStepToSavedRun({ lesson, at: tells, segment: whole, shown: 'outcome' }));
     expect(state().frame).toMatchObject({ hidesConclusions: true, eventCount: whole.from, endTime: whole.time });
     for (const round of ['at once', 'again']) {
       const { event, time = 0 } = state().story?.lesson?.begins ?? { event: 0 };
@@ -65,7 +70,7 @@ describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
       await settled();
       // It ends there: nothing that breaks on the way stops it.
       expect(state().frame, round).toMatchObject({ hidesConclusions: false, eventCount: whole.to, time: whole.time });
-      expect(seenOn(state()).nodes, round).toEqual(whole.nodes);
+      expect(conditionContextOf(state()).nodes, round).toEqual(whole.nodes);
       const watched = times.length * FRAME_MS;
       expect(watched, round).toBeGreaterThanOrEqual(2000);
       expect(watched, round).toBeLessThanOrEqual(5000);
@@ -80,7 +85,7 @@ it('going on by hand ends the question', async () => {
   const [question] = questions;
   if (question === undefined) throw new Error('no lesson asks');
   const [, lesson, step, at] = question;
-  await page.openSavedRun(keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'asks' }));
+  await page.openSavedRun(lessonStepToSavedRun({ lesson, at, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'asks' }));
   page.stepForward();
   await settled();
   expect(state().frame.hidesConclusions).toBe(false);

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import type { ExpectedValue } from '../../scenarios/lesson/lessonDocument.ts';
 import { readCondition, readMeasuredNumber } from '../../scenarios/lesson/readCondition.ts';
-import { fits, holds, read } from './holds.ts';
-import { lessonSegment } from './lessonRun.ts';
+import { matchesExpected, conditionHolds, evaluateNumber } from './holds.ts';
+import { simulateLessonSegment } from './lessonRun.ts';
 
 describe('what a value has to be', () => {
   it.each<[ExpectedValue, unknown, boolean]>([
@@ -23,7 +23,7 @@ describe('what a value has to be', () => {
     [{ 2: 1 }, { 1: 1, 2: 1 }, true],
     [{ 3: 1 }, { 1: 1, 2: 1 }, false],
   ])('%j of %j: %s', (wanted, actual, expected) => {
-    expect(fits(wanted, actual)).toBe(expected);
+    expect(matchesExpected(wanted, actual)).toBe(expected);
   });
 });
 
@@ -31,7 +31,7 @@ describe('what is so of a moment', () => {
   // Two candidates: S2 votes for S3, refuses S1, and S3 leads.
   const step = courseLessons.find(({ id }) => id === 'first-election')?.steps[1];
   if (step?.kind !== 'predict') throw new Error('the lesson has changed');
-  const seen = lessonSegment(step.run, step.at, step.until);
+  const seen = simulateLessonSegment(step.run, step.at, step.until);
   const ids = seen.nodes.map(({ id }) => id);
   const at = (value: ExpectedValue) => ({ path: 'when', value });
 
@@ -55,7 +55,7 @@ describe('what is so of a moment', () => {
     [{ any: [{ S1: { role: 'leader' } }, { S3: { role: 'leader' } }] }, true],
     [{ not: { S1: { role: 'leader' } } }, true],
   ])('%j: %s', (condition, expected) => {
-    expect(holds(readCondition(at(condition), ids), seen)).toBe(expected);
+    expect(conditionHolds(readCondition(at(condition), ids), seen)).toBe(expected);
   });
 
   it.each<[ExpectedValue, number]>([
@@ -67,13 +67,13 @@ describe('what is so of a moment', () => {
     [{ requests: { status: 'ok' } }, 0],
     [{ times: { note: 'voteRefused' } }, 3],
   ])('%j reads %d', (reading, expected) => {
-    expect(read(readMeasuredNumber(at(reading), ids), seen)).toBe(expected);
+    expect(evaluateNumber(readMeasuredNumber(at(reading), ids), seen)).toBe(expected);
   });
 
   it('leaves out what was before it, and what is done by hand at its end', () => {
     expect(seen.events.every(({ time }) => time > step.at)).toBe(true);
     const commands = (from: number, until: number) =>
-      lessonSegment(step.run, from, until).events.flatMap(({ command }) => command?.type ?? []);
+      simulateLessonSegment(step.run, from, until).events.flatMap(({ command }) => command?.type ?? []);
     expect([commands(0, 2), commands(0, 2.001), commands(2, 2.001), commands(2.001, 50)]).toEqual([
       ['campaign'],
       ['campaign', 'campaign'],

@@ -14,7 +14,7 @@ import type { ClusterState } from '../contract/cluster.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 
 /** The data on which a lesson's condition is evaluated: the nodes at one moment, and the events since the lesson's step began. */
-export interface SeenMoment {
+export interface ConditionContext {
   readonly nodes: readonly NodeFrame[];
   readonly events: readonly TraceEvent[];
   /** The client requests of the whole run, not only of this step. */
@@ -24,44 +24,44 @@ export interface SeenMoment {
 }
 
 /** Returns whether every clause of a lesson's condition is true. */
-export function holds(condition: LessonCondition, seen: SeenMoment): boolean {
-  return condition.every((clause) => clauseHolds(clause, seen));
+export function conditionHolds(condition: LessonCondition, context: ConditionContext): boolean {
+  return condition.every((clause) => clauseHolds(clause, context));
 }
 
-function clauseHolds(clause: ConditionClause, seen: SeenMoment): boolean {
+function clauseHolds(clause: ConditionClause, context: ConditionContext): boolean {
   switch (clause.is) {
     case 'node':
-      return fits(clause.facts, sightIn(seen, clause.node));
+      return matchesExpected(clause.facts, nodeFieldsById(context, clause.node));
     case 'count':
-      return fits(clause.nodes, nodesLike(clause.facts, seen).length);
+      return matchesExpected(clause.nodes, findMatchingNodes(clause.facts, context).length);
     case 'every':
-      return nodesLike(clause.facts, seen).length === seen.nodes.length;
+      return findMatchingNodes(clause.facts, context).length === context.nodes.length;
     case 'did':
-      return fits(clause.times, eventsLike(clause.event, seen).length);
+      return matchesExpected(clause.times, findMatchingEvents(clause.event, context).length);
     case 'request':
-      return seen.requests.some((request) => fits(clause.facts, request));
+      return context.requests.some((request) => matchesExpected(clause.facts, request));
     case 'broken':
-      return seen.broken.includes(clause.property);
+      return context.broken.includes(clause.property);
     case 'any':
-      return clause.of.some((each) => holds(each, seen));
+      return clause.of.some((each) => conditionHolds(each, context));
     case 'not':
-      return !holds(clause.of, seen);
+      return !conditionHolds(clause.of, context);
   }
 }
 
 /** Evaluates a lesson's numeric expression: a constant, a node's field, or a count of matching nodes, requests or events. */
-export function read(reading: MeasuredNumber, seen: SeenMoment): number {
+export function evaluateNumber(reading: MeasuredNumber, context: ConditionContext): number {
   switch (reading.is) {
     case 'number':
       return reading.number;
     case 'nodes':
-      return nodesLike(reading.facts, seen).length;
+      return findMatchingNodes(reading.facts, context).length;
     case 'requests':
-      return seen.requests.filter((request) => fits(reading.facts, request)).length;
+      return context.requests.filter((request) => matchesExpected(reading.facts, request)).length;
     case 'times':
-      return eventsLike(reading.event, seen).length;
+      return findMatchingEvents(reading.event, context).length;
     case 'field': {
-      let value: unknown = sightIn(seen, reading.node);
+      let value: unknown = nodeFieldsById(context, reading.node);
       for (const key of reading.path) value = fieldOf(value, key);
       // A missing value, such as an entry beyond the end of the log, counts as 0.
       return typeof value === 'number' ? value : 0;
@@ -70,29 +70,29 @@ export function read(reading: MeasuredNumber, seen: SeenMoment): number {
 }
 
 /** Returns the ids of the nodes whose fields match `facts`. */
-export function nodesLike(facts: ExpectedValue, { nodes }: Pick<SeenMoment, 'nodes'>): string[] {
-  return nodes.filter((node) => fits(facts, sightOf(node))).map(({ id }) => id);
+export function findMatchingNodes(facts: ExpectedValue, { nodes }: Pick<ConditionContext, 'nodes'>): string[] {
+  return nodes.filter((node) => matchesExpected(facts, conditionFieldsOf(node))).map(({ id }) => id);
 }
 
-export function eventsLike(pattern: EventPattern, { events }: Pick<SeenMoment, 'events'>): TraceEvent[] {
-  return events.filter((event) => valuesOf(event, pattern) !== null);
+export function findMatchingEvents(pattern: EventPattern, { events }: Pick<ConditionContext, 'events'>): TraceEvent[] {
+  return events.filter((event) => matchEventPattern(event, pattern) !== null);
 }
 
 /**
  * Matches an event against a lesson's pattern. Returns the event's time merged with the fields of its message, command and
  * matching note, or null if it does not match.
  */
-export function valuesOf(event: TraceEvent, { node, note, command, message, with: wanted }: EventPattern): object | null {
-  if (node !== null && !fits(node, event.node)) return null;
+export function matchEventPattern(event: TraceEvent, { node, note, command, message, with: expected }: EventPattern): object | null {
+  if (node !== null && !matchesExpected(node, event.node)) return null;
   if (command !== null && event.command?.type !== command) return null;
   const handled = event.kind === 'deliver' ? event.message?.message : undefined;
   if (message !== null && handled?.type !== message) return null;
   const notes = note === null ? [null] : event.notes.filter(({ what }) => what === note);
   for (const each of notes) {
     // Typed as plain objects, because a spread would make TypeScript compute every combination of message, command and note.
-    const told: readonly object[] = [{ time: event.time }, handled ?? {}, event.command ?? {}, each?.values ?? {}];
-    const values = Object.assign({}, ...told) as object;
-    if (fits(wanted, values)) return values;
+    const sources: readonly object[] = [{ time: event.time }, handled ?? {}, event.command ?? {}, each?.values ?? {}];
+    const values = Object.assign({}, ...sources) as object;
+    if (matchesExpected(expected, values)) return values;
   }
   return null;
 }
@@ -103,22 +103,22 @@ export function valuesOf(event: TraceEvent, { node, note, command, message, with
  *
  *   matchesExpected({ term: { least: 2 } }, { term: 3, role: 'leader' }) // → true
  */
-export function fits(wanted: ExpectedValue, actual: unknown): boolean {
-  if (Array.isArray(wanted)) {
-    const all = wanted as readonly ExpectedValue[];
-    return Array.isArray(actual) && actual.length === all.length && all.every((each, i) => fits(each, actual[i]));
+export function matchesExpected(expected: ExpectedValue, actual: unknown): boolean {
+  if (Array.isArray(expected)) {
+    const all = expected as readonly ExpectedValue[];
+    return Array.isArray(actual) && actual.length === all.length && all.every((each, i) => matchesExpected(each, actual[i]));
   }
-  if (typeof wanted !== 'object' || wanted === null) return wanted === actual;
-  const { least, most, not, in: some, ...others } = wanted as Readonly<Record<string, ExpectedValue>>;
+  if (typeof expected !== 'object' || expected === null) return expected === actual;
+  const { least, most, not, in: some, ...others } = expected as Readonly<Record<string, ExpectedValue>>;
   if (least !== undefined && !(typeof actual === 'number' && actual >= Number(least))) return false;
   if (most !== undefined && !(typeof actual === 'number' && actual <= Number(most))) return false;
-  if (not !== undefined && fits(not, actual)) return false;
-  if (Array.isArray(some) && !some.some((each: ExpectedValue) => fits(each, actual))) return false;
-  return Object.entries(others).every(([key, value]) => fits(value, fieldOf(actual, key)));
+  if (not !== undefined && matchesExpected(not, actual)) return false;
+  if (Array.isArray(some) && !some.some((each: ExpectedValue) => matchesExpected(each, actual))) return false;
+  return Object.entries(others).every(([key, value]) => matchesExpected(value, fieldOf(actual, key)));
 }
 
-function sightIn({ nodes }: SeenMoment, id: string): LessonNodeFacts {
-  return sightOf(
+function nodeFieldsById({ nodes }: ConditionContext, id: string): LessonNodeFacts {
+  return conditionFieldsOf(
     assertDefined(
       nodes.find((node) => node.id === id),
       `node ${id}`,
@@ -133,18 +133,18 @@ function fieldOf(value: unknown, key: string): unknown {
 }
 
 /** An unchanged node is the same object from frame to frame, so its fields can be cached by identity. */
-const sights = new WeakMap<NodeFrame, LessonNodeFacts>();
+const fieldsCache = new WeakMap<NodeFrame, LessonNodeFacts>();
 
 /** Returns a node's state under the field names that lesson conditions use. */
-export function sightOf(node: NodeFrame): LessonNodeFacts {
-  const known = sights.get(node);
+export function conditionFieldsOf(node: NodeFrame): LessonNodeFacts {
+  const known = fieldsCache.get(node);
   if (known !== undefined) return known;
-  const sight = make(node);
-  sights.set(node, sight);
-  return sight;
+  const fields = buildConditionFields(node);
+  fieldsCache.set(node, fields);
+  return fields;
 }
 
-function make(node: NodeFrame): LessonNodeFacts {
+function buildConditionFields(node: NodeFrame): LessonNodeFacts {
   const { status, role, votes, entries, snapshotIndex, snapshotTerm, progress } = node;
   const known = Object.entries(progress).flatMap(([peer, each]) => (each === undefined ? [] : [[peer, each] as const]));
   return {
@@ -176,7 +176,7 @@ function make(node: NodeFrame): LessonNodeFacts {
  * Builds the context for evaluating conditions at the cursor. It includes only the events since the lesson's step or the homework
  * task began.
  */
-export function seenOn({ frame, events, story }: Pick<ClusterState, 'frame' | 'events' | 'story'>): SeenMoment {
+export function conditionContextOf({ frame, events, story }: Pick<ClusterState, 'frame' | 'events' | 'story'>): ConditionContext {
   const begun = (story?.lesson ?? story?.task)?.begins.event ?? 0;
   const { nodes, requests, invariants, unmaskedInvariants = invariants, eventCount } = frame;
   return {

@@ -15,8 +15,15 @@ import type {
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { eventAt } from '../facts/eventWindow.ts';
-import { eventsLike, holds, nodesLike, read, type SeenMoment, valuesOf } from './holds.ts';
-import { lessonSegment } from './lessonRun.ts';
+import {
+  findMatchingEvents,
+  conditionHolds,
+  findMatchingNodes,
+  evaluateNumber,
+  type ConditionContext,
+  matchEventPattern,
+} from './holds.ts';
+import { simulateLessonSegment } from './lessonRun.ts';
 
 /** An answer to a lesson's prediction question: either the user's or the correct one. */
 export type LessonAnswer =
@@ -26,81 +33,83 @@ export type LessonAnswer =
   | { readonly by: 'numbers' | 'drawing'; readonly numbers: readonly number[] };
 
 /** Computes the correct answer to a prediction step by simulating its run up to the step's end. */
-export function answerOf({ run, at, until, asks }: PredictStep): LessonAnswer {
-  const seen = lessonSegment(run, at, until);
+export function correctAnswerOf({ run, at, until, asks }: PredictStep): LessonAnswer {
+  const segment = simulateLessonSegment(run, at, until);
   switch (asks.by) {
     case 'choice':
-      return { by: 'choice', option: rightOf(asks.options, seen)[0] ?? -1 };
+      return { by: 'choice', option: correctOptionIndexes(asks.options, segment)[0] ?? -1 };
     case 'node':
-      return { by: 'node', node: nodesLike(asks.facts, seen)[0] ?? null };
+      return { by: 'node', node: findMatchingNodes(asks.facts, segment)[0] ?? null };
     case 'numbers':
-      return { by: 'numbers', numbers: asks.numbers.map((each) => numberOf(each, seen)) };
+      return { by: 'numbers', numbers: asks.numbers.map((each) => numberOf(each, segment)) };
     case 'drawing':
-      return { by: 'drawing', numbers: seen.nodes.find(({ id }) => id === asks.node)?.entries.map(({ term }) => term) ?? [] };
+      return { by: 'drawing', numbers: segment.nodes.find(({ id }) => id === asks.node)?.entries.map(({ term }) => term) ?? [] };
   }
 }
 
 /** Returns the indexes of the multiple-choice options whose condition holds. The lessons' tests ensure that there is exactly one. */
-export function rightOf(options: readonly AnswerOption[], seen: SeenMoment): number[] {
-  return options.flatMap(({ when }, i) => (holds(when, seen) ? [i] : []));
+export function correctOptionIndexes(options: readonly AnswerOption[], segment: ConditionContext): number[] {
+  return options.flatMap(({ when }, i) => (conditionHolds(when, segment) ? [i] : []));
 }
 
-export function sameAnswer(a: LessonAnswer, b: LessonAnswer): boolean {
+export function isSameAnswer(a: LessonAnswer, b: LessonAnswer): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
 /** Returns the lesson's feedback text for the user's `answer`. `right` is the correct answer. */
-export function heardBy({ asks }: PredictStep, answer: LessonAnswer, right: LessonAnswer): string {
+export function feedbackForAnswer({ asks }: PredictStep, answer: LessonAnswer, right: LessonAnswer): string {
   if (asks.by === 'choice') return answer.by === 'choice' ? (asks.options[answer.option]?.because ?? '') : '';
   if (asks.by === 'node') return answer.by === 'node' ? (asks.reasons[answer.node ?? 'nobody'] ?? '') : '';
-  if (sameAnswer(answer, right)) return asks.right;
-  const said = 'numbers' in answer ? answer.numbers : [];
-  return asks.slips.find((slip) => isMeant(slip, said))?.because ?? asks.otherwise;
+  if (isSameAnswer(answer, right)) return asks.right;
+  const given = 'numbers' in answer ? answer.numbers : [];
+  return asks.slips.find((mistake) => matchesMistake(mistake, given))?.because ?? asks.otherwise;
 }
 
-function isMeant(slip: AnticipatedMistake, said: readonly number[]): boolean {
-  return 'said' in slip ? slip.said.length === said.length && slip.said.every((each, i) => each === said[i]) : said.includes(slip.with);
+function matchesMistake(mistake: AnticipatedMistake, given: readonly number[]): boolean {
+  return 'said' in mistake
+    ? mistake.said.length === given.length && mistake.said.every((each, i) => each === given[i])
+    : given.includes(mistake.with);
 }
 
-function numberOf({ value, of }: NumberToPredict, seen: SeenMoment): number {
-  return read(value, of === null ? seen : lessonSegment(of.run, of.at, of.until));
+function numberOf({ value, of }: NumberToPredict, segment: ConditionContext): number {
+  return evaluateNumber(value, of === null ? segment : simulateLessonSegment(of.run, of.at, of.until));
 }
 
 /** A Raft rule that a lesson points out after a prediction, with the event that it decided and the values that it compared. */
-export interface DecidedRule extends Pick<DecidingRule, 'names' | 'so' | 'cites'> {
+export interface RevealedRule extends Pick<DecidingRule, 'names' | 'so' | 'cites'> {
   /** The rule's position in the reveal step, starting at 1. */
   readonly number: number;
   readonly event: EventId;
   readonly time: VirtualMs;
   readonly node: NodeId | null;
   /** The left operand. Null stands for no node or no value. */
-  readonly left: Side;
+  readonly left: Operand;
   readonly sign: ComparisonOperator;
-  readonly right: Side;
+  readonly right: Operand;
   /** Whether each operand is a Raft term. */
   readonly terms: readonly [left: boolean, right: boolean];
 }
 
-type Side = string | number | null;
+type Operand = string | number | null;
 
 /**
  * Finds, for each rule of a reveal step, the first matching event and the values that the rule compared there.
  * @throws Error if no event matches, or the comparison that the lesson states is false
  */
-export function decidedRules({ run, at, until, rules }: RevealStep): DecidedRule[] {
-  const seen = lessonSegment(run, at, until);
+export function evaluateRevealedRules({ run, at, until, rules }: RevealStep): RevealedRule[] {
+  const segment = simulateLessonSegment(run, at, until);
   return rules.map(({ event: pattern, compares, names, so, cites }, i) => {
-    const [event] = eventsLike(pattern, seen);
+    const [event] = findMatchingEvents(pattern, segment);
     if (event === undefined) throw new Error(`nothing like ${JSON.stringify(pattern)} happens between ${at} and ${until} ms`);
-    const values = new Map<string, unknown>(Object.entries(valuesOf(event, pattern) ?? {}));
-    const side = (compared: string | MeasuredNumber): Side => {
-      if (typeof compared !== 'string') return read(compared, seen);
+    const values = new Map<string, unknown>(Object.entries(matchEventPattern(event, pattern) ?? {}));
+    const side = (compared: string | MeasuredNumber): Operand => {
+      if (typeof compared !== 'string') return evaluateNumber(compared, segment);
       const value = values.get(compared);
       if (value === null || typeof value === 'string' || typeof value === 'number') return value;
       throw new Error(`the event has no ${compared}; it has ${[...values.keys()].join(', ')}`);
     };
     const [left, sign, right] = [side(compares[0]), compares[1], side(compares[2])];
-    if (!isSo(left, sign, right)) throw new Error(`${left} ${sign} ${right} is not so (${names})`);
+    if (!comparisonHolds(left, sign, right)) throw new Error(`${left} ${sign} ${right} is not so (${names})`);
     return {
       number: i + 1,
       event: event.id,
@@ -122,7 +131,7 @@ function isTerm(compared: string | MeasuredNumber): boolean {
   return /term$|^entries/i.test(typeof compared === 'string' ? compared : compared.is === 'field' ? compared.path.join('.') : '');
 }
 
-function isSo(a: Side, sign: ComparisonOperator, b: Side): boolean {
+function comparisonHolds(a: Operand, sign: ComparisonOperator, b: Operand): boolean {
   if (sign === '=' || sign === '≠') return (a === b) === (sign === '=');
   const [left, right] = [Number(a), Number(b)];
   return { '<': left < right, '>': left > right, '≤': left <= right, '≥': left >= right }[sign];
@@ -140,7 +149,7 @@ interface LessonMoment {
  * Filters the moments that a lesson refers to, keeping those whose event has the same time and node in the displayed run. The
  * runs can differ if the user has issued commands.
  */
-export function momentsIn<T extends LessonMoment>(moments: readonly T[], events: readonly TraceEvent[]): readonly T[] {
+export function keepMomentsThatOccurred<T extends LessonMoment>(moments: readonly T[], events: readonly TraceEvent[]): readonly T[] {
   return moments.filter((moment) => {
     const event = eventAt(events, moment.event);
     return event !== null && event.time === moment.time && event.node === moment.node;
@@ -157,10 +166,10 @@ export interface RemovedEntry {
 }
 
 /** Returns the entries that are truncated from the nodes' logs during a reveal step, in the order of their removal. */
-export function removedEntries({ run, at, until }: RevealStep): RemovedEntry[] {
-  const { nodes } = lessonSegment(run, at, at);
+export function findRemovedEntries({ run, at, until }: RevealStep): RemovedEntry[] {
+  const { nodes } = simulateLessonSegment(run, at, at);
   const gone = new Map<string, RemovedEntry>();
-  for (const { id: event, time, node, notes } of lessonSegment(run, at, until).events) {
+  for (const { id: event, time, node, notes } of simulateLessonSegment(run, at, until).events) {
     for (const note of notes) {
       if (note.what !== 'truncated' || node === null) continue;
       const { from, to } = note.values;

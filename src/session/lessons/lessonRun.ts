@@ -13,30 +13,30 @@ import type { SavedRun } from '../contract/engineProtocol.ts';
 import { createInlineWorld } from '../engine/inlineWorld.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import { emptyStory } from '../facts/story/untold.ts';
-import type { SeenMoment } from './holds.ts';
+import type { ConditionContext } from './holds.ts';
 
 /** A simulated part of a lesson's run: its events, the state at its end, and all commands needed to replay it. */
-export interface LessonSegment extends SeenMoment {
+export interface LessonSegment extends ConditionContext {
   readonly commands: readonly RecordedCommand[];
   /** The run's event counts at the start and at the end of the segment. */
   readonly from: EventId;
   readonly to: EventId;
   readonly time: VirtualMs;
   /** The number of commands issued before the segment starts. */
-  readonly begun: number;
+  readonly commandsBeforeStart: number;
   /** The number of extra steps that failed or had nothing to do. */
-  readonly idle: number;
+  readonly ineffectiveSteps: number;
 }
 
-const runs = new WeakMap<Scenario, readonly RecordedCommand[]>();
+const commandCache = new WeakMap<Scenario, readonly RecordedCommand[]>();
 
 /** Returns the commands that the whole scenario issues, with their positions in the run. The result is cached. */
 function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
-  const known = runs.get(scenario);
+  const known = commandCache.get(scenario);
   if (known !== undefined) return known;
   const world = createInlineWorld(scenario.setup);
   const { commands } = runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter)).run;
-  runs.set(scenario, commands);
+  commandCache.set(scenario, commands);
   return commands;
 }
 
@@ -44,16 +44,16 @@ function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
  * Simulates the scenario up to `until`, and returns the segment that starts at `from`. Each of the two moments comes after the
  * events that are due at that time, but before any command issued at exactly that time.
  */
-export function lessonSegment(scenario: Scenario, from: VirtualMs, until: VirtualMs): LessonSegment {
-  return play(scenario, from, until, []);
+export function simulateLessonSegment(scenario: Scenario, from: VirtualMs, until: VirtualMs): LessonSegment {
+  return simulate(scenario, from, until, []);
 }
 
 /** Simulates the scenario up to time `at`, then carries out `steps` in place of the rest of the scenario. */
-export function acted(scenario: Scenario, at: VirtualMs, steps: readonly ScenarioStep[]): LessonSegment {
-  return play(scenario, at, at, steps);
+export function simulateLessonActions(scenario: Scenario, at: VirtualMs, steps: readonly ScenarioStep[]): LessonSegment {
+  return simulate(scenario, at, at, steps);
 }
 
-function play(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: readonly ScenarioStep[]): LessonSegment {
+function simulate(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: readonly ScenarioStep[]): LessonSegment {
   const commands = commandsOf(scenario).filter(({ time }) => time < until);
   const events: TraceEvent[] = [];
   const world = createInlineWorld(scenario.setup, { commands, listener: (event) => events.push(event) });
@@ -73,8 +73,8 @@ function play(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: read
     from: first,
     to: simulation.eventCount,
     time: simulation.now,
-    begun: commands.filter(({ time }) => time < from).length,
-    idle: reports.length,
+    commandsBeforeStart: commands.filter(({ time }) => time < from).length,
+    ineffectiveSteps: reports.length,
   };
 }
 
@@ -85,22 +85,22 @@ function runTo({ runOne }: ScenarioWorld, time: VirtualMs): void {
 // Opening a lesson's step as a run.
 
 /** How many real ms a step takes to play, unless the lesson sets a speed. */
-const WATCHED_MS = 6000;
+const STEP_PLAYBACK_MS = 6000;
 /** The same for the outcome of a question. After the speed is rounded, this gives 2 to 5 seconds. */
-const OUTCOME_MS = 3700;
+const OUTCOME_PLAYBACK_MS = 3700;
 
 /**
  * How a lesson's step is displayed. `asks` poses a question and hides conclusions, `outcome` plays the result of that question,
  * and `plain` does neither.
  */
-export type StepShown = 'asks' | 'outcome' | 'plain';
+export type StepDisplayMode = 'asks' | 'outcome' | 'plain';
 
 /** The arguments of `lessonStepToSavedRun`. `at` is the index of the step in the lesson. */
-export interface OpenedStep {
+export interface OpenStepOptions {
   readonly lesson: CourseLesson;
   readonly at: number;
   readonly segment: LessonSegment;
-  readonly shown: StepShown;
+  readonly shown: StepDisplayMode;
   /** If true, the run opens at the end of the step instead of its start. */
   readonly ended?: boolean;
 }
@@ -109,12 +109,13 @@ export interface OpenedStep {
  * Builds the run that the page opens for a lesson's step. The run ends where the step ends, so that the timeline cannot reveal
  * what comes next.
  */
-export function keptStep({ lesson: { id, name, steps }, at, segment, shown, ended = false }: OpenedStep): SavedRun {
+export function lessonStepToSavedRun({ lesson: { id, name, steps }, at, segment, shown, ended = false }: OpenStepOptions): SavedRun {
   const step = steps[at];
   if (step === undefined) throw new RangeError(`lesson ${id} has no step ${at + 1}`);
-  const { commands, from, to, time, begun } = segment;
-  const speed = ('speed' in step ? step.speed : null) ?? speedFor(time - step.at, shown === 'outcome' ? OUTCOME_MS : WATCHED_MS);
-  const begins = { event: from, commands: begun, time: step.at };
+  const { commands, from, to, time, commandsBeforeStart } = segment;
+  const speed =
+    ('speed' in step ? step.speed : null) ?? speedFor(time - step.at, shown === 'outcome' ? OUTCOME_PLAYBACK_MS : STEP_PLAYBACK_MS);
+  const begins = { event: from, commands: commandsBeforeStart, time: step.at };
   const outcome = shown === 'outcome' ? { outcome: true } : {};
   return {
     setup: step.run.setup,

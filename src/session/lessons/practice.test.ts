@@ -3,10 +3,10 @@ import { challenges, courseLessons } from '../../scenarios/course.ts';
 import type { TaskStep, ExpectedValue, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
 import { readCondition } from '../../scenarios/lesson/readCondition.ts';
 import type { CommandType } from '../../trace/command.ts';
-import { holds } from './holds.ts';
-import { decidedRules, momentsIn, removedEntries } from './lessonAnswers.ts';
-import { acted, lessonSegment } from './lessonRun.ts';
-import { ghostsOf, type GoalGhost, stepNeeds, type StepNeeds } from './practice.ts';
+import { conditionHolds } from './holds.ts';
+import { evaluateRevealedRules, keepMomentsThatOccurred, findRemovedEntries } from './lessonAnswers.ts';
+import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
+import { goalPreviews, type GoalPreview, stepUiNeeds, type StepUiNeeds } from './practice.ts';
 
 const figure8 = courseLessons.find(({ id }) => id === 'figure-8')?.steps ?? [];
 const save = figure8.find((step): step is TaskStep => step.kind === 'do');
@@ -15,10 +15,10 @@ if (save === undefined || reveal === undefined) throw new Error('the lesson has 
 const goals = save.goals.map(({ when }) => when);
 
 /** After so many steps of the lesson's own solution: a write, 40 ms, a crash, healed links, 2 s. */
-const after = (count: number) => acted(save.run, save.at, save.solve.slice(0, count));
+const after = (count: number) => simulateLessonActions(save.run, save.at, save.solve.slice(0, count));
 
 describe('what the goals of Figure 8 want', () => {
-  it.each<[string, number, GoalGhost[]]>([
+  it.each<[string, number, GoalPreview[]]>([
     [
       'an entry of its own term, and the commit line after entry 2',
       0,
@@ -39,14 +39,14 @@ describe('what the goals of Figure 8 want', () => {
     ['nothing that has a picture, once S1 is down', 3, []],
     ['nothing, once all is done', 5, []],
   ])('%s', (_what, steps, expected) => {
-    expect(ghostsOf(goals, after(steps))).toEqual(expected);
+    expect(goalPreviews(goals, after(steps))).toEqual(expected);
   });
 });
 
 describe('a condition’s picture', () => {
   const seen = after(0);
   const ids = seen.nodes.map(({ id }) => id);
-  it.each<[ExpectedValue, GoalGhost[]]>([
+  it.each<[ExpectedValue, GoalPreview[]]>([
     [{ S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
     [{ S1: { role: 'leader' } }, []],
     [{ S4: { lastIndex: { least: 3 } } }, [{ is: 'entry', node: 'S4', index: 3, term: null }]],
@@ -68,11 +68,11 @@ describe('a condition’s picture', () => {
     [{ some: { commitIndex: { least: 1 } }, S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
     [{ never: { note: 'commitAdvanced', with: { to: { least: 2 } } }, S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
   ])('%j', (condition, expected) => {
-    expect(ghostsOf([readCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
+    expect(goalPreviews([readCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
   });
 
   it('is none of a node that isn’t there', () => {
-    expect(ghostsOf([[{ is: 'node', node: 'S9', facts: { role: 'leader' } }]], seen)).toEqual([]);
+    expect(goalPreviews([[{ is: 'node', node: 'S9', facts: { role: 'leader' } }]], seen)).toEqual([]);
   });
 });
 
@@ -80,10 +80,10 @@ it('has nothing left of any goal that is reached', () => {
   for (const { steps } of [...courseLessons, ...challenges]) {
     for (const step of steps) {
       if (step.kind !== 'do') continue;
-      const solved = acted(step.run, step.at, step.solve);
+      const solved = simulateLessonActions(step.run, step.at, step.solve);
       expect(
-        ghostsOf(
-          step.goals.map(({ when }) => when).filter((when) => holds(when, solved)),
+        goalPreviews(
+          step.goals.map(({ when }) => when).filter((when) => conditionHolds(when, solved)),
           solved,
         ),
         step.title,
@@ -93,24 +93,24 @@ it('has nothing left of any goal that is reached', () => {
 });
 
 it('knows what a reveal’s stretch took out of the logs', () => {
-  expect(removedEntries(reveal).map(({ node, entry: { index, term } }) => [node, index, term])).toEqual([
+  expect(findRemovedEntries(reveal).map(({ node, entry: { index, term } }) => [node, index, term])).toEqual([
     ['S3', 2, 2],
     ['S2', 2, 2],
   ]);
 });
 
 it('finds the rules’ moments in the lesson’s own run, and not where somebody has acted before them', () => {
-  const rules = decidedRules(reveal);
+  const rules = evaluateRevealedRules(reveal);
   expect(rules.map(({ number, node }) => [number, node])).toEqual([
     [1, 'S1'],
     [2, 'S2'],
   ]);
-  expect(momentsIn(rules, lessonSegment(reveal.run, reveal.at, reveal.until).events)).toEqual(rules);
-  expect(momentsIn(rules, acted(reveal.run, reveal.at, save.solve).events)).toEqual([]);
+  expect(keepMomentsThatOccurred(rules, simulateLessonSegment(reveal.run, reveal.at, reveal.until).events)).toEqual(rules);
+  expect(keepMomentsThatOccurred(rules, simulateLessonActions(reveal.run, reveal.at, save.solve).events)).toEqual([]);
 });
 
 /** Where the calm page has each command. A task that takes another one needs a place for it first. */
-const places: Partial<Record<CommandType, keyof StepNeeds>> = {
+const places: Partial<Record<CommandType, keyof StepUiNeeds>> = {
   crash: 'acts',
   restart: 'acts',
   campaign: 'acts',
@@ -126,13 +126,14 @@ const places: Partial<Record<CommandType, keyof StepNeeds>> = {
 };
 
 describe.each(courseLessons)('$name', (lesson) => {
-  const needs = lesson.steps.map((_, at) => stepNeeds(lesson, at));
+  const needs = lesson.steps.map((_, at) => stepUiNeeds(lesson, at));
 
   it('has on the page what solves its task, and no tools where it asks or tells', () => {
     for (const [at, step] of lesson.steps.entries()) {
       if (step.kind === 'do') {
-        const { commands, begun } = acted(step.run, step.at, step.solve);
-        for (const { command } of commands.slice(begun)) expect(needs[at]).toHaveProperty(places[command.type] ?? command.type, true);
+        const { commands, commandsBeforeStart } = simulateLessonActions(step.run, step.at, step.solve);
+        for (const { command } of commands.slice(commandsBeforeStart))
+          expect(needs[at]).toHaveProperty(places[command.type] ?? command.type, true);
       } else if (step.kind !== 'play') expect(needs[at]).toMatchObject({ acts: false, client: false, tools: false });
       // The form stands under the side, and nothing moves between a question and its answer.
       if (needs[at]?.client === true) expect(needs[at].side).not.toBeNull();
@@ -150,6 +151,6 @@ it.each([
 ])('beside every step of %s: %s', (id, side) => {
   const sides = courseLessons
     .filter((lesson) => lesson.id === id)
-    .flatMap((lesson) => lesson.steps.map((_, at) => stepNeeds(lesson, at).side));
+    .flatMap((lesson) => lesson.steps.map((_, at) => stepUiNeeds(lesson, at).side));
   expect(new Set(sides)).toEqual(new Set([side]));
 });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { lessonLines } from '../../cli/reports/lessonReport.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
-import { keptStep, lessonSegment } from '../../session/lessons/lessonRun.ts';
+import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { sampleOf } from '../sweep.ts';
 
@@ -31,7 +31,7 @@ it.each(sampleOf(lessons, 6))('$file of $commit has the answers and speeds that 
   for (const [at, step] of lesson.steps.entries()) {
     const speed = document.steps[at]?.speed;
     if (speed === undefined) continue;
-    const segment = lessonSegment(step.run, step.at, step.at);
-    expect(keptStep({ lesson, at, segment, shown: 'outcome' }).story?.speed).toBe(speed);
+    const segment = simulateLessonSegment(step.run, step.at, step.at);
+    expect(lessonStepToSavedRun({ lesson, at, segment, shown: 'outcome' }).story?.speed).toBe(speed);
   }
 });

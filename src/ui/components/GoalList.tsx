@@ -1,11 +1,11 @@
 import { Check } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import type { GoalNow } from '../../session/lessons/practice.ts';
+import type { GoalStatus } from '../../session/lessons/practice.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import styles from './GoalList.module.css';
 
 /** Goals that tick themselves, with the numbers that they compare. `of`: between the two numbers of a count; `was`: said where a tick came off again. */
-export function GoalList({ label, of, was, goals }: { label: string; of: string; was: string; goals: readonly GoalNow[] }) {
+export function GoalList({ label, of, was, goals }: { label: string; of: string; was: string; goals: readonly GoalStatus[] }) {
   const lost = useLost(goals);
   return (
     <ul className={styles.goals} aria-label={label}>
@@ -30,7 +30,7 @@ export function GoalList({ label, of, was, goals }: { label: string; of: string;
 }
 
 /** Texts of the goals that were reached a while ago and aren't any more; forgotten when time goes back. */
-function useLost(goals: readonly GoalNow[]): readonly string[] {
+function useLost(goals: readonly GoalStatus[]): readonly string[] {
   const { store } = useCluster();
   const [lost, setLost] = useState<readonly string[]>([]);
   const last = useRef<{ reached: readonly string[]; events: number }>({ reached: [], events: 0 });

@@ -7,8 +7,8 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { Selection } from '../../session/contract/cluster.ts';
 import type { Frame } from '../../session/contract/frame.ts';
 import { entryAt, currentLeader } from '../../session/facts/clusterFacts.ts';
-import type { DecidedRule, RemovedEntry } from '../../session/lessons/lessonAnswers.ts';
-import type { GoalGhost } from '../../session/lessons/practice.ts';
+import type { RevealedRule, RemovedEntry } from '../../session/lessons/lessonAnswers.ts';
+import type { GoalPreview } from '../../session/lessons/practice.ts';
 import type { TextReference } from '../../i18n/text.ts';
 import { useCluster } from './PageProvider.tsx';
 import { roomStore } from './roomStore.ts';
@@ -108,9 +108,9 @@ function holderOf(frame: Frame, { entry, of }: Extract<TextReference, { entry: L
 
 export interface LessonMarks {
   /** What its goals want. */
-  readonly ghosts: readonly GoalGhost[];
+  readonly ghosts: readonly GoalPreview[];
   /** The rules that it speaks of, each where it decided. */
-  readonly rules: readonly DecidedRule[];
+  readonly rules: readonly RevealedRule[];
   /** What its stretch takes out of the logs. */
   readonly gone: readonly RemovedEntry[];
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
 import { makeFrame } from '../../session/facts/frame.testkit.ts';
-import { keptStep, lessonSegment } from '../../session/lessons/lessonRun.ts';
+import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench, settled } from '../../session/page/bench.testkit.ts';
 import { entriesIn } from './shared.ts';
@@ -12,9 +12,9 @@ it('jumps to the end of an outcome right after Again, before the engine has gone
   const lesson = courseLessons.find(({ id }) => id === 'first-election');
   const step = lesson?.steps[3];
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('this step asks nothing');
-  const segment = lessonSegment(step.run, step.at, step.until);
+  const segment = simulateLessonSegment(step.run, step.at, step.until);
   const page = createPageWith(new Bench());
-  await page.openSavedRun(keptStep({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
+  await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
   expect(hurry(page)).toBe(false);
 
   page.first.seekEvent(segment.from, step.at);

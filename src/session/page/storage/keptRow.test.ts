@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { courseLessons } from '../../../scenarios/course.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
-import { keptStep, lessonSegment } from '../../lessons/lessonRun.ts';
+import { lessonStepToSavedRun, simulateLessonSegment } from '../../lessons/lessonRun.ts';
 import { contentsOf, type KeptRow, nextCopy, toLetGo } from './keptRow.ts';
 
 const row = (id: string, usedAt: number, more: Partial<KeptRow> = {}): KeptRow => ({
@@ -45,7 +45,9 @@ it('the steps of a lesson are one row until somebody does something in one', () 
   const [first, second] = courseLessons
     .slice(0, 1)
     .flatMap((lesson) =>
-      lesson.steps.map((step, at) => keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'plain' })),
+      lesson.steps.map((step, at) =>
+        lessonStepToSavedRun({ lesson, at, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'plain' }),
+      ),
     ) as [SavedRun, SavedRun];
   expect(contentsOf(second)).toBe(contentsOf(first));
   const acted = { ...first, branches: first.branches.map((branch) => ({ ...branch, endEvents: branch.endEvents + 1 })) };

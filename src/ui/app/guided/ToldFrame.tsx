@@ -2,7 +2,7 @@
 
 import { CircleDot, Ellipsis, PanelBottom, PanelRight, X } from 'lucide-react';
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { StepNeeds } from '../../../session/lessons/practice.ts';
+import type { StepUiNeeds } from '../../../session/lessons/practice.ts';
 import { firstRun } from '../../../session/page/opening.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, IconMenu } from '../../components/Controls.tsx';
@@ -145,7 +145,7 @@ interface ToldFrameProps extends ToldPlace {
   readonly scene: string;
   readonly head: ToldHead;
   /** Without it, everything. */
-  readonly needs?: StepNeeds | undefined;
+  readonly needs?: StepUiNeeds | undefined;
   /** The logs show what the leader knows of them. */
   readonly knows?: boolean;
   readonly time: ReactNode;
@@ -153,7 +153,7 @@ interface ToldFrameProps extends ToldPlace {
   readonly children: ReactNode;
 }
 
-const everything: StepNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
+const everything: StepUiNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
 
 /** Stage and text, and what the text needs beside them. From 1024 px on the text is at the left; below that it's under the stage. */
 export function ToldFrame({ layout, panels, label, scene, head, needs = everything, knows = false, time, children }: ToldFrameProps) {
@@ -248,7 +248,7 @@ function usePartFrom(part: CalmPart, shown: boolean, name: string): boolean {
 }
 
 /** A scene starts with what it needs. `open`: the side is on show. `free`: the reader has asked for all tools. */
-function useScene(scene: string, side: StepNeeds['side'], phone: boolean) {
+function useScene(scene: string, side: StepUiNeeds['side'], phone: boolean) {
   const page = usePage();
   const [freeIn, setFreeIn] = useState<string | null>(null);
   const beside = useCalmPart('logs');

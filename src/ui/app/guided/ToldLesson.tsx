@@ -1,8 +1,8 @@
 import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
 import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';
-import { momentsIn } from '../../../session/lessons/lessonAnswers.ts';
-import { stepNeeds } from '../../../session/lessons/practice.ts';
+import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
+import { stepUiNeeds } from '../../../session/lessons/practice.ts';
 import { OpenLesson } from '../../features/lesson/LessonPanel.tsx';
 import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
@@ -25,7 +25,7 @@ function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
   const { lesson, at, step } = view;
   const card = useCard(lesson.id);
   const kind = kindOf(lesson.id);
-  const needs = useMemo(() => stepNeeds(lesson, at), [lesson, at]);
+  const needs = useMemo(() => stepUiNeeds(lesson, at), [lesson, at]);
   // In a challenge, or a search for a bug, a choice of parts would tell where to look.
   const free = kind === 'challenge' && needs.acts;
   return (
@@ -57,7 +57,7 @@ function StepTime({ view: { lesson, at, step } }: { view: LessonView }) {
   const playing = usePageState((state) => state.playing);
   const over = useClusterState((state) => nextStoryStop(state) === null);
   const rules = useLessonMarks()?.rules ?? [];
-  const moments = useClusterState(({ events }) => momentsIn(rules, events), 'shallow');
+  const moments = useClusterState(({ events }) => keepMomentsThatOccurred(rules, events), 'shallow');
   const instead = asks
     ? { children: words.justWatch, icon: <Play size={13} fill="currentColor" />, onClick: () => void findOut(page, lesson, at) }
     : { children: words.again, icon: <RotateCcw size={14} />, onClick: () => playAgain(page) };

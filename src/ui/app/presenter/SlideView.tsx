@@ -3,9 +3,9 @@
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
 import type { TaskStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { seenOn } from '../../../session/lessons/holds.ts';
-import { decidedRules, removedEntries } from '../../../session/lessons/lessonAnswers.ts';
-import { type GoalNow, goalNow } from '../../../session/lessons/practice.ts';
+import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { evaluateRevealedRules, findRemovedEntries } from '../../../session/lessons/lessonAnswers.ts';
+import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
@@ -130,8 +130,8 @@ function BesideView({ beside }: { beside: Beside }) {
 
 /** What decided; in the panels, where it did and what has gone from the logs. */
 function Rules({ step }: { step: RevealStep }) {
-  const rules = useMemo(() => decidedRules(step), [step]);
-  const gone = useMemo(() => removedEntries(step), [step]);
+  const rules = useMemo(() => evaluateRevealedRules(step), [step]);
+  const gone = useMemo(() => findRemovedEntries(step), [step]);
   useRevealed(rules, gone);
   return (
     <ol className={styles.rules}>
@@ -153,7 +153,9 @@ function Rules({ step }: { step: RevealStep }) {
 function Goals({ step }: { step: TaskStep }) {
   const words = usePresenterWords();
   // Compared as text: most frames say the same.
-  const goals = JSON.parse(useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalNow(goal, seenOn(state)))))) as GoalNow[];
+  const goals = JSON.parse(
+    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, conditionContextOf(state))))),
+  ) as GoalStatus[];
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
   useGhosts(
     wanted,

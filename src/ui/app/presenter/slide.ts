@@ -2,8 +2,8 @@
 
 import type { CourseLesson, LecturePlan } from '../../../scenarios/course.ts';
 import type { TaskStep, PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { answerOf, heardBy, rightOf } from '../../../session/lessons/lessonAnswers.ts';
-import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
+import { correctAnswerOf, feedbackForAnswer, correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
+import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import type { LessonWords, PresenterWords, Words } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import type { LessonView } from '../../features/lesson/useLesson.ts';
@@ -92,8 +92,8 @@ function sayChoice(choice: HandsChoice, { asks }: PredictStep, { lesson, present
 
 /** What the right answer hears. */
 function heard(step: PredictStep): string {
-  const right = answerOf(step);
-  return heardBy(step, right, right);
+  const right = correctAnswerOf(step);
+  return feedbackForAnswer(step, right, right);
 }
 
 export function storySlide({ story, place, open, ended }: StoryView, { story: words, breach }: Words): Slide {
@@ -139,7 +139,7 @@ export function lessonNotes({ lesson, at, step }: LessonView, room: PresentedRoo
       advice: phase === 'asks' ? advise(step, room, words) : null,
     };
   if (step.kind === 'reveal') {
-    const right = rightOf(step.saw, lessonSegment(step.run, step.at, step.until));
+    const right = correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until));
     const answers = step.saw.map(({ text, because }, i) => ({ mark: String(i + 1), text, heard: because, right: right.includes(i) }));
     return { ...told, say: [step.words, ...(answers.length === 0 ? [] : [words.lesson.whatSeen])], answers };
   }
@@ -154,14 +154,14 @@ function momentOf(step: CourseLesson['steps'][number], { lesson }: SlideWords): 
 
 /** The answers that will come, each with what there is to say to it. */
 function foreseen(step: PredictStep, words: SlideWords): readonly NotedAnswer[] {
-  const right = answerOf(step);
+  const right = correctAnswerOf(step);
   const place = rightChoice(step);
   // No slip is empty, so this hears what everything else does.
   const other = { by: 'numbers', numbers: [] } as const;
   return choicesOf(step).map((choice, i) => ({
     mark: String(i + 1),
     text: sayChoice(choice, step, words),
-    heard: heardBy(step, choice ?? other, right),
+    heard: feedbackForAnswer(step, choice ?? other, right),
     right: i === place,
   }));
 }

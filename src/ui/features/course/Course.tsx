@@ -7,7 +7,7 @@ import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import { type CourseLesson, lecturePlans } from '../../../scenarios/course.ts';
 import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
 import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } from '../../../session/facts/bookFacts.ts';
-import { fewestActions } from '../../../session/lessons/practice.ts';
+import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { Late } from '../../components/lazyPart.tsx';
 import { pageTranslation, useAskedWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
@@ -142,7 +142,7 @@ function Besides({ onOpen }: { onOpen: (id: string) => void }) {
 }
 
 function fewestIn(steps: Lesson['steps']): number {
-  return steps.reduce((sum, step) => (step.kind === 'do' ? sum + fewestActions(step) : sum), 0);
+  return steps.reduce((sum, step) => (step.kind === 'do' ? sum + fewestActionsToSolve(step) : sum), 0);
 }
 
 /** Lists the prepared lectures. Each is a sequence of lessons to present to a class. */

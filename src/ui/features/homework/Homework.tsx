@@ -15,7 +15,7 @@ import {
   MAX_TASK_TITLE_LENGTH,
 } from '../../../session/homework/task.ts';
 import { writeTaskLink } from '../../../session/homework/taskLinks.ts';
-import { seenOn } from '../../../session/lessons/holds.ts';
+import { conditionContextOf } from '../../../session/lessons/holds.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
@@ -150,7 +150,7 @@ function Goals({ goals }: { goals: readonly TaskGoal[] }) {
   const id = useId();
   // Computed once, because the run is paused while this page is open.
   const { seen, offered } = useMemo(() => {
-    const now = seenOn(first.store.getState());
+    const now = conditionContextOf(first.store.getState());
     return { seen: now, offered: suggestGoals(now) };
   }, [first]);
   const all = [...offered.now, ...offered.notYet];

@@ -14,8 +14,8 @@ import {
 } from '../../../session/homework/task.ts';
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/judgeAnswer.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
-import type { GoalNow } from '../../../session/lessons/practice.ts';
-import { seenOn } from '../../../session/lessons/holds.ts';
+import type { GoalStatus } from '../../../session/lessons/practice.ts';
+import { conditionContextOf } from '../../../session/lessons/holds.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
@@ -202,8 +202,10 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
   const [last, setLast] = useState<HandedIn | 'outdated' | null>(null);
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
-    useClusterState((state) => JSON.stringify(task.goals.map((each) => taskGoalStatus(each, plainText(goal(each)), seenOn(state))))),
-  ) as GoalNow[];
+    useClusterState((state) =>
+      JSON.stringify(task.goals.map((each) => taskGoalStatus(each, plainText(goal(each)), conditionContextOf(state)))),
+    ),
+  ) as GoalStatus[];
   const isDone = goals.every(({ reached }) => reached);
   useGhosts(
     useMemo(() => task.goals.map(goalToCondition), [task]),

@@ -5,10 +5,10 @@ import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { TaskStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { pointerToSelection } from '../../../session/facts/story/look.ts';
-import { seenOn } from '../../../session/lessons/holds.ts';
-import { rightOf } from '../../../session/lessons/lessonAnswers.ts';
-import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
-import { fewestActions, type GoalNow, goalNow, isDone } from '../../../session/lessons/practice.ts';
+import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
+import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
+import { fewestActionsToSolve, type GoalStatus, goalStatus, isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Glossed } from '../../components/Glossed.tsx';
@@ -143,9 +143,9 @@ function LessonFoot({ view }: { view: LessonView }) {
 function useDone({ lesson, at, step }: LessonView): boolean {
   const { saw } = useAttempt(lesson.id, at);
   const before = useProgress()[lesson.id]?.done.includes(at) === true;
-  const reached = useClusterState((state) => step.kind === 'do' && isDone(step, seenOn(state)));
+  const reached = useClusterState((state) => step.kind === 'do' && isPracticeStepDone(step, conditionContextOf(state)));
   const seen = useMemo(
-    () => (step.kind === 'reveal' ? rightOf(step.saw, lessonSegment(step.run, step.at, step.until))[0] : undefined),
+    () => (step.kind === 'reveal' ? correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until))[0] : undefined),
     [step],
   );
   if (before || reached) return true;
@@ -221,11 +221,13 @@ function Practice({ view: { lesson, at }, step }: { view: LessonView; step: Task
   const page = usePage();
   const words = useLessonWords();
   const { help } = useAttempt(lesson.id, at);
-  const fewest = useMemo(() => fewestActions(step), [step]);
+  const fewest = useMemo(() => fewestActionsToSolve(step), [step]);
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
   // Select as JSON, so that frames with unchanged goals cause no re-render.
-  const goals = JSON.parse(useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalNow(goal, seenOn(state)))))) as GoalNow[];
-  const done = useClusterState((state) => isDone(step, seenOn(state)));
+  const goals = JSON.parse(
+    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, conditionContextOf(state))))),
+  ) as GoalStatus[];
+  const done = useClusterState((state) => isPracticeStepDone(step, conditionContextOf(state)));
   const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
   useGhosts(wanted, done);
   const byHand = done && !help.includes('solve');

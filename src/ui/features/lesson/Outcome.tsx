@@ -2,7 +2,7 @@
 
 import { type ReactNode, useId, useMemo } from 'react';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { answerOf, heardBy, type LessonAnswer, sameAnswer } from '../../../session/lessons/lessonAnswers.ts';
+import { correctAnswerOf, feedbackForAnswer, type LessonAnswer, isSameAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import type { LessonWords } from '../../../i18n/catalogue.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import stepBodyStyles from './StepBody.module.css';
@@ -22,11 +22,11 @@ interface OutcomeProps {
 /** Shows a question with the user's answer and, once the run has played to the result, whether the answer was right and why. */
 export function Outcome({ asked, answer, plays, title, children }: OutcomeProps) {
   const words = useLessonWords();
-  const right = useMemo(() => answerOf(asked), [asked]);
+  const right = useMemo(() => correctAnswerOf(asked), [asked]);
   const given = answer === null ? null : sayAnswer(answer, asked, words);
   const said = sayAnswer(right, asked, words);
   // A title already describes the right answer, so don't repeat its text.
-  const verdict = words.verdict(answer !== null && sameAnswer(answer, right), title === undefined ? said : { ...said, text: '' });
+  const verdict = words.verdict(answer !== null && isSameAnswer(answer, right), title === undefined ? said : { ...said, text: '' });
   return (
     <>
       <div className={stepBodyStyles.asked}>
@@ -48,7 +48,7 @@ export function Outcome({ asked, answer, plays, title, children }: OutcomeProps)
               {title === undefined ? verdict : `${verdict} ${title}`}
             </h2>
           </div>
-          <p className={stepBodyStyles.words}>{heardBy(asked, answer ?? right, right)}</p>
+          <p className={stepBodyStyles.words}>{feedbackForAnswer(asked, answer ?? right, right)}</p>
           {children}
           {asked.after !== null && <p className={stepBodyStyles.after}>{asked.after}</p>}
         </>

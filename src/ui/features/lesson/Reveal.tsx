@@ -5,8 +5,14 @@ import { type CSSProperties, useId, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import type { PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
-import { type DecidedRule, decidedRules, momentsIn, removedEntries, rightOf } from '../../../session/lessons/lessonAnswers.ts';
-import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
+import {
+  type RevealedRule,
+  evaluateRevealedRules,
+  keepMomentsThatOccurred,
+  findRemovedEntries,
+  correctOptionIndexes,
+} from '../../../session/lessons/lessonAnswers.ts';
+import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { Glossed } from '../../components/Glossed.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Reply } from '../../components/Reading.tsx';
@@ -26,11 +32,11 @@ const LARGEST = 18;
 const SMALLEST = 14;
 
 /** Places each rule's number on the timeline, at the event that the rule decided. A click seeks to that event. */
-function Moments({ rules }: { rules: readonly DecidedRule[] }) {
+function Moments({ rules }: { rules: readonly RevealedRule[] }) {
   const cluster = useCluster();
   const words = useLessonWords();
   const picture = useTimelineState((state) => state.picture);
-  const moments = useClusterState(({ events }) => momentsIn(rules, events), 'shallow');
+  const moments = useClusterState(({ events }) => keepMomentsThatOccurred(rules, events), 'shallow');
   if (picture === null) return null;
   const { axis, lanes } = timelineOf(cluster);
   const { left, right, width, pitch } = picture.layout;
@@ -77,7 +83,7 @@ export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step:
   const asked = lesson.steps[at - 1];
   const { answer } = useAttempt(lesson.id, at - 1);
   const plays = usePhase(lesson.id, at) === 'plays';
-  const rules = useMemo(() => decidedRules(step), [step]);
+  const rules = useMemo(() => evaluateRevealedRules(step), [step]);
   const { looks } = useAttempt(lesson.id, at);
   if (asked?.kind !== 'predict') return null;
   return (
@@ -104,15 +110,15 @@ export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step:
 }
 
 /** Highlights, in the other views, where the rules decided and which log entries were removed. */
-function Revealed({ rules, step, asked }: { rules: readonly DecidedRule[]; step: RevealStep; asked: PredictStep }) {
+function Revealed({ rules, step, asked }: { rules: readonly RevealedRule[]; step: RevealStep; asked: PredictStep }) {
   // If the user drew a log, it is shown beside the actual log, which says more than marking removed entries.
   const isDrawn = asked.asks.by === 'drawing';
-  const gone = useMemo(() => (isDrawn ? [] : removedEntries(step)), [step, isDrawn]);
+  const gone = useMemo(() => (isDrawn ? [] : findRemovedEntries(step)), [step, isDrawn]);
   useRevealed(rules, gone);
   return <Moments rules={rules} />;
 }
 
-function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: DecidedRule }) {
+function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: RevealedRule }) {
   const page = usePage();
   const words = useLessonWords();
   const calm = useCalm();
@@ -141,7 +147,7 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
 }
 
 /** Renders a compared value, in its term's colour if it is a term. */
-function Compared({ value, isTerm }: { value: DecidedRule['left']; isTerm: boolean }) {
+function Compared({ value, isTerm }: { value: RevealedRule['left']; isTerm: boolean }) {
   return <span style={isTerm && typeof value === 'number' ? { color: termColours(value).ink } : undefined}>{value ?? '–'}</span>;
 }
 
@@ -151,7 +157,7 @@ function Saw({ lesson, at, step }: { lesson: string; at: number; step: RevealSte
   const words = useLessonWords();
   const label = useId();
   const { saw } = useAttempt(lesson, at);
-  const right = useMemo(() => rightOf(step.saw, lessonSegment(step.run, step.at, step.until))[0], [step]);
+  const right = useMemo(() => correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until))[0], [step]);
   const last = saw.at(-1) ?? null;
   const done = right !== undefined && saw.includes(right);
   // Remove the wrong options that were tried before the last one.

@@ -4,8 +4,8 @@ import { useLayoutEffect } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
-import { momentsIn, type RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
-import type { GoalGhost } from '../../../session/lessons/practice.ts';
+import { keepMomentsThatOccurred, type RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
+import type { GoalPreview } from '../../../session/lessons/practice.ts';
 import { termVars } from '../../components/termInk.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -39,7 +39,10 @@ export function LogsLessonLayer({
   onWidth: (px: number) => void;
 }) {
   const { frame, sizes } = matrix;
-  const past = useClusterState((state) => momentsIn(gone, state.events).filter(({ event }) => event <= state.frame.eventCount), 'shallow');
+  const past = useClusterState(
+    (state) => keepMomentsThatOccurred(gone, state.events).filter(({ event }) => event <= state.frame.eventCount),
+    'shallow',
+  );
   // What went may have stood at the end of the longest log: the matrix scrolls as far as this is told.
   const end = Math.max(
     0,
@@ -82,7 +85,7 @@ function WantedEntry({
   ghost: { node: id, index, term },
   matrix: { frame, axis, sizes },
 }: {
-  ghost: Extract<GoalGhost, { is: 'entry' }>;
+  ghost: Extract<GoalPreview, { is: 'entry' }>;
   matrix: Matrix;
 }) {
   const { cellTerm } = useAllWords().logs;

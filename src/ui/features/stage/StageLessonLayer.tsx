@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../raft/types.ts';
-import { momentsIn } from '../../../session/lessons/lessonAnswers.ts';
+import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
 import type { LessonMarks } from '../../state/pointing.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
@@ -28,7 +28,7 @@ export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks:
   const speed = usePageState((state) => (state.playing ? state.speed : null));
   const now = useClusterState(
     ({ frame, events }) =>
-      momentsIn(rules, events).filter(({ event, time }) =>
+      keepMomentsThatOccurred(rules, events).filter(({ event, time }) =>
         speed === null ? event === frame.eventCount : event <= frame.eventCount && frame.time - time <= HOLD_MS * speed,
       ),
     'shallow',

@@ -8,10 +8,15 @@ import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.t
 import { translateLesson } from '../../../scenarios/translation.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { seenOn } from '../../../session/lessons/holds.ts';
-import type { DecidedRule, LessonAnswer, RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
-import { acted, keptStep, lessonSegment, type OpenedStep } from '../../../session/lessons/lessonRun.ts';
-import { ghostsOf, type GoalGhost } from '../../../session/lessons/practice.ts';
+import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import type { RevealedRule, LessonAnswer, RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
+import {
+  simulateLessonActions,
+  lessonStepToSavedRun,
+  simulateLessonSegment,
+  type OpenStepOptions,
+} from '../../../session/lessons/lessonRun.ts';
+import { goalPreviews, type GoalPreview } from '../../../session/lessons/practice.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { pageTranslation } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
@@ -203,12 +208,17 @@ export async function goToStep(page: Page, lesson: CourseLesson, at: number): Pr
   const { found, told } = attemptOf(lesson.id, at);
   if (step.kind === 'reveal' || (step.kind === 'predict' && found)) {
     const ended = told || isStill();
-    await open(page, { lesson, at, shown: 'outcome', ended, segment: lessonSegment(step.run, step.at, step.until) });
+    await open(page, { lesson, at, shown: 'outcome', ended, segment: simulateLessonSegment(step.run, step.at, step.until) });
     if (!ended) page.play();
     return;
   }
   const until = step.kind === 'show' ? step.until : step.at;
-  await open(page, { lesson, at, shown: step.kind === 'predict' ? 'asks' : 'plain', segment: lessonSegment(step.run, step.at, until) });
+  await open(page, {
+    lesson,
+    at,
+    shown: step.kind === 'predict' ? 'asks' : 'plain',
+    segment: simulateLessonSegment(step.run, step.at, until),
+  });
   if (step.kind === 'show') watch(page);
 }
 
@@ -246,7 +256,7 @@ export async function solve(page: Page, lesson: CourseLesson, at: number): Promi
   const step = lesson.steps[at];
   if (step?.kind !== 'do') return;
   changeAttempt(lesson.id, at, { help: [...attemptOf(lesson.id, at).help, 'solve'] });
-  await open(page, { lesson, at, shown: 'plain', segment: acted(step.run, step.at, step.solve) });
+  await open(page, { lesson, at, shown: 'plain', segment: simulateLessonActions(step.run, step.at, step.solve) });
   watch(page);
 }
 
@@ -267,10 +277,10 @@ function isStill(): boolean {
 }
 
 /** Shows a stretch, from its beginning unless it is `ended`; what follows it is known as far as it goes, and playing stops there. */
-async function open(page: Page, step: OpenedStep): Promise<void> {
+async function open(page: Page, step: OpenStepOptions): Promise<void> {
   // Or the answer about what was chosen would come between the two steps, and take the focus.
   page.first.select(null);
-  const failure = await page.openSavedRun(keptStep(step));
+  const failure = await page.openSavedRun(lessonStepToSavedRun(step));
   const { lesson, at } = step;
   if (failure !== null) throw new Error(`lesson ${lesson.id}, step ${at + 1}: ${JSON.stringify(failure)}`);
 }
@@ -298,7 +308,7 @@ function phaseNow({ story }: ClusterState): Phase {
 // Brings into the panels what a lesson speaks of, as long as it does.
 
 /** Where these rules decided, and what has gone from the logs. */
-export function useRevealed(rules: readonly DecidedRule[], gone: readonly RemovedEntry[]): void {
+export function useRevealed(rules: readonly RevealedRule[], gone: readonly RemovedEntry[]): void {
   useEffect(() => {
     showLessonMarks({ ghosts: [], rules, gone });
     return () => showLessonMarks(null);
@@ -308,7 +318,7 @@ export function useRevealed(rules: readonly DecidedRule[], gone: readonly Remove
 /** What these goals want and isn't so yet; nothing once all is `done`. */
 export function useGhosts(goals: readonly LessonCondition[], done: boolean): void {
   // Compared as text: most frames say the same.
-  const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(ghostsOf(goals, seenOn(state)))));
-  useEffect(() => showLessonMarks({ ghosts: JSON.parse(ghosts) as GoalGhost[], rules: [], gone: [] }), [ghosts]);
+  const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(goalPreviews(goals, conditionContextOf(state)))));
+  useEffect(() => showLessonMarks({ ghosts: JSON.parse(ghosts) as GoalPreview[], rules: [], gone: [] }), [ghosts]);
   useEffect(() => () => showLessonMarks(null), []);
 }

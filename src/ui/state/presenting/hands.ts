@@ -2,7 +2,7 @@
 
 import { useStore } from 'zustand';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { answerOf, type LessonAnswer, sameAnswer } from '../../../session/lessons/lessonAnswers.ts';
+import { correctAnswerOf, type LessonAnswer, isSameAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { SharedEntries } from '../shared.ts';
 
@@ -99,7 +99,7 @@ function found(step: PredictStep): readonly HandsChoice[] {
   const { asks, run } = step;
   if (asks.by === 'choice') return asks.options.map((_, option) => ({ by: 'choice', option }));
   if (asks.by === 'node') return [...run.setup.cluster.nodes.map(({ id }) => id), null].map((node) => ({ by: 'node', node }));
-  const right = answerOf(step);
+  const right = correctAnswerOf(step);
   const slips = asks.slips.flatMap((slip): LessonAnswer[] => ('said' in slip ? [{ by: asks.by, numbers: slip.said }] : []));
   return [...[right, ...slips].sort(byNumbers), null];
 }
@@ -112,6 +112,6 @@ function byNumbers(a: LessonAnswer, b: LessonAnswer): number {
 
 /** The place of the right one among them. */
 export function rightChoice(step: PredictStep): number {
-  const right = answerOf(step);
-  return choicesOf(step).findIndex((choice) => choice !== null && sameAnswer(choice, right));
+  const right = correctAnswerOf(step);
+  return choicesOf(step).findIndex((choice) => choice !== null && isSameAnswer(choice, right));
 }

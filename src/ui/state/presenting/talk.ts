@@ -6,8 +6,8 @@ import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scen
 import type { LessonStep, PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story/storyMoments.ts';
-import { seenOn } from '../../../session/lessons/holds.ts';
-import { isDone } from '../../../session/lessons/practice.ts';
+import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { entryAtFirst } from '../address/historyEntry.ts';
 import { loadWords } from '../language.tsx';
@@ -305,7 +305,7 @@ async function nextInLesson(page: Page, shown: ShownStep): Promise<void> {
     page.seekEnd();
     return;
   }
-  const solved = step.kind !== 'do' || help.includes('solve') || isDone(step, seenOn(page.first.store.getState()));
+  const solved = step.kind !== 'do' || help.includes('solve') || isPracticeStepDone(step, conditionContextOf(page.first.store.getState()));
   return solved ? nextStep(page, lesson, at, true) : solve(page, lesson, at);
 }
 
