@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
 import { runTrials } from '../src/experiments/askDots.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
-import { runIn } from '../src/session/links/runInPicture.ts';
+import { extractRunFromImage } from '../src/session/links/runInPicture.ts';
 import { experimentHash, createExperimentInput, planForPage } from '../src/session/experiments/asking.ts';
 import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { keys, predict, readOn } from './support/lessons.ts';
@@ -80,7 +80,7 @@ test('a link gives the same dots on any number of workers, and its pictures hold
     .split(/\r?\n/)
     .slice(1);
   expect(rows.map((row) => row.split(',')[2])).toEqual(dots.map(({ ms }) => String(ms ?? '')));
-  for (const format of ['SVG', 'PNG']) expect(runIn(await desk.save(format))).toBe(new URL(page.url()).hash);
+  for (const format of ['SVG', 'PNG']) expect(extractRunFromImage(await desk.save(format))).toBe(new URL(page.url()).hash);
   await page.getByRole('button', { name: 'For etcd…' }).click();
   await expect(page.getByRole('textbox', { name: 'Settings to copy' })).toHaveValue('--heartbeat-interval=150 --election-timeout=1500');
   expect(await complaints(page)).toEqual([]);

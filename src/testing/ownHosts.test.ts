@@ -12,7 +12,7 @@ import { editReferenceRaft, applyEdits } from '../userCode/code.testkit.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import { traceNextEvent } from '../userCode/traceCode.ts';
-import { readLink, writeLink } from '../session/links/link.ts';
+import { readRunLink, writeRunLink } from '../session/links/link.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCode, type Run } from '../trace/run.ts';
 import { styles } from './userRafts/rightRafts.ts';
@@ -138,7 +138,7 @@ it('keeps new code from now on in a link, for little more than what has changed'
     commands: [{ time: 0, afterEvents: 0, command }],
   };
   const run = { setup, title: null, story: null, branches: [branch], branch: 0, time: 0, events: 1 };
-  const link = writeLink({ run, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
-  expect(readLink(link).run.branches[0]?.commands).toEqual(branch.commands);
+  const link = writeRunLink({ run, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
+  expect(readRunLink(link).run.branches[0]?.commands).toEqual(branch.commands);
   expect(link.length).toBeLessThan(500);
 });

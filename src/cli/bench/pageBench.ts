@@ -5,8 +5,8 @@ import { browserArguments, ensureBrowser } from '../../../tools/browser.mjs';
 import { serveHarness } from '../../../tools/harness.mjs';
 import { serveSite } from '../../../tools/serve.mjs';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { writeLink } from '../../session/links/link.ts';
-import { KeepingPage } from '../../session/links/runs.testkit.ts';
+import { writeRunLink } from '../../session/links/link.ts';
+import { LinkTestPage } from '../../session/links/runs.testkit.ts';
 import { framePhases } from '../../session/page/frameLoop.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { RaftCluster } from '../playwright/raftCluster.ts';
@@ -213,7 +213,7 @@ export async function benchCode(browser: Browser): Promise<CodeFigures> {
 
 /** The address of nine nodes with slow links, so that some 200 messages are under way, once somebody leads. */
 async function crowded(): Promise<string> {
-  const page = new KeepingPage();
+  const page = new LinkTestPage();
   await page.open({
     seed: 1,
     cluster: freshCluster(9, { electionTimeoutMs: [2000, 4000], heartbeatMs: 40 }),
@@ -221,7 +221,7 @@ async function crowded(): Promise<string> {
     disk: defaultDisk,
   });
   await page.play(8000);
-  return writeLink(page.link);
+  return writeRunLink(page.link);
 }
 
 /** In the page, every frame: clicks ▶ once five nodes are there, and gives the time when the button has changed. */

@@ -1,8 +1,8 @@
 // How long somebody waits in the page for what was asked for: from the act to the frame that shows it.
 
 import type { Browser, Page } from 'playwright';
-import { writeLink } from '../../session/links/link.ts';
-import { linkOfLesson } from '../../session/links/runs.testkit.ts';
+import { writeRunLink } from '../../session/links/link.ts';
+import { linkOfLongLecture } from '../../session/links/runs.testkit.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { median } from './benchTable.ts';
 
@@ -37,11 +37,11 @@ export async function benchMoments(browser: Browser, url: string): Promise<Momen
     const node = `S${2 + (i % 3)}`;
     return took(page, { click: row(node), element: '[data-testid=inspector] h2', text: `^${node}` });
   });
-  const link = await linkOfLesson();
+  const link = await linkOfLongLecture();
   const clock = { element: '[data-testid=clock]', text: `^${(link.run.time / 1000).toFixed(3)}` };
   const linkMs = await repeated(TIMES, async () => {
     await took(page, { hash: '#scenario=first-election', element: '[data-testid=clock]', text: '^0.000' });
-    return took(page, { hash: writeLink(link), ...clock });
+    return took(page, { hash: writeRunLink(link), ...clock });
   });
   const lessonMs = await repeated(TIMES, async (i) =>
     took(page, {

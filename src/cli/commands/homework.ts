@@ -8,8 +8,8 @@ import { randomSeed, type GradingOptions } from '../../session/homework/codeGrad
 import { readCodeTaskLink } from '../../session/homework/codeHomework.ts';
 import { isCountedRow } from '../../session/homework/duplicates.ts';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
-import { kindOf } from '../../session/links/link.ts';
-import { LinkDefect } from '../../session/links/linkContents.ts';
+import { linkKindOf } from '../../session/links/link.ts';
+import { LinkError } from '../../session/links/linkContents.ts';
 import { readTextFile } from '../io/files.ts';
 import { packageVersion } from '../io/packageFolder.ts';
 import { runWithProgress } from '../io/terminal.ts';
@@ -52,7 +52,7 @@ export const homeworkCommand = defineCommand(
     const format = given.findLast((option) => option === 'csv' || option === 'json') ?? 'table';
     const text = readTextFile(file);
     const hash = task === undefined ? null : task.slice(Math.max(0, task.indexOf('#')));
-    const isCode = hash === null || kindOf(hash) === 'w';
+    const isCode = hash === null || linkKindOf(hash) === 'w';
     const codeBatch = isCode ? parseCodeBatch(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
     if (codeBatch !== null) {
       if (!runsCode) throw new UsageError(writeRaftWords.homework.needsFlag);
@@ -75,7 +75,7 @@ function parseTask<T>(hash: string, read: (hash: string) => T): T {
   try {
     return read(hash);
   } catch (error) {
-    if (error instanceof LinkDefect) throw new UsageError(`--task: ${describeLinkError(error.trouble)}`);
+    if (error instanceof LinkError) throw new UsageError(`--task: ${describeLinkError(error.reason)}`);
     throw error;
   }
 }

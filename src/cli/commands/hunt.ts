@@ -19,7 +19,7 @@ import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../session/driving/testText.ts';
-import { linkOfFind } from '../../session/links/findExports.ts';
+import { counterexampleToLink } from '../../session/links/findExports.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
@@ -40,7 +40,7 @@ import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
 const FORMATS = {
   scenario: (find: FuzzCounterexample, name: string) =>
     formatScenario({ ...find.scenario, name, description: plainText(fuzzWords.harm(find)) }),
-  link: (find: FuzzCounterexample, title: string) => `${linkOfFind(find, title)}\n`,
+  link: (find: FuzzCounterexample, title: string) => `${counterexampleToLink(find, title)}\n`,
   test: counterexampleToPlaywrightTest,
 };
 

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { readLink } from '../../session/links/link.ts';
+import { readRunLink } from '../../session/links/link.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import { bundledStart } from '../userCode/bundledProcess.testkit.ts';
 import { type FileTestRequest, testFile } from '../userCode/testFile.ts';
@@ -63,7 +63,7 @@ test('its run is given as a link, and as a scenario that --kept plays with other
   const { out } = await run([twoVotes, '--stage', 'vote', '--json', '--link', '--runs', runs]);
   const { tests } = JSON.parse(out) as { tests: { status: string; event: number; link: string }[] };
   const { event, link } = tests.find(({ status }) => status === 'failed') ?? expect.unreachable();
-  expect(readLink(link).run).toMatchObject({ events: event, setup: { cluster: { code: { text: TWO_VOTES } } } });
+  expect(readRunLink(link).run).toMatchObject({ events: event, setup: { cluster: { code: { text: TWO_VOTES } } } });
   const kept = join(runs, 'secondGetsNone.json');
   expect(decodeScenario(readFileSync(kept, 'utf8')).setup.cluster.code?.text).toBe(TWO_VOTES);
   expect((await run([twoVotes, '--stage', 'stand', '--kept', kept])).out).toContain('✗ secondGetsNone.json');

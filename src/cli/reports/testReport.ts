@@ -5,7 +5,7 @@ import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, tallyVerdicts, type TestFinding, type TestVerdict } from '../../grader/testVerdict.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { type ExportedRun, captureRunForExport } from '../../scenarios/export/exportedRun.ts';
-import { writeLink } from '../../session/links/link.ts';
+import { writeRunLink } from '../../session/links/link.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { graderWords } from '../../i18n/en/ownTests.ts';
 import { plainText } from '../../i18n/text.ts';
@@ -45,7 +45,7 @@ function linkOf(verdict: TestVerdict, finding: TestFinding): string | null {
   const { commands, version: _version, ...setup } = run;
   const branches = [{ id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands }];
   const kept = { setup, title, story: null, branches, branch: 0, time: endTime, events: endEvents };
-  const link = writeLink({ run: kept, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
+  const link = writeRunLink({ run: kept, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
   return link.length > LINK_MAX ? null : link;
 }
 

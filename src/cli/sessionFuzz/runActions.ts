@@ -7,7 +7,7 @@ import { RequestRefusedError } from '../../session/engine/longWork.ts';
 import { openScenario, exportScenarioText } from '../../session/engine/scenarioRun.ts';
 import type { TestPage } from '../../session/engine/page.testkit.ts';
 import { findReimportDifference } from '../../session/engine/reopened.testkit.ts';
-import { differenceWhenLinked, KeepingPage } from '../../session/links/runs.testkit.ts';
+import { findRoundTripDifference, LinkTestPage } from '../../session/links/runs.testkit.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -102,7 +102,7 @@ function runGivenActions(seed: number, acts: readonly UserAction[]): Promise<Act
 }
 
 async function run(setup: RunSetup, next: (page: TestPage, done: number) => UserAction | null): Promise<ActionsResult> {
-  const page = new KeepingPage();
+  const page = new LinkTestPage();
   await page.open(setup);
   const acts: UserAction[] = [];
   let difference: string | null = null;
@@ -115,7 +115,7 @@ async function run(setup: RunSetup, next: (page: TestPage, done: number) => User
     seed: setup.seed,
     acts,
     events,
-    difference: difference ?? (await differenceWhenLinked(page)) ?? (await findReimportDifference(page)),
+    difference: difference ?? (await findRoundTripDifference(page)) ?? (await findReimportDifference(page)),
   };
 }
 

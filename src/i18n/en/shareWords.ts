@@ -3,7 +3,7 @@
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
-import type { AuthorView, LinkTrouble } from '../../session/links/linkContents.ts';
+import type { RunFingerprint, LinkErrorReason } from '../../session/links/linkContents.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { plainText, say, type SentenceTable, sentenceFor } from '../text.ts';
 import { countWithNoun } from './nouns.ts';
@@ -12,11 +12,11 @@ import { playbackWords } from './transportWords.ts';
 
 // Explains why a shared link can't be opened.
 
-export function describeLinkError(of: LinkTrouble): string {
+export function describeLinkError(of: LinkErrorReason): string {
   return plainText(sentenceFor(linkErrors, of));
 }
 
-const linkErrors: SentenceTable<LinkTrouble> = {
+const linkErrors: SentenceTable<LinkErrorReason> = {
   noRun: () => say`This address doesn’t contain a run.`,
   newer: ({ version }) =>
     say`This link was made by a later version of the page (its format is ${version}). Reload the page to get that version.`,
@@ -87,7 +87,7 @@ export const shareWords = {
    * Warns that a linked run differs from what its author saw. `core` is the version of the core that made the link, and `here` is
    * this page's version.
    */
-  playsDifferently: (core: number, here: number, { term, leader, commitIndex }: AuthorView) => {
+  playsDifferently: (core: number, here: number, { term, leader, commitIndex }: RunFingerprint) => {
     const why =
       core === here
         ? 'This run plays differently here than where its link was made.'

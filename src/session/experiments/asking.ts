@@ -17,8 +17,8 @@ import { assertDefined } from '../../base/assert.ts';
 import { type DocumentValue, readNullable, readInteger, readList, readEnum } from '../../scenarios/decode/reader.ts';
 import type { CardExperimentLink } from '../../scenarios/lesson/lessonDocument.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { kindOf, packLink, unpackLink } from '../links/link.ts';
-import { elements, trimmed } from '../links/version1.ts';
+import { linkKindOf, packLink, unpackLink } from '../links/link.ts';
+import { readTuple, trimTrailingDefaults } from '../links/version1.ts';
 import type { TrialId } from './dotCalls.ts';
 
 export interface ExperimentInput {
@@ -103,7 +103,7 @@ export function planForPage({ question, values, system }: Pick<ExperimentInput, 
 const NAMED_EXPERIMENT_HASH = /^#ask(?:=(.*))?$/;
 
 export function isExperimentHash(hash: string): boolean {
-  return NAMED_EXPERIMENT_HASH.test(hash) || kindOf(hash) === 'q';
+  return NAMED_EXPERIMENT_HASH.test(hash) || linkKindOf(hash) === 'q';
 }
 
 /**
@@ -127,7 +127,7 @@ export function experimentLink(input: ExperimentInput): string {
   const { source, origins, trial } = input;
   const named = valueOrigins.map((origin) => origins && Object.entries(origins).flatMap(([name, is]) => (is === origin ? [name] : [])));
   const { values, system } = planForPage(input);
-  return packLink('q', trimmed([source, values, trial && [trial.column, trial.number], ...named, system], null));
+  return packLink('q', trimTrailingDefaults([source, values, trial && [trial.column, trial.number], ...named, system], null));
 }
 
 /**
@@ -141,13 +141,13 @@ export function parseExperimentHash(hash: string): ExperimentInput {
 }
 
 function readInputV1(place: DocumentValue): ExperimentInput {
-  const { at } = elements(place, 'a question', 6);
+  const { at } = readTuple(place, 'a question', 6);
   const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_SYSTEMS));
   const input = { ...createExperimentInput(at(0, 'question').value ?? null), ...(system && { system }) };
   const values = readFieldValues(input.question, at(1, 'fields'));
   const { columns, question } = planForPage({ ...input, values });
   const trial = readNullable(at(2, 'dot'), (given) => {
-    const parts = elements(given, 'a dot', 2);
+    const parts = readTuple(given, 'a dot', 2);
     return {
       column: readInteger(parts.at(0, 'column'), 'a column', { low: 0, high: columns.length - 1 }),
       number: readInteger(parts.at(1, 'number'), 'the number of a dot', { low: 1, high: question.times }),

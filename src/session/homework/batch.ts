@@ -4,8 +4,8 @@
 import { dsvFormat } from 'd3';
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/pieces.ts';
-import { kindOf } from '../links/link.ts';
-import { LinkDefect, type LinkTrouble } from '../links/linkContents.ts';
+import { linkKindOf } from '../links/link.ts';
+import { LinkError, type LinkErrorReason } from '../links/linkContents.ts';
 import { taskStartWithSeed, isStudentSeed, normalizeStudentName } from './beginning.ts';
 import { type DuplicateRef, isCountedRow, markDuplicates } from './duplicates.ts';
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './judgeAnswer.ts';
@@ -34,7 +34,7 @@ export interface GradedRow {
 /** Why a submission cannot be graded. */
 export type UngradableAnswer =
   /** `trouble` is the link's error, or null if the text is not a link to this kind of answer. */
-  | { readonly kind: 'unreadable'; readonly trouble: LinkTrouble | null }
+  | { readonly kind: 'unreadable'; readonly trouble: LinkErrorReason | null }
   /** The student's cell in the table is empty. */
   | { readonly kind: 'missing' };
 
@@ -90,13 +90,13 @@ type ParsedRow = Omit<GradedRow, 'verdict' | 'answer' | keyof Similarity> &
 function parseSubmission({ row, name, link, empty }: Submission): ParsedRow {
   const unread = { row, name, link, linkNames: null, answer: null };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
-  if (kindOf(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
+  if (linkKindOf(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
   try {
     const answer = readAnswerLink(link);
     const isOther = name !== null && normalizeStudentName(name) !== normalizeStudentName(answer.name);
     return { row, name: name ?? answer.name, link, linkNames: isOther ? answer.name : null, answer };
   } catch (error) {
-    if (error instanceof LinkDefect) return { ...unread, verdict: { kind: 'unreadable', trouble: error.trouble } };
+    if (error instanceof LinkError) return { ...unread, verdict: { kind: 'unreadable', trouble: error.reason } };
     throw error;
   }
 }
@@ -120,7 +120,7 @@ function firstReadableTask(links: readonly string[]): HomeworkTask | null {
     try {
       return readTaskLink(link);
     } catch (error) {
-      if (!(error instanceof LinkDefect)) throw error;
+      if (!(error instanceof LinkError)) throw error;
     }
   }
   return null;

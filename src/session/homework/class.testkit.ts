@@ -5,7 +5,7 @@ import { RUN_VERSION } from '../../trace/run.ts';
 import { TestPage } from '../engine/page.testkit.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
-import { seenOf } from '../links/linkContents.ts';
+import { fingerprintRun } from '../links/linkContents.ts';
 import { truncateRunAtCursor, taskToSavedRun } from './beginning.ts';
 import { studentActionKinds, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 import { writeAnswerLink, writeTaskLink } from './taskLinks.ts';
@@ -24,7 +24,7 @@ export class HomeworkTestPage extends TestPage {
   get run(): HomeworkRun {
     const { frame, events } = this.state;
     const run = assertDefined(this.#keeper.kept({ frame, story: null }, frame.time), 'a run');
-    return truncateRunAtCursor({ run, made: { core: RUN_VERSION, seen: seenOf(frame, events) } }, frame.moment.commands);
+    return truncateRunAtCursor({ run, made: { core: RUN_VERSION, seen: fingerprintRun(frame, events) } }, frame.moment.commands);
   }
 
   /** Opens the task for the student called `name`. */

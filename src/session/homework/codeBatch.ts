@@ -1,7 +1,7 @@
 /** Parses a whole class's answers to a coding task, and flags identical code. No code is executed here; codeGrading.ts does that. */
 import { stripCommentsAndSpace, referenceSourceOfPart } from '../../grader/course/stepTexts.ts';
-import { kindOf } from '../links/link.ts';
-import { LinkDefect } from '../links/linkContents.ts';
+import { linkKindOf } from '../links/link.ts';
+import { LinkError } from '../links/linkContents.ts';
 import { findSubmissions, type Submission, type UngradableAnswer } from './batch.ts';
 import { normalizeStudentName } from './beginning.ts';
 import { type CodeGrade, type GradingConditions, INCONCLUSIVE_GRADES } from './codeGrade.ts';
@@ -47,7 +47,7 @@ export interface CodeAnswerBatch {
  */
 export function parseCodeBatch(text: string, given: CodeTask | null): CodeAnswerBatch | null {
   const { submissions, tasks } = findSubmissions(text);
-  const isCode = (link: string | null): boolean => link !== null && kindOf(link) === 'c';
+  const isCode = (link: string | null): boolean => link !== null && linkKindOf(link) === 'c';
   const linked = tasks.flatMap((link) =>
     catchLinkError(
       () => [readCodeTaskLink(link)],
@@ -98,22 +98,22 @@ export function codeBatchTotals(rows: readonly CodeAnswerRow[]): Record<CodeTota
 function parseSubmission({ row, name, link, empty }: Submission): CodeAnswerRow {
   const unread = { row, name, link, answer: null, linkNames: null, same: null };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
-  if (kindOf(link) !== 'c') return { ...unread, verdict: { kind: 'otherTask', title: null } };
+  if (linkKindOf(link) !== 'c') return { ...unread, verdict: { kind: 'otherTask', title: null } };
   return catchLinkError<CodeAnswerRow>(
     () => {
       const answer = readCodeAnswerLink(link);
       const linkNames = name !== null && normalizeStudentName(name) !== normalizeStudentName(answer.name) ? answer.name : null;
       return { ...unread, name: name ?? answer.name, answer, linkNames, verdict: { kind: 'notRun' } };
     },
-    ({ trouble }) => ({ ...unread, verdict: { kind: 'unreadable', trouble } }),
+    ({ reason }) => ({ ...unread, verdict: { kind: 'unreadable', trouble: reason } }),
   );
 }
 
-function catchLinkError<T>(read: () => T, otherwise: (error: LinkDefect) => T): T {
+function catchLinkError<T>(read: () => T, otherwise: (error: LinkError) => T): T {
   try {
     return read();
   } catch (error) {
-    if (error instanceof LinkDefect) return otherwise(error);
+    if (error instanceof LinkError) return otherwise(error);
     throw error;
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepTexts.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
-import { LinkDefect } from '../links/linkContents.ts';
+import { LinkError } from '../links/linkContents.ts';
 import { gradeBatch } from './batch.ts';
 import { type CodeAnswerBatch, parseCodeBatch } from './codeBatch.ts';
 import {
@@ -22,8 +22,8 @@ const link = (name: string, code = own, to = task): string => `https://example.o
 it('holds a task and an answer whole, and says when a link was cut', () => {
   const answer = { task, name: 'Zoë', code: `${own}\n// § “ü” \t😀\n` };
   expect([readCodeTaskLink(writeCodeTaskLink(task)), readCodeAnswerLink(writeCodeAnswerLink(answer))]).toEqual([task, answer]);
-  expect(() => readCodeAnswerLink(writeCodeAnswerLink(answer).slice(0, -9))).toThrow(LinkDefect);
-  expect(() => readCodeTaskLink(writeCodeTaskLink({ ...task, stage: 'later' as never }))).toThrow(LinkDefect);
+  expect(() => readCodeAnswerLink(writeCodeAnswerLink(answer).slice(0, -9))).toThrow(LinkError);
+  expect(() => readCodeTaskLink(writeCodeTaskLink({ ...task, stage: 'later' as never }))).toThrow(LinkError);
 });
 
 describe('many answers', () => {

@@ -11,7 +11,7 @@ import { type GradeRequest, tallyVerdicts, type TestVerdict } from '../../grader
 import { readSourceCode } from '../../scenarios/decode/readSetup.ts';
 import { type DocumentValue, readNonBlankText, readText, readEnum } from '../../scenarios/decode/reader.ts';
 import { packLink, unpackLink } from '../links/link.ts';
-import { elements } from '../links/version1.ts';
+import { readTuple } from '../links/version1.ts';
 import { MAX_STUDENT_NAME_LENGTH, MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from './task.ts';
 
 export interface CodeTask {
@@ -31,7 +31,7 @@ export interface CodeAnswer {
 const taskToArray = ({ title, text, stage }: CodeTask): readonly unknown[] => [title, text, stage];
 
 function parseTask(place: DocumentValue): CodeTask {
-  const { at } = elements(place, 'a task', 3);
+  const { at } = readTuple(place, 'a task', 3);
   return {
     title: readNonBlankText(at(0, 'title'), 'a title', MAX_TASK_TITLE_LENGTH),
     text: readText(at(1, 'text'), 'what there is to do', MAX_TASK_TEXT_LENGTH),
@@ -61,7 +61,7 @@ export function readCodeTaskLink(hash: string): CodeTask {
  */
 export function readCodeAnswerLink(hash: string): CodeAnswer {
   return unpackLink(hash, 'c', (place) => {
-    const { at } = elements(place, 'an answer', 3);
+    const { at } = readTuple(place, 'an answer', 3);
     return {
       task: parseTask(at(0, 'task')),
       name: readNonBlankText(at(1, 'name'), 'a name', MAX_STUDENT_NAME_LENGTH),

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
-import { LinkDefect } from '../links/linkContents.ts';
-import { sealed } from '../links/link.ts';
+import { LinkError } from '../links/linkContents.ts';
+import { prependChecksum } from '../links/link.ts';
 import { findSubmissions, gradeBatch, formatCsv } from './batch.ts';
 import { gradeRunAnswer } from './judgeAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
@@ -126,10 +126,10 @@ describe('an answer that isn’t one', () => {
         characters.splice(nextIntBelow(prng, characters.length), nextIntBelow(prng, 3), 'AZaz09-_'[nextIntBelow(prng, 8)] ?? '');
       }
       try {
-        found.add(gradeRunAnswer(readAnswerLink(head + sealed(characters.join(''))), task).kind);
+        found.add(gradeRunAnswer(readAnswerLink(head + prependChecksum(characters.join(''))), task).kind);
       } catch (error) {
-        if (!(error instanceof LinkDefect)) throw error;
-        found.add(error.trouble.kind);
+        if (!(error instanceof LinkError)) throw error;
+        found.add(error.reason.kind);
       }
     }
     expect(found.size).toBeGreaterThan(1);

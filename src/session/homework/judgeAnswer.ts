@@ -16,7 +16,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { markOf } from '../links/linkContents.ts';
+import { hashRecentEvents } from '../links/linkContents.ts';
 import { MAX_TASK_START_EVENTS, taskStartWithSeed, isStudentSeed } from './beginning.ts';
 import {
   type StudentActionKind,
@@ -115,7 +115,7 @@ function replaysIdentically({ run: { setup, branches, events: eventCount }, made
   const { simulation, host } = startInlineRun(setup, branches[0]?.commands);
   simulation.onEvent((event) => events.push(event));
   runToEventCount(simulation, host, eventCount);
-  return seen !== null && markOf(eventCount, events) === seen.mark;
+  return seen !== null && hashRecentEvents(eventCount, events) === seen.mark;
 }
 
 class AnswerReplay {

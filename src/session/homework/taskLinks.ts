@@ -15,7 +15,7 @@ import {
 } from '../../scenarios/decode/reader.ts';
 import { KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
 import { packLink, unpackLink } from '../links/link.ts';
-import { elements, idsAfter, readVersion1, trimmed, writeVersion1 } from '../links/version1.ts';
+import { readTuple, nodeIdsAfterCommands, readRunV1, trimTrailingDefaults, writeRunV1 } from '../links/version1.ts';
 import {
   studentActionKinds,
   MAX_TASK_GOALS,
@@ -79,14 +79,17 @@ const goalKinds = Object.keys(goalFields) as TaskGoal['kind'][];
 /** Encodes a task as the JSON array of version 1 of the link format. */
 export function writeTaskV1({ title, text, start, allowed, goals, most, ownSeeds }: HomeworkTask): readonly unknown[] {
   const micros = most.ms === null ? null : Math.round(most.ms * 1000);
-  return trimmed([title, text, writeRun(start), allowed, goals.map(writeGoal), most.actions, micros, ownSeeds ? 1 : null], null);
+  return trimTrailingDefaults(
+    [title, text, writeRun(start), allowed, goals.map(writeGoal), most.actions, micros, ownSeeds ? 1 : null],
+    null,
+  );
 }
 
 /** @throws `ScenarioDefect` with the path of the invalid part */
 function readTaskV1(place: DocumentValue): HomeworkTask {
-  const { at } = elements(place, 'a task', 8);
+  const { at } = readTuple(place, 'a task', 8);
   const start = readRun(at(2, 'start'));
-  const ids = idsAfter(start.run.setup, start.run.branches[0]?.commands ?? []);
+  const ids = nodeIdsAfterCommands(start.run.setup, start.run.branches[0]?.commands ?? []);
   const goals = readList(at(4, 'goals'), 'a list of goals', MAX_TASK_GOALS);
   if (goals.length === 0) rejectValue(at(4, 'goals'), 'at least one goal');
   const micros = readNullable(at(6, 'most time'), (most) =>
@@ -112,7 +115,7 @@ function writeAnswerV1({ task, name, run }: HomeworkAnswer): readonly unknown[] 
 
 /** @throws `ScenarioDefect` with the path of the invalid part */
 function readAnswerV1(place: DocumentValue): HomeworkAnswer {
-  const { at } = elements(place, 'an answer', 3);
+  const { at } = readTuple(place, 'an answer', 3);
   return {
     task: readTaskV1(at(0, 'task')),
     name: readNonBlankText(at(1, 'name'), 'a name', MAX_STUDENT_NAME_LENGTH),
@@ -121,11 +124,11 @@ function readAnswerV1(place: DocumentValue): HomeworkAnswer {
 }
 
 function writeRun({ run, made }: HomeworkRun): readonly unknown[] {
-  return writeVersion1({ run, made, view: null, told: null });
+  return writeRunV1({ run, made, view: null, told: null });
 }
 
 function readRun(place: DocumentValue): HomeworkRun {
-  const { run, made } = readVersion1(place);
+  const { run, made } = readRunV1(place);
   return run.branches.length === 1
     ? { run, made }
     : rejectValue({ path: place.path, value: null }, 'a run with one branch', `${run.branches.length}`);
@@ -137,7 +140,7 @@ function writeGoal(goal: TaskGoal): readonly unknown[] {
 }
 
 function readGoal(place: DocumentValue, ids: readonly string[]): TaskGoal {
-  const { at } = elements(place, 'a goal', 4);
+  const { at } = readTuple(place, 'a goal', 4);
   const node = (): string => readKnownNodeId(at(1, place.path), ids);
   const number = (nth: number, low = 1): number => readInteger(at(nth, place.path), 'a number', { low, high: MAX_DOCUMENT_NUMBER });
   const kind = readEnum(at(0, place.path), goalKinds);

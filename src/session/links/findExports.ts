@@ -2,15 +2,23 @@
 import type { FuzzCounterexample } from '../../fuzzer/huntFind.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
-import { writeLink } from './link.ts';
+import { writeRunLink } from './link.ts';
 
 /** Builds the counterexample's run, with the cursor at the event in which it fails. */
-export function runOfFind({ run: { commands, version: _version, ...setup }, event, time }: FuzzCounterexample, title: string): SavedRun {
+export function counterexampleToSavedRun(
+  { run: { commands, version: _version, ...setup }, event, time }: FuzzCounterexample,
+  title: string,
+): SavedRun {
   const branch = { id: 0, partedAt: 0, partedAfter: 0, endTime: time, endEvents: event, begunBy: null, commands };
   return { setup, title, story: null, branches: [branch], branch: 0, time, events: event };
 }
 
 /** Returns a share link to the counterexample, as a URL fragment starting with `#`. */
-export function linkOfFind(find: FuzzCounterexample, title: string): string {
-  return writeLink({ run: runOfFind(find, title), made: { core: RUN_VERSION, seen: null }, view: null, told: null });
+export function counterexampleToLink(counterexample: FuzzCounterexample, title: string): string {
+  return writeRunLink({
+    run: counterexampleToSavedRun(counterexample, title),
+    made: { core: RUN_VERSION, seen: null },
+    view: null,
+    told: null,
+  });
 }

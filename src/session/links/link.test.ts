@@ -11,45 +11,45 @@ import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { LinkDefect, type LinkTrouble } from './linkContents.ts';
-import { readLink, sealed, squeeze, unsqueeze, writeLink } from './link.ts';
-import { documents, linkOf, linkOfLesson } from './runs.testkit.ts';
-import { readVersion1 } from './version1.ts';
+import { LinkError, type LinkErrorReason } from './linkContents.ts';
+import { readRunLink, prependChecksum, compressPayload, decompressPayload, writeRunLink } from './link.ts';
+import { allScenarioDocuments, linkOfScenario, linkOfLongLecture } from './runs.testkit.ts';
+import { readRunV1 } from './version1.ts';
 
 /** Why `hash` can't be opened; null: it can. Anything but a LinkDefect is thrown on. */
-function troubleOf(hash: string): LinkTrouble | null {
+function troubleOf(hash: string): LinkErrorReason | null {
   try {
-    readLink(hash);
+    readRunLink(hash);
     return null;
   } catch (error) {
-    if (error instanceof LinkDefect) return error.trouble;
+    if (error instanceof LinkError) return error.reason;
     throw error;
   }
 }
 
 const HEAD = '#v1.r.';
-const holding = (json: unknown): string => HEAD + squeeze(JSON.stringify(json));
+const holding = (json: unknown): string => HEAD + compressPayload(JSON.stringify(json));
 
 /** Made by the first core that had links: three nodes, a proposal, a crash; gone back, and a message dropped instead. */
 const golden =
   '#v1.r.ljKQjZZLCsAgDETv0nUKRkVzF3HZ-1-hL7aISBcFN-JEx2Ty2V2UfpF8iFQmB8p_SV_ac-yivWHFcz5tBKmr5MhkwpttnKQEqDV1nOStaGTjji5qjpUYcYSyp0EaKyi9RY5crhKgq_z5zf2TeE2FTKHBEOt-Aw';
-const goldenJson = unsqueeze(golden.slice(HEAD.length));
+const goldenJson = decompressPayload(golden.slice(HEAD.length));
 
 describe('the length of a link', () => {
   it('is 614 characters at most for a few scenarios, which come out as they were', async () => {
-    for (const { text } of documents.slice(0, 3)) {
-      const link = await linkOf(text);
-      expect(readLink(writeLink(link))).toEqual(link);
-      expect(writeLink(link).length).toBeLessThanOrEqual(614);
+    for (const { text } of allScenarioDocuments.slice(0, 3)) {
+      const link = await linkOfScenario(text);
+      expect(readRunLink(writeRunLink(link))).toEqual(link);
+      expect(writeRunLink(link).length).toBeLessThanOrEqual(614);
     }
   });
 
   fullOnly(it)('is 355 characters at most for half of the scenarios, and 614 for any; each comes out as it was', async () => {
     const lengths: number[] = [];
-    for (const { text } of documents) {
-      const link = await linkOf(text);
-      const written = writeLink(link);
-      expect(readLink(written)).toEqual(link);
+    for (const { text } of allScenarioDocuments) {
+      const link = await linkOfScenario(text);
+      const written = writeRunLink(link);
+      expect(readRunLink(written)).toEqual(link);
       lengths.push(written.length);
     }
     lengths.sort((a, b) => a - b);
@@ -59,17 +59,17 @@ describe('the length of a link', () => {
   });
 
   fullOnly(it)('is under 2,000 for a lesson of a quarter of an hour with 60 actions and two futures', async () => {
-    const link = await linkOfLesson();
+    const link = await linkOfLongLecture();
     expect(link.run.branches.map(({ commands }) => commands.length)).toEqual([29, 60]);
-    const written = writeLink(link);
-    expect(readLink(written)).toEqual(link);
+    const written = writeRunLink(link);
+    expect(readRunLink(written)).toEqual(link);
     expect(written.length).toBeLessThan(2000);
   });
 });
 
 describe('a link of version 1', () => {
   it('is read for ever', () => {
-    const { run, made, view, told } = readLink(golden);
+    const { run, made, view, told } = readRunLink(golden);
     const proposal = { time: 700, afterEvents: 63, command: { type: 'propose', to: 'S2', command: { set: ['x', '3'] } } };
     const crash = { time: 720, afterEvents: 71, command: { type: 'crash', node: 'S2' } };
     const drop = { time: 712, afterEvents: 68, command: { type: 'drop', message: 48 } };
@@ -90,7 +90,7 @@ describe('a link of version 1', () => {
   });
 
   it('says whose story it had, and what is compared', async () => {
-    const plain = await linkOf(documents[0]?.text ?? '');
+    const plain = await linkOfScenario(allScenarioDocuments[0]?.text ?? '');
     const view = { speed: null, panel: null, selection: null, compared: null };
     const compared = { options: { preVote: true }, bugs: [] };
     for (const link of [
@@ -98,7 +98,7 @@ describe('a link of version 1', () => {
       { ...plain, view: { ...view, compared }, told: 'scenario/figure-7' },
       { ...plain, view: null },
     ]) {
-      expect(readLink(writeLink(link))).toEqual(link);
+      expect(readRunLink(writeRunLink(link))).toEqual(link);
     }
   });
 
@@ -180,7 +180,7 @@ describe('whatever stands in an address', () => {
       let json = parseJson(goldenJson);
       for (let changes = 1 + nextIntBelow(prng, 3); changes > 0; changes -= 1) json = mutated(json);
       try {
-        readVersion1({ path: 'link', value: json });
+        readRunV1({ path: 'link', value: json });
         runs += 1;
       } catch (error) {
         if (!(error instanceof ScenarioError)) throw new Error(`thrown for ${JSON.stringify(json)}`, { cause: error });
@@ -200,7 +200,7 @@ describe('whatever stands in an address', () => {
       }
       // Half of them claim to be whole.
       const rest = body.join('');
-      found.add(troubleOf(HEAD + (i % 2 === 0 ? sealed(rest) : rest))?.kind ?? 'a run');
+      found.add(troubleOf(HEAD + (i % 2 === 0 ? prependChecksum(rest) : rest))?.kind ?? 'a run');
     }
     expect([...found].sort()).toEqual(['a run', 'altered', 'cutOff', 'impossible']);
   });
@@ -208,7 +208,7 @@ describe('whatever stands in an address', () => {
 
 describe('a run with code', () => {
   const withCode = (code: ClusterCode): LinkContents => {
-    const link = readLink(golden);
+    const link = readRunLink(golden);
     const { setup } = link.run;
     return { ...link, run: { ...link.run, setup: { ...setup, cluster: { ...setup.cluster, code } } } };
   };
@@ -216,8 +216,8 @@ describe('a run with code', () => {
 
   it('costs a link only what differs from the Raft that the editor begins with', () => {
     const link = withCode({ text: WHOLE_RAFT.replace('term <= node', 'term < node') });
-    expect(readLink(writeLink(link))).toEqual(link);
-    expect(writeLink(link).length - golden.length).toBeLessThan(200);
+    expect(readRunLink(writeRunLink(link))).toEqual(link);
+    expect(writeRunLink(link).length - golden.length).toBeLessThan(200);
   });
 
   it('needs that Raft never to change, or links would give other code than was shared', () => {
@@ -226,7 +226,7 @@ describe('a run with code', () => {
 
   it('keeps every character, its nodes and its rule, in a link and in an exported file', () => {
     const link = withCode(odd);
-    expect(readLink(writeLink(link))).toEqual(link);
+    expect(readRunLink(writeRunLink(link))).toEqual(link);
     const file = formatScenario({ version: 1, ...setupToDocument(link.run.setup), steps: [] });
     expect(decodeScenario(file).setup.cluster.code).toEqual(odd);
     expect(file).toContain('\n      "\\t😀",\n');

@@ -15,11 +15,11 @@ import { createHash, hashDigest, hashText } from '../../base/hash.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { type DocumentValue, ScenarioError } from '../../scenarios/decode/reader.ts';
-import { type LinkContents, LinkDefect } from './linkContents.ts';
-import { readVersion1, writeVersion1 } from './version1.ts';
+import { type LinkContents, LinkError } from './linkContents.ts';
+import { readRunV1, writeRunV1 } from './version1.ts';
 
-const NEWEST = 1;
-const SHAPE = /^#v(\d{1,6})\.([a-z]+)\.([\s\S]*)$/;
+const CURRENT_VERSION = 1;
+const LINK_PATTERN = /^#v(\d{1,6})\.([a-z]+)\.([\s\S]*)$/;
 
 /**
  * The kinds of link: `r` a run, `t` a homework task, `a` its answer, `w` a coding task, `c` the code that answers it, and `q` an
@@ -29,32 +29,32 @@ const linkKinds = ['r', 't', 'a', 'w', 'c', 'q'] as const;
 export type LinkKind = (typeof linkKinds)[number];
 
 /** Returns whether a URL fragment (including its `#`) has the form of a share link. The payload is not validated. */
-export function isLink(hash: string): boolean {
-  return SHAPE.test(hash);
+export function isLinkHash(hash: string): boolean {
+  return LINK_PATTERN.test(hash);
 }
 
 /** Returns the kind of content that a link declares, or null if it is not a link or the kind is unknown. */
-export function kindOf(hash: string): LinkKind | null {
-  const kind = SHAPE.exec(hash)?.[2];
+export function linkKindOf(hash: string): LinkKind | null {
+  const kind = LINK_PATTERN.exec(hash)?.[2];
   return linkKinds.find((known) => known === kind) ?? null;
 }
 
 /** Encodes a run as a URL fragment starting with `#`. */
-export function writeLink(link: LinkContents): string {
-  return packLink('r', writeVersion1(link));
+export function writeRunLink(link: LinkContents): string {
+  return packLink('r', writeRunV1(link));
 }
 
 /**
  * Decodes the URL fragment of a link to a run.
  * @throws LinkError if the link is damaged or invalid
  */
-export function readLink(hash: string): LinkContents {
-  return unpackLink(hash, 'r', readVersion1);
+export function readRunLink(hash: string): LinkContents {
+  return unpackLink(hash, 'r', readRunV1);
 }
 
 /** Compresses `contents` into a URL fragment of the given kind, in the newest format version. */
 export function packLink(kind: LinkKind, contents: readonly unknown[]): string {
-  return `#v${NEWEST}.${kind}.${squeeze(JSON.stringify(contents))}`;
+  return `#v${CURRENT_VERSION}.${kind}.${compressPayload(JSON.stringify(contents))}`;
 }
 
 /**
@@ -62,15 +62,15 @@ export function packLink(kind: LinkKind, contents: readonly unknown[]): string {
  * @throws LinkError if the link is damaged, has another kind or version, or is rejected by the parser
  */
 export function unpackLink<T>(hash: string, wanted: LinkKind, contents: (place: DocumentValue) => T): T {
-  const [, version, kind, payload] = SHAPE.exec(hash) ?? [];
-  if (payload === undefined) throw new LinkDefect({ kind: 'noRun' });
-  if (Number(version) !== NEWEST || kind !== wanted) throw new LinkDefect({ kind: 'newer', version: `v${version}.${kind}` });
+  const [, version, kind, payload] = LINK_PATTERN.exec(hash) ?? [];
+  if (payload === undefined) throw new LinkError({ kind: 'noRun' });
+  if (Number(version) !== CURRENT_VERSION || kind !== wanted) throw new LinkError({ kind: 'newer', version: `v${version}.${kind}` });
   // Chat and mail programs often include the punctuation after a link in the link.
-  const text = unsqueeze(payload.replace(/[\s.,;:!?)>\]'"”’]+$/, ''));
+  const text = decompressPayload(payload.replace(/[\s.,;:!?)>\]'"”’]+$/, ''));
   try {
     return contents({ path: 'link', value: parseJson(text) });
   } catch (error) {
-    if (error instanceof ScenarioError) throw new LinkDefect({ kind: 'impossible', defect: error.message });
+    if (error instanceof ScenarioError) throw new LinkError({ kind: 'impossible', defect: error.message });
     throw error;
   }
 }
@@ -97,65 +97,65 @@ const dictionary = [
 // Compression of the payload.
 
 /** Longer payloads are rejected without being decoded. */
-const SQUEEZED_MAX = 200_000;
+const MAX_PAYLOAD_LENGTH = 200_000;
 /** The limit for a link's decompressed size, enough for about 20,000 commands. */
-const TEXT_MAX = 1_000_000;
+const MAX_INFLATED_BYTES = 1_000_000;
 /** The number of checksum characters before the payload. */
-const SUM = 4;
+const CHECKSUM_LENGTH = 4;
 
-const known = strToU8(dictionary);
+const dictionaryBytes = strToU8(dictionary);
 /**
  * The dictionary for links with user code. It starts with the editor's initial Raft source, so that a link pays only for the
  * differences. Deflate measures distances from the dictionary's end, so this one also decodes links that were written with the
  * short dictionary.
  */
-const knownWithCode = strToU8(`"code":{"text":${JSON.stringify(WHOLE_RAFT.split('\n'))}}${dictionary}`);
+const dictionaryWithCodeBytes = strToU8(`"code":{"text":${JSON.stringify(WHOLE_RAFT.split('\n'))}}${dictionary}`);
 /** The output buffer for inflating. It must fit the largest link, so it is allocated on first use and then reused. */
-let room: Uint8Array | null = null;
+let inflateBuffer: Uint8Array | null = null;
 
 /** Deflates `text`, encodes it as base64url and prepends a checksum. */
-export function squeeze(text: string): string {
+export function compressPayload(text: string): string {
   // Links without code use the short dictionary, so that versions of the page without user code can still read them.
-  const words = text.includes('"text":[') ? knownWithCode : known;
-  return sealed(toBase64Url(deflateSync(strToU8(text), { level: 9, dictionary: words })));
+  const presetDictionary = text.includes('"text":[') ? dictionaryWithCodeBytes : dictionaryBytes;
+  return prependChecksum(toBase64Url(deflateSync(strToU8(text), { level: 9, dictionary: presetDictionary })));
 }
 
 /** Prepends the four-character checksum by which a damaged link is detected. */
-export function sealed(body: string): string {
-  return sumOf(body) + body;
+export function prependChecksum(body: string): string {
+  return checksumOf(body) + body;
 }
 
 /**
  * Verifies and decompresses a payload from `compressPayload`.
  * @throws LinkError if it is truncated, altered or too large
  */
-export function unsqueeze(squeezed: string): string {
-  if (squeezed.length > SQUEEZED_MAX) throw new LinkDefect({ kind: 'tooLarge', most: SQUEEZED_MAX });
-  const body = squeezed.slice(SUM);
-  const isWhole = squeezed.slice(0, SUM) === sumOf(body);
-  const bytes = inflated(body);
-  if (bytes === 'ends early') throw new LinkDefect({ kind: 'cutOff' });
-  if (!isWhole || bytes === null) throw new LinkDefect({ kind: 'altered' });
-  if (bytes.length >= TEXT_MAX) throw new LinkDefect({ kind: 'tooLarge', most: TEXT_MAX });
+export function decompressPayload(payload: string): string {
+  if (payload.length > MAX_PAYLOAD_LENGTH) throw new LinkError({ kind: 'tooLarge', most: MAX_PAYLOAD_LENGTH });
+  const body = payload.slice(CHECKSUM_LENGTH);
+  const isIntact = payload.slice(0, CHECKSUM_LENGTH) === checksumOf(body);
+  const bytes = tryInflate(body);
+  if (bytes === 'ends early') throw new LinkError({ kind: 'cutOff' });
+  if (!isIntact || bytes === null) throw new LinkError({ kind: 'altered' });
+  if (bytes.length >= MAX_INFLATED_BYTES) throw new LinkError({ kind: 'tooLarge', most: MAX_INFLATED_BYTES });
   return strFromU8(bytes);
 }
 
 /** Decodes and inflates a payload. Returns 'ends early' if it is truncated, and null if it is not deflate data. */
-function inflated(body: string): Uint8Array | 'ends early' | null {
+function tryInflate(body: string): Uint8Array | 'ends early' | null {
   // Valid base64 never has a length of 4n + 1, so drop the last character of such a truncated payload.
   const bytes = fromBase64Url(body.length % 4 === 1 ? body.slice(0, -1) : body);
   if (bytes === null) return null;
   if (bytes.length === 0) return 'ends early';
-  room ??= new Uint8Array(TEXT_MAX);
+  inflateBuffer ??= new Uint8Array(MAX_INFLATED_BYTES);
   try {
-    return inflateSync(bytes, { out: room, dictionary: knownWithCode });
+    return inflateSync(bytes, { out: inflateBuffer, dictionary: dictionaryWithCodeBytes });
   } catch (error) {
     return error instanceof Error && error.message === 'unexpected EOF' ? 'ends early' : null;
   }
 }
 
 /** Returns 24 bits of the body's hash as four base64url characters. */
-function sumOf(body: string): string {
+function checksumOf(body: string): string {
   const hash = createHash();
   hashText(hash, body);
   const bits = Number.parseInt(hashDigest(hash).slice(0, 6), 16);

@@ -11,7 +11,7 @@ import { currentLeader, displayedTerm } from '../facts/clusterFacts.ts';
 import type { KeptView } from '../page/opening.ts';
 
 /** Why a link cannot be opened. `i18n/en/shareWords.ts` has the message for each reason. */
-export type LinkTrouble =
+export type LinkErrorReason =
   /** The URL contains no link payload. */
   | { readonly kind: 'noRun' }
   /** The link has a version or kind that was not expected, so it presumably comes from a newer version of the page. */
@@ -25,11 +25,11 @@ export type LinkTrouble =
   | { readonly kind: 'impossible'; readonly defect: string };
 
 /** Thrown when a share link cannot be opened. */
-export class LinkDefect extends Error {
+export class LinkError extends Error {
   override readonly name = 'LinkDefect';
 
-  constructor(readonly trouble: LinkTrouble) {
-    super(JSON.stringify(trouble));
+  constructor(readonly reason: LinkErrorReason) {
+    super(JSON.stringify(reason));
   }
 }
 
@@ -40,7 +40,7 @@ export interface LinkContents {
   readonly run: SavedRun;
   readonly made: LinkOrigin;
   /** The view settings to restore, or null to leave the page's view as it is. */
-  readonly view: LinkView | null;
+  readonly view: LinkViewSettings | null;
   /** The name of the built-in run that supplies this run's story, such as `scenario/figure-7`. Null if it has no story. */
   readonly told: string | null;
 }
@@ -50,11 +50,11 @@ export interface LinkOrigin {
   /** The `RUN_VERSION` of the simulation that made the link. */
   readonly core: number;
   /** The fingerprint of the run at its cursor, or null if the link has none. */
-  readonly seen: AuthorView | null;
+  readonly seen: RunFingerprint | null;
 }
 
 /** A summary of the state that a link's author saw. Comparing it after replay shows whether the recipient sees the same run. */
-export interface AuthorView {
+export interface RunFingerprint {
   /** A hash of the newest events up to the cursor, from `hashRecentEvents`. */
   readonly mark: string;
   readonly term: Term;
@@ -63,7 +63,7 @@ export interface AuthorView {
 }
 
 /** The view settings that a link restores, such as the playback speed and the selection. */
-export interface LinkView extends KeptView {
+export interface LinkViewSettings extends KeptView {
   /** The id of the open side panel, if any. */
   readonly panel: string | null;
 }
@@ -74,19 +74,24 @@ export interface LinkView extends KeptView {
  * The page always holds at least this many events before its cursor. Once a replay diverges, it draws different random numbers
  * from then on, so the newest events reveal this as well as the whole trace would.
  */
-const EVENTS = 100;
+const HASHED_EVENTS = 100;
 /** The number of hexadecimal digits of the hash that a link holds. */
-const DIGITS = 6;
+const HASH_DIGITS = 6;
 
 /** Computes the fingerprint of the displayed run at its cursor. */
-export function seenOf(frame: Frame, events: readonly TraceEvent[]): AuthorView {
+export function fingerprintRun(frame: Frame, events: readonly TraceEvent[]): RunFingerprint {
   const commitIndex = Math.max(0, ...frame.nodes.map((node) => node.commitIndex));
-  return { mark: markOf(frame.eventCount, events), term: displayedTerm(frame), commitIndex, leader: currentLeader(frame)?.id ?? null };
+  return {
+    mark: hashRecentEvents(frame.eventCount, events),
+    term: displayedTerm(frame),
+    commitIndex,
+    leader: currentLeader(frame)?.id ?? null,
+  };
 }
 
 /** Returns a short hash of the last `HASHED_EVENTS` events up to and including event `eventCount`. */
-export function markOf(eventCount: EventId, events: readonly TraceEvent[]): string {
+export function hashRecentEvents(eventCount: EventId, events: readonly TraceEvent[]): string {
   const hash = createTraceHash();
-  for (const event of events) if (event.id > eventCount - EVENTS && event.id <= eventCount) hashEvent(hash, event);
-  return traceDigest(hash).slice(0, DIGITS);
+  for (const event of events) if (event.id > eventCount - HASHED_EVENTS && event.id <= eventCount) hashEvent(hash, event);
+  return traceDigest(hash).slice(0, HASH_DIGITS);
 }

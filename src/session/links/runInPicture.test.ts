@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { deflateSync, crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
 import figure7 from '../../scenarios/library/figure-7.json' with { type: 'json' };
-import { readLink, writeLink } from './link.ts';
-import { linkOf } from './runs.testkit.ts';
-import { runIn, withRun } from './runInPicture.ts';
+import { readRunLink, writeRunLink } from './link.ts';
+import { linkOfScenario } from './runs.testkit.ts';
+import { extractRunFromImage, embedRunInPng } from './runInPicture.ts';
 
 /** A part of a PNG file, made by another hand than ours. */
 function part(name: string, data: Uint8Array): Buffer {
@@ -20,21 +20,21 @@ const signature = Buffer.from('\x89PNG\r\n\x1a\n', 'latin1');
 const header = part('IHDR', Buffer.from([0, 0, 0, 1, 0, 0, 0, 1, 8, 0, 0, 0, 0]));
 const rest = Buffer.concat([part('IDAT', deflateSync(Buffer.from([0, 0]))), part('IEND', Buffer.alloc(0))]);
 const plain = Buffer.concat([signature, header, rest]);
-const link = writeLink(await linkOf(JSON.stringify(figure7)));
-const png = withRun(plain, link, 'S1 leads term 1 – “five” nodes.');
+const link = writeRunLink(await linkOfScenario(JSON.stringify(figure7)));
+const png = embedRunInPng(plain, link, 'S1 leads term 1 – “five” nodes.');
 const svg = (metadata: string) =>
   Buffer.from(`<svg xmlns="http://www.w3.org/2000/svg"><metadata>${metadata}</metadata><text>“é”</text></svg>`);
 
 it('a run comes out of a picture as it went in', () => {
   for (const picture of [png, svg(link)]) {
-    const found = runIn(picture);
+    const found = extractRunFromImage(picture);
     expect(found).toBe(link);
-    expect(readLink(found ?? '')).toEqual(readLink(link));
+    expect(readRunLink(found ?? '')).toEqual(readRunLink(link));
   }
 });
 
 it('a description’s control characters stay out of the metadata', () => {
-  expect(Buffer.from(withRun(plain, link, 'a\u0000b\u001bc')).includes('a\uFFFDb\uFFFDc')).toBe(true);
+  expect(Buffer.from(embedRunInPng(plain, link, 'a\u0000b\u001bc')).includes('a\uFFFDb\uFFFDc')).toBe(true);
 });
 
 it('a PNG file stays one: every part has its length and its checksum', () => {
@@ -55,7 +55,7 @@ it.each([
   ['zTXt', Buffer.concat([Buffer.from('Raft Playground run\0\0'), zlibSync(Buffer.from(link))])],
   ['iTXt', Buffer.concat([Buffer.from('Raft Playground run\0\x01\0en\0\0'), zlibSync(Buffer.from(link))])],
 ])('another program may have written our text anew as %s', (name, data) => {
-  expect(runIn(Buffer.concat([signature, header, part(name, data), rest]))).toBe(link);
+  expect(extractRunFromImage(Buffer.concat([signature, header, part(name, data), rest]))).toBe(link);
 });
 
 it('a picture without a run holds none', () => {
@@ -67,13 +67,13 @@ it('a picture without a run holds none', () => {
     Buffer.from([0xff, 0xd8, 0xff]),
     Buffer.alloc(0),
   ]) {
-    expect(runIn(picture)).toBeNull();
+    expect(extractRunFromImage(picture)).toBeNull();
   }
 });
 
 it('any bytes are read to an end: cut off, changed or random', () => {
   const isRead = (bytes: Uint8Array): boolean => {
-    const found = runIn(bytes);
+    const found = extractRunFromImage(bytes);
     return found === null || found.startsWith('#v');
   };
   for (let end = 0; end <= png.length; end += 1) expect(isRead(png.subarray(0, end))).toBe(true);

@@ -12,14 +12,14 @@ import { openScenario } from '../engine/scenarioRun.ts';
 import { TestPage } from '../engine/page.testkit.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
 import { firstRun } from '../page/opening.ts';
-import { readLink, writeLink } from './link.ts';
-import { type LinkContents, seenOf } from './linkContents.ts';
+import { readRunLink, writeRunLink } from './link.ts';
+import { type LinkContents, fingerprintRun } from './linkContents.ts';
 
 /** Every built-in scenario: the library, the known bugs and the comparisons. */
-export const documents = [...libraryScenarios, ...zooScenarios, ...comparisonPresets];
+export const allScenarioDocuments = [...libraryScenarios, ...zooScenarios, ...comparisonPresets];
 
 /** A test page that records its run, so that it can produce a share link. */
-export class KeepingPage extends TestPage {
+export class LinkTestPage extends TestPage {
   readonly #keeper = new RunKeeper();
 
   override applyUpdate(update: EngineUpdate): EngineUpdate {
@@ -37,7 +37,7 @@ export class KeepingPage extends TestPage {
     const branches = run.branches.map(({ marks: _, ...branch }) => branch);
     return {
       run: { ...run, branches },
-      made: { core: RUN_VERSION, seen: seenOf(frame, events) },
+      made: { core: RUN_VERSION, seen: fingerprintRun(frame, events) },
       view: { speed: 1 / 20, panel: 'logs', selection, compared: null },
       told: null,
     };
@@ -45,31 +45,31 @@ export class KeepingPage extends TestPage {
 }
 
 /** Plays a scenario document to its end, and returns the contents of a link to that run. */
-export async function linkOf(text: string): Promise<LinkContents> {
-  const page = new KeepingPage();
+export async function linkOfScenario(text: string): Promise<LinkContents> {
+  const page = new LinkTestPage();
   page.applyUpdate(await openScenario(page.engine, text, kindOnlyFormatter));
   page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   return page.link;
 }
 
 /** Returns the link contents for a simulated lecture: 60 actions over 15 minutes at 1/20 speed, one of which starts a branch. */
-export async function linkOfLesson(): Promise<LinkContents> {
-  const page = new KeepingPage();
+export async function linkOfLongLecture(): Promise<LinkContents> {
+  const page = new LinkTestPage();
   await page.open(firstRun);
   const prng = createPrng(15);
   const lastsMs = (15 * 60_000) / 20;
-  const acts = 60;
-  for (let act = 1; act <= acts; act += 1) {
-    await page.play((lastsMs * (act - nextIntBelow(prng, 1000) / 1000)) / acts);
+  const actionCount = 60;
+  for (let act = 1; act <= actionCount; act += 1) {
+    await page.play((lastsMs * (act - nextIntBelow(prng, 1000) / 1000)) / actionCount);
     // The lecturer goes back in time once, half-way through.
-    if (act === acts / 2) page.applyUpdate(await page.engine.seekEvent(page.state.frame.eventCount - 40));
-    await page.command(nextAct(page, prng, act), page.state.frame.time);
+    if (act === actionCount / 2) page.applyUpdate(await page.engine.seekEvent(page.state.frame.eventCount - 40));
+    await page.command(nextAction(page, prng, act), page.state.frame.time);
   }
   return page.link;
 }
 
 /** Picks a typical action for a demonstration: a write, crash, restart, dropped message, partition or heal. */
-function nextAct({ state: { frame } }: KeepingPage, prng: Prng, act: number): RunCommand {
+function nextAction({ state: { frame } }: LinkTestPage, prng: Prng, act: number): RunCommand {
   const node = frame.nodes[nextIntBelow(prng, frame.nodes.length)]?.id ?? 'S1';
   const down = frame.nodes.find(({ status }) => status === 'down');
   const message = frame.inFlight[0];
@@ -90,26 +90,26 @@ function nextAct({ state: { frame } }: KeepingPage, prng: Prng, act: number): Ru
 }
 
 /** Encodes the page's run as a link, reopens it, and describes the first difference from the original. Null if there is none. */
-export async function differenceWhenLinked(page: KeepingPage): Promise<string | null> {
+export async function findRoundTripDifference(page: LinkTestPage): Promise<string | null> {
   const { link } = page;
-  const written = writeLink(link);
-  const read = readLink(written);
+  const written = writeRunLink(link);
+  const read = readRunLink(written);
   const different = textDifference(JSON.stringify(link), JSON.stringify(read));
   if (different !== null) return `of its link ${written} ${different}`;
   const again = new TestPage();
   again.applyUpdate(await again.engine.reopen(read.run));
   const seen = ({ state: { frame, events } }: TestPage): string =>
-    JSON.stringify([frame.eventCount, frame.time, frame.branch, seenOf(frame, events), frame.branches]);
+    JSON.stringify([frame.eventCount, frame.time, frame.branch, fingerprintRun(frame, events), frame.branches]);
   const shown = textDifference(seen(page), seen(again));
   return shown === null ? null : `what its link ${written} shows ${shown}`;
 }
 
-const AROUND = 100;
+const CONTEXT_CHARS = 100;
 
 /** Shows both texts around their first difference. Null if they are equal. */
 function textDifference(was: string, is: string): string | null {
   if (was === is) return null;
   const at = Array.from(was).findIndex((character, i) => character !== is[i]);
-  const [before, after] = [was, is].map((text) => text.slice(Math.max(0, at - AROUND), at + AROUND));
+  const [before, after] = [was, is].map((text) => text.slice(Math.max(0, at - CONTEXT_CHARS), at + CONTEXT_CHARS));
   return `was …${before}… and is …${after}…`;
 }

@@ -33,15 +33,15 @@ import type { Selection } from '../contract/cluster.ts';
 import type { SetupChange } from '../contract/comparing.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../contract/pageState.ts';
-import type { AuthorView, LinkContents, LinkView } from './linkContents.ts';
+import type { RunFingerprint, LinkContents, LinkViewSettings } from './linkContents.ts';
 
-const TEXT_MAX = 200;
+const MAX_TEXT_LENGTH = 200;
 
-export function writeVersion1({ run, made, view, told }: LinkContents): readonly unknown[] {
+export function writeRunV1({ run, made, view, told }: LinkContents): readonly unknown[] {
   const { setup, title, branches, branch, events, time } = run;
   const { mark = null, term = null, leader = null, commitIndex = null } = made.seen ?? {};
-  const moment = trimmed([branch, events, Math.round(time * 1000), mark, term, commitIndex, leader], 0);
-  return trimmed(
+  const moment = trimTrailingDefaults([branch, events, Math.round(time * 1000), mark, term, commitIndex, leader], 0);
+  return trimTrailingDefaults(
     [made.core, title, setupToDocument(setup), writeBranches(branches), moment, view === null ? null : writeView(view), told],
     null,
   );
@@ -51,15 +51,15 @@ export function writeVersion1({ run, made, view, told }: LinkContents): readonly
  * Parses and validates the JSON of a version 1 link to a run.
  * @throws `ScenarioDefect` with the path of the invalid part
  */
-export function readVersion1(place: DocumentValue): LinkContents {
-  const { at } = elements(place, 'a run', 7);
+export function readRunV1(place: DocumentValue): LinkContents {
+  const { at } = readTuple(place, 'a run', 7);
   const setup = readSetup(readFields(at(2, 'setup'), SETUP_KEYS));
   const branches = readBranches(at(3, 'branches'), setup);
-  const moment = elements(at(4, 'moment'), 'a moment', 7);
+  const moment = readTuple(at(4, 'moment'), 'a moment', 7);
   const branch = readInteger(moment.at(0, 'moment, branch', 0), 'a branch', { low: 0, high: branches.length - 1 });
   const shown = branches[branch];
   if (shown === undefined) return rejectValue(at(3, 'branches'), 'at least one branch');
-  const ids = idsAfter(setup, shown.commands);
+  const ids = nodeIdsAfterCommands(setup, shown.commands);
   const events = readInteger(moment.at(1, 'moment, events', 0), 'a number of events (where its branch ends)', {
     low: 0,
     high: shown.endEvents,
@@ -69,20 +69,20 @@ export function readVersion1(place: DocumentValue): LinkContents {
       low: 0,
       high: Math.round(shown.endTime * 1000),
     }) / 1000;
-  const title = readNullable(at(1, 'title'), (text) => readText(text, 'a title', TEXT_MAX));
+  const title = readNullable(at(1, 'title'), (text) => readText(text, 'a title', MAX_TEXT_LENGTH));
   const run: SavedRun = { setup, title, story: null, branches, branch, time, events };
   const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: MAX_DOCUMENT_NUMBER });
   return {
     run,
-    made: { core, seen: readSeen(moment, ids) },
+    made: { core, seen: readFingerprint(moment, ids) },
     view: readNullable(at(5, 'view'), (view) => readView(view, ids)),
-    told: readNullable(at(6, 'story'), (told) => readText(told, 'the name of a run', TEXT_MAX)),
+    told: readNullable(at(6, 'story'), (told) => readText(told, 'the name of a run', MAX_TEXT_LENGTH)),
   };
 }
 
-function readSeen({ at }: Elements, ids: readonly NodeId[]): AuthorView | null {
+function readFingerprint({ at }: TupleReader, ids: readonly NodeId[]): RunFingerprint | null {
   return readNullable(at(3, 'moment, mark'), (mark) => ({
-    mark: readText(mark, 'the mark of a trace', TEXT_MAX),
+    mark: readText(mark, 'the mark of a trace', MAX_TEXT_LENGTH),
     term: readInteger(at(4, 'moment, term', 0), 'a term', { low: 0, high: MAX_DOCUMENT_NUMBER }),
     commitIndex: readInteger(at(5, 'moment, commit index', 0), 'an index', { low: 0, high: MAX_DOCUMENT_NUMBER }),
     leader: readNullable(at(6, 'moment, leader'), (id) => readKnownNodeId(id, ids)),
@@ -92,13 +92,13 @@ function readSeen({ at }: Elements, ids: readonly NodeId[]): AuthorView | null {
 // Helpers for positional arrays.
 
 /** Drops the trailing elements that are null, an empty array or `defaultValue`. The reader restores them as defaults. */
-export function trimmed(values: readonly unknown[], nothing: unknown): readonly unknown[] {
-  const last = values.findLastIndex((value) => value !== null && value !== nothing && !(Array.isArray(value) && value.length === 0));
+export function trimTrailingDefaults(values: readonly unknown[], defaultValue: unknown): readonly unknown[] {
+  const last = values.findLastIndex((value) => value !== null && value !== defaultValue && !(Array.isArray(value) && value.length === 0));
   return values.slice(0, last + 1);
 }
 
 /** Reads the elements of a positional array in a link. */
-export interface Elements {
+export interface TupleReader {
   /** Returns the element at `index`, labelled `path` for error messages. An absent element has the value `missing`, or else null. */
   at(index: number, path: string, missing?: number): DocumentValue;
 }
@@ -107,25 +107,25 @@ export interface Elements {
  * Checks that `place` is null or an array of at most `maxLength` elements, and returns a reader for them. `what` names the array
  * in error messages.
  */
-export function elements(place: DocumentValue, what: string, most: number): Elements {
-  const list = place.value === null ? [] : readList(place, what, most);
+export function readTuple(place: DocumentValue, what: string, maxLength: number): TupleReader {
+  const list = place.value === null ? [] : readList(place, what, maxLength);
   return { at: (index, path, missing) => ({ path, value: list[index]?.value ?? missing ?? null }) };
 }
 
 // The view settings: `[speed, panel, selection, comparison]`.
 
-const PANEL_MAX = 40;
+const MAX_PANEL_ID_LENGTH = 40;
 const SELECTIONS = listUnionMembers<Selection['kind']>({ node: true, message: true, entry: true, event: true, link: true });
 
-function writeView({ speed, panel, selection, compared }: LinkView): readonly unknown[] {
-  return trimmed([writeSpeed(speed), panel, selection === null ? null : writeSelection(selection), compared], null);
+function writeView({ speed, panel, selection, compared }: LinkViewSettings): readonly unknown[] {
+  return trimTrailingDefaults([writeSpeed(speed), panel, selection === null ? null : writeSelection(selection), compared], null);
 }
 
-function readView(place: DocumentValue, ids: readonly NodeId[]): LinkView {
-  const { at } = elements(place, 'a view', 4);
+function readView(place: DocumentValue, ids: readonly NodeId[]): LinkViewSettings {
+  const { at } = readTuple(place, 'a view', 4);
   return {
     speed: readSpeed(at(0, 'speed')),
-    panel: readNullable(at(1, 'panel'), (panel) => readText(panel, 'a panel', PANEL_MAX)),
+    panel: readNullable(at(1, 'panel'), (panel) => readText(panel, 'a panel', MAX_PANEL_ID_LENGTH)),
     selection: readNullable(at(2, 'selection'), (selection) => readSelection(selection, ids)),
     compared: readNullable(at(3, 'comparison'), readChange),
   };
@@ -170,7 +170,7 @@ function writeSelection(selection: Selection): readonly unknown[] {
 }
 
 function readSelection(place: DocumentValue, ids: readonly NodeId[]): Selection {
-  const { at } = elements(place, 'what is selected', 3);
+  const { at } = readTuple(place, 'what is selected', 3);
   const node = (index: number): NodeId => readKnownNodeId(at(index, 'selection'), ids);
   const number = (index: number, high = MAX_DOCUMENT_NUMBER): number => readInteger(at(index, 'selection'), 'a number', { low: 1, high });
   const kind = readEnum(at(0, 'selection'), SELECTIONS);
@@ -192,7 +192,7 @@ function readSelection(place: DocumentValue, ids: readonly NodeId[]): Selection 
 
 /** Parses one command. `message` is the id to which the command's relative message id is added. */
 function readCommand(place: DocumentValue, message: MessageId, context: StepContext): RunCommand {
-  const step = readStep({ ...place, value: countedFrom(message, place.value) }, context);
+  const step = readStep({ ...place, value: withAbsoluteMessageId(message, place.value) }, context);
   if (step.kind === 'command') return step.command;
   const about = step.kind === 'messages' ? step.filter.id : null;
   if (step.kind !== 'messages' || about === null) return rejectValue(place, 'a command');
@@ -201,7 +201,7 @@ function readCommand(place: DocumentValue, message: MessageId, context: StepCont
 }
 
 /** Converts the relative message id in a step, if it has one, to an absolute id. */
-function countedFrom(message: MessageId, step: Json | undefined): Json | undefined {
+function withAbsoluteMessageId(message: MessageId, step: Json | undefined): Json | undefined {
   if (!isObject(step)) return step;
   return Object.fromEntries(
     Object.entries(step).map(([key, value]) => [
@@ -222,28 +222,28 @@ function isObject(value: Json | undefined): value is { readonly [key: string]: J
 // identical text, which compresses well. For example, commands at 100, 200 and 300 ms are each written with the time 100000.
 
 /** Far more branches than a user could tell apart. */
-const BRANCHES_MAX = 1000;
-const MICROS = { low: 0, high: MAX_DOCUMENT_NUMBER * 1000 };
-const EVENTS = { low: 0, high: EVENTS_MAX };
+const MAX_BRANCHES = 1000;
+const MICROS_RANGE = { low: 0, high: MAX_DOCUMENT_NUMBER * 1000 };
+const EVENTS_RANGE = { low: 0, high: EVENTS_MAX };
 
 /** The position after a command, relative to which the next command is encoded. */
-interface Stand {
+interface DeltaBase {
   readonly micros: number;
   readonly events: EventId;
   /** The id of the last message that a command targeted. */
   readonly message: MessageId;
 }
 
-function follow(stand: Stand, { time, afterEvents, command }: RecordedCommand): Stand {
-  return { micros: Math.round(time * 1000), events: afterEvents + 1, message: 'message' in command ? command.message : stand.message };
+function advanceBase(base: DeltaBase, { time, afterEvents, command }: RecordedCommand): DeltaBase {
+  return { micros: Math.round(time * 1000), events: afterEvents + 1, message: 'message' in command ? command.message : base.message };
 }
 
-function standAfter(commands: readonly RecordedCommand[]): Stand {
-  return commands.reduce(follow, { micros: 0, events: 0, message: 0 });
+function baseAfter(commands: readonly RecordedCommand[]): DeltaBase {
+  return commands.reduce(advanceBase, { micros: 0, events: 0, message: 0 });
 }
 
 /** Returns the ids of the initial nodes, and of the nodes that these commands add. */
-export function idsAfter({ cluster }: RunSetup, commands: readonly RecordedCommand[]): NodeId[] {
+export function nodeIdsAfterCommands({ cluster }: RunSetup, commands: readonly RecordedCommand[]): NodeId[] {
   const added = commands.flatMap(({ command }) => (command.type === 'addNode' ? [command.node] : []));
   return [...cluster.nodes.map(({ id }) => id), ...added];
 }
@@ -252,29 +252,29 @@ function writeBranches(branches: readonly SavedBranch[]): readonly unknown[] {
   return branches.map(({ commands, partedAfter, endTime, endEvents }, place) => {
     const parted = commands.findIndex(({ afterEvents }) => afterEvents >= partedAfter);
     const shared = place === 0 ? 0 : parted < 0 ? commands.length : parted;
-    const from = branches.slice(0, place).findIndex((other) => sameStart(other.commands, commands, shared));
-    let stand = standAfter(from < 0 ? [] : commands.slice(0, shared));
+    const from = branches.slice(0, place).findIndex((other) => haveSamePrefix(other.commands, commands, shared));
+    let base = baseAfter(from < 0 ? [] : commands.slice(0, shared));
     const rows = commands.slice(from < 0 ? 0 : shared).map((recorded) => {
-      const row = writeRow(recorded, stand);
-      stand = follow(stand, recorded);
+      const row = writeRow(recorded, base);
+      base = advanceBase(base, recorded);
       return row;
     });
-    return [rows, Math.round(endTime * 1000) - stand.micros, endEvents - stand.events, ...(place === 0 ? [] : [from, shared])];
+    return [rows, Math.round(endTime * 1000) - base.micros, endEvents - base.events, ...(place === 0 ? [] : [from, shared])];
   });
 }
 
-function writeRow({ time, afterEvents, command }: RecordedCommand, { micros, events, message }: Stand): readonly unknown[] {
+function writeRow({ time, afterEvents, command }: RecordedCommand, { micros, events, message }: DeltaBase): readonly unknown[] {
   const step = commandToStep('message' in command ? { ...command, message: command.message - message } : command);
   return [Math.round(time * 1000) - micros, afterEvents - events, step];
 }
 
-function sameStart(a: readonly RecordedCommand[], b: readonly RecordedCommand[], length: number): boolean {
+function haveSamePrefix(a: readonly RecordedCommand[], b: readonly RecordedCommand[], length: number): boolean {
   return a.length >= length && JSON.stringify(a.slice(0, length)) === JSON.stringify(b.slice(0, length));
 }
 
 function readBranches(place: DocumentValue, setup: RunSetup): SavedBranch[] {
   const read: SavedBranch[] = [];
-  for (const at of readList(place, 'a list of branches', BRANCHES_MAX)) read.push(readBranch(at, setup, read));
+  for (const at of readList(place, 'a list of branches', MAX_BRANCHES)) read.push(readBranch(at, setup, read));
   return read;
 }
 
@@ -291,32 +291,36 @@ function readBranch(place: DocumentValue, setup: RunSetup, others: readonly Save
       ? 0
       : readInteger({ ...sharing, path: name }, 'a number of shared commands', { low: 0, high: known?.length ?? MAX_DOCUMENT_NUMBER });
   const commands = known?.slice(0, shared) ?? [];
-  const ids = idsAfter(setup, commands);
-  let stand = standAfter(commands);
+  const ids = nodeIdsAfterCommands(setup, commands);
+  let base = baseAfter(commands);
   for (const row of readList(rows, 'a list of commands')) {
-    const recorded = readRow({ ...row, path: `${name}, command ${commands.length + 1}` }, stand, {
+    const recorded = readRow({ ...row, path: `${name}, command ${commands.length + 1}` }, base, {
       ids,
       mode: setup.network.mode,
       time: 0,
     });
     commands.push(recorded);
-    stand = follow(stand, recorded);
+    base = advanceBase(base, recorded);
   }
-  const endTime = (stand.micros + readInteger({ ...micros, path: `${name}, end` }, 'microseconds', MICROS)) / 1000;
+  const endTime = (base.micros + readInteger({ ...micros, path: `${name}, end` }, 'microseconds', MICROS_RANGE)) / 1000;
   // The value is -1 if the event of the branch's last command has not happened yet.
   const endEvents =
-    stand.events + readInteger({ ...events, path: `${name}, end` }, 'a number of events', { low: -1, high: EVENTS_MAX - stand.events });
+    base.events + readInteger({ ...events, path: `${name}, end` }, 'a number of events', { low: -1, high: EVENTS_MAX - base.events });
   const own = id === 0 ? null : (commands[shared] ?? { time: endTime, afterEvents: endEvents, command: null });
   return { id, partedAt: own?.time ?? 0, partedAfter: own?.afterEvents ?? 0, endTime, endEvents, begunBy: own?.command ?? null, commands };
 }
 
-function readRow(place: DocumentValue, { micros, events, message }: Stand, context: Parameters<typeof readCommand>[2]): RecordedCommand {
+function readRow(
+  place: DocumentValue,
+  { micros, events, message }: DeltaBase,
+  context: Parameters<typeof readCommand>[2],
+): RecordedCommand {
   const [time, after, step] = readList(place, 'a command with its time', 3);
   if (time === undefined || after === undefined || step === undefined) return rejectValue(place, 'a command with its time');
   const at = (part: DocumentValue): DocumentValue => ({ ...part, path: place.path });
   return {
-    time: (micros + readInteger(at(time), 'microseconds', MICROS)) / 1000,
-    afterEvents: events + readInteger(at(after), 'a number of events', { ...EVENTS, high: EVENTS_MAX - events }),
+    time: (micros + readInteger(at(time), 'microseconds', MICROS_RANGE)) / 1000,
+    afterEvents: events + readInteger(at(after), 'a number of events', { ...EVENTS_RANGE, high: EVENTS_MAX - events }),
     command: readCommand(at(step), message, context),
   };
 }

@@ -9,8 +9,8 @@ import { expect, it } from 'vitest';
 import { TestPage } from '../../session/engine/page.testkit.ts';
 import { gradeRunAnswer } from '../../session/homework/judgeAnswer.ts';
 import { readAnswerLink } from '../../session/homework/taskLinks.ts';
-import { readLink } from '../../session/links/link.ts';
-import { seenOf } from '../../session/links/linkContents.ts';
+import { readRunLink } from '../../session/links/link.ts';
+import { fingerprintRun } from '../../session/links/linkContents.ts';
 import { readKept } from '../../session/page/storage/readKept.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 
@@ -20,7 +20,7 @@ it.each([
   ['snapshot after snapshot', snapshots],
   ['a late reply from an earlier membership', rejoin],
 ])('a link to a run with %s opens whole, and can be told from what its author saw', async (_fault, address) => {
-  const { run, made } = readLink(address);
+  const { run, made } = readRunLink(address);
   const commands = run.branches[0]?.commands ?? [];
   const page = new TestPage();
   page.applyUpdate(await page.engine.reopen(run));
@@ -29,7 +29,7 @@ it.each([
   expect(page.engine.simulation.commandsDone).toBe(commands.length);
   // The page compares these to say that another version of the core made the link.
   expect(made.core).toBeLessThan(RUN_VERSION);
-  expect(seenOf(frame, events).mark).not.toBe(made.seen?.mark);
+  expect(fingerprintRun(frame, events).mark).not.toBe(made.seen?.mark);
   const [a, , c] = frame.nodes.map(({ commitIndex }) => commitIndex);
   expect((a ?? Infinity) - (c ?? 0)).toBeLessThanOrEqual(1);
 });

@@ -14,9 +14,9 @@ import { gradeRunAnswer } from '../../session/homework/judgeAnswer.ts';
 import type { HomeworkRun } from '../../session/homework/task.ts';
 import { readKept } from '../../session/page/storage/readKept.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from '../../session/homework/taskLinks.ts';
-import { readLink, unsqueeze, writeLink } from '../../session/links/link.ts';
-import { seenOf } from '../../session/links/linkContents.ts';
-import { runIn } from '../../session/links/runInPicture.ts';
+import { readRunLink, decompressPayload, writeRunLink } from '../../session/links/link.ts';
+import { fingerprintRun } from '../../session/links/linkContents.ts';
+import { extractRunFromImage } from '../../session/links/runInPicture.ts';
 import { type ClientSettings, defaultClient } from '../../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultOptions } from '../../trace/run.ts';
@@ -75,11 +75,11 @@ async function markOf({ run }: HomeworkRun): Promise<string> {
   page.applyUpdate(await page.engine.reopen(run));
   const { frame, events } = page.state;
   expect([frame.time, frame.branches.length]).toEqual([run.time, run.branches.length]);
-  return seenOf(frame, events).mark;
+  return fingerprintRun(frame, events).mark;
 }
 
 /** What an address holds, as text. */
-const heldBy = (address: string): unknown => JSON.parse(unsqueeze(address.replace(/^#v1\.[a-z]\./, '')));
+const heldBy = (address: string): unknown => JSON.parse(decompressPayload(address.replace(/^#v1\.[a-z]\./, '')));
 
 /** With how it ended. */
 interface EarlierDocument {
@@ -125,9 +125,9 @@ describe.each(sampleOf(documents, 20).map((each) => [each.document.name, each] a
 
 it('a link opens the run that was shared', async () => {
   for (const address of sampleOf(linesOf('links.txt'), 3)) {
-    const link = readLink(address);
+    const link = readRunLink(address);
     expect(await markOf(link), address).toBe(link.made.seen?.mark);
-    expect(heldBy(writeLink(link))).toEqual(heldBy(address));
+    expect(heldBy(writeRunLink(link))).toEqual(heldBy(address));
   }
 });
 
@@ -136,7 +136,7 @@ it.each([
   ['more', -1],
 ])('a core that makes an event %s than the one that recorded a run comes to all its commands, at their times', async (_, by) => {
   for (const address of sampleOf(linesOf('links.txt'), 3)) {
-    const { run } = readLink(address);
+    const { run } = readRunLink(address);
     const [branch] = run.branches;
     if (branch === undefined || run.branches.length > 1) continue;
     const commands = branch.commands.map((recorded, i) => (i === 0 ? recorded : { ...recorded, afterEvents: recorded.afterEvents + by }));
@@ -172,7 +172,7 @@ it('an answer passes, with the seed that its name had', () => {
 
 it('a picture has its run', () => {
   const [first, second] = linesOf('links.txt');
-  expect([runIn(bytesOf('run.png')), runIn(bytesOf('run.svg'))]).toEqual([first, second]);
+  expect([extractRunFromImage(bytesOf('run.png')), extractRunFromImage(bytesOf('run.svg'))]).toEqual([first, second]);
 });
 
 it('a run that the browser kept goes on where it was left', async () => {

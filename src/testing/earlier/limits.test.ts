@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { HomeworkTask } from '../../session/homework/task.ts';
 import { readTaskLink, writeTaskLink } from '../../session/homework/taskLinks.ts';
-import { readLink, writeLink } from '../../session/links/link.ts';
+import { readRunLink, writeRunLink } from '../../session/links/link.ts';
 import * as limits from '../../trace/inputLimits.ts';
 
 const text = (length: number): string => 'a'.repeat(length);
@@ -58,7 +58,7 @@ it('links and tasks', () => {
   const made = { core: 4, seen: null };
   const run = { setup, title: text(200), story: null, branches: [branch, ...others], branch: 999, time: most, events: 5_000_000 };
   const link = { run, made, view: { speed: 0.001, panel: text(40), selection: null, compared: null }, told: text(200) };
-  expect(readLink(writeLink(link))).toEqual(link);
+  expect(readRunLink(writeRunLink(link))).toEqual(link);
   const task: HomeworkTask = {
     title: text(80),
     text: text(1000),

@@ -17,7 +17,7 @@ import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { readLink } from '../../session/links/link.ts';
+import { readRunLink } from '../../session/links/link.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
@@ -163,7 +163,7 @@ describe('the command', () => {
     );
     expect(code).toBe(1);
     expect(said).toContain(`Your line ${lineWith(WHOLE_RAFT, 'isFree && isUpToDate')} did it.`);
-    expect(readLink(out.trim()).run.setup.cluster.code?.text).toBe(text);
+    expect(readRunLink(out.trim()).run.setup.cluster.code?.text).toBe(text);
   });
 
   it('passes when nothing is wrong, and shares seeds among shards', async () => {

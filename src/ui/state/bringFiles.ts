@@ -5,7 +5,7 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findSubmissions } from '../../session/homework/batch.ts';
-import { isPng, runIn } from '../../session/links/runInPicture.ts';
+import { isPng, extractRunFromImage } from '../../session/links/runInPicture.ts';
 import { whileBusy } from '../../session/page/busy.ts';
 import { KEPT_HEAD, readKept } from '../../session/page/storage/readKept.ts';
 import { openLeft } from '../../session/page/opening.ts';
@@ -43,7 +43,7 @@ const READ_MAX = 20_000_000;
 async function bringPicture(page: Page, file: File): Promise<boolean> {
   if (!(await isPicture(file))) return false;
   await whileBusy(page.store, async () => {
-    const run = runIn(new Uint8Array(await file.slice(0, READ_MAX).arrayBuffer()));
+    const run = extractRunFromImage(new Uint8Array(await file.slice(0, READ_MAX).arrayBuffer()));
     if (run === null) page.notify('info', (await loadWords('asked')).pictures.noRun);
     else await openAddress(page, run);
   });

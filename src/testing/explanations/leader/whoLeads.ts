@@ -6,7 +6,7 @@ import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts'
 import { buildNodeView } from '../../../session/facts/stageFacts.ts';
 import { nodesForGlossaryTerm } from '../../../session/facts/bookFacts.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { seenOf } from '../../../session/links/linkContents.ts';
+import { fingerprintRun } from '../../../session/links/linkContents.ts';
 import { membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import { appWords } from '../../../i18n/en/appWords.ts';
 import { compareWords } from '../../../i18n/en/compareWords.ts';
@@ -28,7 +28,7 @@ export function whoLeads(frame: Frame, options: RaftOptions): Readonly<Record<st
     .join(' ');
   const tab = appWords.documentTitle(documentTitleFacts({ phase: 'ready', trouble: null, frame: { ...frame, invariants: [] } }));
   const row = compareMetrics(frame, frame).find(({ id }) => id === 'leader')?.a;
-  const { leader, term } = seenOf(frame, []);
+  const { leader, term } = fingerprintRun(frame, []);
   const views = {
     'the top bar': leaders.length === 0 ? 'none' : `${leaders.join(', ')}${isLeaderBlocked(frame) ? `, ${appWords.facts.hindered}` : ''}`,
     'the headline': inSentence(title),

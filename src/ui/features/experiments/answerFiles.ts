@@ -3,7 +3,7 @@
  * definition as JSON. Images embed a link to the experiment.
  */
 import { experimentDocuments } from '../../../experiments/askLibrary.ts';
-import { withRun } from '../../../session/links/runInPicture.ts';
+import { embedRunInPng } from '../../../session/links/runInPicture.ts';
 import { experimentLink } from '../../../session/experiments/asking.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
@@ -49,7 +49,7 @@ export async function saveAnswer(format: (typeof answerFormats)[number], form: P
   sheet.draw(ctx);
   const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
   if (drawn === null) throw new Error('the browser has no room for it');
-  return saveFile(new Blob([withRun(new Uint8Array(await drawn.arrayBuffer()), link, headline)], { type: 'image/png' }), name);
+  return saveFile(new Blob([embedRunInPng(new Uint8Array(await drawn.arrayBuffer()), link, headline)], { type: 'image/png' }), name);
 }
 
 /** Returns the experiment's JSON document with the user's values in its fields. */

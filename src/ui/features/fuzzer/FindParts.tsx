@@ -8,7 +8,7 @@ import { findBug } from '../../../bugs/zoo.ts';
 import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/huntFind.ts';
 import { formatScenario } from '../../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../../session/driving/testText.ts';
-import { linkOfFind } from '../../../session/links/findExports.ts';
+import { counterexampleToLink } from '../../../session/links/findExports.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
@@ -165,7 +165,7 @@ export function KeepMenu({ find, label }: { find: FuzzCounterexample; label: str
     );
   const scenario = (): string => formatScenario({ ...find.scenario, name, description: plainText(words.harm(find)) });
   const entries: MenuAction[] = [
-    { label: words.find.copyLink, run: () => copy(new URL(linkOfFind(find, name), location.href).href) },
+    { label: words.find.copyLink, run: () => copy(new URL(counterexampleToLink(find, name), location.href).href) },
     { label: words.find.download, run: () => saveScenario(scenario(), scenarioFileName(name, find.run.seed)) },
     { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(find, name)) },
   ];

@@ -13,7 +13,7 @@ import {
 } from '../../../fuzzer/huntFind.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { runOfFind } from '../../../session/links/findExports.ts';
+import { counterexampleToSavedRun } from '../../../session/links/findExports.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { type JobEnd, startJob } from '../../../session/sandbox/jobs.ts';
 import type { RunSetup } from '../../../trace/run.ts';
@@ -137,7 +137,7 @@ export async function showFind(page: Page, find: FuzzCounterexample, title: stri
   const { code } = find.run.cluster;
   if (code !== undefined) trustCode(code.text);
   page.endComparison();
-  if (!(await opened(page, async () => (await page.openSavedRun(runOfFind(find, title))) === null))) return false;
+  if (!(await opened(page, async () => (await page.openSavedRun(counterexampleToSavedRun(find, title))) === null))) return false;
   huntStore.setState({ left: before });
   stage({ find, isWithout: false });
   return true;

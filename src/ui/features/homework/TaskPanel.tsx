@@ -16,7 +16,7 @@ import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../sess
 import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
 import type { GoalStatus } from '../../../session/lessons/practice.ts';
 import { conditionContextOf } from '../../../session/lessons/holds.ts';
-import { LinkDefect } from '../../../session/links/linkContents.ts';
+import { LinkError } from '../../../session/links/linkContents.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
@@ -186,7 +186,7 @@ function useAnswerSoFar(task: HomeworkTask, name: string, ticks: string, handed:
       return answerNow(page, task, name);
     } catch (error) {
       // A run that is too large for a link has no verdict.
-      if (error instanceof LinkDefect) return null;
+      if (error instanceof LinkError) return null;
       throw error;
     }
     // `deciding`, `ticks` and `submitted` signal changes to the run, which is read from the page.
@@ -307,7 +307,7 @@ function useTask(): TaskView | null {
       return { mark, task: readTaskLink(mark.link), answer: mark.answer === null ? null : readAnswerLink(mark.answer) };
     } catch (error) {
       // The run was saved by another version of the page, and its link can't be read.
-      if (error instanceof LinkDefect) return null;
+      if (error instanceof LinkError) return null;
       throw error;
     }
   }, [mark]);

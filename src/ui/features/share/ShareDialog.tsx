@@ -5,7 +5,7 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { formatWithCommas } from '../../../base/numberText.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { isLink } from '../../../session/links/link.ts';
+import { isLinkHash } from '../../../session/links/link.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
@@ -244,7 +244,7 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
         <LinkField link={link} />
         <div>
           <Length link={link} withoutBranches={several && held.branches ? linkOf({ ...held, branches: false }).length : null} />
-          <HeldParts held={held} onChange={setHeld} named={!isLink(new URL(link).hash)} lengthOf={(parts) => linkOf(parts).length} />
+          <HeldParts held={held} onChange={setHeld} named={!isLinkHash(new URL(link).hash)} lengthOf={(parts) => linkOf(parts).length} />
         </div>
         <Code link={link} />
       </div>

@@ -1,8 +1,8 @@
 /** Opens what an address names: a run that comes with the page, or one that is written in the address itself. */
 import { failureOf } from '../../../session/page/channel/engineClient.ts';
 import { storyRows } from '../../../session/facts/story/storyFacts.ts';
-import { type LinkContents, LinkDefect, seenOf } from '../../../session/links/linkContents.ts';
-import { isLink, kindOf, readLink } from '../../../session/links/link.ts';
+import { type LinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
+import { isLinkHash, linkKindOf, readRunLink } from '../../../session/links/link.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { showView } from '../../../session/page/opening.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
@@ -15,10 +15,10 @@ import { namedBy, namedOnShow } from './shareable.ts';
 
 /** Gives whether it is open; if not, the page says why (unless `hash` names nothing), and has what it had. */
 export async function openAddress(page: Page, hash: string): Promise<boolean> {
-  const kind = kindOf(hash);
+  const kind = linkKindOf(hash);
   if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/askStore.ts')).openAskAddress(page, hash);
   if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomework(page, hash);
-  if (isLink(hash)) return openLink(page, hash);
+  if (isLinkHash(hash)) return openLink(page, hash);
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
   if (talk !== undefined) return (await import('../presenting/talk.ts')).openTalk(page, talk);
   const [write, place] = /^#write(?:=(.+))?$/.exec(hash) ?? [];
@@ -65,7 +65,7 @@ function isOnShow(page: Page, offered: OfferedName): boolean {
 async function openLink(page: Page, hash: string): Promise<boolean> {
   const { share: words } = await loadWords('asked');
   try {
-    const link = readLink(hash);
+    const link = readRunLink(hash);
     const failure = await page.openSavedRun({ ...link.run, story: await storyOf(page, link) });
     if (failure !== null) {
       page.notify('bad', words.notOpened(failure));
@@ -76,7 +76,7 @@ async function openLink(page: Page, hash: string): Promise<boolean> {
     tellWhetherSame(page, link, words);
     return true;
   } catch (error) {
-    page.notify('bad', error instanceof LinkDefect ? words.trouble(error.trouble) : words.notOpened(failureOf(error)));
+    page.notify('bad', error instanceof LinkError ? words.trouble(error.reason) : words.notOpened(failureOf(error)));
     return false;
   }
 }
@@ -91,5 +91,6 @@ async function storyOf(page: Page, { told }: LinkContents): Promise<RunStory | n
 /** Another core may play the same run differently. */
 function tellWhetherSame(page: Page, { made: { core, seen } }: LinkContents, words: OnDemandWords['share']): void {
   const { frame, events } = page.first.store.getState();
-  if (seen !== null && seenOf(frame, events).mark !== seen.mark) page.notify('info', words.playsDifferently(core, RUN_VERSION, seen));
+  if (seen !== null && fingerprintRun(frame, events).mark !== seen.mark)
+    page.notify('info', words.playsDifferently(core, RUN_VERSION, seen));
 }

@@ -3,8 +3,8 @@
 import type { Page } from '../../../session/contract/page.ts';
 import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
-import { writeLink } from '../../../session/links/link.ts';
-import { type LinkContents, seenOf } from '../../../session/links/linkContents.ts';
+import { writeRunLink } from '../../../session/links/link.ts';
+import { type LinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { viewOf } from '../../../session/page/opening.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
@@ -105,7 +105,7 @@ export function addressOfRun(page: Page, held: LinkParts): string {
 
 /** The same, and always the run itself: it opens as it is whatever becomes of those that come with the page. */
 export function linkOfRun(page: Page, held: LinkParts): string {
-  return writeLink(linkOf(page, held));
+  return writeRunLink(linkOf(page, held));
 }
 
 /** The run on show with what is held of it. */
@@ -118,7 +118,7 @@ export function linkOf(page: Page, { branches, moment, view }: LinkParts): LinkC
     .map((branch) => ({ ...branch, id: 0, partedAt: 0, partedAfter: 0, begunBy: null }));
   return {
     run: { ...run, story: null, ...(branches ? {} : { branches: alone, branch: 0 }), ...(moment ? {} : { events: 0, time: 0 }) },
-    made: { core: RUN_VERSION, seen: moment ? seenOf(frame, events) : null },
+    made: { core: RUN_VERSION, seen: moment ? fingerprintRun(frame, events) : null },
     view: view ? { ...viewOf(page), panel: panelOnShow() } : null,
     told: offeredOnShow({ story }),
   };

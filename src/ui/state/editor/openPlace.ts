@@ -11,8 +11,8 @@ import {
 import { buildRuleSource } from '../../../grader/rules/ruleExercises.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';
-import { kindOf } from '../../../session/links/link.ts';
-import { LinkDefect } from '../../../session/links/linkContents.ts';
+import { linkKindOf } from '../../../session/links/link.ts';
+import { LinkError } from '../../../session/links/linkContents.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isStopped } from '../../../session/page/code/consent.ts';
 import { addressBar } from '../address/runHistory.ts';
@@ -99,7 +99,7 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
   const link = `#${place}`;
   const words = await loadWords('write');
   try {
-    if (kindOf(link) === 'w') {
+    if (linkKindOf(link) === 'w') {
       const { stage } = readCodeTaskLink(link);
       return await openWithCluster(
         page,
@@ -107,11 +107,11 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
         stepsOfPart(stage === 'holdOut' ? 'stand' : stage)[0]?.functions ?? [],
       );
     }
-    if (kindOf(link) === 'c') return await openAnswer(page, place);
+    if (linkKindOf(link) === 'c') return await openAnswer(page, place);
     page.notify('bad', words.noPlace(place));
   } catch (error) {
-    if (!(error instanceof LinkDefect)) throw error;
-    page.notify('bad', (await loadWords('asked')).share.trouble(error.trouble));
+    if (!(error instanceof LinkError)) throw error;
+    page.notify('bad', (await loadWords('asked')).share.trouble(error.reason));
   }
   return false;
 }

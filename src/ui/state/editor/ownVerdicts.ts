@@ -14,7 +14,7 @@ import {
   readCodeTaskLink,
   summarizeTestVerdicts,
 } from '../../../session/homework/codeHomework.ts';
-import { kindOf } from '../../../session/links/link.ts';
+import { linkKindOf } from '../../../session/links/link.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
@@ -39,7 +39,7 @@ let lastRead: { readonly place: string; readonly homework: OpenHomework } | null
 
 /** Null: the place is no homework. Its link was read once already, when it was opened. */
 export function homeworkAt(place: string | undefined): OpenHomework | null {
-  const kind = kindOf(`#${place}`);
+  const kind = linkKindOf(`#${place}`);
   if (place === undefined || (kind !== 'w' && kind !== 'c')) return null;
   if (lastRead?.place !== place) {
     const answer = kind === 'c' ? readCodeAnswerLink(`#${place}`) : null;

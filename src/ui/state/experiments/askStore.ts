@@ -16,7 +16,7 @@ import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { emptyStory } from '../../../session/facts/story/untold.ts';
-import { LinkDefect } from '../../../session/links/linkContents.ts';
+import { LinkError } from '../../../session/links/linkContents.ts';
 import {
   experimentHash,
   type ExperimentInput,
@@ -284,7 +284,7 @@ async function askAt(page: Page, hash: string): Promise<boolean> {
     ask(parseExperimentHash(hash));
     return true;
   } catch (error) {
-    if (error instanceof LinkDefect) page.notify('bad', (await loadWords('asked')).share.trouble(error.trouble));
+    if (error instanceof LinkError) page.notify('bad', (await loadWords('asked')).share.trouble(error.reason));
     else if (error instanceof ScenarioError) page.notify('bad', (await loadWords('numbers')).noSuchQuestion);
     else throw error;
     return false;

@@ -22,9 +22,9 @@ import {
   type TaskGoal,
 } from '../../../session/homework/task.ts';
 import { readAnswerLink, readTaskLink, writeTaskLink } from '../../../session/homework/taskLinks.ts';
-import { kindOf } from '../../../session/links/link.ts';
-import { LinkDefect } from '../../../session/links/linkContents.ts';
-import { idsAfter } from '../../../session/links/version1.ts';
+import { linkKindOf } from '../../../session/links/link.ts';
+import { LinkError } from '../../../session/links/linkContents.ts';
+import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { linkOf } from '../address/shareable.ts';
@@ -34,7 +34,7 @@ import { loadWords } from '../language.tsx';
 
 /** `hash`: a link from its `#` on. Gives whether it is open; if not, the page says why, and has what it had. */
 export async function openHomework(page: Page, hash: string): Promise<boolean> {
-  const kind = kindOf(hash);
+  const kind = linkKindOf(hash);
   if (kind === 'w' || kind === 'c') return (await import('../editor/openPlace.ts')).openPlace(page, hash.slice(1));
   return kind === 'a' ? openAnswer(page, hash) : openTask(page, hash, null);
 }
@@ -59,8 +59,8 @@ async function open(page: Page, make: () => SavedRun | null): Promise<boolean> {
     if (run !== null && failure === null) return true;
     page.notify('bad', failure === null ? (await loadWords('teaching')).homework.noTask : words.notOpened(failure));
   } catch (error) {
-    if (!(error instanceof LinkDefect)) throw error;
-    page.notify('bad', words.trouble(error.trouble));
+    if (!(error instanceof LinkError)) throw error;
+    page.notify('bad', words.trouble(error.reason));
   }
   return false;
 }
@@ -214,7 +214,7 @@ export function checkDraft({ actions, seconds, ...draft }: TaskDraft): CheckedTa
     if (task.title === '') return 'title';
     if (task.goals.length === 0) return 'goal';
     if (limits.actions === undefined || limits.ms === undefined || !Number.isInteger(most.actions ?? 1)) return 'number';
-    const ids = idsAfter(begins.setup, begins.commands);
+    const ids = nodeIdsAfterCommands(begins.setup, begins.commands);
     if (task.goals.some((goal) => 'node' in goal && !ids.includes(goal.node))) return 'node';
     return holdsAtStart(task) ? 'done' : null;
   })();

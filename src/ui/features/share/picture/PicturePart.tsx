@@ -4,7 +4,7 @@
 import { Copy, Download } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
 import { axisOf, cursorAxisPosition } from '../../../../session/facts/timeline/timelineData.ts';
-import { withRun } from '../../../../session/links/runInPicture.ts';
+import { embedRunInPng } from '../../../../session/links/runInPicture.ts';
 import { Button } from '../../../components/Button.tsx';
 import { Segmented } from '../../../components/Controls.tsx';
 import { linkOfRun, type LinkParts } from '../../../state/address/shareable.ts';
@@ -234,7 +234,7 @@ async function pngFile({ svg, width, height, run, description }: TracedPicture):
   canvas.getContext('2d')?.drawImage(image, 0, 0, width, height);
   const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
   if (drawn === null) throw new Error(`no room for ${width} × ${height} px`);
-  return new Blob([withRun(new Uint8Array(await drawn.arrayBuffer()), run, description)], { type: 'image/png' });
+  return new Blob([embedRunInPng(new Uint8Array(await drawn.arrayBuffer()), run, description)], { type: 'image/png' });
 }
 
 const formats = ['png', 'svg'] as const;
