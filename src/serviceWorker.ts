@@ -6,29 +6,29 @@
  * worker only replaces the one that an earlier version installed, and then unregisters itself.
  */
 import { isLoopbackHost } from './base/localName.ts';
-import { type Site, SiteCopy, TAKE_OVER } from './session/offline/siteCopy.ts';
+import { type SiteManifest, SiteCache, SKIP_WAITING_MESSAGE } from './session/offline/siteCopy.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /** The site's version and file list, injected by the build. */
-declare const SITE: Site;
+declare const SITE: SiteManifest;
 
-const siteCache = new SiteCopy(SITE, self.registration.scope, caches);
+const siteCache = new SiteCache(SITE, self.registration.scope, caches);
 
 const shouldUnregister = isLoopbackHost(self.location.hostname);
 
-self.addEventListener('install', (event) => event.waitUntil(shouldUnregister ? self.skipWaiting() : siteCache.fill()));
+self.addEventListener('install', (event) => event.waitUntil(shouldUnregister ? self.skipWaiting() : siteCache.precache()));
 // Claim open pages, so that a first visit also loads its remaining files from the cache. A worker that unregisters still serves
 // the pages that are already open.
 self.addEventListener('activate', (event) => event.waitUntil(shouldUnregister ? self.registration.unregister() : self.clients.claim()));
 self.addEventListener('message', (event) => {
-  if (event.data === TAKE_OVER) event.waitUntil(self.skipWaiting());
+  if (event.data === SKIP_WAITING_MESSAGE) event.waitUntil(self.skipWaiting());
 });
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   const path = request.method === 'GET' ? siteCache.pathOf(request.url) : null;
   if (path === null) return;
   event.respondWith(siteCache.find(path).then((cached) => cached ?? fetch(request)));
-  if (path === '') event.waitUntil(siteCache.forgetOthers(areOtherVersionsNeeded));
+  if (path === '') event.waitUntil(siteCache.deleteOtherVersions(areOtherVersionsNeeded));
 });
 
 /**

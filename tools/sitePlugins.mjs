@@ -77,7 +77,7 @@ export async function addServiceWorker(folder) {
 
 /**
  * @param {string} folder
- * @returns {import('../src/session/offline/siteCopy.ts').Site}
+ * @returns {import('../src/session/offline/siteCopy.ts').SiteManifest}
  */
 function siteIn(folder) {
   const paths = readdirSync(folder, { recursive: true, withFileTypes: true })

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { type Site, SiteCopy } from './siteCopy.ts';
+import { type SiteManifest, SiteCache } from './siteCopy.ts';
 
 const scope = 'https://example.org/some/path/';
 
@@ -46,19 +46,19 @@ function fakeCaches(): CacheStorage {
 }
 
 /** Puts a version on the server, in place of the one before. */
-function deploy(version: string, files: Record<string, string>): SiteCopy {
+function deploy(version: string, files: Record<string, string>): SiteCache {
   server = files;
-  const site: Site = {
+  const site: SiteManifest = {
     version,
     files: Object.fromEntries(Object.keys(files).map((path) => [path, 'sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU='])),
   };
-  return new SiteCopy(site, scope, fakeCaches());
+  return new SiteCache(site, scope, fakeCaches());
 }
 
 const first = { '': 'page 1', 'favicon.svg': 'icon', 'assets/a-1.js': 'a', 'assets/b-1.js': 'b' };
 const second = { '': 'page 2', 'favicon.svg': 'icon', 'assets/a-1.js': 'a', 'assets/b-2.js': 'B' };
 
-const textOf = async (copy: SiteCopy, path: string): Promise<string | undefined> => (await copy.find(path))?.text();
+const textOf = async (copy: SiteCache, path: string): Promise<string | undefined> => (await copy.find(path))?.text();
 
 beforeEach(() => {
   kept = new Map();
@@ -68,10 +68,10 @@ beforeEach(() => {
 
 it('a new version fetches what has changed, and an open page of the old one still has its parts', async () => {
   const old = deploy('1', first);
-  await old.fill();
+  await old.precache();
   fetched = [];
   const newer = deploy('2', second);
-  await newer.fill();
+  await newer.precache();
   expect(fetched).toEqual(['', 'favicon.svg', 'assets/b-2.js']);
   expect(await textOf(old, '')).toBe('page 1');
   expect(await textOf(newer, '')).toBe('page 2');
@@ -81,21 +81,21 @@ it('a new version fetches what has changed, and an open page of the old one stil
 it('a version of which a file is missing is none', async () => {
   const copy = deploy('1', first);
   server = second;
-  await expect(copy.fill()).rejects.toThrow('b-1.js is gone');
+  await expect(copy.precache()).rejects.toThrow('b-1.js is gone');
   expect(await copy.find('')).toBeUndefined();
 });
 
 it('other versions go when nobody needs them, and what others keep stays', async () => {
-  await deploy('1', first).fill();
+  await deploy('1', first).precache();
   const newer = deploy('2', second);
-  await newer.fill();
+  await newer.precache();
   await fakeCaches().open('of another site');
-  await newer.forgetOthers(async () => true);
+  await newer.deleteOtherVersions(async () => true);
   expect(kept.size).toBe(3);
-  await newer.forgetOthers(async () => false);
+  await newer.deleteOtherVersions(async () => false);
   expect([...kept.keys()]).toEqual([`raft-playground ${scope} 2`, 'of another site']);
   const ask = vi.fn(async () => false);
-  await newer.forgetOthers(ask);
+  await newer.deleteOtherVersions(ask);
   expect(ask).not.toHaveBeenCalled();
 });
 
@@ -122,7 +122,7 @@ it('answers for the page, for its own files and for parts of any version, and fo
 it('gives pages that the server had at another address without the redirect, which no browser would show', async () => {
   const copy = deploy('1', { '': 'page 1', 'embed.html': 'example' });
   moved = ['embed.html'];
-  await copy.fill();
+  await copy.precache();
   const found = await copy.find('embed.html');
   expect([found?.redirected, found?.status, found?.headers.get('content-type'), await found?.text()]).toEqual([
     false,

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { keptSite } from '../../session/offline/keptSite.ts';
+import { offlineStatusStore } from '../../session/offline/keptSite.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { useAskedWords, useNoticeWords, useWords } from '../state/language.tsx';
@@ -80,13 +80,13 @@ function KeptSiteLines({ className }: { className: string | undefined }) {
   const page = usePage();
   const notices = useNoticeWords();
   const { help } = useAskedWords();
-  const { whole, newer } = useStore(keptSite);
-  if (!whole) return null;
+  const { worksOffline, hasUpdate } = useStore(offlineStatusStore);
+  if (!worksOffline) return null;
   return (
     <section className={className}>
       <h3>{help.offline}</h3>
       <p>{help.kept}</p>
-      {newer && (
+      {hasUpdate && (
         <p>
           {notices.text({ kind: 'newerVersion' })}{' '}
           <Button onClick={() => openNewer(page)}>{notices.actionLabel({ kind: 'takeNewer' })}</Button>

@@ -1,6 +1,6 @@
 /** The page and its versions: this browser keeps the site once it has nothing else to do, and a newer one is offered, never taken. */
 import { isLoopbackHost } from '../../base/localName.ts';
-import { forgetSite, keepSite, keptSite, takeNewer } from '../../session/offline/keptSite.ts';
+import { removeOfflineCopy, registerServiceWorker, offlineStatusStore, reloadWithNewVersion } from '../../session/offline/keptSite.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { browserIdle } from '../../session/page/idle.ts';
 
@@ -9,15 +9,15 @@ const SOON_MS = 2000;
 
 export async function followVersions(page: Page): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
-  if (isLoopbackHost(location.hostname)) return forgetSite();
+  if (isLoopbackHost(location.hostname)) return removeOfflineCopy();
   if (savesData()) return;
   // What the open page waits for comes first.
   do await browserIdle(SOON_MS);
   while (page.store.getState().pending > 0);
-  await keepSite();
+  await registerServiceWorker();
   let told = false;
   const tell = (): void => {
-    if (told || !keptSite.getState().newer || page.store.getState().playing) return;
+    if (told || !offlineStatusStore.getState().hasUpdate || page.store.getState().playing) return;
     told = true;
     page.notify('info', { kind: 'newerVersion' }, { label: { kind: 'takeNewer' }, run: () => openNewer(page) });
   };
@@ -35,14 +35,14 @@ export async function followVersions(page: Page): Promise<void> {
     if (now.playing && shown !== undefined) page.dismissNotice(shown.id);
     tell();
   });
-  keptSite.subscribe(tell);
+  offlineStatusStore.subscribe(tell);
   tell();
 }
 
 /** The run stands still first; it is kept, as over any reload. */
 export function openNewer(page: Page): void {
   page.pause();
-  void takeNewer();
+  void reloadWithNewVersion();
 }
 
 /** The whole site is more than somebody wants who counts every megabyte. */
