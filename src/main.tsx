@@ -4,8 +4,8 @@
  */
 import { createRoot } from 'react-dom/client';
 import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
-import { isEmbedded, lastRun } from './session/page/storage/deviceStorage.ts';
-import { createPage } from './session/page/browserPage.ts';
+import { isEmbedded, openLastRun } from './session/page/storage/deviceStorage.ts';
+import { createPageWithRun } from './session/page/browserPage.ts';
 import type { Page } from './session/contract/page.ts';
 import { frameLoop } from './session/page/frameLoop.ts';
 import { App } from './ui/app/App.tsx';
@@ -47,7 +47,7 @@ async function start(container: HTMLElement): Promise<void> {
     const notes = new URLSearchParams(location.search).get('notes');
     if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startNotes(root, notes);
     // Create the page first, so that its workers start while the texts are loading.
-    const page = createPage([newAddress, lastRun, address]);
+    const page = createPageWithRun([newAddress, openLastRun, address]);
     exposeDriver(page);
     const [words] = await Promise.all([loadWords('first'), preloadFirstLayout()]);
     root.render(<App page={page} words={words} />);

@@ -9,8 +9,8 @@ import { nodesAssumingCommit, documentTitleFacts } from '../session/facts/cluste
 import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
 import { buildNodeView } from '../session/facts/stageFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
-import { createPageWith } from '../session/page/playgroundPage.ts';
-import { Bench } from '../session/page/bench.testkit.ts';
+import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
+import { FakeBrowser } from '../session/page/bench.testkit.ts';
 import type { Page } from '../session/contract/page.ts';
 import { findCommitBlocker } from '../session/facts/entryCopies.ts';
 import { summarizeDictTable, buildDictTable, findDoomedEntryBlocks } from '../session/facts/logFacts.ts';
@@ -50,7 +50,7 @@ const questions = [...courseLessons, ...challenges].flatMap((lesson) =>
 let page: Page;
 
 beforeEach(() => {
-  page = createPageWith(new Bench());
+  page = createPlaygroundPage(new FakeBrowser());
 });
 
 describe.each(sampleOf(questions, 8))('%s', (_question, lesson, step, at) => {

@@ -10,19 +10,19 @@ import { createUserCodeProgram } from '../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
-import { createPageWith } from '../session/page/playgroundPage.ts';
-import { Bench, TestLine } from '../session/page/bench.testkit.ts';
+import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
+import { FakeBrowser, FakeEngineWorker } from '../session/page/bench.testkit.ts';
 import type { StartThread } from '../session/sandbox/sandboxThread.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { driverOf } from '../ui/app/driving/driver.ts';
 import { englishReasonFormatter } from '../i18n/en/steps.ts';
 
-const englishLine = (): TestLine => Object.assign(new TestLine(), { wording: englishReasonFormatter });
+const englishLine = (): FakeEngineWorker => Object.assign(new FakeEngineWorker(), { wording: englishReasonFormatter });
 
 const sandboxThread: StartThread = (_role, { hear }) => {
   const line = englishLine();
   line.onReply(hear);
-  return { send: (message) => line.send(message as Parameters<TestLine['send']>[0]), end: () => line.close() };
+  return { send: (message) => line.send(message as Parameters<FakeEngineWorker['send']>[0]), end: () => line.close() };
 };
 
 export async function drivenPage(): Promise<{ readonly page: Page; readonly driver: PlaygroundDriver }> {
@@ -30,7 +30,7 @@ export async function drivenPage(): Promise<{ readonly page: Page; readonly driv
   vi.stubGlobal('location', { search: '' });
   vi.stubGlobal('navigator', { languages: ['en'] });
   allowUserCode(createUserCodeProgram);
-  const page = createPageWith(Object.assign(new Bench(), { engine: englishLine, thread: sandboxThread }));
+  const page = createPlaygroundPage(Object.assign(new FakeBrowser(), { engine: englishLine, thread: sandboxThread }));
   await page.openScenario('{"version":1,"cluster":{"nodes":["S1"]}}', 'the first run');
   return { page, driver: driverOf(page) };
 }

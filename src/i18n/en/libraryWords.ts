@@ -1,7 +1,7 @@
 // Defines the messages of the library, which lists the built-in runs and the runs saved in this browser.
 
 import { formatWithCommas } from '../../base/numberText.ts';
-import type { RunFacts } from '../../session/page/storage/keptRow.ts';
+import type { SavedRunSummary } from '../../session/page/storage/keptRow.ts';
 import type { StoryLevel } from '../../trace/scenario.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
 
@@ -67,7 +67,7 @@ const recent = {
   title: 'Recent',
   detail: 'saved in this browser, on this device only',
   /** Summarises a saved run. `place` is the formatted position of its cursor. */
-  facts: ({ nodes, branches, events, atEnd, compared }: RunFacts, place: string) =>
+  facts: ({ nodes, branches, events, atEnd, compared }: SavedRunSummary, place: string) =>
     [
       countWithNoun(nodes, 'node', 'nodes'),
       ...(branches === 1 ? [] : [`${branches} branches`]),

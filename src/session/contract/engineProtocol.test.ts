@@ -15,7 +15,7 @@ async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]
   const pilot = new Autopilot(4, 'wild', 300);
   for (let time = 100; time <= LENGTH_MS; time += 100) {
     all.push(page.applyUpdate(await page.engine.advance(time, Infinity)));
-    const given = pilot.at(page.state.frame).map((command) => ({ command, time: page.state.frame.time }));
+    const given = pilot.commandsFor(page.state.frame).map((command) => ({ command, time: page.state.frame.time }));
     if (given.length > 0) all.push(page.applyUpdate(await page.engine.applyCommands(given)));
   }
   for (const time of [0.45, 0.7, 1].map((share) => Math.round(share * LENGTH_MS)))

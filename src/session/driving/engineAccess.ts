@@ -26,7 +26,7 @@ export function inspectEngine<Of extends keyof InspectionTable>(
  * virtual clock to that time.
  */
 export async function branchAtCursor(page: Page, time?: VirtualMs): Promise<void> {
-  await whileBusy(page.store, () => firstClusterOf(page).ask({ op: 'part', ...(time !== undefined && { time }) }));
+  await whileBusy(page.store, () => firstClusterOf(page).sendRequest({ op: 'part', ...(time !== undefined && { time }) }));
 }
 
 function firstClusterOf({ first }: Page): FirstCluster {

@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
-import { RunKeeper } from '../page/channel/engineClient.ts';
+import { RunRecorder } from '../page/channel/engineClient.ts';
 import { exportSavedRun } from './keptText.ts';
 import { openScenario, exportScenarioText } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
@@ -170,12 +170,12 @@ describe('a process that is lost while nothing is asked of it', () => {
 });
 
 it('a run that the page has kept opens in another engine as it was, with its branches', async () => {
-  const keeper = new RunKeeper();
+  const keeper = new RunRecorder();
   const take = (update: Parameters<TestPage['applyUpdate']>[0]): void => {
     page.applyUpdate(update);
-    keeper.take(structuredClone(update), page.state.frame.branch);
+    keeper.recordUpdate(structuredClone(update), page.state.frame.branch);
   };
-  expect(keeper.kept(page.state, page.state.frame.time)).toBeNull();
+  expect(keeper.toSavedRun(page.state, page.state.frame.time)).toBeNull();
   take(await page.engine.open({ setup: page.state.setup, title: 'a title' }));
   take(await page.engine.advance(1000, Infinity));
   take(await page.engine.applyCommands([{ command: set('x', '1'), time: 1000 }]));
@@ -185,7 +185,7 @@ it('a run that the page has kept opens in another engine as it was, with its bra
   take(await page.engine.applyCommands([{ command: { type: 'crash', node: 'S3' }, time: 1200 }]));
   take(await page.engine.seekTime(1150));
   take(await page.engine.advance(1160.5, Infinity));
-  const kept = assertDefined(keeper.kept(page.state, page.state.frame.time), 'a kept run');
+  const kept = assertDefined(keeper.toSavedRun(page.state, page.state.frame.time), 'a kept run');
   const again = new TestPage();
   again.applyUpdate(await again.engine.reopen(structuredClone(kept)));
   expect(again.state.frame).toEqual(page.state.frame);

@@ -21,8 +21,8 @@ import type { ClusterState } from '../contract/cluster.ts';
 import { type EngineUpdate, EngineUpdateCodec } from '../contract/engineProtocol.ts';
 import type { DryRunResult } from '../contract/foresight.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { mergeUpdate } from '../page/engineCluster.ts';
-import { bootCluster } from '../page/opening.ts';
+import { mergeEngineUpdate } from '../page/engineCluster.ts';
+import { initialClusterState } from '../page/opening.ts';
 import { Engine } from './engine.ts';
 import { dryRunInput } from './foreseeing.ts';
 import type { BranchHistory } from './history.ts';
@@ -133,12 +133,12 @@ export class TestPage {
     () => (this.host = new MirrorHost()),
     () => (this.#ticks += 0.125),
   );
-  state: ClusterState = { ...bootCluster, setup: threeNodeSetup };
+  state: ClusterState = { ...initialClusterState, setup: threeNodeSetup };
 
   applyUpdate(update: EngineUpdate): EngineUpdate {
     // Clone the update as if it had crossed threads, so that page and engine share no objects.
     const copy = this.#pageSide.decode(structuredClone(this.#engineSide.encode(update)));
-    this.state = { ...this.state, ...mergeUpdate(this.state, copy) };
+    this.state = { ...this.state, ...mergeEngineUpdate(this.state, copy) };
     return copy;
   }
 

@@ -3,7 +3,7 @@ import { assertDefined } from '../../base/assert.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { TestPage } from '../engine/page.testkit.ts';
-import { RunKeeper } from '../page/channel/engineClient.ts';
+import { RunRecorder } from '../page/channel/engineClient.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { fingerprintRun } from '../links/linkContents.ts';
 import { truncateRunAtCursor, taskToSavedRun } from './beginning.ts';
@@ -12,18 +12,18 @@ import { writeAnswerLink, writeTaskLink } from './taskLinks.ts';
 
 /** A test page on which a teacher prepares a homework task, or a student solves one. */
 export class HomeworkTestPage extends TestPage {
-  readonly #keeper = new RunKeeper();
+  readonly #keeper = new RunRecorder();
 
   override applyUpdate(update: EngineUpdate): EngineUpdate {
     const taken = super.applyUpdate(update);
-    this.#keeper.take(taken, this.state.frame.branch);
+    this.#keeper.recordUpdate(taken, this.state.frame.branch);
     return taken;
   }
 
   /** The run up to the cursor, as the page would submit it. */
   get run(): HomeworkRun {
     const { frame, events } = this.state;
-    const run = assertDefined(this.#keeper.kept({ frame, story: null }, frame.time), 'a run');
+    const run = assertDefined(this.#keeper.toSavedRun({ frame, story: null }, frame.time), 'a run');
     return truncateRunAtCursor({ run, made: { core: RUN_VERSION, seen: fingerprintRun(frame, events) } }, frame.moment.commands);
   }
 

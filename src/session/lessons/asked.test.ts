@@ -7,8 +7,8 @@ import { courseLessons } from '../../scenarios/course.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { headlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { Page } from '../contract/page.ts';
-import { createPageWith } from '../page/playgroundPage.ts';
-import { Bench, settled } from '../page/bench.testkit.ts';
+import { createPlaygroundPage } from '../page/playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from '../page/bench.testkit.ts';
 import { findCommitBlocker } from '../facts/entryCopies.ts';
 import { findDoomedEntryBlocks } from '../facts/logFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from './lessonRun.ts';
@@ -17,13 +17,13 @@ import { conditionContextOf } from './holds.ts';
 
 const FRAME_MS = 50;
 
-let bench: Bench;
+let bench: FakeBrowser;
 let page: Page;
 const state = () => page.first.store.getState();
 
 beforeEach(() => {
-  bench = new Bench();
-  page = createPageWith(bench);
+  bench = new FakeBrowser();
+  page = createPlaygroundPage(bench);
 });
 
 const questions = courseLessons.flatMap((lesson) =>
@@ -67,7 +67,7 @@ describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
         // No alarm before the answer, which comes with the end.
         if (round === 'at once' && state().frame.eventCount < whole.to) expect(state().frame.invariants).toEqual([]);
       }
-      await settled();
+      await waitForEngines();
       // It ends there: nothing that breaks on the way stops it.
       expect(state().frame, round).toMatchObject({ hidesConclusions: false, eventCount: whole.to, time: whole.time });
       expect(conditionContextOf(state()).nodes, round).toEqual(whole.nodes);
@@ -87,9 +87,9 @@ it('going on by hand ends the question', async () => {
   const [, lesson, step, at] = question;
   await page.openSavedRun(lessonStepToSavedRun({ lesson, at, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'asks' }));
   page.stepForward();
-  await settled();
+  await waitForEngines();
   expect(state().frame.hidesConclusions).toBe(false);
   page.stepBack();
-  await settled();
+  await waitForEngines();
   expect(state().frame.hidesConclusions).toBe(true);
 });

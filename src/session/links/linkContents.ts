@@ -8,7 +8,7 @@ import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.t
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
 import { currentLeader, displayedTerm } from '../facts/clusterFacts.ts';
-import type { KeptView } from '../page/opening.ts';
+import type { SavedView } from '../page/opening.ts';
 
 /** Why a link cannot be opened. `i18n/en/shareWords.ts` has the message for each reason. */
 export type LinkErrorReason =
@@ -63,7 +63,7 @@ export interface RunFingerprint {
 }
 
 /** The view settings that a link restores, such as the playback speed and the selection. */
-export interface LinkViewSettings extends KeptView {
+export interface LinkViewSettings extends SavedView {
   /** The id of the open side panel, if any. */
   readonly panel: string | null;
 }

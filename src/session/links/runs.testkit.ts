@@ -10,8 +10,8 @@ import { RUN_VERSION } from '../../trace/run.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { openScenario } from '../engine/scenarioRun.ts';
 import { TestPage } from '../engine/page.testkit.ts';
-import { RunKeeper } from '../page/channel/engineClient.ts';
-import { firstRun } from '../page/opening.ts';
+import { RunRecorder } from '../page/channel/engineClient.ts';
+import { firstVisitSetup } from '../page/opening.ts';
 import { readRunLink, writeRunLink } from './link.ts';
 import { type LinkContents, fingerprintRun } from './linkContents.ts';
 
@@ -20,18 +20,18 @@ export const allScenarioDocuments = [...libraryScenarios, ...zooScenarios, ...co
 
 /** A test page that records its run, so that it can produce a share link. */
 export class LinkTestPage extends TestPage {
-  readonly #keeper = new RunKeeper();
+  readonly #keeper = new RunRecorder();
 
   override applyUpdate(update: EngineUpdate): EngineUpdate {
     const taken = super.applyUpdate(update);
-    this.#keeper.take(taken, this.state.frame.branch);
+    this.#keeper.recordUpdate(taken, this.state.frame.branch);
     return taken;
   }
 
   /** The link contents that the Share action would produce now. */
   get link(): LinkContents {
     const { frame, events, selection } = this.state;
-    const run = this.#keeper.kept({ frame, story: null }, frame.time);
+    const run = this.#keeper.toSavedRun({ frame, story: null }, frame.time);
     if (run === null) throw new Error('no run was opened');
     // Links do not include the trace hashes of branches.
     const branches = run.branches.map(({ marks: _, ...branch }) => branch);
@@ -55,7 +55,7 @@ export async function linkOfScenario(text: string): Promise<LinkContents> {
 /** Returns the link contents for a simulated lecture: 60 actions over 15 minutes at 1/20 speed, one of which starts a branch. */
 export async function linkOfLongLecture(): Promise<LinkContents> {
   const page = new LinkTestPage();
-  await page.open(firstRun);
+  await page.open(firstVisitSetup);
   const prng = createPrng(15);
   const lastsMs = (15 * 60_000) / 20;
   const actionCount = 60;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { sweep } from '../../testing/sweep.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
-import { Autopilot, autopilotPaces } from './autopilot.ts';
+import { Autopilot, autopilotIntervals } from './autopilot.ts';
 
 /** Some virtual seconds with trouble, and what was done. */
 async function troubled(seed: number, ms = sweep(3000, 20_000)): Promise<{ page: TestPage; done: RunCommand[] }> {
@@ -12,7 +12,7 @@ async function troubled(seed: number, ms = sweep(3000, 20_000)): Promise<{ page:
   const done: RunCommand[] = [];
   while (page.state.frame.time < ms) {
     await page.play(page.state.frame.time + 50);
-    for (const command of pilot.at(page.state.frame)) {
+    for (const command of pilot.commandsFor(page.state.frame)) {
       done.push(command);
       await page.command(command, page.state.frame.time);
     }
@@ -39,11 +39,11 @@ it('keeps its hands off a future that is known', async () => {
   page.applyUpdate(await page.engine.seekEvent(10));
   const pilot = new Autopilot(1, 'wild', 300);
   const far = { ...page.state.frame, time: 1e9 };
-  expect(pilot.at(page.state.frame)).toEqual([]);
-  expect(pilot.at(far)).toEqual([]);
+  expect(pilot.commandsFor(page.state.frame)).toEqual([]);
+  expect(pilot.commandsFor(far)).toEqual([]);
 });
 
 it('comes more often the wilder it is', () => {
-  expect(autopilotPaces.wild).toBeLessThan(autopilotPaces.lively);
-  expect(autopilotPaces.lively).toBeLessThan(autopilotPaces.calm);
+  expect(autopilotIntervals.wild).toBeLessThan(autopilotIntervals.lively);
+  expect(autopilotIntervals.lively).toBeLessThan(autopilotIntervals.calm);
 });

@@ -11,7 +11,7 @@ import { currentLeader, votesNeeded } from '../facts/clusterFacts.ts';
 import { partitionShapes, planPartition } from '../facts/partitionShapes.ts';
 
 /** For each pace, the mean time between two autopilot actions, in election timeouts. */
-export const autopilotPaces: Readonly<Record<AutopilotPace, number>> = { calm: 10, lively: 4, wild: 1.5 };
+export const autopilotIntervals: Readonly<Record<AutopilotPace, number>> = { calm: 10, lively: 4, wild: 1.5 };
 
 /** A possible action and its relative probability. */
 type WeightedAction = readonly [weight: number, make: () => readonly RunCommand[]];
@@ -22,38 +22,38 @@ const KEYS = ['x', 'y', 'z'] as const;
  * Picks a random write, fault or repair that suits the cluster's current state. It usually leaves a majority running.
  * `actionCount` is the number of actions so far, and is used as the value to write.
  */
-export function nextTrouble(frame: Frame, prng: Prng, number: number): readonly RunCommand[] {
+export function pickRandomAction(frame: Frame, prng: Prng, actionCount: number): readonly RunCommand[] {
   const up = frame.nodes.filter(({ status }) => status === 'up');
   const paused = frame.nodes.filter(({ status }) => status === 'paused');
   const down = frame.nodes.filter(({ status }) => status === 'down');
   const leader = currentLeader(frame);
-  const spare = up.length > votesNeeded((leader ?? frame.nodes[0])?.config ?? { voters: [], votersOutgoing: [], learners: [] });
-  const one = <T>(list: readonly T[]): T | undefined => list[nextIntBelow(prng, Math.max(1, list.length))];
+  const hasSpareNode = up.length > votesNeeded((leader ?? frame.nodes[0])?.config ?? { voters: [], votersOutgoing: [], learners: [] });
+  const pickOne = <T>(list: readonly T[]): T | undefined => list[nextIntBelow(prng, Math.max(1, list.length))];
   const to = (list: typeof up, type: 'crash' | 'restart' | 'pause' | 'resume') => (): RunCommand[] => {
-    const node = one(list);
+    const node = pickOne(list);
     return node === undefined ? [] : [{ type, node: node.id }];
   };
   const write = (): RunCommand[] => {
-    const node = leader ?? one(up);
-    return node === undefined ? [] : [{ type: 'propose', to: node.id, command: { set: [one(KEYS) ?? 'x', String(number)] } }];
+    const node = leader ?? pickOne(up);
+    return node === undefined ? [] : [{ type: 'propose', to: node.id, command: { set: [pickOne(KEYS) ?? 'x', String(actionCount)] } }];
   };
   const cut = (): readonly RunCommand[] => {
-    const made = planPartition(frame, one(partitionShapes) ?? 'halves');
+    const made = planPartition(frame, pickOne(partitionShapes) ?? 'halves');
     return typeof made === 'string' ? [] : made.commands;
   };
-  return chosen(prng, [
+  return pickWeighted(prng, [
     [up.length > 0 ? 8 : 0, write],
     [4 * down.length, to(down, 'restart')],
     [4 * paused.length, to(paused, 'resume')],
-    [spare ? 2 : 0.2, to(up, 'crash')],
-    [spare && leader !== null ? 2 : 0, () => (leader === null ? [] : [{ type: 'crash', node: leader.id }])],
-    [spare ? 1 : 0, to(up, 'pause')],
-    [frame.cuts.length === 0 && spare ? 2 : 0, cut],
+    [hasSpareNode ? 2 : 0.2, to(up, 'crash')],
+    [hasSpareNode && leader !== null ? 2 : 0, () => (leader === null ? [] : [{ type: 'crash', node: leader.id }])],
+    [hasSpareNode ? 1 : 0, to(up, 'pause')],
+    [frame.cuts.length === 0 && hasSpareNode ? 2 : 0, cut],
     [frame.cuts.length > 0 ? 5 : 0, () => [{ type: 'heal', links: null }]],
   ]);
 }
 
-function chosen(prng: Prng, choices: readonly WeightedAction[]): readonly RunCommand[] {
+function pickWeighted(prng: Prng, choices: readonly WeightedAction[]): readonly RunCommand[] {
   let at = nextFloat(prng) * choices.reduce((sum, [weight]) => sum + weight, 0);
   for (const [weight, make] of choices) {
     at -= weight;
@@ -72,23 +72,23 @@ export class Autopilot {
   /** @param electionTimeoutMs the cluster's longest election timeout, which is the unit of the pace */
   constructor(seed: number, pace: AutopilotPace, electionTimeoutMs: number) {
     this.#prng = createPrng(seed);
-    this.#meanMs = autopilotPaces[pace] * electionTimeoutMs;
+    this.#meanMs = autopilotIntervals[pace] * electionTimeoutMs;
   }
 
   /**
    * Returns the commands to issue at this frame, usually none. Returns none while recorded events are being replayed, because a
    * command there would start a new branch.
    */
-  at(frame: Frame): readonly RunCommand[] {
+  commandsFor(frame: Frame): readonly RunCommand[] {
     if (frame.eventCount < frame.endEvents) return [];
-    if (this.#due === null || this.#due > frame.time + 5 * this.#meanMs) this.#due = frame.time + this.#wait();
+    if (this.#due === null || this.#due > frame.time + 5 * this.#meanMs) this.#due = frame.time + this.#randomDelay();
     if (frame.time < this.#due) return [];
-    this.#due = frame.time + this.#wait();
+    this.#due = frame.time + this.#randomDelay();
     this.#count += 1;
-    return nextTrouble(frame, this.#prng, this.#count);
+    return pickRandomAction(frame, this.#prng, this.#count);
   }
 
-  #wait(): number {
+  #randomDelay(): number {
     return this.#meanMs * (0.3 + 1.4 * nextFloat(this.#prng));
   }
 }

@@ -6,7 +6,7 @@ import { createRequestHandler } from '../engine/handle.ts';
 import { createUserCodeHandler } from '../engine/handlerRun.ts';
 import { MirrorHost } from '../engine/page.testkit.ts';
 import { FrameLoop } from './frameLoop.ts';
-import type { PageParts } from './playgroundPage.ts';
+import type { PageDependencies } from './playgroundPage.ts';
 
 /** The real `setTimeout`, captured before a test installs fake timers. */
 const realTimeout = setTimeout;
@@ -15,19 +15,19 @@ const realTimeout = setTimeout;
 let outstanding = 0;
 
 /** Resolves once all test engines have answered their calls, and the promises that were waiting for them have run. */
-export async function settled(): Promise<void> {
+export async function waitForEngines(): Promise<void> {
   for (let quiet = 0; quiet < 40; quiet += 1) {
     await Promise.resolve();
     // An engine that is importing a module needs a turn of the event loop. Awaiting promises isn't enough.
     while (outstanding > 0) {
-      await turn();
+      await nextEventLoopTurn();
       quiet = 0;
     }
   }
 }
 
 /** Waits for one turn of the event loop. */
-function turn(): Promise<void> {
+function nextEventLoopTurn(): Promise<void> {
   return new Promise((resolve) => void realTimeout(resolve, 0));
 }
 
@@ -35,7 +35,7 @@ function turn(): Promise<void> {
  * Stands in for an engine's worker in tests. It runs a real engine on this thread, records the calls that it receives, and can
  * simulate a busy, stuck or dead worker.
  */
-export class TestLine implements EngineChannel {
+export class FakeEngineWorker implements EngineChannel {
   readonly calls: EngineCall[] = [];
   closed = false;
   #dead = false;
@@ -55,17 +55,17 @@ export class TestLine implements EngineChannel {
   #answer = createRequestHandler(
     this.#engine,
     (said) => {
-      this.#heard(structuredClone(said));
+      this.#replyListener(structuredClone(said));
     },
     () => Promise.resolve(this.wording),
     createUserCodeHandler(this.#engine),
   );
-  #heard: (answer: EngineReply) => void = () => undefined;
-  #died: (reason: string) => void = () => undefined;
+  #replyListener: (answer: EngineReply) => void = () => undefined;
+  #deathListener: (reason: string) => void = () => undefined;
 
   send(call: EngineCall | EngineCancel | EnginePing): void {
     if ('ping' in call) {
-      if (!this.stuck && !this.#dead) this.#heard({ alive: true });
+      if (!this.stuck && !this.#dead) this.#replyListener({ alive: true });
       return;
     }
     if ('cancel' in call) {
@@ -77,16 +77,16 @@ export class TestLine implements EngineChannel {
     outstanding += 1;
     void this.#answer(call).then((answer) => {
       outstanding -= 1;
-      this.#heard(structuredClone(answer));
+      this.#replyListener(structuredClone(answer));
     });
   }
 
   onReply(listener: (answer: EngineReply) => void): void {
-    this.#heard = listener;
+    this.#replyListener = listener;
   }
 
   onDeath(listener: (reason: string) => void): void {
-    this.#died = listener;
+    this.#deathListener = listener;
   }
 
   close(): void {
@@ -96,21 +96,21 @@ export class TestLine implements EngineChannel {
   /** Simulates the death of an idle node's process. */
   lose(node: string, reason: string): void {
     this.host.lose(node, reason);
-    this.#heard({ lost: true });
+    this.#replyListener({ lost: true });
   }
 
   die(reason: string): void {
     this.#dead = true;
-    this.#died(reason);
+    this.#deathListener(reason);
   }
 }
 
 /** A fake browser for testing a page. It draws a frame only on request, and runs engines on this thread. */
-export class Bench implements PageParts {
+export class FakeBrowser implements PageDependencies {
   /** The page's first engine. */
-  readonly line = new TestLine();
+  readonly line = new FakeEngineWorker();
   /** Every engine that was started, oldest first: the page's first one, then those for comparisons and replacements. */
-  readonly lines: TestLine[] = [];
+  readonly lines: FakeEngineWorker[] = [];
   /** Fires the page's watchdog timer once. */
   beat: (inTime?: boolean) => void = () => undefined;
   #now = 0;
@@ -127,7 +127,7 @@ export class Bench implements PageParts {
   });
 
   /** All engines except the first, oldest first. */
-  get others(): readonly TestLine[] {
+  get others(): readonly FakeEngineWorker[] {
     return this.lines.slice(1);
   }
 
@@ -136,7 +136,7 @@ export class Bench implements PageParts {
   }
 
   engine = (): EngineChannel => {
-    const line = this.lines.length === 0 ? this.line : new TestLine();
+    const line = this.lines.length === 0 ? this.line : new FakeEngineWorker();
     this.lines.push(line);
     return line;
   };
@@ -157,6 +157,6 @@ export class Bench implements PageParts {
     const callback = this.#waiting;
     this.#waiting = null;
     callback?.(this.#now);
-    await settled();
+    await waitForEngines();
   }
 }

@@ -3,16 +3,16 @@
 import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
 import type { EngineReply, EngineChannel } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
-import { engineThread } from './channel/engineThread.ts';
+import { acquireEngineThread } from './channel/engineThread.ts';
 import { frameLoop } from './frameLoop.ts';
-import { browserIdle, LATER_SCRIPTS_MS } from './idle.ts';
-import { openFirst, type Source } from './opening.ts';
-import { createPageWith } from './playgroundPage.ts';
+import { whenBrowserIdle, DEFERRED_LOAD_MS } from './idle.ts';
+import { openInitialRun, type InitialRunSource } from './opening.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
 
 /** Creates a page with a running engine worker and no run yet. */
-export function browserPage(): Page {
-  return createPageWith({
-    engine: workerLine,
+export function createBrowserPage(): Page {
+  return createPlaygroundPage({
+    engine: connectToNewWorker,
     frames: frameLoop,
     beats: (beat) => {
       const pulse = new WatchdogTimer();
@@ -25,12 +25,12 @@ export function browserPage(): Page {
 }
 
 /** Creates a page and opens its initial run, taken from the first of `sources` that has one. Autosave starts once that run is open. */
-export function createPage(sources: readonly Source[]): Page {
-  const page = browserPage();
-  void openFirst(page, sources).then(async () => {
+export function createPageWithRun(sources: readonly InitialRunSource[]): Page {
+  const page = createBrowserPage();
+  void openInitialRun(page, sources).then(async () => {
     // Start autosaving when the browser is idle, so that it doesn't delay the first paint.
-    await browserIdle(LATER_SCRIPTS_MS);
-    (await import('./storage/keeping.ts')).keepingOf(page);
+    await whenBrowserIdle(DEFERRED_LOAD_MS);
+    (await import('./storage/keeping.ts')).getAutosaver(page);
   });
   return page;
 }
@@ -39,8 +39,8 @@ export function createPage(sources: readonly Source[]): Page {
  * Starts a network worker and returns the connection to it.
  * @throws Error with a message for the user if the browser doesn't support module workers
  */
-function workerLine(): EngineChannel {
-  const thread = engineThread();
+function connectToNewWorker(): EngineChannel {
+  const thread = acquireEngineThread();
   if (thread === null) {
     throw new Error(
       'This browser can’t run modules in workers, and each node is one: Chrome 80, Edge 80, Safari 15, Firefox 114 and later can.',

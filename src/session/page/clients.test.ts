@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import { defaultClient } from '../../trace/client.ts';
 import { freshCluster, defaultDisk, defaultNetwork } from '../../trace/run.ts';
-import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled } from './bench.testkit.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
 
 async function opened() {
-  const bench = new Bench();
-  const page = createPageWith(bench);
+  const bench = new FakeBrowser();
+  const page = createPlaygroundPage(bench);
   await page.newRun({ seed: 3, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk });
   void page.first.command({ type: 'startClient', client: 'c1', settings: defaultClient });
-  await settled();
+  await waitForEngines();
   page.setSpeed(100);
   page.play();
   for (let i = 0; i < 8; i += 1) await bench.frame(50);
   page.pause();
-  await settled();
+  await waitForEngines();
   return page;
 }
 
@@ -29,7 +29,7 @@ it('the frame has the clients and what they asked for, and goes back with the cu
 
   const third = done[2]?.endedAt ?? 0;
   page.seekTime(third - 0.001);
-  await settled();
+  await waitForEngines();
   const past = page.first.store.getState().frame;
   expect(past.operations.list.map(({ number, outcome }) => [number, outcome])).toEqual([
     [1, 'ok'],
@@ -38,7 +38,7 @@ it('the frame has the clients and what they asked for, and goes back with the cu
   ]);
 
   page.seekEnd();
-  await settled();
+  await waitForEngines();
   expect(page.first.store.getState().frame.operations).toEqual(frame.operations);
 });
 

@@ -43,13 +43,13 @@ export abstract class EngineCluster implements Cluster {
 
   dryRun(what: readonly Supposition[]): Promise<readonly (DryRunResult | null)[]> {
     const { store, clock } = this.page;
-    const ask = (): Promise<readonly (DryRunResult | null)[]> => this.engine.foreseen(what, clock.now());
+    const query = (): Promise<readonly (DryRunResult | null)[]> => this.engine.dryRun(what, clock.now());
     // Don't count the query as pending during playback: the page isn't idle then anyway, and every frame sends one.
-    return store.getState().playing ? ask() : whileBusy(store, ask);
+    return store.getState().playing ? query() : whileBusy(store, query);
   }
 
   eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null> {
-    return whileBusy(this.page.store, () => this.engine.eventWith(event, bug));
+    return whileBusy(this.page.store, () => this.engine.eventWithBug(event, bug));
   }
 
   handlerRun(of: HandlerRunQuery): Promise<HandlerRun | null> {
@@ -57,11 +57,11 @@ export abstract class EngineCluster implements Cluster {
   }
 
   exportScenario(): Promise<string> {
-    return this.engine.exported(narrationUpToCursor(this.store.getState()));
+    return this.engine.exportScenario(narrationUpToCursor(this.store.getState()));
   }
 
   exportSchedule(event: EventId | null): Promise<string> {
-    return this.engine.schedule(event);
+    return this.engine.exportSchedule(event);
   }
 
   select(selection: Selection | null): void {
@@ -72,7 +72,7 @@ export abstract class EngineCluster implements Cluster {
   }
 
   /** If the event at the cursor was selected and the cursor has moved while paused, selects the event at the new cursor. */
-  #askOn({ selection, frame }: ClusterState): void {
+  #moveSelectionWithCursor({ selection, frame }: ClusterState): void {
     const { eventCount } = this.store.getState().frame;
     if (
       this.page.store.getState().playing ||
@@ -88,10 +88,10 @@ export abstract class EngineCluster implements Cluster {
    * Applies an update to the store. Pauses playback if a property has just been violated or a story's chapter has ended, and
    * returns the moment of that stop. Null if playback continues.
    */
-  protected show(update: EngineUpdate): StoryMoment | null {
+  protected applyUpdate(update: EngineUpdate): StoryMoment | null {
     const before = this.store.getState();
-    this.store.setState(mergeUpdate(before, update));
-    this.#askOn(before);
+    this.store.setState(mergeEngineUpdate(before, update));
+    this.#moveSelectionWithCursor(before);
     const stop = this.page.store.getState().playing ? findPlaybackStop(before, this.store.getState().frame) : null;
     if (stop !== null) this.page.pause();
     return stop;
@@ -99,7 +99,7 @@ export abstract class EngineCluster implements Cluster {
 }
 
 /** The part of a cluster's state that engine updates can change. */
-type ShownCluster = RunSegment & {
+type UpdatableClusterState = RunSegment & {
   readonly setup: RunSetup;
   readonly openedAs?: RunSetup;
   readonly title: string | null;
@@ -108,9 +108,9 @@ type ShownCluster = RunSegment & {
 };
 
 /** Returns the fields of the cluster's state that `update` changes, with their new values. Unchanged parts keep their object identity. */
-export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<ShownCluster> {
-  const another = update.setup !== undefined;
-  const before = another ? emptyFrame : state.frame;
+export function mergeEngineUpdate(state: UpdatableClusterState, update: EngineUpdate): Partial<UpdatableClusterState> {
+  const isNewRun = update.setup !== undefined;
+  const before = isNewRun ? emptyFrame : state.frame;
   const changed = update.nodes.length !== before.nodes.length || update.nodes.some((delta) => delta !== null);
   const nodes = changed
     ? update.nodes.map((delta, i) => {
@@ -121,14 +121,14 @@ export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<
       })
     : before.nodes;
   const operations = update.operations === undefined ? before.operations : applyOperationsDelta(before.operations, update.operations);
-  const judged = update.frame.invariants ?? before.unmaskedInvariants ?? before.invariants;
+  const verdicts = update.frame.invariants ?? before.unmaskedInvariants ?? before.invariants;
   const { bugs, code } = (update.setup ?? state.setup).cluster;
-  const frame = { ...before, bugs, hasCode: code && true, ...update.frame, invariants: judged, nodes, operations };
-  const story = toldBy(frame, another ? (update.story ?? null) : state.story);
+  const frame = { ...before, bugs, hasCode: code && true, ...update.frame, invariants: verdicts, nodes, operations };
+  const story = markOutcomeRevealed(frame, isNewRun ? (update.story ?? null) : state.story);
   return {
     frame: isLessonAnswerHidden({ story, frame })
-      ? quiet(frame, isLessonQuestionOpen({ story, frame }))
-      : { ...frame, hidesConclusions: false, unmaskedInvariants: judged },
+      ? hideVerdicts(frame, isLessonQuestionOpen({ story, frame }))
+      : { ...frame, hidesConclusions: false, unmaskedInvariants: verdicts },
     ...(story === state.story ? {} : { story }),
     ...(update.events === null ? {} : applyEventsDelta(state, update.events)),
     ...(update.setup === undefined ? {} : { setup: update.setup }),
@@ -138,7 +138,7 @@ export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<
 }
 
 /** Marks a lesson's outcome as revealed once playback has reached its end. It then stays revealed wherever the user seeks. */
-function toldBy(frame: Frame, story: RunStory | null): RunStory | null {
+function markOutcomeRevealed(frame: Frame, story: RunStory | null): RunStory | null {
   const mark = story?.lesson;
   if (story === null || mark?.outcome !== true || mark.told === true || isPlayingLessonOutcome({ story, frame })) return story;
   return { ...story, lesson: { ...mark, told: true } };
@@ -148,14 +148,14 @@ function toldBy(frame: Frame, story: RunStory | null): RunStory | null {
  * Removes the checkers' verdicts from the frame, so that no view can give away the answer to a lesson's question. While the
  * question is still open (`awaitsAnswer`), the enabled bugs are hidden too.
  */
-function quiet(frame: Frame, waits: boolean): Frame {
-  const { invariants: judged } = frame;
+function hideVerdicts(frame: Frame, awaitsAnswer: boolean): Frame {
+  const { invariants: verdicts } = frame;
   return {
     ...frame,
     hidesConclusions: true,
-    unmaskedInvariants: judged,
+    unmaskedInvariants: verdicts,
     invariants: [],
     leaderlessSince: null,
-    ...(waits ? { bugs: [] } : null),
+    ...(awaitsAnswer ? { bugs: [] } : null),
   };
 }

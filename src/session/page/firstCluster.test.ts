@@ -7,20 +7,20 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
-import { SILENT_BEATS } from './channel/engineClient.ts';
-import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled, type TestLine } from './bench.testkit.ts';
+import { MAX_SILENT_BEATS } from './channel/engineClient.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
+import { FakeBrowser, waitForEngines, type FakeEngineWorker } from './bench.testkit.ts';
 
-let bench: Bench;
+let bench: FakeBrowser;
 let page: Page;
 const state = () => ({ ...page.store.getState(), ...page.first.store.getState() });
-const newest = (): TestLine => bench.lines.at(-1) as TestLine;
+const newest = (): FakeEngineWorker => bench.lines.at(-1) as FakeEngineWorker;
 const says = () => state().notices.at(-1)?.message;
 
 async function beats(count: number, inTime = true): Promise<void> {
   for (let i = 0; i < count; i += 1) {
     bench.beat(inTime);
-    await settled();
+    await waitForEngines();
   }
 }
 
@@ -30,18 +30,18 @@ async function live(): Promise<void> {
   page.play();
   for (let i = 0; i < 40 && currentLeader(state().frame) === null; i += 1) await bench.frame();
   page.pause();
-  await settled();
+  await waitForEngines();
   page.first.seekEvent(9);
-  await settled();
+  await waitForEngines();
   void page.first.command({ type: 'crash', node: 'S1' });
-  await settled();
+  await waitForEngines();
   page.stepForward();
-  await settled();
+  await waitForEngines();
 }
 
 beforeEach(async () => {
-  bench = new Bench();
-  page = createPageWith(bench);
+  bench = new FakeBrowser();
+  page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
   await page.rerun({}, 'a run of mine');
   await live();
@@ -54,7 +54,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 
   it('is said to be silent after so many beats in time, and no sooner', async () => {
-    await beats(SILENT_BEATS - 1);
+    await beats(MAX_SILENT_BEATS - 1);
     expect(state().trouble).toBeNull();
     await beats(1);
     expect(state().trouble).toEqual({ is: 'silent', seconds: 5 });
@@ -62,7 +62,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
 
   it('is not when the page itself had no time, slept, or is not looked at', async () => {
     for (let i = 0; i < 10; i += 1) {
-      await beats(SILENT_BEATS - 1);
+      await beats(MAX_SILENT_BEATS - 1);
       await beats(1, false);
     }
     await beats(100, false);
@@ -70,25 +70,25 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 
   it('is well again as soon as it is heard', async () => {
-    await beats(SILENT_BEATS);
+    await beats(MAX_SILENT_BEATS);
     newest().stuck = false;
     page.stepForward();
-    await settled();
+    await waitForEngines();
     expect(state().trouble).toBeNull();
   });
 
   it('is waited for twice as long each time the user says so', async () => {
-    await beats(SILENT_BEATS);
+    await beats(MAX_SILENT_BEATS);
     page.keepWaiting();
     expect(state().trouble).toBeNull();
-    await beats(2 * SILENT_BEATS - 1);
+    await beats(2 * MAX_SILENT_BEATS - 1);
     expect(state().trouble).toBeNull();
     await beats(1);
     expect(state().trouble).toEqual({ is: 'silent', seconds: 10 });
   });
 
   it('is given up for another with the same run and branches, at the moment that was shown', async () => {
-    await beats(SILENT_BEATS);
+    await beats(MAX_SILENT_BEATS);
     const before = state();
     expect(before.frame.branches).toHaveLength(2);
     await page.restartEngine();
@@ -98,15 +98,15 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
     expect(state().frame).toEqual(before.frame);
     expect(state().events).toEqual(before.events);
     page.stepForward();
-    await settled();
+    await waitForEngines();
     expect(state().frame.eventCount).toBe(before.frame.eventCount + 1);
     page.switchBranch(0);
-    await settled();
+    await waitForEngines();
     expect(state().frame.branch).toBe(0);
   });
 
   it('is given up for a new run', async () => {
-    await beats(SILENT_BEATS);
+    await beats(MAX_SILENT_BEATS);
     await page.newRun({ ...threeNodeSetup, seed: 4 });
     expect(bench.line.closed).toBe(true);
     expect(state()).toMatchObject({ trouble: null, pending: 0, setup: { seed: 4 } });
@@ -114,12 +114,12 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 
   it('isn’t needed to save the run, or to open a document', async () => {
-    await beats(SILENT_BEATS);
+    await beats(MAX_SILENT_BEATS);
     const before = state().frame;
     const text = await page.first.exportScenario();
     expect(await page.openScenario(text, 'saved.json')).toBe(true);
     page.first.seekEvent(before.eventCount);
-    await settled();
+    await waitForEngines();
     expect(state().frame.nodes).toEqual(before.nodes);
   });
 });
@@ -133,7 +133,7 @@ it('an engine is given up at the time that the clock shows, between two events',
   while (newest().calls.at(-1)?.request.op !== 'advance') await bench.frame();
   const now = page.clock.now();
   expect(now).toBeGreaterThan(state().frame.time);
-  await beats(SILENT_BEATS);
+  await beats(MAX_SILENT_BEATS);
   expect(state().trouble?.is).toBe('silent');
   await page.restartEngine();
   expect(page.clock.now()).toBeCloseTo(now, 3);
@@ -142,12 +142,12 @@ it('an engine is given up at the time that the clock shows, between two events',
 
 it('an engine that has much to do but answers pings isn’t silent, nor is one that owes nothing', async () => {
   newest().stuck = true;
-  await beats(3 * SILENT_BEATS);
+  await beats(3 * MAX_SILENT_BEATS);
   expect(state().trouble).toBeNull();
   newest().stuck = false;
   newest().busy = true;
   page.stepForward();
-  await beats(3 * SILENT_BEATS);
+  await beats(3 * MAX_SILENT_BEATS);
   expect(state().trouble).toBeNull();
 });
 
@@ -156,7 +156,7 @@ it('an engine that dies is said at once, though nothing was asked, and its run o
   bench.die('boom');
   expect(state().trouble).toEqual({ is: 'died', reason: 'boom' });
   page.stepForward();
-  await settled();
+  await waitForEngines();
   expect(state().trouble).toEqual({ is: 'died', reason: 'boom' });
   await page.restartEngine();
   expect(state()).toMatchObject({ trouble: null, frame: before.frame });
@@ -174,21 +174,21 @@ describe('a process that is lost', () => {
     page.setSpeed(1);
     page.play();
     newest().lose('S2', 'its worker gave no answer for 4 seconds');
-    await settled();
+    await waitForEngines();
     expect(says()).toEqual({ kind: 'processLost', node: 'S2', reason: 'its worker gave no answer for 4 seconds' });
     expect(state().playing).toBe(true);
     const { id, action } = state().notices.at(-1) ?? { id: 0, action: null };
     expect(action).toEqual({ kind: 'restart', node: 'S2' });
     page.pause();
     page.runNoticeAction(id);
-    await settled();
+    await waitForEngines();
     expect(state().frame.nodes[1]).toMatchObject({ status: 'up', error: null });
   });
 
   it('in the first of two clusters crashes in both', async () => {
     expect(await page.compare({ options: { preVote: true } })).toBe(true);
     bench.line.lose('S2', 'boom');
-    await settled();
+    await waitForEngines();
     expect(state().frame.nodes[1]).toMatchObject({ status: 'down', error: 'boom' });
     expect(page.store.getState().second?.store.getState().frame.nodes[1]).toMatchObject({ status: 'down', error: 'boom' });
     expect(page.store.getState().second?.store.getState().frame.time).toBe(state().frame.time);
@@ -201,7 +201,7 @@ describe('a process that is lost', () => {
     await bench.frame();
     await bench.frame();
     newest().lose('S2', 'boom');
-    await settled();
+    await waitForEngines();
     expect(state().notices.map(({ message }) => message)).toContainEqual({ kind: 'twinLost', reason: 'S2 stopped: boom' });
     expect(page.store.getState().second).toBeNull();
     expect(newest().closed).toBe(true);
@@ -217,11 +217,11 @@ describe('the second cluster’s engine', () => {
   it('when it is silent, can be ended with the comparison', async () => {
     newest().stuck = true;
     page.stepForward();
-    await settled();
-    await beats(SILENT_BEATS);
+    await waitForEngines();
+    await beats(MAX_SILENT_BEATS);
     expect(says()).toEqual({ kind: 'twinSilent', seconds: 5 });
     page.runNoticeAction(state().notices.at(-1)?.id ?? 0);
-    await settled();
+    await waitForEngines();
     expect(state()).toMatchObject({ pending: 0, second: null });
     expect(newest().closed).toBe(true);
     expect(state().trouble).toBeNull();
@@ -231,7 +231,7 @@ describe('the second cluster’s engine', () => {
     newest().die('boom');
     expect(says()).toEqual({ kind: 'twinLost', reason: 'boom' });
     page.stepForward();
-    await settled();
+    await waitForEngines();
     expect(state()).toMatchObject({ phase: 'ready', pending: 0 });
   });
 });

@@ -20,62 +20,62 @@ import type {
 import type { Frame } from '../contract/frame.ts';
 import type { Page } from '../contract/page.ts';
 import type { PageState } from '../contract/pageState.ts';
-import { busy } from './busy.ts';
+import { changePendingCount } from './busy.ts';
 import {
   CancelledError,
   createEngineClient,
   type EngineClient,
-  type EngineEvents,
+  type EngineListener,
   EngineFailure,
-  EngineGone,
+  EngineClosedError,
   RefusedError,
-  RunKeeper,
+  RunRecorder,
 } from './channel/engineClient.ts';
-import type { CodePort, CodeRuns } from './code/codeRuns.ts';
+import type { UserCodeRunsDelegate, UserCodeRuns } from './code/codeRuns.ts';
 import { EngineCluster } from './engineCluster.ts';
 
 /** The callbacks that the first cluster needs from its page, beyond the public `Page` interface. */
-export interface FirstPort {
+export interface FirstClusterDelegate {
   /** Starts a new engine and returns the connection to it. */
-  readonly start: () => EngineChannel;
-  readonly thread: CodePort['thread'];
-  readonly takesLong: EngineEvents['takesLong'];
+  readonly startEngine: () => EngineChannel;
+  readonly thread: UserCodeRunsDelegate['thread'];
+  readonly onLongCall: EngineListener['onLongCall'];
   /** Sends a request to the engine and shows the result, or notifies the user if it is refused. */
   show(request: UpdateRequest): void;
   /** Pauses and moves the cursor. If several seeks are waiting, only the newest is performed. */
   seek(request: UpdateRequest): void;
   /** Notifies the user of `error` if it is a refusal or a cancellation. */
-  say(error: unknown): void;
+  reportError(error: unknown): void;
   /** Sets the playback clock to `time` immediately. */
-  jump(time: VirtualMs): void;
+  setClock(time: VirtualMs): void;
   /** Called just before another run replaces the current one. */
-  replaced(): void;
+  beforeRunReplaced(): void;
   /** Called once the result of `request` is shown, so that a second cluster can follow. `before` is the previous frame. */
-  followed(request: UpdateRequest, before: Frame, update: EngineUpdate): Promise<void>;
+  afterUpdate(request: UpdateRequest, before: Frame, update: EngineUpdate): Promise<void>;
 }
 
 /** The page's main cluster. It sends requests and commands to its engine and shows the updates that come back. */
 export class FirstCluster extends EngineCluster {
-  readonly #port: FirstPort;
-  readonly #care: EngineCare;
+  readonly #delegate: FirstClusterDelegate;
+  readonly #supervisor: EngineSupervisor;
   readonly #commands: CommandQueue;
   /** Null until the first run with user code. While its module is loading this is a promise, and requests wait for it. */
-  #code: CodeRuns | Promise<CodeRuns> | null = null;
+  #code: UserCodeRuns | Promise<UserCodeRuns> | null = null;
 
-  constructor(page: Page, state: ClusterState, port: FirstPort) {
+  constructor(page: Page, state: ClusterState, delegate: FirstClusterDelegate) {
     super(page, state);
-    this.#port = port;
-    this.#care = new EngineCare(page.store, port.start, port.takesLong, () => port.show({ op: 'tend' }));
+    this.#delegate = delegate;
+    this.#supervisor = new EngineSupervisor(page.store, delegate.startEngine, delegate.onLongCall, () => delegate.show({ op: 'tend' }));
     this.#commands = new CommandQueue({
-      send: (given) => this.#give(given),
-      busy: (change) => busy(page.store, change),
+      send: (given) => this.#sendCommands(given),
+      busy: (change) => changePendingCount(page.store, change),
     });
   }
 
   /** The engine's client. Reading it flushes the queued commands, so that later requests come after them. */
   get engine(): EngineClient {
     this.#commands.flush();
-    return this.#care.engine;
+    return this.#supervisor.engine;
   }
 
   command(command: RunCommand): Promise<CommandResult | null> {
@@ -88,12 +88,12 @@ export class FirstCluster extends EngineCluster {
   }
 
   seekEvent(event: EventId, time: VirtualMs = 0): void {
-    this.#port.seek({ op: 'seekEvent', event, time });
+    this.#delegate.seek({ op: 'seekEvent', event, time });
   }
 
   override async exportScenario(): Promise<string> {
-    const kept = this.#care.isTroubled ? this.kept() : null;
-    return kept === null ? super.exportScenario() : (await import('../engine/keptText.ts')).exportSavedRun(kept);
+    const savedRun = this.#supervisor.isUnresponsive ? this.toSavedRun() : null;
+    return savedRun === null ? super.exportScenario() : (await import('../engine/keptText.ts')).exportSavedRun(savedRun);
   }
 
   /**
@@ -101,24 +101,24 @@ export class FirstCluster extends EngineCluster {
    * doesn't follow.
    * @throws RefusedError, CancelledError, EngineFailure or EngineClosedError
    */
-  async ask(request: UpdateRequest, alone = false): Promise<EngineUpdate> {
+  async sendRequest(request: UpdateRequest, withoutSecond = false): Promise<EngineUpdate> {
     try {
-      const update = await this.#update(request);
+      const update = await this.#routeRequest(request);
       const before = this.store.getState().frame;
-      if (update.setup !== undefined) this.#port.replaced();
-      this.#take(update);
-      if (!alone) await this.#port.followed(request, before, update);
+      if (update.setup !== undefined) this.#delegate.beforeRunReplaced();
+      this.#handleUpdate(update);
+      if (!withoutSecond) await this.#delegate.afterUpdate(request, before, update);
       return update;
     } catch (error) {
       this.page.pause();
-      if (!(error instanceof RefusedError || error instanceof CancelledError || error instanceof EngineGone)) {
-        this.#care.died(error instanceof EngineFailure ? error.report : formatErrorWithStack(error));
+      if (!(error instanceof RefusedError || error instanceof CancelledError || error instanceof EngineClosedError)) {
+        this.#supervisor.reportDeath(error instanceof EngineFailure ? error.report : formatErrorWithStack(error));
       }
       throw error;
     }
   }
 
-  #update(request: UpdateRequest): Promise<EngineUpdate> {
+  #routeRequest(request: UpdateRequest): Promise<EngineUpdate> {
     const { engine } = this;
     const code = this.#code;
     if (code === null && !mayHaveCode(request)) return engine.update(request);
@@ -126,20 +126,20 @@ export class FirstCluster extends EngineCluster {
   }
 
   /** Returns the manager of runs with user code, loading its module on first use. */
-  async code(): Promise<CodeRuns> {
+  async code(): Promise<UserCodeRuns> {
     this.#code ??= import('./code/codeRuns.ts').then(
-      async ({ CodeRuns }) => {
+      async ({ CodeRuns: UserCodeRuns }) => {
         await CodeRuns.ready;
         return (this.#code = new CodeRuns({
           page: this.page,
-          care: this.#care,
-          plain: this.#port.start,
-          thread: this.#port.thread,
+          supervisor: this.#supervisor,
+          startRegularEngine: this.#delegate.startEngine,
+          thread: this.#delegate.thread,
           flush: () => this.#commands.flush(),
           show: (update, request) => {
             const before = this.store.getState().frame;
-            this.#take(update);
-            return this.#port.followed(request, before, update);
+            this.#handleUpdate(update);
+            return this.#delegate.afterUpdate(request, before, update);
           },
         }));
       },
@@ -152,58 +152,58 @@ export class FirstCluster extends EngineCluster {
   }
 
   /** Starts another engine that can play the current run: a sandboxed one if the run has user code. */
-  startBeside(): EngineChannel {
-    return this.#code === null || this.#code instanceof Promise ? this.#port.start() : this.#code.startBeside();
+  startCompatibleEngine(): EngineChannel {
+    return this.#code === null || this.#code instanceof Promise ? this.#delegate.startEngine() : this.#code.startCompatibleEngine();
   }
 
   /** Opens a saved run. Throws the same errors as `sendRequest`, in which case nothing has changed. */
   async reopen(run: SavedRun): Promise<void> {
-    await this.ask({ op: 'reopen', run });
-    this.#care.opened(run);
+    await this.sendRequest({ op: 'reopen', run });
+    this.#supervisor.recordBranches(run);
   }
 
   /** True if the engine is silent or dead, and the user hasn't yet chosen what to do about it. */
-  get isTroubled(): boolean {
-    return this.#care.isTroubled;
+  get isUnresponsive(): boolean {
+    return this.#supervisor.isUnresponsive;
   }
 
   /** Returns the current run in its saved form, without asking the engine. Null if no run has been opened yet. */
-  kept(): SavedRun | null {
-    return this.#care.kept(this.store.getState(), this.page.clock.now());
+  toSavedRun(): SavedRun | null {
+    return this.#supervisor.toSavedRun(this.store.getState(), this.page.clock.now());
   }
 
   /** Terminates the engine, whatever it is doing, and starts a new one without a run. */
   replaceEngine(): void {
-    this.#care.replace();
+    this.#supervisor.replace();
   }
 
   /** Forwards one beat of the page's watchdog timer to the engine's client. */
   beat(inTime: boolean): void {
-    this.#care.engine.beat(inTime);
+    this.#supervisor.engine.beat(inTime);
   }
 
   keepWaiting(): void {
-    this.#care.engine.wait();
+    this.#supervisor.engine.wait();
   }
 
   /** Sends a batch of commands to the engine. If all of them are refused, the playback clock is left where it is. */
-  async #give(given: readonly IssuedCommand[]): Promise<readonly (CommandResult | null)[]> {
+  async #sendCommands(given: readonly IssuedCommand[]): Promise<readonly (CommandResult | null)[]> {
     try {
-      const { results = [], refusals = [] } = await this.ask({ op: 'commands', given });
-      if (refusals.length < given.length) this.#port.jump(this.store.getState().frame.time);
+      const { results = [], refusals = [] } = await this.sendRequest({ op: 'commands', given });
+      if (refusals.length < given.length) this.#delegate.setClock(this.store.getState().frame.time);
       return results;
     } catch (error) {
-      this.#port.say(error);
+      this.#delegate.reportError(error);
       return [];
     }
   }
 
-  #take(update: EngineUpdate): void {
-    const stop = this.show(update);
+  #handleUpdate(update: EngineUpdate): void {
+    const stop = this.applyUpdate(update);
     // The engine may have played past the stop before the page learnt of it. Seek back; the later events stay recorded.
     if (stop !== null && stop.event < this.store.getState().frame.eventCount) this.seekEvent(stop.event, stop.time);
-    this.#care.take(update, this.store.getState().frame.branch);
-    tell(this.page, update);
+    this.#supervisor.recordUpdate(update, this.store.getState().frame.branch);
+    showUpdateNotices(this.page, update);
   }
 }
 
@@ -216,12 +216,12 @@ function mayHaveCode(request: UpdateRequest): boolean {
 }
 
 /** Shows notices for the remarks, refused commands, dead node workers and new branch that an update reports. */
-function tell(page: Page, { remarks = [], refusals = [], lost = [], left }: EngineUpdate): void {
+function showUpdateNotices(page: Page, { remarks = [], refusals = [], lost = [], left }: EngineUpdate): void {
   for (const { tone, fact } of remarks) page.notify(tone, fact);
   const kind = page.store.getState().second === null ? 'refused' : 'refusedByA';
   for (const { reason } of refusals) page.notify('bad', { kind, reason });
   if (refusals.length > 0) page.pause();
-  for (const process of lost) tellLost(page, process);
+  for (const process of lost) showLostProcessNotice(page, process);
   if (left === undefined) return;
   page.notify(
     'info',
@@ -236,7 +236,7 @@ function tell(page: Page, { remarks = [], refusals = [], lost = [], left }: Engi
   );
 }
 
-function tellLost(page: Page, { node, reason, wasUp }: LostNodeProcess): void {
+function showLostProcessNotice(page: Page, { node, reason, wasUp }: LostNodeProcess): void {
   if (!wasUp) {
     // Pause, because playing on would only try to start the process again.
     page.pause();
@@ -256,7 +256,7 @@ function tellLost(page: Page, { node, reason, wasUp }: LostNodeProcess): void {
 }
 
 /** The callbacks through which the command queue sends its batches and reports that it is busy. */
-export interface CommandPort {
+export interface CommandQueueDelegate {
   /** Sends commands to the engine in order and returns their results, or an empty list on failure. Never rejects. */
   send(given: readonly IssuedCommand[]): Promise<readonly (CommandResult | null)[]>;
   /** Called with 1 when the queue becomes busy, and with -1 once all commands are answered. */
@@ -273,20 +273,20 @@ interface QueuedCommand {
  * would cause 1,000 renders.
  */
 class CommandQueue {
-  readonly #port: CommandPort;
+  readonly #delegate: CommandQueueDelegate;
   #waiting: QueuedCommand[] = [];
-  #underWay = 0;
+  #batchesInFlight = 0;
 
-  constructor(port: CommandPort) {
-    this.#port = port;
+  constructor(delegate: CommandQueueDelegate) {
+    this.#delegate = delegate;
   }
 
   /** Queues a command. It is sent together with the others that are issued in the same task, or while an earlier batch is in flight. */
   add(given: IssuedCommand): Promise<CommandResult | null> {
     return new Promise((answer) => {
       this.#waiting.push({ given, answer });
-      if (this.#waiting.length > 1 || this.#underWay > 0) return;
-      this.#port.busy(1);
+      if (this.#waiting.length > 1 || this.#batchesInFlight > 0) return;
+      this.#delegate.busy(1);
       queueMicrotask(() => this.flush());
     });
   }
@@ -296,13 +296,13 @@ class CommandQueue {
     if (this.#waiting.length === 0) return;
     const sent = this.#waiting;
     this.#waiting = [];
-    this.#underWay += 1;
-    void this.#port.send(sent.map(({ given }) => given)).then((results) => {
+    this.#batchesInFlight += 1;
+    void this.#delegate.send(sent.map(({ given }) => given)).then((results) => {
       for (const [at, { answer }] of sent.entries()) answer(results[at] ?? null);
-      this.#underWay -= 1;
-      if (this.#underWay > 0) return;
+      this.#batchesInFlight -= 1;
+      if (this.#batchesInFlight > 0) return;
       if (this.#waiting.length > 0) this.flush();
-      else this.#port.busy(-1);
+      else this.#delegate.busy(-1);
     });
   }
 }
@@ -311,24 +311,24 @@ class CommandQueue {
  * Supervises the first cluster's engine. It records everything needed to reproduce the run, reports when the engine is silent or
  * dead, and can replace it with a new one.
  */
-export class EngineCare {
+export class EngineSupervisor {
   readonly #store: StoreApi<PageState>;
   #start: () => EngineChannel;
-  readonly #takesLong: EngineEvents['takesLong'];
-  readonly #idleLoss: () => void;
-  readonly #keeper = new RunKeeper();
+  readonly #onLongCall: EngineListener['onLongCall'];
+  readonly #onIdleLoss: () => void;
+  readonly #recorder = new RunRecorder();
   #engine: EngineClient;
 
   /**
    * @param onLongCall see `EngineEvents`
    * @param onIdleLoss called when the engine reports that an idle node's process has died
    */
-  constructor(store: StoreApi<PageState>, start: () => EngineChannel, takesLong: EngineEvents['takesLong'], idleLoss: () => void) {
+  constructor(store: StoreApi<PageState>, start: () => EngineChannel, onLongCall: EngineListener['onLongCall'], onIdleLoss: () => void) {
     this.#store = store;
     this.#start = start;
-    this.#takesLong = takesLong;
-    this.#idleLoss = idleLoss;
-    this.#engine = this.beside(start());
+    this.#onLongCall = onLongCall;
+    this.#onIdleLoss = onIdleLoss;
+    this.#engine = this.createClient(start());
   }
 
   get engine(): EngineClient {
@@ -336,29 +336,29 @@ export class EngineCare {
   }
 
   /** True if the engine is silent or dead, and the user hasn't yet chosen what to do about it. */
-  get isTroubled(): boolean {
+  get isUnresponsive(): boolean {
     return this.#store.getState().trouble !== null;
   }
 
   /** Records the setup and commands in an update. `branch` is the branch being shown after it. */
-  take(update: EngineUpdate, branch: number): void {
-    this.#keeper.take(update, branch);
+  recordUpdate(update: EngineUpdate, branch: number): void {
+    this.#recorder.recordUpdate(update, branch);
   }
 
   /** Records the commands of all branches of a saved run that the engine has just opened. */
-  opened(run: SavedRunCommands): void {
-    this.#keeper.opened(run);
+  recordBranches(run: SavedRunCommands): void {
+    this.#recorder.recordBranches(run);
   }
 
   /**
    * Returns the run with all its branches, positioned after the event being shown and at virtual time `now`. Null if no run has
    * been opened yet.
    */
-  kept(shown: Pick<ClusterState, 'frame' | 'story'>, now: VirtualMs): SavedRun | null {
-    return this.#keeper.kept(shown, now);
+  toSavedRun(shown: Pick<ClusterState, 'frame' | 'story'>, now: VirtualMs): SavedRun | null {
+    return this.#recorder.toSavedRun(shown, now);
   }
 
-  died(reason: string): void {
+  reportDeath(reason: string): void {
     // Before the first run is open there is nothing to recover, so the whole page fails.
     const isUp = this.#store.getState().phase === 'ready';
     this.#store.setState({ playing: false, ...(isUp ? { trouble: { is: 'died', reason } } : { phase: 'failed', failure: reason }) });
@@ -366,14 +366,14 @@ export class EngineCare {
 
   /** Terminates the engine, whatever it is doing, and starts a new one without a run. */
   replace(): void {
-    this.use(this.beside(this.#start()), this.#start);
+    this.switchTo(this.createClient(this.#start()), this.#start);
   }
 
   /**
    * Terminates the current engine and continues with `engine`. `start` is used for any later replacement, and must start the same
    * kind of engine.
    */
-  use(engine: EngineClient, start: () => EngineChannel): void {
+  switchTo(engine: EngineClient, start: () => EngineChannel): void {
     this.#engine.close();
     this.#engine = engine;
     this.#start = start;
@@ -381,16 +381,16 @@ export class EngineCare {
   }
 
   /** Creates a supervised client for an engine, without making it the current one. */
-  beside(line: EngineChannel): EngineClient {
+  createClient(line: EngineChannel): EngineClient {
     return createEngineClient(line, {
-      silent: (beats) => {
+      onSilence: (beats) => {
         this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * WATCHDOG_BEAT_MS) / 1000 } });
       },
-      died: (reason) => {
-        this.died(reason);
+      onDeath: (reason) => {
+        this.reportDeath(reason);
       },
-      lost: this.#idleLoss,
-      takesLong: this.#takesLong,
+      onProcessLost: this.#onIdleLoss,
+      onLongCall: this.#onLongCall,
     });
   }
 }

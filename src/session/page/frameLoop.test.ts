@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { FrameLoop, oncePerFrame } from './frameLoop.ts';
-import { FRAME_MS } from './framePacing.ts';
+import { FRAME_INTERVAL_MS } from './framePacing.ts';
 
 let now = 0;
 let refreshedAt = 0;
@@ -131,12 +131,12 @@ it('does nothing at a refresh that comes too soon, and follows the callback that
     while (done.length === 0 && frame(1000 / 120)) refreshes += 1;
     return refreshes;
   };
-  loop.onFrame('move', does('first'), FRAME_MS.slow);
+  loop.onFrame('move', does('first'), FRAME_INTERVAL_MS.slow);
   expect(refreshesUntilDone()).toBe(1);
-  loop.onFrame('move', does('slow'), FRAME_MS.slow);
+  loop.onFrame('move', does('slow'), FRAME_INTERVAL_MS.slow);
   expect(refreshesUntilDone()).toBe(4);
   loop.onFrame('paint', does('fast'));
-  loop.onFrame('move', does('slow'), FRAME_MS.slow);
+  loop.onFrame('move', does('slow'), FRAME_INTERVAL_MS.slow);
   expect(refreshesUntilDone()).toBe(2);
   expect(done).toEqual(['slow', 'fast']);
   expect(loop.timings).toHaveLength(3);

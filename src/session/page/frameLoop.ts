@@ -5,7 +5,7 @@
  * that nothing is drawn from state that is about to change. Each callback runs once, and no frames are requested while none is
  * waiting. Screen refreshes that come too soon after the previous frame are skipped (see framePacing.ts).
  */
-import { FRAME_MS, isFrameDue } from './framePacing.ts';
+import { FRAME_INTERVAL_MS, isFrameDue } from './framePacing.ts';
 
 export const framePhases = ['move', 'dom', 'paint'] as const;
 export type FramePhase = (typeof framePhases)[number];
@@ -17,7 +17,7 @@ export interface FrameTiming extends Readonly<Record<FramePhase, number>> {
 }
 
 /** The browser functions that the frame loop depends on. Tests supply fakes. */
-export interface FrameBrowser {
+export interface FrameScheduler {
   request(callback: (realMs: number) => void): void;
   /** Returns real time in ms. */
   now(): number;
@@ -26,7 +26,7 @@ export interface FrameBrowser {
 }
 
 /** Number of frames whose timings are retained: half a minute at 60 frames a second. */
-const KEPT = 1800;
+const MAX_TIMINGS = 1800;
 
 interface FrameJob {
   run: ((realMs: number) => void) | null;
@@ -34,7 +34,7 @@ interface FrameJob {
 
 /** Runs one-off callbacks in the phases of the next animation frame, and records how long each phase takes. */
 export class FrameLoop {
-  readonly #browser: FrameBrowser;
+  readonly #scheduler: FrameScheduler;
   readonly #waiting: Record<FramePhase, FrameJob[]> = { move: [], dom: [], paint: [] };
   readonly #timings: FrameTiming[] = [];
   #frames = 0;
@@ -46,8 +46,8 @@ export class FrameLoop {
   /** Index of the phase that is running. Between frames it is one past the last phase. */
   #phase: number = framePhases.length;
 
-  constructor(browser: FrameBrowser) {
-    this.#browser = browser;
+  constructor(scheduler: FrameScheduler) {
+    this.#scheduler = scheduler;
   }
 
   /**
@@ -55,7 +55,7 @@ export class FrameLoop {
    * frame comes `frameMs` after the previous one, or sooner if another callback asks for that. Returns a function that cancels
    * the callback.
    */
-  onFrame(phase: FramePhase, callback: (realMs: number) => void, frameMs = FRAME_MS.fast): () => void {
+  onFrame(phase: FramePhase, callback: (realMs: number) => void, frameMs = FRAME_INTERVAL_MS.fast): () => void {
     const waiting: FrameJob = { run: callback };
     this.#waiting[phase].push(waiting);
     if (framePhases.indexOf(phase) <= this.#phase) {
@@ -75,14 +75,14 @@ export class FrameLoop {
 
   /** The timings of the most recent frames, oldest first. */
   get timings(): readonly FrameTiming[] {
-    const next = this.#frames % KEPT;
-    return this.#frames <= KEPT ? [...this.#timings] : [...this.#timings.slice(next), ...this.#timings.slice(0, next)];
+    const next = this.#frames % MAX_TIMINGS;
+    return this.#frames <= MAX_TIMINGS ? [...this.#timings] : [...this.#timings.slice(next), ...this.#timings.slice(0, next)];
   }
 
   #request(): void {
     if (this.#requested || this.#holds > 0) return;
     this.#requested = true;
-    this.#browser.request(this.#frame);
+    this.#scheduler.request(this.#frame);
   }
 
   #frame = (realMs: number): void => {
@@ -91,17 +91,17 @@ export class FrameLoop {
     if (!isFrameDue(realMs - this.#lastFrameAt, this.#frameMs)) return this.#request();
     this.#lastFrameAt = realMs;
     this.#frameMs = Infinity;
-    const spent = { at: this.#browser.now(), move: 0, dom: 0, paint: 0 };
+    const spent = { at: this.#scheduler.now(), move: 0, dom: 0, paint: 0 };
     let since = spent.at;
     for (const [number, phase] of framePhases.entries()) {
       this.#phase = number;
       this.#run(phase, realMs);
-      const now = this.#browser.now();
+      const now = this.#scheduler.now();
       spent[phase] = now - since;
       since = now;
     }
     this.#phase = framePhases.length;
-    this.#timings[this.#frames % KEPT] = spent;
+    this.#timings[this.#frames % MAX_TIMINGS] = spent;
     this.#frames += 1;
   };
 
@@ -110,7 +110,7 @@ export class FrameLoop {
       try {
         run?.(realMs);
       } catch (error) {
-        this.#browser.report(error);
+        this.#scheduler.report(error);
       }
     }
   }
@@ -138,19 +138,19 @@ export interface OncePerFrame<T> {
 
 /** Throttles `run` to at most one call per frame, made in `phase` with the most recent argument. */
 export function oncePerFrame<T>(loop: FrameLoop, phase: FramePhase, run: (value: T) => void): OncePerFrame<T> {
-  let newest: T;
-  let takeBack: (() => void) | null = null;
+  let latestValue: T;
+  let cancelPending: (() => void) | null = null;
   const call = (value: T): void => {
-    newest = value;
-    takeBack ??= loop.onFrame(phase, () => {
-      takeBack = null;
-      run(newest);
+    latestValue = value;
+    cancelPending ??= loop.onFrame(phase, () => {
+      cancelPending = null;
+      run(latestValue);
     });
   };
   return Object.assign(call, {
     cancel: () => {
-      takeBack?.();
-      takeBack = null;
+      cancelPending?.();
+      cancelPending = null;
     },
   });
 }

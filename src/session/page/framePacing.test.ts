@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FRAME_MS, isFrameDue, isSlow, Ticks } from './framePacing.ts';
+import { FRAME_INTERVAL_MS, isFrameDue, allowsLowFrameRate, ViewUpdateThrottle } from './framePacing.ts';
 
 /** The timestamps of two seconds of screen refreshes. `rounded`: to whole ms, as WebKit and Firefox give them. */
 function refreshes(hertz: number, rounded = false): number[] {
@@ -31,30 +31,30 @@ describe('frames', () => {
     { hertz: 240, fast: 4, slow: 8 },
   ])('are always $fast or $slow refreshes apart at $hertz Hz', ({ hertz, fast, slow }) => {
     for (const times of [refreshes(hertz), refreshes(hertz, true)]) {
-      expect(frameGaps(times, FRAME_MS.fast)).toEqual([fast]);
-      expect(frameGaps(times, FRAME_MS.slow)).toEqual([slow]);
+      expect(frameGaps(times, FRAME_INTERVAL_MS.fast)).toEqual([fast]);
+      expect(frameGaps(times, FRAME_INTERVAL_MS.slow)).toEqual([slow]);
     }
   });
 
   it('are all drawn on a machine that manages few', () => {
-    for (const hertz of [10, 25, 30]) expect(frameGaps(refreshes(hertz), FRAME_MS.slow)).toEqual([1]);
+    for (const hertz of [10, 25, 30]) expect(frameGaps(refreshes(hertz), FRAME_INTERVAL_MS.slow)).toEqual([1]);
   });
 
   it('are not held up by a clock that stands still or goes back', () => {
-    expect(isFrameDue(0, FRAME_MS.slow)).toBe(true);
-    expect(isFrameDue(-5000, FRAME_MS.slow)).toBe(true);
+    expect(isFrameDue(0, FRAME_INTERVAL_MS.slow)).toBe(true);
+    expect(isFrameDue(-5000, FRAME_INTERVAL_MS.slow)).toBe(true);
   });
 
   it('may be slow up to 3 px a frame', () => {
-    expect(isSlow(2.9 / FRAME_MS.slow)).toBe(true);
-    expect(isSlow(3.1 / FRAME_MS.slow)).toBe(false);
+    expect(allowsLowFrameRate(2.9 / FRAME_INTERVAL_MS.slow)).toBe(true);
+    expect(allowsLowFrameRate(3.1 / FRAME_INTERVAL_MS.slow)).toBe(false);
   });
 });
 
 describe('ticks', () => {
   const tickGaps = (framesPerSecond: number, pxPerSecond: number): number[] => {
-    const ticks = new Ticks();
-    return gaps(refreshes(framesPerSecond).slice(1), (at) => ticks.next(at)(pxPerSecond / 1000)).slice(-1);
+    const ticks = new ViewUpdateThrottle();
+    return gaps(refreshes(framesPerSecond).slice(1), (at) => ticks.beginFrame(at)(pxPerSecond / 1000)).slice(-1);
   };
 
   it.each([

@@ -4,11 +4,11 @@
  * Resolves when the browser is idle, or after `withinMs` at the latest. WebKit has no `requestIdleCallback`, so there it always
  * waits the full time.
  */
-export function browserIdle(withinMs: number): Promise<unknown> {
+export function whenBrowserIdle(withinMs: number): Promise<unknown> {
   return new Promise((done) =>
     'requestIdleCallback' in window ? requestIdleCallback(done, { timeout: withinMs }) : setTimeout(done, withinMs),
   );
 }
 
 /** The longest time for which non-urgent scripts are deferred, so that the first paint and the first click come before them. */
-export const LATER_SCRIPTS_MS = 250;
+export const DEFERRED_LOAD_MS = 250;

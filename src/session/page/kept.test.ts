@@ -5,8 +5,8 @@ import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
-import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled } from './bench.testkit.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
 
 let page: Page;
 
@@ -25,36 +25,36 @@ function stored(of: Page): SavedRun {
 
 /** Elects somebody, goes back, crashes a node there, plays on a little, and stands between two events. */
 beforeEach(async () => {
-  const bench = new Bench();
-  page = createPageWith(bench);
+  const bench = new FakeBrowser();
+  page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
   page.setSpeed(Infinity);
   page.play();
   for (let i = 0; i < 40 && currentLeader(page.first.store.getState().frame) === null; i += 1) await bench.frame();
   page.first.seekEvent(9);
-  await settled();
+  await waitForEngines();
   await page.first.command({ type: 'crash', node: 'S1' });
   for (let i = 0; i < 3; i += 1) page.stepForward();
-  await settled();
+  await waitForEngines();
   page.seekTime(page.clock.now() - 0.5);
-  await settled();
+  await waitForEngines();
 });
 
 it('is the same run with the same branches, at the same moment', async () => {
-  const other = createPageWith(new Bench());
+  const other = createPlaygroundPage(new FakeBrowser());
   expect(await other.openSavedRun(stored(page))).toBeNull();
   expect(shown(other)).toEqual(shown(page));
   expect(other.store.getState()).toMatchObject({ phase: 'ready', playing: false, pending: 0 });
   expect(other.toSavedRun()).toEqual(page.toSavedRun());
   for (const each of [page, other]) each.switchBranch(0);
-  await settled();
+  await waitForEngines();
   expect(shown(other)).toEqual(shown(page));
   expect(shown(other).frame.branches).toHaveLength(2);
 });
 
 it('has what it told, and where it stands in that', async () => {
   await page.openScenario(await page.first.exportScenario(), 'told.json');
-  const other = createPageWith(new Bench());
+  const other = createPlaygroundPage(new FakeBrowser());
   await other.openSavedRun(stored(page));
   expect(shown(other)).toEqual(shown(page));
   expect(shown(other).story).not.toBeNull();
@@ -71,6 +71,6 @@ it('that can’t be made changes nothing, and says why', async () => {
   });
   expect(shown(page)).toEqual(before);
   page.stepForward();
-  await settled();
+  await waitForEngines();
   expect(page.store.getState().trouble).toBeNull();
 });

@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from 'vitest';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import type { Page } from '../contract/page.ts';
-import { createPageWith } from './playgroundPage.ts';
-import { Bench } from './bench.testkit.ts';
-import { firstRun, openFirst, type Source } from './opening.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
+import { FakeBrowser } from './bench.testkit.ts';
+import { firstVisitSetup, openInitialRun, type InitialRunSource } from './opening.ts';
 
-const nothing: Source = () => Promise.resolve(false);
-const run: Source = async (page) => {
+const nothing: InitialRunSource = () => Promise.resolve(false);
+const run: InitialRunSource = async (page) => {
   await page.newRun(threeNodeSetup);
   return true;
 };
@@ -14,28 +14,28 @@ let page: Page;
 const opened = () => page.first.store.getState().setup;
 
 beforeEach(() => {
-  page = createPageWith(new Bench());
+  page = createPlaygroundPage(new FakeBrowser());
 });
 
 it('a page opens with what the first source has, and asks no other', async () => {
   const never = () => {
     throw new Error('asked for nothing');
   };
-  await openFirst(page, [nothing, run, never]);
+  await openInitialRun(page, [nothing, run, never]);
   expect(opened()).toEqual(threeNodeSetup);
 });
 
 it('with nothing anywhere it is the run for a newcomer', async () => {
-  await openFirst(page, []);
-  expect(opened()).toEqual(firstRun);
+  await openInitialRun(page, []);
+  expect(opened()).toEqual(firstVisitSetup);
 });
 
 it('a source that fails is none, and what it said of that stays', async () => {
-  const broken: Source = (to) => {
+  const broken: InitialRunSource = (to) => {
     to.notify('bad', 'The link ends in the middle.');
     return Promise.reject(new Error('boom'));
   };
-  await openFirst(page, [broken]);
-  expect(opened()).toEqual(firstRun);
+  await openInitialRun(page, [broken]);
+  expect(opened()).toEqual(firstVisitSetup);
   expect(page.store.getState().notices.map(({ message }) => message)).toEqual(['The link ends in the middle.']);
 });

@@ -14,10 +14,10 @@ import type { FailureReason } from '../contract/refused.ts';
  * has no run, or if the run can't be opened and the user has been told why. A source without a run must find that out without
  * waiting for anything.
  */
-export type Source = (page: Page) => Promise<boolean>;
+export type InitialRunSource = (page: Page) => Promise<boolean>;
 
 /** Opens the page's initial run from the first of `sources` that has one, falling back to the run for first visits. */
-export async function openFirst(page: Page, sources: readonly Source[]): Promise<void> {
+export async function openInitialRun(page: Page, sources: readonly InitialRunSource[]): Promise<void> {
   for (const source of sources) {
     // Ignore errors from a source: the page must end up with some run.
     const isOpen = await source(page).catch(() => false);
@@ -26,11 +26,11 @@ export async function openFirst(page: Page, sources: readonly Source[]): Promise
     const { phase, pending } = page.store.getState();
     if (phase === 'ready' || (isOpen && (phase === 'failed' || pending > 0))) return;
   }
-  await page.newRun(firstRun);
+  await page.newRun(firstVisitSetup);
 }
 
 /** The setup that a first-time visitor sees: five nodes, with timing slow enough to follow by eye. */
-export const firstRun: RunSetup = {
+export const firstVisitSetup: RunSetup = {
   // This seed gives a single candidate, which wins 55 virtual ms after the first timeout. That is about a second on screen.
   seed: 103,
   cluster: freshCluster(5),
@@ -40,8 +40,8 @@ export const firstRun: RunSetup = {
 };
 
 /** The placeholder state of the first cluster until the engine has opened a run. */
-export const bootCluster: ClusterState = {
-  setup: firstRun,
+export const initialClusterState: ClusterState = {
+  setup: firstVisitSetup,
   title: null,
   story: null,
   frame: emptyFrame,
@@ -52,7 +52,7 @@ export const bootCluster: ClusterState = {
 };
 
 /** The view settings that are saved with a run and restored when it is reopened. */
-export interface KeptView {
+export interface SavedView {
   readonly selection: Selection | null;
   /** The playback speed. Null stands for unlimited speed, because JSON can't represent Infinity. */
   readonly speed: number | null;
@@ -61,29 +61,29 @@ export interface KeptView {
 }
 
 /** A run together with its view settings, so that undo, the Back button or the list of saved runs can restore it as the user left it. */
-export interface LeftRun {
+export interface RunWithView {
   readonly run: SavedRun;
-  readonly view: KeptView;
+  readonly view: SavedView;
 }
 
 /** Captures the current run and its view settings. Null if no run is open yet. */
-export function runOnShow(page: Page): LeftRun | null {
+export function captureRunWithView(page: Page): RunWithView | null {
   const run = page.toSavedRun();
-  return run === null ? null : { run, view: viewOf(page) };
+  return run === null ? null : { run, view: captureView(page) };
 }
 
 /**
  * Opens a run and restores its view settings. Returns null on success, or else the reason for the failure, in which case the page
  * is unchanged.
  */
-export async function openLeft(page: Page, { run, view }: LeftRun): Promise<FailureReason | null> {
+export async function openRunWithView(page: Page, { run, view }: RunWithView): Promise<FailureReason | null> {
   const failure = await page.openSavedRun(run);
-  if (failure === null) await showView(page, view);
+  if (failure === null) await restoreView(page, view);
   return failure;
 }
 
 /** Captures the page's current selection, speed and comparison. */
-export function viewOf({ store, first }: Page): KeptView {
+export function captureView({ store, first }: Page): SavedView {
   const { speed, second } = store.getState();
   return {
     selection: first.store.getState().selection,
@@ -93,7 +93,7 @@ export function viewOf({ store, first }: Page): KeptView {
 }
 
 /** Applies a saved speed, comparison and selection to the page. */
-export async function showView(page: Page, { selection, speed, compared }: KeptView): Promise<void> {
+export async function restoreView(page: Page, { selection, speed, compared }: SavedView): Promise<void> {
   page.setSpeed(speed ?? Infinity);
   if (compared !== null) await page.compare(compared);
   if (selection !== null) page.first.select(selection);

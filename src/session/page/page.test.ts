@@ -6,10 +6,10 @@ import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { canPlay, currentLeader } from '../facts/clusterFacts.ts';
 import type { Page } from '../contract/page.ts';
 import { crashLeader } from './pageActs.ts';
-import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled } from './bench.testkit.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
 
-let bench: Bench;
+let bench: FakeBrowser;
 let page: Page;
 const frame = () => page.first.store.getState().frame;
 
@@ -21,8 +21,8 @@ async function openManual(): Promise<void> {
 }
 
 beforeEach(async () => {
-  bench = new Bench();
-  page = createPageWith(bench);
+  bench = new FakeBrowser();
+  page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
 });
 
@@ -153,7 +153,7 @@ describe('commands', () => {
     page.play();
     for (let i = 0; i < 40 && currentLeader(frame()) === null; i += 1) await bench.frame();
     page.pause();
-    await settled();
+    await waitForEngines();
   };
 
   it('crash the leader when there is one, and say so when there is none', async () => {
@@ -162,7 +162,7 @@ describe('commands', () => {
     await elect();
     const leader = currentLeader(frame())?.id;
     crashLeader(page, page.first);
-    await settled();
+    await waitForEngines();
     expect(frame().nodes.find(({ id }) => id === leader)?.status).toBe('down');
   });
 
@@ -181,7 +181,7 @@ describe('commands', () => {
   it('that can’t be carried out are refused in a sentence, and the run goes on', async () => {
     await elect();
     void page.first.command({ type: 'restart', node: 'S1' });
-    await settled();
+    await waitForEngines();
     expect(page.store.getState().notices.at(-1)).toMatchObject({
       tone: 'bad',
       message: { kind: 'refused', reason: { kind: 'isNot', node: 'S1', status: 'down' } },
@@ -193,30 +193,30 @@ describe('commands', () => {
     await elect();
     const before = frame();
     page.first.seekEvent(2);
-    await settled();
+    await waitForEngines();
     void page.first.command({ type: 'crash', node: 'S1' });
-    await settled();
+    await waitForEngines();
     expect(frame().branches).toHaveLength(2);
     const notice = page.store.getState().notices.at(-1);
     expect(notice).toMatchObject({ message: { kind: 'branched' }, action: { kind: 'undo' } });
     page.runNoticeAction(notice?.id ?? 0);
-    await settled();
+    await waitForEngines();
     expect(frame().branch).toBe(0);
     expect(frame().eventCount).toBe(2);
     page.seekEnd();
-    await settled();
+    await waitForEngines();
     expect(frame().nodes).toEqual(before.nodes);
   });
 
   it('in the past, between two events, are undone to just that time', async () => {
     await elect();
     page.seekTime(20.5);
-    await settled();
+    await waitForEngines();
     const { time, eventCount } = frame();
     void page.first.command({ type: 'crash', node: 'S1' });
-    await settled();
+    await waitForEngines();
     page.runNoticeAction(page.store.getState().notices.at(-1)?.id ?? 0);
-    await settled();
+    await waitForEngines();
     expect(frame()).toMatchObject({ branch: 0, time, eventCount });
     expect(time).toBe(20.5);
   });
@@ -229,16 +229,16 @@ describe('commands', () => {
     const now = page.clock.now();
     expect(now).toBeGreaterThan(frame().endTime);
     page.seekEnd();
-    await settled();
+    await waitForEngines();
     expect(page.clock.now()).toBe(now);
     expect(page.store.getState().playing).toBe(false);
     const until = frame().endTime;
     expect(until).toBeCloseTo(now, 2);
     page.seekStart();
-    await settled();
+    await waitForEngines();
     expect(frame().time).toBe(0);
     page.seekEnd();
-    await settled();
+    await waitForEngines();
     expect(frame()).toMatchObject({ eventCount: frame().endEvents, time: until });
     expect(await page.first.exportScenario()).toContain(`{"run":${until}}`);
   });
@@ -255,7 +255,7 @@ describe('commands', () => {
     expect(page.store.getState().pending).toBe(1);
     await Promise.resolve();
     for (let i = 200; i < 300; i += 1) void page.first.command({ type: 'propose', to, command: { set: ['x', String(i)] } });
-    await settled();
+    await waitForEngines();
     stop();
     expect(page.store.getState().pending).toBe(0);
     expect(bench.calls.slice(asked).map(({ request }) => request.op)).toEqual(['commands', 'commands']);
@@ -268,7 +268,7 @@ describe('commands', () => {
     void page.first.command({ type: 'crash', node: to });
     const text = page.first.exportScenario();
     page.stepForward();
-    await settled();
+    await waitForEngines();
     expect(bench.calls.slice(asked + 2).map(({ request }) => request.op)).toEqual(['commands', 'export', 'step']);
     expect(await text).toContain('"crash"');
   });
@@ -282,7 +282,7 @@ describe('commands', () => {
     const now = page.clock.now();
     expect(now).toBeGreaterThan(frame().time);
     void page.first.command({ type: 'restart', node: 'S1' });
-    await settled();
+    await waitForEngines();
     expect(page.clock.now()).toBe(now);
   });
 
@@ -291,7 +291,7 @@ describe('commands', () => {
     const asked = bench.calls.length;
     for (let i = 0; i < 30; i += 1) page.first.seekEvent(i % 5);
     page.first.seekEvent(3);
-    await settled();
+    await waitForEngines();
     expect(frame().eventCount).toBe(3);
     expect(bench.calls.length).toBeLessThan(asked + 5);
   });
@@ -314,12 +314,12 @@ describe('bad input and bad luck', () => {
     page.play();
     for (let i = 0; i < 10; i += 1) await bench.frame();
     page.pause();
-    await settled();
+    await waitForEngines();
     const before = frame();
     const text = await page.first.exportScenario();
     expect(await page.openScenario(text, 'again.json')).toBe(true);
     page.seekEnd();
-    await settled();
+    await waitForEngines();
     expect(frame().nodes).toEqual(before.nodes);
   });
 
@@ -328,7 +328,7 @@ describe('bad input and bad luck', () => {
     page.play();
     for (let i = 0; i < 10; i += 1) await bench.frame();
     page.pause();
-    await settled();
+    await waitForEngines();
     const { nodes, eventCount } = frame();
     const logs = (each: typeof nodes) =>
       each.map(({ id, role, currentTerm, commitIndex, entries }) => [id, role, currentTerm, commitIndex, entries]);
@@ -337,13 +337,13 @@ describe('bad input and bad luck', () => {
     expect(cone.steps).toHaveLength(1);
     expect(await page.openScenario(await page.first.exportSchedule(null), 'byHand.json')).toBe(true);
     page.seekEnd();
-    await settled();
+    await waitForEngines();
     expect(logs(frame().nodes)).toEqual(logs(nodes));
   });
 
   it('an engine that never comes up is said, with its reason', async () => {
-    const other = new Bench();
-    const unborn = createPageWith(other);
+    const other = new FakeBrowser();
+    const unborn = createPlaygroundPage(other);
     const asked = unborn.newRun(threeNodeSetup);
     other.die('the network worker could not be loaded');
     await asked;

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import { createPageWith } from './playgroundPage.ts';
-import { Bench } from './bench.testkit.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
+import { FakeBrowser } from './bench.testkit.ts';
 
 it('makes trouble while time plays, until it is stopped or another run is shown', async () => {
-  const bench = new Bench();
-  const page = createPageWith(bench);
+  const bench = new FakeBrowser();
+  const page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
   const given = () => bench.calls.filter(({ request }) => request.op === 'commands').length;
   page.setSpeed(10);
@@ -26,7 +26,7 @@ it('makes trouble while time plays, until it is stopped or another run is shown'
 });
 
 it('has no moment to act where time stands still', async () => {
-  const page = createPageWith(new Bench());
+  const page = createPlaygroundPage(new FakeBrowser());
   await page.newRun({ ...threeNodeSetup, network: { ...threeNodeSetup.network, mode: 'manual' } });
   page.setAutopilot('wild');
   expect(page.store.getState().autopilot).toBeNull();

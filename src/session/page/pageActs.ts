@@ -27,18 +27,18 @@ export function crashLeader(page: Page, cluster: Cluster): void {
 }
 
 /** Connects the autopilot to the first cluster: passes it every frame during playback, and issues the commands that it returns. */
-export class Pilot {
+export class AutopilotController {
   readonly #page: Page;
   #autopilot: Autopilot | null = null;
   /** The last frame passed to the autopilot. Store changes that keep the frame, such as a new selection, are ignored. */
-  #seen: Frame | null = null;
+  #lastFrame: Frame | null = null;
 
   constructor(page: Page) {
     this.#page = page;
     page.first.store.subscribe(({ frame }) => {
-      if (this.#autopilot === null || frame === this.#seen || !page.store.getState().playing) return;
-      this.#seen = frame;
-      for (const command of this.#autopilot.at(frame)) void page.first.command(command);
+      if (this.#autopilot === null || frame === this.#lastFrame || !page.store.getState().playing) return;
+      this.#lastFrame = frame;
+      for (const command of this.#autopilot.commandsFor(frame)) void page.first.command(command);
     });
   }
 
@@ -46,7 +46,7 @@ export class Pilot {
    * Sets the autopilot's pace, or switches it off for null. Its seed depends on the event count, so switching it on again later
    * gives different faults.
    */
-  set(pace: AutopilotPace | null): void {
+  setPace(pace: AutopilotPace | null): void {
     const { setup, frame } = this.#page.first.store.getState();
     this.#autopilot = null;
     this.#page.store.setState({ autopilot: pace });

@@ -3,10 +3,10 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Notice, NoticeAction, PageState } from '../contract/pageState.ts';
 
 /** Maximum number of notices shown at once. The oldest is dropped first. */
-const LIMIT = 5;
+const MAX_NOTICES = 5;
 
 /** Adds and removes the notices in the page's store, and holds the callbacks of their buttons. */
-export class Notices {
+export class NoticeManager {
   readonly #store: StoreApi<PageState>;
   readonly #actions = new Map<number, () => void>();
   #lastId = 0;
@@ -16,14 +16,14 @@ export class Notices {
   }
 
   /** Shows a notice, replacing any existing notice with the same message. */
-  add(tone: Notice['tone'], told: Notice['message'], action: NoticeAction | null): void {
+  add(tone: Notice['tone'], message: Notice['message'], action: NoticeAction | null): void {
     this.#lastId += 1;
     const id = this.#lastId;
     if (action !== null) this.#actions.set(id, action.run);
-    const notice: Notice = { id, tone, message: told, action: action?.label ?? null };
-    const same = JSON.stringify(told);
+    const notice: Notice = { id, tone, message, action: action?.label ?? null };
+    const same = JSON.stringify(message);
     this.#store.setState(({ notices }) => ({
-      notices: [...notices.filter((other) => JSON.stringify(other.message) !== same), notice].slice(-LIMIT),
+      notices: [...notices.filter((other) => JSON.stringify(other.message) !== same), notice].slice(-MAX_NOTICES),
     }));
   }
 
@@ -39,7 +39,7 @@ export class Notices {
   }
 
   /** Closes a notice and runs the action of its button. */
-  act(id: number): void {
+  runAction(id: number): void {
     const run = this.#actions.get(id);
     this.remove(id);
     run?.();

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { HeldSpeed } from './playback.ts';
+import { PlaybackSpeedMonitor } from './playback.ts';
 
 /** Two seconds of frames of 20 ms, in each of which `virtualMs` go by. */
 function play(speed: number, virtualMs: number): number | null {
-  const held = new HeldSpeed();
+  const held = new PlaybackSpeedMonitor();
   let reached: number | null = null;
   for (let frame = 0; frame <= 100; frame += 1) reached = held.add(20, speed, frame * virtualMs);
   return reached;
@@ -21,7 +21,7 @@ it('says which speed is reached where another was asked for', () => {
 });
 
 it('begins anew with another speed, and after the page was away', () => {
-  const held = new HeldSpeed();
+  const held = new PlaybackSpeedMonitor();
   for (let frame = 0; frame <= 60; frame += 1) held.add(20, 1, frame * 10);
   expect(held.add(20, 1, 610)).toBeCloseTo(0.5);
   expect(held.add(20, 1 / 2, 620)).toBeNull();

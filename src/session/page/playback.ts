@@ -9,27 +9,27 @@ import type { VirtualMs } from '../../trace/names.ts';
 import type { PlaybackClock } from '../contract/page.ts';
 import { eventDisplayMs } from '../facts/story/storyFacts.ts';
 import { type FrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';
-import { FRAME_MS, isSlow, Ticks } from './framePacing.ts';
+import { FRAME_INTERVAL_MS, allowsLowFrameRate, ViewUpdateThrottle } from './framePacing.ts';
 
 /** The interval, in real ms, over which the actual speed is measured. */
-const LOOK_MS = 1000;
+const MEASURE_INTERVAL_MS = 1000;
 /** Playback counts as too slow below this fraction of the requested speed. A smaller shortfall isn't worth reporting. */
-const HELD = 0.8;
+const MIN_SPEED_RATIO = 0.8;
 /** A gap between frames longer than this means that the tab was hidden, so the measurement starts again. */
-const AWAY_MS = 1000;
+const HIDDEN_TAB_GAP_MS = 1000;
 
 /** Measures the actual playback speed once a second, to detect when the engine can't keep up with the requested speed. */
-export class HeldSpeed {
+export class PlaybackSpeedMonitor {
   #speed = 0;
   #realMs = 0;
   #from: VirtualMs = 0;
-  #reached: number | null = null;
+  #actualSpeed: number | null = null;
 
   /** Starts a new measurement at virtual time `now`. */
   restart(now: VirtualMs): void {
     this.#realMs = 0;
     this.#from = now;
-    this.#reached = null;
+    this.#actualSpeed = null;
   }
 
   /**
@@ -37,28 +37,28 @@ export class HeldSpeed {
    * falls short, otherwise null.
    */
   add(realMs: number, speed: number, now: VirtualMs): number | null {
-    if (speed !== this.#speed || realMs > AWAY_MS) {
+    if (speed !== this.#speed || realMs > HIDDEN_TAB_GAP_MS) {
       this.#speed = speed;
       this.restart(now);
       return null;
     }
     this.#realMs += realMs;
-    if (this.#realMs < LOOK_MS) return this.#reached;
+    if (this.#realMs < MEASURE_INTERVAL_MS) return this.#actualSpeed;
     const reached = Math.max(0, now - this.#from) / this.#realMs;
     this.restart(now);
     // Unlimited speed has no target to miss, and zero progress means that the workers are still starting.
-    this.#reached = speed !== Infinity && reached > 0 && reached < speed * HELD ? reached : null;
-    return this.#reached;
+    this.#actualSpeed = speed !== Infinity && reached > 0 && reached < speed * MIN_SPEED_RATIO ? reached : null;
+    return this.#actualSpeed;
   }
 }
 
 /** How much of a 16 ms frame the engine may use. */
-const BUDGET_MS = 11;
+const ENGINE_BUDGET_MS = 11;
 /** Longer gaps between frames are capped at this, so that a tab that was in the background resumes where it was. */
-const LONGEST_FRAME_MS = 100;
+const MAX_FRAME_MS = 100;
 
 /** The callbacks through which the playback clock reads the page's state and drives the engine. */
-export interface PlaybackPort {
+export interface PlaybackDelegate {
   /**
    * Returns whether playback is on, its speed, and when the next event is due (null if none is scheduled). `timeless` is true in
    * manual mode, where virtual time stands still and events are shown at a steady pace instead.
@@ -76,32 +76,32 @@ export interface PlaybackPort {
   /** Asks the engine to show the next event, and resolves to its time. Rejects if there is none. */
   step(): Promise<VirtualMs>;
   /** Reports the actual speed when playback can't keep up with the requested one, and null when it can. */
-  reached(speed: number | null): void;
+  reportActualSpeed(speed: number | null): void;
 }
 
 /** The page's virtual clock. It advances time during playback and notifies the views that animate with it. */
 export class Playback implements PlaybackClock {
-  readonly #port: PlaybackPort;
+  readonly #delegate: PlaybackDelegate;
   readonly #frames: FrameLoop;
-  readonly #tell: OncePerFrame<null>;
+  readonly #notifyListeners: OncePerFrame<null>;
   /** Maps each listener to a function that returns the speed of what it draws, in px per virtual ms. */
   readonly #listeners = new Map<(now: VirtualMs) => void, () => number | undefined>();
-  readonly #ticks = new Ticks();
+  readonly #throttle = new ViewUpdateThrottle();
   #now: VirtualMs = 0;
   #lastFrame: number | null = null;
-  #asked = false;
+  #isAwaitingEngine = false;
   #running = false;
   #shownFor = 0;
   /** The current speed in virtual ms per real ms. Null while paused and in manual mode. */
-  #flow: number | null = null;
-  readonly #held = new HeldSpeed();
+  #currentSpeed: number | null = null;
+  readonly #speedMonitor = new PlaybackSpeedMonitor();
 
-  constructor(port: PlaybackPort, frames: FrameLoop) {
-    this.#port = port;
+  constructor(delegate: PlaybackDelegate, frames: FrameLoop) {
+    this.#delegate = delegate;
     this.#frames = frames;
-    this.#tell = oncePerFrame(frames, 'dom', () => {
-      const flow = this.#flow;
-      const isDue = this.#ticks.next(this.#lastFrame ?? 0);
+    this.#notifyListeners = oncePerFrame(frames, 'dom', () => {
+      const flow = this.#currentSpeed;
+      const isDue = this.#throttle.beginFrame(this.#lastFrame ?? 0);
       for (const [listener, paceOf] of this.#listeners) {
         const pace = paceOf();
         if (flow === null || pace === undefined || isDue(pace * flow)) listener(this.#now);
@@ -123,7 +123,7 @@ export class Playback implements PlaybackClock {
   /** Sets the clock to `time`, and notifies the listeners in the next frame. */
   jump(time: VirtualMs): void {
     this.#now = time;
-    this.#tell(null);
+    this.#notifyListeners(null);
   }
 
   /** Starts advancing time, and continues until the delegate reports that playback is paused. */
@@ -131,58 +131,62 @@ export class Playback implements PlaybackClock {
     if (this.#running) return;
     this.#running = true;
     this.#lastFrame = null;
-    this.#held.restart(this.#now);
+    this.#speedMonitor.restart(this.#now);
     this.#frames.onFrame('move', this.#frame);
   }
 
   #frame = (realMs: number): void => {
-    const { playing, speed, nextEventAt, timeless, seeks } = this.#port.state();
-    this.#flow = playing && !timeless ? speed : null;
+    const { playing, speed, nextEventAt, timeless, seeks } = this.#delegate.state();
+    this.#currentSpeed = playing && !timeless ? speed : null;
     if (!playing) {
       this.#running = false;
       // Give the exact final time to listeners that were skipped in the last few frames.
-      this.#tell(null);
-      this.#port.reached(null);
+      this.#notifyListeners(null);
+      this.#delegate.reportActualSpeed(null);
       return;
     }
     const sinceLast = realMs - (this.#lastFrame ?? realMs);
-    const elapsed = Math.min(LONGEST_FRAME_MS, sinceLast);
-    this.#port.reached(timeless ? null : this.#held.add(sinceLast, speed, this.#now));
+    const elapsed = Math.min(MAX_FRAME_MS, sinceLast);
+    this.#delegate.reportActualSpeed(timeless ? null : this.#speedMonitor.add(sinceLast, speed, this.#now));
     this.#lastFrame = realMs;
-    if (!this.#asked && !seeks) {
-      if (timeless) this.#pace(elapsed, speed);
-      else this.#move(elapsed, speed, nextEventAt);
+    if (!this.#isAwaitingEngine && !seeks) {
+      if (timeless) this.#stepWhenDue(elapsed, speed);
+      else this.#advanceTime(elapsed, speed, nextEventAt);
     }
     const paces = [...this.#listeners.values()].flatMap((paceOf) => paceOf() ?? []);
-    this.#frames.onFrame('move', this.#frame, paces.length > 0 && isSlow(Math.max(...paces) * speed) ? FRAME_MS.slow : FRAME_MS.fast);
+    this.#frames.onFrame(
+      'move',
+      this.#frame,
+      paces.length > 0 && allowsLowFrameRate(Math.max(...paces) * speed) ? FRAME_INTERVAL_MS.slow : FRAME_INTERVAL_MS.fast,
+    );
   };
 
-  #move(elapsedMs: number, speed: number, nextEventAt: VirtualMs | null): void {
+  #advanceTime(elapsedMs: number, speed: number, nextEventAt: VirtualMs | null): void {
     const wanted = speed === Infinity ? Infinity : this.#now + elapsedMs * speed;
     if (nextEventAt === null || wanted < nextEventAt) {
       this.jump(wanted === Infinity ? this.#now : wanted);
       return;
     }
-    this.#ask(this.#port.advance(wanted, BUDGET_MS));
+    this.#awaitEngine(this.#delegate.advance(wanted, ENGINE_BUDGET_MS));
   }
 
   /** In manual mode, requests the next event once the current one has been on screen for long enough. */
-  #pace(elapsedMs: number, speed: number): void {
+  #stepWhenDue(elapsedMs: number, speed: number): void {
     this.#shownFor += elapsedMs;
     if (this.#shownFor < eventDisplayMs(speed)) return;
     this.#shownFor = 0;
-    this.#ask(this.#port.step());
+    this.#awaitEngine(this.#delegate.step());
   }
 
-  #ask(answer: Promise<VirtualMs>): void {
-    this.#asked = true;
+  #awaitEngine(answer: Promise<VirtualMs>): void {
+    this.#isAwaitingEngine = true;
     answer.then(
       (reached) => {
-        this.#asked = false;
+        this.#isAwaitingEngine = false;
         this.jump(reached);
       },
       () => {
-        this.#asked = false;
+        this.#isAwaitingEngine = false;
       },
     );
   }

@@ -3,18 +3,18 @@
 import { expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import { createPageWith } from './playgroundPage.ts';
-import { Bench } from './bench.testkit.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
+import { FakeBrowser } from './bench.testkit.ts';
 
 interface Screen {
   readonly page: Page;
-  readonly bench: Bench;
+  readonly bench: FakeBrowser;
   readonly watch: (realMs: number) => Promise<void>;
 }
 
 async function playing(hertz: number, speed: number): Promise<Screen> {
-  const bench = new Bench();
-  const page = createPageWith(bench);
+  const bench = new FakeBrowser();
+  const page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
   page.setSpeed(speed);
   page.play();

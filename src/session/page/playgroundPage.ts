@@ -24,34 +24,34 @@ import {
   MAX_PLAYBACK_SPEED,
   MIN_PLAYBACK_SPEED,
 } from '../contract/pageState.ts';
-import { CancelledError, failureOf, Latest, LongCalls, RefusedError } from './channel/engineClient.ts';
-import { FirstCluster, type FirstPort } from './firstCluster.ts';
-import { Comparison, Reruns } from './compare/comparison.ts';
-import { bootCluster } from './opening.ts';
-import { busy, whileBusy } from './busy.ts';
+import { CancelledError, errorToFailure, LatestOnlyQueue, LongCallTracker, RefusedError } from './channel/engineClient.ts';
+import { FirstCluster, type FirstClusterDelegate } from './firstCluster.ts';
+import { Comparison, RerunTracker } from './compare/comparison.ts';
+import { initialClusterState } from './opening.ts';
+import { changePendingCount, whileBusy } from './busy.ts';
 import type { FrameLoop } from './frameLoop.ts';
-import { Notices } from './pageNotices.ts';
-import { Pilot } from './pageActs.ts';
+import { NoticeManager } from './pageNotices.ts';
+import { AutopilotController } from './pageActs.ts';
 import { Playback } from './playback.ts';
-import { Undo } from './undo.ts';
+import { UndoManager } from './undo.ts';
 
 /** Real-time budget for each engine call during a long fast-forward. Other requests can be served between two such calls. */
-const PIECE_MS = 200;
+const FAST_FORWARD_SLICE_MS = 200;
 
 /** The browser services that a page depends on. Tests supply fakes. */
-export interface PageParts {
+export interface PageDependencies {
   /** Starts a new engine and returns the connection to it. */
   readonly engine: () => EngineChannel;
   /** Starts a sandboxed worker. Defaults to the browser's real sandbox. */
-  readonly thread?: FirstPort['thread'];
+  readonly thread?: FirstClusterDelegate['thread'];
   readonly frames: FrameLoop;
   /** Subscribes to the watchdog timer that detects a silent engine. `inTime` is false if a beat came late or the page is hidden. */
   readonly beats: (beat: (inTime: boolean) => void) => void;
 }
 
 /** Creates a page with the given dependencies and no run yet. */
-export function createPageWith(parts: PageParts): Page {
-  return new PlaygroundPage(parts);
+export function createPlaygroundPage(dependencies: PageDependencies): Page {
+  return new PlaygroundPage(dependencies);
 }
 
 class PlaygroundPage implements Page {
@@ -59,18 +59,18 @@ class PlaygroundPage implements Page {
   readonly clock: Playback;
   readonly first: FirstCluster;
   readonly #comparison: Comparison;
-  readonly #pilot: Pilot;
-  readonly #undo = new Undo(this);
+  readonly #autopilot: AutopilotController;
+  readonly #undo = new UndoManager(this);
   readonly #watchers: RunSwitchListener[] = [this.#undo];
-  readonly #notices = new Notices(this.store);
-  readonly #long = new LongCalls(this.store);
-  readonly #reruns = new Reruns();
+  readonly #notices = new NoticeManager(this.store);
+  readonly #longCalls = new LongCallTracker(this.store);
+  readonly #reruns = new RerunTracker();
   /** While a seek is in progress, only the most recently requested one waits for its turn. */
-  readonly #seeks = new Latest<UpdateRequest, boolean>((request) => this.#show(request));
+  readonly #seeks = new LatestOnlyQueue<UpdateRequest, boolean>((request) => this.#sendAndShow(request));
   /** The most recent `advance` request to the engine. */
   #advancing: Promise<unknown> = Promise.resolve();
 
-  constructor({ engine, thread, frames, beats }: PageParts) {
+  constructor({ engine, thread, frames, beats }: PageDependencies) {
     this.clock = new Playback(
       {
         state: () => {
@@ -78,18 +78,18 @@ class PlaygroundPage implements Page {
           const timeless = this.first.store.getState().frame.network.mode === 'manual';
           return { playing, speed, nextEventAt: this.#nextEventAt(), timeless, seeks: this.#seeks.isBusy };
         },
-        reached: (reachedSpeed) => {
+        reportActualSpeed: (reachedSpeed) => {
           if (this.store.getState().reachedSpeed !== reachedSpeed) this.store.setState({ reachedSpeed });
         },
         step: async () => {
-          if (this.#canPlay()) await this.#stepAny();
+          if (this.#canPlay()) await this.#stepEitherCluster();
           if (!this.#canPlay()) this.pause();
           return this.#time;
         },
         advance: async (until, budgetMs) => {
           this.#advancing = this.#advance(until, budgetMs);
           await this.#advancing.catch((error: unknown) => {
-            this.#say(error);
+            this.#reportError(error);
             throw error;
           });
           return this.#time;
@@ -97,26 +97,26 @@ class PlaygroundPage implements Page {
       },
       frames,
     );
-    this.first = new FirstCluster(this, bootCluster, {
-      start: engine,
+    this.first = new FirstCluster(this, initialClusterState, {
+      startEngine: engine,
       thread,
-      takesLong: this.#long.hear,
-      show: (request) => void this.#show(request),
+      onLongCall: this.#longCalls.onLongCall,
+      show: (request) => void this.#sendAndShow(request),
       seek: (request) => this.#seek(request),
-      say: (error) => this.#say(error),
-      jump: (time) => this.clock.jump(time),
-      replaced: () => {
+      reportError: (error) => this.#reportError(error),
+      setClock: (time) => this.clock.jump(time),
+      beforeRunReplaced: () => {
         // Before the first run, any notices are about the attempt to open it, so keep them.
         if (this.store.getState().phase === 'boot') return;
         for (const watcher of this.#watchers) watcher.beforeSwitch();
         this.endComparison();
-        this.#pilot.set(null);
+        this.#autopilot.setPace(null);
         this.#notices.clear();
       },
-      followed: async (request, before, update) => this.#comparison.second?.after(request, before, update),
+      afterUpdate: async (request, before, update) => this.#comparison.second?.syncAfter(request, before, update),
     });
-    this.#comparison = new Comparison(this, () => this.first.startBeside(), this.#long.hear);
-    this.#pilot = new Pilot(this);
+    this.#comparison = new Comparison(this, () => this.first.startCompatibleEngine(), this.#longCalls.onLongCall);
+    this.#autopilot = new AutopilotController(this);
     beats((inTime) => {
       this.first.beat(inTime);
       this.#comparison.beat(inTime);
@@ -125,7 +125,7 @@ class PlaygroundPage implements Page {
 
   play(): void {
     if (this.store.getState().phase !== 'ready' || !this.#canPlay()) return;
-    this.#leaveUndone();
+    this.#branchIfUndone();
     this.store.setState({ playing: true });
     this.clock.run();
   }
@@ -138,9 +138,9 @@ class PlaygroundPage implements Page {
     const { time, nextEventAt } = this.first.store.getState().frame;
     if (now > time && now < (nextEventAt ?? Infinity)) this.#advancing = this.#advance(now, Infinity);
     // A request in flight will still deliver a frame, so count the page as busy until it has.
-    busy(this.store, 1);
-    const landed = (): void => busy(this.store, -1);
-    this.#advancing.then(landed, landed);
+    changePendingCount(this.store, 1);
+    const markIdle = (): void => changePendingCount(this.store, -1);
+    this.#advancing.then(markIdle, markIdle);
   }
 
   toggle(): void {
@@ -155,9 +155,9 @@ class PlaygroundPage implements Page {
 
   stepForward(node?: NodeId): void {
     this.pause();
-    this.#leaveUndone();
-    if (node === undefined) void this.#shown(() => this.#stepAny());
-    else void this.#show({ op: 'step', node });
+    this.#branchIfUndone();
+    if (node === undefined) void this.#runAndReport(() => this.#stepEitherCluster());
+    else void this.#sendAndShow({ op: 'step', node });
   }
 
   stepBack(node?: NodeId): void {
@@ -168,25 +168,25 @@ class PlaygroundPage implements Page {
     this.first.seekEvent(before);
   }
 
-  stepTo(grain: Grain): Promise<boolean> {
+  stepTo(stepUnit: Grain): Promise<boolean> {
     this.pause();
-    this.#leaveUndone();
-    return this.#show({ op: 'stepTo', grain, back: false });
+    this.#branchIfUndone();
+    return this.#sendAndShow({ op: 'stepTo', grain: stepUnit, back: false });
   }
 
   async playTo(time: VirtualMs): Promise<boolean> {
     this.pause();
-    this.#leaveUndone();
+    this.#branchIfUndone();
     // Virtual time is in whole microseconds, so it may stop just short of the target. Stop when there is no more progress.
     for (let before = -1; this.#time < time && this.#time > before;) {
       before = this.#time;
-      if (!(await this.#show({ op: 'advance', until: time, budgetMs: PIECE_MS }))) return false;
+      if (!(await this.#sendAndShow({ op: 'advance', until: time, budgetMs: FAST_FORWARD_SLICE_MS }))) return false;
     }
     return true;
   }
 
-  stepBackTo(grain: Grain): void {
-    this.#seek({ op: 'stepTo', grain, back: true });
+  stepBackTo(stepUnit: Grain): void {
+    this.#seek({ op: 'stepTo', grain: stepUnit, back: true });
   }
 
   skipWait(): void {
@@ -212,7 +212,7 @@ class PlaygroundPage implements Page {
 
   switchBranch(branch: number): void {
     this.pause();
-    void this.#show({ op: 'branch', branch });
+    void this.#sendAndShow({ op: 'branch', branch });
   }
 
   undo(): void {
@@ -225,22 +225,22 @@ class PlaygroundPage implements Page {
 
   async newRun(setup: RunSetup): Promise<boolean> {
     this.pause();
-    if (this.first.isTroubled) this.#replaceEngine();
-    const opened = await this.#show({ op: 'open', setup });
-    if (opened) this.#opened();
+    if (this.first.isUnresponsive) this.#replaceEngine();
+    const opened = await this.#sendAndShow({ op: 'open', setup });
+    if (opened) this.#afterRunOpened();
     return opened;
   }
 
   async openScenario(text: string, fileName: string): Promise<boolean> {
     this.pause();
-    if (this.first.isTroubled) await this.restartEngine();
-    const opened = await this.#show({ op: 'scenario', text }, fileName);
-    if (opened) this.#opened();
+    if (this.first.isUnresponsive) await this.restartEngine();
+    const opened = await this.#sendAndShow({ op: 'scenario', text }, fileName);
+    if (opened) this.#afterRunOpened();
     return opened;
   }
 
   toSavedRun(): SavedRun | null {
-    return this.first.kept();
+    return this.first.toSavedRun();
   }
 
   watchRuns(watcher: RunSwitchListener): void {
@@ -249,28 +249,28 @@ class PlaygroundPage implements Page {
 
   async openSavedRun(run: SavedRun): Promise<FailureReason | null> {
     this.pause();
-    if (this.first.isTroubled) await this.restartEngine();
+    if (this.first.isUnresponsive) await this.restartEngine();
     try {
       await whileBusy(this.store, () => this.first.reopen(run));
     } catch (error) {
-      return failureOf(error);
+      return errorToFailure(error);
     }
     this.clock.jump(this.#time);
-    this.#opened();
+    this.#afterRunOpened();
     return null;
   }
 
   async rerun(change: SetupChange, title: string | null): Promise<boolean> {
     this.pause();
-    if (this.first.isTroubled) await this.restartEngine();
+    if (this.first.isUnresponsive) await this.restartEngine();
     const { story } = this.first.store.getState();
-    const opened = await this.#shown(async () => {
-      await this.first.ask(this.#reruns.request(await this.first.engine.played(), change, title));
-      this.#reruns.opened(await this.first.engine.played());
+    const opened = await this.#runAndReport(async () => {
+      await this.first.sendRequest(this.#reruns.buildRequest(await this.first.engine.playedRun(), change, title));
+      this.#reruns.recordResult(await this.first.engine.playedRun());
     });
     if (!opened) return false;
     this.first.store.setState({ selection: null, story: story === null ? null : { ...story, changed: true } });
-    this.#tellOpened();
+    this.#notifyRunOpened();
     return true;
   }
 
@@ -279,7 +279,7 @@ class PlaygroundPage implements Page {
   }
 
   cancelWork(): void {
-    this.#long.cancel();
+    this.#longCalls.cancel();
   }
 
   keepWaiting(): void {
@@ -291,8 +291,8 @@ class PlaygroundPage implements Page {
     if (run === null) return;
     this.pause();
     this.#replaceEngine();
-    if (!(await this.#undo.returning(() => this.#shown(() => this.first.reopen(run))))) return;
-    this.#tellOpened();
+    if (!(await this.#undo.withoutRecording(() => this.#runAndReport(() => this.first.reopen(run))))) return;
+    this.#notifyRunOpened();
     this.notify('good', { kind: 'freshEngine' });
   }
 
@@ -300,22 +300,22 @@ class PlaygroundPage implements Page {
     const { playing } = this.store.getState();
     this.endComparison();
     this.pause();
-    const host = {
+    const delegate = {
       page: this,
-      played: () => this.first.engine.played(),
+      played: () => this.first.engine.playedRun(),
       show: (work: () => Promise<void>) => {
         this.pause();
-        void this.#shown(work);
+        void this.#runAndReport(work);
       },
-      goTo: (moment: Moment) => this.first.ask({ op: 'follow', moment }, true),
+      goTo: (moment: Moment) => this.first.sendRequest({ op: 'follow', moment }, true),
     };
     return whileBusy(this.store, async () => {
       try {
-        await this.#comparison.open(host, change);
+        await this.#comparison.open(delegate, change);
         if (playing) this.play();
         return true;
       } catch (error) {
-        this.notify('bad', { kind: 'twinNotStarted', reason: failureOf(error) });
+        this.notify('bad', { kind: 'twinNotStarted', reason: errorToFailure(error) });
         this.endComparison();
         return false;
       }
@@ -331,7 +331,7 @@ class PlaygroundPage implements Page {
       this.notify('info', { kind: 'autopilotNeedsTime' });
       return;
     }
-    this.#pilot.set(pace);
+    this.#autopilot.setPace(pace);
     if (pace !== null) this.play();
   }
 
@@ -343,8 +343,8 @@ class PlaygroundPage implements Page {
     this.store.setState({ theme });
   }
 
-  notify(tone: Notice['tone'], told: Notice['message'], action?: NoticeAction): void {
-    this.#notices.add(tone, told, action ?? null);
+  notify(tone: Notice['tone'], message: Notice['message'], action?: NoticeAction): void {
+    this.#notices.add(tone, message, action ?? null);
   }
 
   dismissNotice(id: number): void {
@@ -352,7 +352,7 @@ class PlaygroundPage implements Page {
   }
 
   runNoticeAction(id: number): void {
-    this.#notices.act(id);
+    this.#notices.runAction(id);
   }
 
   /** The virtual time of the frame being shown. */
@@ -361,46 +361,46 @@ class PlaygroundPage implements Page {
   }
 
   /** Resets selection and speed after opening a run that isn't derived from the previous one. */
-  #opened(): void {
-    this.#reruns.forget();
+  #afterRunOpened(): void {
+    this.#reruns.reset();
     this.first.select(null);
     const { story, setup } = this.first.store.getState();
     this.setSpeed(story?.speed ?? defaultPlaybackSpeed(setup));
     this.store.setState({ phase: 'ready' });
-    this.#tellOpened();
+    this.#notifyRunOpened();
   }
 
-  #tellOpened(): void {
+  #notifyRunOpened(): void {
     for (const watcher of this.#watchers) watcher.opened?.();
   }
 
   #seek(request: UpdateRequest): void {
     this.pause();
-    this.#seeks.want(request);
+    this.#seeks.submit(request);
   }
 
   /**
    * Sends a request and shows the result. If it is refused, notifies the user, naming `document` if one is given. Returns whether
    * it succeeded.
    */
-  #show(request: UpdateRequest, document: string | null = null): Promise<boolean> {
-    return this.#shown(() => this.first.ask(request), document);
+  #sendAndShow(request: UpdateRequest, document: string | null = null): Promise<boolean> {
+    return this.#runAndReport(() => this.first.sendRequest(request), document);
   }
 
-  #shown(work: () => Promise<unknown>, document: string | null = null): Promise<boolean> {
+  #runAndReport(work: () => Promise<unknown>, document: string | null = null): Promise<boolean> {
     return whileBusy(this.store, async () => {
       try {
         await work();
         this.clock.jump(this.#time);
         return true;
       } catch (error) {
-        this.#say(error, document);
+        this.#reportError(error, document);
         return false;
       }
     });
   }
 
-  #say(error: unknown, document: string | null = null): void {
+  #reportError(error: unknown, document: string | null = null): void {
     if (error instanceof RefusedError) {
       const { reason } = error;
       // Finding no matching event is information, not an error.
@@ -413,13 +413,13 @@ class PlaygroundPage implements Page {
   }
 
   /** If an undone action lies ahead of the cursor, starts a new branch so that playing doesn't repeat it. */
-  #leaveUndone(): void {
-    if (this.#undo.isAhead) void this.#show({ op: 'part' });
+  #branchIfUndone(): void {
+    if (this.#undo.hasUndoneActionAhead) void this.#sendAndShow({ op: 'part' });
   }
 
   /** Advances by one event. In a comparison, steps whichever cluster has the earlier next event. */
-  #stepAny(): Promise<unknown> {
-    return this.#comparison.next?.stepFirst() ?? this.first.ask({ op: 'step', node: null });
+  #stepEitherCluster(): Promise<unknown> {
+    return this.#comparison.secondIfDueFirst?.stepAndSync() ?? this.first.sendRequest({ op: 'step', node: null });
   }
 
   #advance(wanted: VirtualMs, budgetMs: number): Promise<unknown> {
@@ -427,9 +427,10 @@ class PlaygroundPage implements Page {
     const until = Math.min(wanted, stop?.time ?? Infinity);
     // If the first cluster has no more events, it can't determine how far unlimited speed should go, so the second cluster goes first.
     const idle = until === Infinity && this.first.store.getState().frame.nextEventAt === null;
-    const second = idle ? this.#comparison.next : null;
+    const second = idle ? this.#comparison.secondIfDueFirst : null;
     return (
-      second?.advanceFirst(until, budgetMs) ?? this.first.ask({ op: 'advance', until, budgetMs, ...(stop && { lastEvent: stop.event }) })
+      second?.advanceAndSync(until, budgetMs) ??
+      this.first.sendRequest({ op: 'advance', until, budgetMs, ...(stop && { lastEvent: stop.event }) })
     );
   }
 
@@ -449,7 +450,7 @@ class PlaygroundPage implements Page {
   /** Terminates the engine, whatever it is doing, and starts a new one without a run. */
   #replaceEngine(): void {
     this.endComparison();
-    this.#seeks.forget();
+    this.#seeks.clear();
     this.first.replaceEngine();
   }
 }

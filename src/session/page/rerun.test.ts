@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
-import { createPageWith } from './playgroundPage.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import { Bench, settled } from './bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
 
-async function violatedAtEnd(page: ReturnType<typeof createPageWith>): Promise<string[]> {
+async function violatedAtEnd(page: ReturnType<typeof createPlaygroundPage>): Promise<string[]> {
   page.seekEnd();
-  await settled();
+  await waitForEngines();
   return page.first.store
     .getState()
     .frame.invariants.filter(({ violation }) => violation !== null)
@@ -21,7 +21,7 @@ it.each(
     2,
   ),
 )('$name: the page sees it, and nothing in the same run without it', async ({ name, breaks }) => {
-  const page = createPageWith(new Bench());
+  const page = createPlaygroundPage(new FakeBrowser());
   const scenario = zooScenarios.find(({ id }) => id === name);
   expect(await page.openScenario(scenario?.text ?? '', name)).toBe(true);
   expect(await violatedAtEnd(page)).toContain(breaks);
@@ -37,16 +37,16 @@ it.each(
 });
 
 it('ends where the run ended, though more was due in that instant', async () => {
-  const page = createPageWith(new Bench());
+  const page = createPlaygroundPage(new FakeBrowser());
   await page.newRun({ ...threeNodeSetup, seed: 103, network: { ...threeNodeSetup.network, latencyMs: [10, 10] } });
   for (let i = 0; i < 12; i += 1) {
     page.stepForward();
-    await settled();
+    await waitForEngines();
   }
   const { time, nextEventAt } = page.first.store.getState().frame;
   expect(nextEventAt).toBe(time);
   expect(await page.rerun({}, 'again')).toBe(true);
   page.seekEnd();
-  await settled();
+  await waitForEngines();
   expect(page.first.store.getState().frame).toMatchObject({ time, eventCount: 12, endEvents: 12 });
 });

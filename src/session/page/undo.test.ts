@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest';
 import type { RunCommand } from '../../trace/command.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import type { Page } from '../contract/page.ts';
-import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled } from './bench.testkit.ts';
+import { createPlaygroundPage } from './playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
 
 let page: Page;
 const frame = () => page.first.store.getState().frame;
@@ -15,23 +15,23 @@ const said = () => page.store.getState().notices.at(-1)?.message;
 
 async function give(command: RunCommand): Promise<void> {
   await page.first.command(command);
-  await settled();
+  await waitForEngines();
 }
 
 async function press(what: 'undo' | 'redo'): Promise<void> {
   page[what]();
-  await settled();
+  await waitForEngines();
 }
 
 async function steps(count: number): Promise<void> {
   for (let i = 0; i < count; i += 1) {
     page.stepForward();
-    await settled();
+    await waitForEngines();
   }
 }
 
 beforeEach(async () => {
-  page = createPageWith(new Bench());
+  page = createPlaygroundPage(new FakeBrowser());
   await page.newRun(threeNodeSetup);
   await steps(4);
 });
@@ -62,7 +62,7 @@ it('goes on without what was undone, and keeps the run that has it', async () =>
   await steps(5);
   expect([down(), frame().eventCount, frame().branches.length]).toEqual([[], 9, 2]);
   page.switchBranch(0);
-  await settled();
+  await waitForEngines();
   expect(down()).toEqual(['S1']);
 });
 
@@ -72,7 +72,7 @@ it('takes nothing back of what a scenario does', async () => {
     'told.json',
   );
   page.seekEnd();
-  await settled();
+  await waitForEngines();
   await give({ type: 'crash', node: 'S2' });
   await press('undo');
   expect([down(), said()]).toEqual([['S3'], { kind: 'undone', commands: [{ type: 'crash', node: 'S2' }] }]);
@@ -97,7 +97,7 @@ it('takes acts of one moment back one by one, and a cut with the healing before 
 it('of an act in the past brings the old future back, and the branch again', async () => {
   await steps(6);
   page.first.seekEvent(4);
-  await settled();
+  await waitForEngines();
   await give({ type: 'crash', node: 'S1' });
   const { branch } = frame();
   await press('undo');

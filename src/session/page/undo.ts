@@ -9,28 +9,28 @@ import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import type { Page, RunSwitchListener } from '../contract/page.ts';
-import { type LeftRun, openLeft, runOnShow } from './opening.ts';
+import { type RunWithView, openRunWithView, captureRunWithView } from './opening.ts';
 
-interface Undone {
-  readonly act: UserAction;
+interface UndoneAction {
+  readonly action: UserAction;
   /** The cursor position before the undo, to which redo returns. */
   readonly from: BranchMoment;
 }
 
 /** Maximum number of previous runs that undo can reopen. Older ones can still be found among the saved runs. */
-const LEFT_MOST = 10;
+const MAX_PREVIOUS_RUNS = 10;
 
 /** The page's undo and redo stacks, for commands within a run and for switches between runs. */
-export class Undo implements RunSwitchListener {
+export class UndoManager implements RunSwitchListener {
   readonly #page: Page;
   /** The undone actions, most recently undone last. */
-  #undone: Undone[] = [];
+  #undone: UndoneAction[] = [];
   /** Runs that undo can reopen (`#previousRuns`) and that redo can reopen (`#nextRuns`). In both lists the nearest comes last. */
-  #before: LeftRun[] = [];
-  #after: LeftRun[] = [];
+  #previousRuns: RunWithView[] = [];
+  #nextRuns: RunWithView[] = [];
   /** The command count of the run that undo or redo last reopened. A different count means that the user has acted since. */
-  #commands = 0;
-  #returning = false;
+  #reopenedCommandCount = 0;
+  #isReopening = false;
 
   constructor(page: Page) {
     this.#page = page;
@@ -39,89 +39,93 @@ export class Undo implements RunSwitchListener {
   undo(): void {
     this.#page.pause();
     const run = this.#page.toSavedRun();
-    const act = run === null ? null : lastUserAction(run);
-    if (run === null || act === null) {
-      if (this.#before.length > 0) void this.#swap(this.#before, this.#after);
+    const action = run === null ? null : lastUserAction(run);
+    if (run === null || action === null) {
+      if (this.#previousRuns.length > 0) void this.#switchRun(this.#previousRuns, this.#nextRuns);
       else this.#page.notify('info', { kind: 'nothingToUndo' });
       return;
     }
-    if (!this.#isFresh(run)) this.#undone = [];
-    this.#undone.push({ act, from: { branch: run.branch, events: run.events, time: run.time } });
-    this.#go(act.before, run.branch);
-    this.#tell('undone', act);
+    if (!this.#canRedo(run)) this.#undone = [];
+    this.#undone.push({ action, from: { branch: run.branch, events: run.events, time: run.time } });
+    this.#seekTo(action.before, run.branch);
+    this.#notify('undone', action);
   }
 
   redo(): void {
     this.#page.pause();
     const run = this.#page.toSavedRun();
-    const last = run !== null && this.#isFresh(run) ? this.#undone.pop() : undefined;
+    const last = run !== null && this.#canRedo(run) ? this.#undone.pop() : undefined;
     if (run !== null && last !== undefined) {
-      this.#go(last.from, run.branch);
-      this.#tell('redone', last.act);
-    } else if (run !== null && this.#after.length > 0 && commandsOf(run) === this.#commands) {
-      void this.#swap(this.#after, this.#before);
+      this.#seekTo(last.from, run.branch);
+      this.#notify('redone', last.action);
+    } else if (run !== null && this.#nextRuns.length > 0 && countCommands(run) === this.#reopenedCommandCount) {
+      void this.#switchRun(this.#nextRuns, this.#previousRuns);
     } else this.#page.notify('info', { kind: 'nothingToRedo' });
   }
 
   /** True if an undone action lies just ahead of the cursor, so that playing would repeat it. The page must start a new branch first. */
-  get isAhead(): boolean {
+  get hasUndoneActionAhead(): boolean {
     const run = this.#page.toSavedRun();
     const last = this.#undone.at(-1);
     return (
-      run !== null && last !== undefined && this.#isFresh(run) && run.events === last.act.before.events && last.from.branch === run.branch
+      run !== null &&
+      last !== undefined &&
+      this.#canRedo(run) &&
+      run.events === last.action.before.events &&
+      last.from.branch === run.branch
     );
   }
 
   beforeSwitch(): void {
     this.#undone = [];
-    const left = this.#returning ? null : runOnShow(this.#page);
-    if (left === null) return;
-    this.#before = [...this.#before, left].slice(-LEFT_MOST);
-    this.#after = [];
+    const previousRun = this.#isReopening ? null : captureRunWithView(this.#page);
+    if (previousRun === null) return;
+    this.#previousRuns = [...this.#previousRuns, previousRun].slice(-MAX_PREVIOUS_RUNS);
+    this.#nextRuns = [];
   }
 
   /** Runs `work`, which reopens a run that was open before, without recording that as an undoable switch of runs. */
-  async returning<T>(work: () => Promise<T>): Promise<T> {
-    this.#returning = true;
+  async withoutRecording<T>(work: () => Promise<T>): Promise<T> {
+    this.#isReopening = true;
     try {
       return await work();
     } finally {
-      this.#returning = false;
+      this.#isReopening = false;
     }
   }
 
   /** Opens the last run of `from`, and moves the current run onto `to`. */
-  async #swap(from: LeftRun[], to: LeftRun[]): Promise<void> {
-    const [there, here] = [from.at(-1), runOnShow(this.#page)];
-    if (there === undefined || here === null || this.#returning) return;
-    const failure = await this.returning(() => openLeft(this.#page, there));
+  async #switchRun(from: RunWithView[], to: RunWithView[]): Promise<void> {
+    const [target, current] = [from.at(-1), captureRunWithView(this.#page)];
+    if (target === undefined || current === null || this.#isReopening) return;
+    const failure = await this.withoutRecording(() => openRunWithView(this.#page, target));
     if (failure !== null) {
       this.#page.notify('bad', { kind: 'keptNotOpened', reason: failure });
       return;
     }
     from.pop();
-    to.push(here);
-    this.#commands = commandsOf(there.run);
-    this.#page.notify('info', { kind: 'backIn', title: there.run.title });
+    to.push(current);
+    this.#reopenedCommandCount = countCommands(target.run);
+    this.#page.notify('info', { kind: 'backIn', title: target.run.title });
   }
 
   /** Returns whether the last undo can still be redone: the user has neither issued a command since, nor played past the undone action. */
-  #isFresh({ branch, events }: SavedRun): boolean {
-    const before = this.#undone.at(-1)?.act.before;
+  #canRedo({ branch, events }: SavedRun): boolean {
+    const before = this.#undone.at(-1)?.action.before;
     return before?.branch === branch && events <= before.events;
   }
 
-  #go({ branch, events, time }: BranchMoment, from: number): void {
+  #seekTo({ branch, events, time }: BranchMoment, from: number): void {
     if (branch !== from) this.#page.switchBranch(branch);
     this.#page.first.seekEvent(events, time);
   }
 
-  #tell(kind: 'undone' | 'redone', { commands }: UserAction): void {
+  #notify(kind: 'undone' | 'redone', { commands }: UserAction): void {
     this.#page.notify('info', { kind, commands: commands.map(({ command }) => command) });
   }
 }
 
-function commandsOf({ branches }: SavedRun): number {
+function countCommands({ branches }: SavedRun): number {
   return branches.reduce((sum, { commands }) => sum + commands.length, 0);
 }
 
@@ -147,30 +151,30 @@ function lastUserAction({
   story,
 }: Pick<SavedRun, 'branches' | 'branch' | 'events' | 'story'>): UserAction | null {
   const shown = branches.find(({ id }) => id === branch);
-  const told = new Set(
-    story === null ? [] : (branches[0]?.commands ?? []).filter(({ afterEvents }) => afterEvents < story.end.event).map(textOf),
+  const storyCommands = new Set(
+    story === null ? [] : (branches[0]?.commands ?? []).filter(({ afterEvents }) => afterEvents < story.end.event).map(commandKey),
   );
-  const done = shown?.commands.filter((each) => each.afterEvents < events && !told.has(textOf(each))) ?? [];
+  const done = shown?.commands.filter((each) => each.afterEvents < events && !storyCommands.has(commandKey(each))) ?? [];
   const last = done.at(-1);
   if (shown === undefined || last === undefined) return null;
   const healed = done.at(-2);
-  const first = healed !== undefined && madeWay(healed, last) ? healed : last;
+  const first = healed !== undefined && isHealThenCut(healed, last) ? healed : last;
   const commands = first === last ? [last] : [first, last];
   const began = shown.begunBy !== null && first.afterEvents === shown.partedAfter;
-  const home = began ? (branches.find((other) => hasPast(other, shown)) ?? shown) : shown;
-  return { commands, before: { branch: home.id, events: first.afterEvents, time: first.time } };
+  const parentBranch = began ? (branches.find((other) => couldBeParent(other, shown)) ?? shown) : shown;
+  return { commands, before: { branch: parentBranch.id, events: first.afterEvents, time: first.time } };
 }
 
-const textOf = (recorded: RecordedCommand): string => JSON.stringify(recorded);
+const commandKey = (recorded: RecordedCommand): string => JSON.stringify(recorded);
 
 /** Returns whether two commands form a one-click partition, which first heals all links and then cuts the new ones. */
-function madeWay(healed: RecordedCommand, { command, time, afterEvents }: RecordedCommand): boolean {
+function isHealThenCut(healed: RecordedCommand, { command, time, afterEvents }: RecordedCommand): boolean {
   const all = healed.command.type === 'heal' && healed.command.links === null;
   return all && command.type === 'cut' && healed.time === time && healed.afterEvents + 1 === afterEvents;
 }
 
 /** Returns whether `other` could be the parent of `branch`: it is older, continues past the fork, and has the same commands before it. */
-function hasPast(other: SavedBranch, branch: SavedBranch): boolean {
+function couldBeParent(other: SavedBranch, branch: SavedBranch): boolean {
   const past = ({ commands }: SavedBranch): string =>
     JSON.stringify(commands.filter(({ afterEvents }) => afterEvents < branch.partedAfter));
   return other.id < branch.id && other.endEvents > branch.partedAfter && past(other) === past(branch);

@@ -11,7 +11,7 @@ import { gradeRunAnswer } from '../../session/homework/judgeAnswer.ts';
 import { readAnswerLink } from '../../session/homework/taskLinks.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { fingerprintRun } from '../../session/links/linkContents.ts';
-import { readKept } from '../../session/page/storage/readKept.ts';
+import { parseSavedRun } from '../../session/page/storage/readKept.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 
 const [snapshots = '', rejoin = ''] = readFileSync(join(import.meta.dirname, 'core5Links.txt'), 'utf8').split('\n');
@@ -53,7 +53,7 @@ it('a saved run opens where it was left, with a remark only if it now plays diff
   for (const text of readFileSync(join(import.meta.dirname, 'core5Kept.ndjson'), 'utf8')
     .trimEnd()
     .split('\n')) {
-    const kept = readKept(text);
+    const kept = parseSavedRun(text);
     if (!('run' in kept)) throw new Error(JSON.stringify(kept));
     const page = new TestPage();
     const { remarks = [] } = page.applyUpdate(await page.engine.reopen(kept.run));

@@ -12,7 +12,7 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
 import { gradeRunAnswer } from '../../session/homework/judgeAnswer.ts';
 import type { HomeworkRun } from '../../session/homework/task.ts';
-import { readKept } from '../../session/page/storage/readKept.ts';
+import { parseSavedRun } from '../../session/page/storage/readKept.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from '../../session/homework/taskLinks.ts';
 import { readRunLink, decompressPayload, writeRunLink } from '../../session/links/link.ts';
 import { fingerprintRun } from '../../session/links/linkContents.ts';
@@ -177,7 +177,7 @@ it('a picture has its run', () => {
 
 it('a run that the browser kept goes on where it was left', async () => {
   for (const text of linesOf('kept.ndjson')) {
-    const kept = readKept(text);
+    const kept = parseSavedRun(text);
     if (!('run' in kept)) throw new Error(JSON.stringify(kept));
     const { run } = kept;
     const page = new TestPage();

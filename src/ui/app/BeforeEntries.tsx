@@ -58,7 +58,7 @@ function LastRuns() {
   const { recent, library } = useLibraryWords();
   const notices = useNoticeWords();
   const { keeping, rows } = useKept();
-  const others = rows.filter(({ id }) => id !== keeping.runs.store.getState().own);
+  const others = rows.filter(({ id }) => id !== keeping.runs.store.getState().currentRunId);
   const open = async (id: string) => {
     const failure = await keeping.open(id);
     if (failure !== null) page.notify('bad', failure === 'gone' ? recent.gone : recent.broken(notices.failed(failure)));

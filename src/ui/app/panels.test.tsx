@@ -2,8 +2,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { Bench } from '../../session/page/bench.testkit.ts';
+import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
+import { FakeBrowser } from '../../session/page/bench.testkit.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { PageProvider } from '../state/PageProvider.tsx';
 import { WordsProvider } from '../state/language.tsx';
@@ -53,7 +53,7 @@ beforeAll(async () => {
 
 beforeEach(async () => {
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined, removeEventListener: () => undefined }));
-  page = createPageWith(new Bench());
+  page = createPlaygroundPage(new FakeBrowser());
   await page.newRun(threeNodeSetup);
 });
 

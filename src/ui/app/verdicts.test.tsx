@@ -15,8 +15,8 @@ import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import { parseCodeBatch, type CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { trustCode } from '../../session/page/code/consent.ts';
-import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { Bench, TestLine } from '../../session/page/bench.testkit.ts';
+import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
+import { FakeBrowser, FakeEngineWorker } from '../../session/page/bench.testkit.ts';
 import * as jobs from '../../session/sandbox/jobs.ts';
 import { jobTable, type SandboxJob } from '../../session/sandbox/jobTable.ts';
 import type { StartThread } from '../../session/sandbox/sandboxThread.ts';
@@ -59,11 +59,11 @@ allowUserCode(createUserCodeProgram);
 
 /** The sandbox's engine runs on this thread. */
 const thread: StartThread = (_role, { hear }) => {
-  const line = new TestLine();
+  const line = new FakeEngineWorker();
   line.onReply(hear);
   return { send: (call) => line.send(call as EngineCall), end: () => line.close() };
 };
-const page = createPageWith(Object.assign(new Bench(), { thread }));
+const page = createPlaygroundPage(Object.assign(new FakeBrowser(), { thread }));
 
 beforeEach(() => {
   const events = { addEventListener: () => undefined, removeEventListener: () => undefined };

@@ -12,8 +12,8 @@ import {
   useLayoutEffect,
   useState,
 } from 'react';
-import { busy } from '../../session/page/busy.ts';
-import { browserIdle, LATER_SCRIPTS_MS } from '../../session/page/idle.ts';
+import { changePendingCount } from '../../session/page/busy.ts';
+import { whenBrowserIdle, DEFERRED_LOAD_MS } from '../../session/page/idle.ts';
 import { isMissingPart } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 
@@ -39,8 +39,8 @@ export function lazyPart<P extends object>(load: () => Promise<ComponentType<P>>
 export function Fetching({ children = null }: { children?: ReactNode }) {
   const { store } = usePage();
   useLayoutEffect(() => {
-    busy(store, 1);
-    return () => busy(store, -1);
+    changePendingCount(store, 1);
+    return () => changePendingCount(store, -1);
   }, [store]);
   return children;
 }
@@ -49,7 +49,7 @@ export function Fetching({ children = null }: { children?: ReactNode }) {
 export function WhenIdle({ children }: { children: ReactNode }) {
   const [idle, setIdle] = useState(hasBeenIdle);
   useEffect(() => {
-    if (!idle) void browserIdle(LATER_SCRIPTS_MS).then(() => setIdle((hasBeenIdle = true)));
+    if (!idle) void whenBrowserIdle(DEFERRED_LOAD_MS).then(() => setIdle((hasBeenIdle = true)));
   }, [idle]);
   return idle ? children : <Fetching />;
 }

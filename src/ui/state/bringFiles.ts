@@ -7,8 +7,8 @@ import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findSubmissions } from '../../session/homework/batch.ts';
 import { isPng, extractRunFromImage } from '../../session/links/runInPicture.ts';
 import { whileBusy } from '../../session/page/busy.ts';
-import { KEPT_HEAD, readKept } from '../../session/page/storage/readKept.ts';
-import { openLeft } from '../../session/page/opening.ts';
+import { SAVED_RUN_PREFIX, parseSavedRun } from '../../session/page/storage/readKept.ts';
+import { openRunWithView } from '../../session/page/opening.ts';
 import { openAddress } from './address/openAddress.ts';
 import { bringLogs } from './importedLogs/bringLogs.ts';
 import { judgeText } from './homework/openHomework.ts';
@@ -22,9 +22,9 @@ const NAME_SHOWN = 60;
 
 /** Opens what `file` holds if it is a kept run, or says why that can’t be; false: it is none, and nothing was done. */
 async function bringKept(page: Page, file: File): Promise<boolean> {
-  if (!KEPT_HEAD.test(await readFileText(file.slice(0, 200)))) return false;
-  const kept = readKept(await readFileText(file));
-  const failure = 'run' in kept ? await openLeft(page, kept) : kept;
+  if (!SAVED_RUN_PREFIX.test(await readFileText(file.slice(0, 200)))) return false;
+  const kept = parseSavedRun(await readFileText(file));
+  const failure = 'run' in kept ? await openRunWithView(page, kept) : kept;
   if (failure !== null) {
     const reason = typeof failure === 'string' ? { kind: 'notMade' as const, error: failure } : failure;
     page.notify('bad', { kind: 'documentRefused', document: escapeAndTruncate(file.name, NAME_SHOWN), reason });

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { createPageWith } from '../../session/page/playgroundPage.ts';
+import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
-import { Bench, settled } from '../../session/page/bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../../session/page/bench.testkit.ts';
 import { addNode } from './clusterActs.ts';
 
 it('nodes without a place are told in one hint, and other notices stay', async () => {
-  const page = createPageWith(new Bench());
+  const page = createPlaygroundPage(new FakeBrowser());
   await page.newRun(threeNodeSetup);
   page.notify('info', 'Of something else.');
   const told = () => page.store.getState().notices.map((notice) => [notice.message, notice.action]);
@@ -23,6 +23,6 @@ it('nodes without a place are told in one hint, and other notices stay', async (
     [{ kind: 'outside', nodes: ['S4', 'S5'] }, { kind: 'members' }],
   ]);
   page.seekStart();
-  await settled();
+  await waitForEngines();
   expect(told()).toEqual([['Of something else.', null]]);
 });

@@ -1,7 +1,7 @@
 // How a run comes in and goes out of the page: files that are chosen, files that are saved, and the clipboard.
 
 import { useCallback } from 'react';
-import { failureOf } from '../../session/page/channel/engineClient.ts';
+import { errorToFailure } from '../../session/page/channel/engineClient.ts';
 import type { EventId } from '../../trace/names.ts';
 import { useWords } from './language.tsx';
 import { useCluster, usePage } from './PageProvider.tsx';
@@ -41,7 +41,7 @@ export function useSchedule(): (event: EventId | null) => void {
       const name = scenarioFileName(words.fileTitle(title, setup.seed, event), setup.seed);
       cluster.exportSchedule(event).then(
         (text) => saveScenario(text, name),
-        (error: unknown) => page.notify('bad', words.failed(failureOf(error))),
+        (error: unknown) => page.notify('bad', words.failed(errorToFailure(error))),
       );
     },
     [page, cluster, words],

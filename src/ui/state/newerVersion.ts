@@ -2,7 +2,7 @@
 import { isLoopbackHost } from '../../base/localName.ts';
 import { removeOfflineCopy, registerServiceWorker, offlineStatusStore, reloadWithNewVersion } from '../../session/offline/keptSite.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { browserIdle } from '../../session/page/idle.ts';
+import { whenBrowserIdle } from '../../session/page/idle.ts';
 
 /** How long it waits for the browser to have nothing to do. */
 const SOON_MS = 2000;
@@ -12,7 +12,7 @@ export async function followVersions(page: Page): Promise<void> {
   if (isLoopbackHost(location.hostname)) return removeOfflineCopy();
   if (savesData()) return;
   // What the open page waits for comes first.
-  do await browserIdle(SOON_MS);
+  do await whenBrowserIdle(SOON_MS);
   while (page.store.getState().pending > 0);
   await registerServiceWorker();
   let told = false;

@@ -3,7 +3,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { deviceStorage, hasKeptAnything } from '../../session/page/storage/deviceStorage.ts';
+import { deviceStorage, hasStoredData } from '../../session/page/storage/deviceStorage.ts';
 import { entryAtFirst } from './address/historyEntry.ts';
 import { fieldsIn, Shared } from './shared.ts';
 
@@ -96,7 +96,7 @@ const usual: Choices = {
 /** Each tab has the room that it began with, and what is changed in it: they may be of different sizes. */
 const kept = new Shared<Choices>(deviceStorage('room'), readChoices);
 // A browser from before the calm page has made no choice, and keeps the page that it knows. So a new one's is written down at once.
-if (!hasKeptAnything()) kept.change(() => ({ everything: false }));
+if (!hasStoredData()) kept.change(() => ({ everything: false }));
 
 interface RoomState extends Choices, PageRoom {
   /** The page is shown to a room: little on it, and large. Remembered over a reload alone. */

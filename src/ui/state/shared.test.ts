@@ -18,7 +18,7 @@ class Place {
         for (const hear of this.#tabs) if (hear !== own) hear(text);
         return true;
       },
-      hear: (listener) => this.#tabs.push((own = listener)),
+      subscribe: (listener) => this.#tabs.push((own = listener)),
     };
     return new SharedEntries(storage, (value): value is number => typeof value === 'number');
   }

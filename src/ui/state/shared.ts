@@ -17,7 +17,7 @@ export class Shared<T> {
     this.#storage = storage;
     this.#read = read;
     this.store = createStore<T>(() => read(parsed(storage.read())));
-    storage.hear(() => this.store.setState(read(this.#kept()), true));
+    storage.subscribe(() => this.store.setState(read(this.#kept()), true));
   }
 
   change(make: (kept: unknown) => unknown): void {

@@ -9,8 +9,8 @@ import type { SetupChange } from '../../session/contract/comparing.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { storyPosition } from '../../session/facts/story/storyFacts.ts';
-import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { Bench, settled } from '../../session/page/bench.testkit.ts';
+import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from '../../session/page/bench.testkit.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { goToMoment, isToldOut, nextInStory, previousInStory, storyRail } from './storyWalk.ts';
@@ -30,14 +30,14 @@ afterEach(() => {
   storyRail.setState({ ending: null });
 });
 
-async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: Bench; page: Page; story: RunStory }> {
+async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: FakeBrowser; page: Page; story: RunStory }> {
   vi.stubGlobal('matchMedia', () => ({ matches: reducedMotion }));
   const { text, options } = assertDefined(
     stories.find((each) => each.id === id),
     id,
   );
-  const bench = new Bench();
-  const page = createPageWith(bench);
+  const bench = new FakeBrowser();
+  const page = createPlaygroundPage(bench);
   expect(await page.openScenario(text, id)).toBe(true);
   if (options !== undefined) expect(await page.compare({ options })).toBe(true);
   page.setSpeed(Infinity);
@@ -50,11 +50,11 @@ function momentOf(page: Page): StoryMoment {
 }
 
 /** Presses *Next*, and draws frames until playback stops. */
-async function pressNext(bench: Bench, page: Page): Promise<void> {
+async function pressNext(bench: FakeBrowser, page: Page): Promise<void> {
   nextInStory(page);
-  await settled();
+  await waitForEngines();
   for (let frames = 0; frames < 5000 && page.store.getState().playing; frames += 1) await bench.frame(100);
-  await settled();
+  await waitForEngines();
   expect(page.store.getState().playing).toBe(false);
 }
 
@@ -97,10 +97,10 @@ describe('a chapter that ends at the time of the next command', () => {
   it('is reached by Back', async () => {
     const { page, story } = await openStory(lab, true);
     goToMoment(page, story.end);
-    await settled();
+    await waitForEngines();
     for (const { until } of story.chapters.slice(0, -1).reverse()) {
       previousInStory(page);
-      await settled();
+      await waitForEngines();
       expect(momentOf(page)).toEqual(until);
     }
   });
@@ -108,7 +108,7 @@ describe('a chapter that ends at the time of the next command', () => {
   it('is shown again after a reload', async () => {
     const { bench, page, story } = await openStory(lab, true);
     await pressNext(bench, page);
-    const reloaded = createPageWith(new Bench());
+    const reloaded = createPlaygroundPage(new FakeBrowser());
     expect(await reloaded.openSavedRun(assertDefined(page.toSavedRun(), 'the saved run'))).toBeNull();
     expect(momentOf(reloaded)).toEqual(story.chapters[0]?.until);
   });
@@ -118,7 +118,7 @@ describe('a chapter that ends at the time of the next command', () => {
     await pressNext(bench, page);
     const { event, time } = momentOf(page);
     await page.first.command({ type: 'crash', node: 'S2' });
-    await settled();
+    await waitForEngines();
     expect(storyPosition(story, page.first.store.getState().frame)).toMatchObject({ is: 'off', event, time });
     const exported = await page.first.exportScenario();
     const { eventCount } = page.first.store.getState().frame;

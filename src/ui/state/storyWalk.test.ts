@@ -3,8 +3,8 @@ import { courseLessons } from '../../scenarios/course.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
 import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
-import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { Bench, settled } from '../../session/page/bench.testkit.ts';
+import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from '../../session/page/bench.testkit.ts';
 import { entriesIn } from './shared.ts';
 import { type Bookmark, bookmarkOf, hurry, isBookmark } from './storyWalk.ts';
 
@@ -13,14 +13,14 @@ it('jumps to the end of an outcome right after Again, before the engine has gone
   const step = lesson?.steps[3];
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('this step asks nothing');
   const segment = simulateLessonSegment(step.run, step.at, step.until);
-  const page = createPageWith(new Bench());
+  const page = createPlaygroundPage(new FakeBrowser());
   await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
   expect(hurry(page)).toBe(false);
 
   page.first.seekEvent(segment.from, step.at);
   page.play();
   expect(hurry(page)).toBe(true);
-  await settled();
+  await waitForEngines();
   expect(page.first.store.getState().frame).toMatchObject({ eventCount: segment.to, time: segment.time });
 });
 

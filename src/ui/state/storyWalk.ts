@@ -8,7 +8,7 @@ import type { Page } from '../../session/contract/page.ts';
 import { canPlay } from '../../session/facts/clusterFacts.ts';
 import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
 import { hasReachedMoment, isOnStoryBranch, nextStoryStop, showsHomework } from '../../session/facts/story/storyMoments.ts';
-import { deviceStorage, tabStorage } from '../../session/page/storage/deviceStorage.ts';
+import { deviceStorage, inheritedTabStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { type Entries, SharedEntries } from './shared.ts';
 
@@ -142,7 +142,7 @@ interface OpenStory {
 
 const marks = new SharedEntries<Bookmark>(deviceStorage('stories'), isBookmark);
 /** It is still open after a reload. */
-const reading = tabStorage('story');
+const reading = inheritedTabStorage('story');
 let open = lastOpen(reading.read() ?? '');
 
 function lastOpen(text: string): OpenStory | null {

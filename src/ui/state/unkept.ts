@@ -1,14 +1,14 @@
 /** Where the browser keeps no run, a reload would lose it: that is said once, with a way to keep it. */
-import { keepingOf } from '../../session/page/storage/keeping.ts';
+import { getAutosaver } from '../../session/page/storage/keeping.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { openDialog } from './uiStore.ts';
 
 export function warnUnkept(page: Page): void {
-  const { store } = keepingOf(page).runs;
+  const { store } = getAutosaver(page).runs;
   const warn = (): void => {
-    const { refused: why, own } = store.getState();
+    const { refused: why, currentRunId } = store.getState();
     // Nothing is lost of a run in which nothing was done.
-    if (why === null || own === null) return;
+    if (why === null || currentRunId === null) return;
     stop();
     page.notify('bad', { kind: 'notKept', why }, { label: { kind: 'share' }, run: () => openDialog('share') });
   };

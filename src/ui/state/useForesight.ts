@@ -1,7 +1,7 @@
 /** What the engine says would happen now, asked again whenever the moment or the question changes. */
 import { useEffect, useMemo, useState } from 'react';
 import type { DryRunResult } from '../../session/contract/foresight.ts';
-import { Latest } from '../../session/page/channel/engineClient.ts';
+import { LatestOnlyQueue } from '../../session/page/channel/engineClient.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
 
@@ -21,7 +21,7 @@ export function useForesight(supposed: Supposed): Foresights | null {
   const [told, setTold] = useState<{ readonly key: string; readonly answers: Foresights } | null>(null);
   const latest = useMemo(
     () =>
-      new Latest<Supposed, Foresights>(
+      new LatestOnlyQueue<Supposed, Foresights>(
         ({ what }) => cluster.dryRun(what),
         ({ key }, answers) => {
           setTold({ key, answers });
@@ -30,7 +30,7 @@ export function useForesight(supposed: Supposed): Foresights | null {
     [cluster],
   );
   useEffect(() => {
-    if (supposed.what.length > 0) latest.want(supposed);
+    if (supposed.what.length > 0) latest.submit(supposed);
   }, [latest, supposed, moment, playing]);
   return told?.key === supposed.key && supposed.what.length > 0 ? told.answers : null;
 }

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../../scenarios/library.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
-import { createPageWith } from '../../page/playgroundPage.ts';
+import { createPlaygroundPage } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
-import { Bench, settled } from '../../page/bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../../page/bench.testkit.ts';
 import { storyPosition, defaultPlaybackSpeed } from './storyFacts.ts';
 
-let bench: Bench;
+let bench: FakeBrowser;
 let page: Page;
 const state = () => ({ ...page.first.store.getState(), ...page.store.getState() });
 const at = () => ({ event: state().frame.eventCount, time: state().frame.time });
@@ -27,7 +27,7 @@ async function playOn(): Promise<void> {
   page.play();
   expect(state().playing).toBe(true);
   for (let i = 0; i < 5000 && state().playing; i += 1) await bench.frame(100);
-  await settled();
+  await waitForEngines();
   expect(state().playing).toBe(false);
 }
 
@@ -44,8 +44,8 @@ const timed = JSON.stringify({
 });
 
 beforeEach(async () => {
-  bench = new Bench();
-  page = createPageWith(bench);
+  bench = new FakeBrowser();
+  page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
 });
 
@@ -93,10 +93,10 @@ describe('a run that tells a story', () => {
       await open(text);
       const [whole, { until: second }] = [state().story, chapters()[1] ?? { until: { event: 0, time: 0 } }];
       page.seekEnd();
-      await settled();
+      await waitForEngines();
       const all = await page.first.exportScenario();
       page.first.seekEvent(second.event, second.time);
-      await settled();
+      await waitForEngines();
       const some = await page.first.exportScenario();
       await open(all);
       expect(state().story).toEqual({ ...whole, document: all });
@@ -110,14 +110,14 @@ describe('a run that tells a story', () => {
     await open(libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
     const end = state().story?.chapters[2]?.until ?? { event: 0, time: 0 };
     page.first.seekEvent(end.event, end.time);
-    await settled();
+    await waitForEngines();
     expect(place()).toBe('c');
     await page.first.command({ type: 'crash', node: 'S2' });
-    await settled();
+    await waitForEngines();
     expect(place()).toBe('off (c)');
     page.switchBranch(0);
     page.first.seekEvent(end.event, end.time);
-    await settled();
+    await waitForEngines();
     expect([at(), place()]).toEqual([end, 'c']);
   });
 

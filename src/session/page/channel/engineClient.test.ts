@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import type { LongWorkStatus } from '../../contract/pageState.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
-import { createPageWith } from '../playgroundPage.ts';
-import { Bench } from '../bench.testkit.ts';
-import { Latest } from './engineClient.ts';
+import { createPlaygroundPage } from '../playgroundPage.ts';
+import { FakeBrowser } from '../bench.testkit.ts';
+import { LatestOnlyQueue } from './engineClient.ts';
 
 function asking() {
   const asked: number[] = [];
   const answers: [number, string][] = [];
   let answer: (text: string | Error) => void = () => undefined;
-  const latest = new Latest<number, string>(
+  const latest = new LatestOnlyQueue<number, string>(
     (question) =>
       new Promise((resolve, reject) => {
         asked.push(question);
@@ -26,7 +26,7 @@ function asking() {
 
 it('asks one at a time, and of those that wait only the newest', async () => {
   const { latest, asked, answers, reply } = asking();
-  for (const question of [1, 2, 3]) latest.want(question);
+  for (const question of [1, 2, 3]) latest.submit(question);
   expect(asked).toEqual([1]);
   await reply('one');
   expect(asked).toEqual([1, 3]);
@@ -35,14 +35,14 @@ it('asks one at a time, and of those that wait only the newest', async () => {
     [1, 'one'],
     [3, 'three'],
   ]);
-  latest.want(4);
+  latest.submit(4);
   expect(asked).toEqual([1, 3, 4]);
 });
 
 it('goes on after a question that failed', async () => {
   const { latest, asked, answers, reply } = asking();
-  latest.want(1);
-  latest.want(2);
+  latest.submit(1);
+  latest.submit(2);
   await reply(new Error('gone'));
   expect(asked).toEqual([1, 2]);
   await reply('two');
@@ -52,10 +52,10 @@ it('goes on after a question that failed', async () => {
 const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 1e9 }] });
 
 it('what takes long is on show until it is called off, which changes nothing but a sentence', async () => {
-  const bench = new Bench();
+  const bench = new FakeBrowser();
   // Each look at the engine's clock takes longer than a piece of its work.
   bench.line.tickMs = 60;
-  const page = createPageWith(bench);
+  const page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
   page.stepForward();
   await bench.frame();

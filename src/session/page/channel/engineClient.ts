@@ -41,7 +41,7 @@ export class RefusedError extends Error {
 }
 
 /** Converts any thrown value into a reason that can be shown to the user. */
-export function failureOf(error: unknown): FailureReason {
+export function errorToFailure(error: unknown): FailureReason {
   if (error instanceof RefusedError) return error.reason;
   return error instanceof Error ? error.message : String(error);
 }
@@ -70,22 +70,22 @@ export interface LongCall {
 }
 
 /** Thrown for calls to an engine that the page has terminated. */
-export class EngineGone extends Error {
+export class EngineClosedError extends Error {
   override readonly name = 'EngineGone';
 }
 
 /** An engine is reported as silent if it has a call pending and sends nothing for this many beats of the watchdog timer (5 seconds). */
-export const SILENT_BEATS = 10;
+export const MAX_SILENT_BEATS = 10;
 
 /** Callbacks for what an engine's client reports besides the replies to calls. */
-export interface EngineEvents {
+export interface EngineListener {
   /** Called with the number of beats when the engine becomes silent, and with null when it responds again. */
-  silent(beats: number | null): void;
-  died(reason: string): void;
+  onSilence(beats: number | null): void;
+  onDeath(reason: string): void;
   /** Called when an idle node's process has died. The page must then send the `tend` request, which records the crash. */
-  lost(): void;
+  onProcessLost(): void;
   /** Called with each progress report of a long call, and with null when that call ends. */
-  takesLong(call: LongCall | null): void;
+  onLongCall(call: LongCall | null): void;
 }
 
 /** A promise-based interface to an engine in another thread. */
@@ -96,18 +96,18 @@ export interface EngineClient {
    */
   update(request: UpdateRequest): Promise<EngineUpdate>;
   /** Returns the run up to the cursor, with the given narration, as the text of a scenario document. */
-  exported(told: ToldRun | null): Promise<string>;
+  exportScenario(narration: ToldRun | null): Promise<string>;
   /**
    * Returns the run up to the cursor as a manual-mode schedule. If `event` is given, only the steps that led to it are included.
    * @throws RefusedError or EngineFailure
    */
-  schedule(event: EventId | null): Promise<string>;
+  exportSchedule(event: EventId | null): Promise<string>;
   /** Returns the current branch, including what is recorded after the cursor. */
-  played(): Promise<PlayedRun>;
+  playedRun(): Promise<PlayedRun>;
   /** Dry-runs each input on the state at the cursor, at virtual time `time`. An entry is null if that input is impossible there. */
-  foreseen(what: readonly Supposition[], time: VirtualMs): Promise<readonly (DryRunResult | null)[]>;
+  dryRun(what: readonly Supposition[], time: VirtualMs): Promise<readonly (DryRunResult | null)[]>;
   /** Returns what `event` would have been with the known bug `bug` switched on. Null if the bug makes no difference. */
-  eventWith(event: EventId, bug: string): Promise<TraceEvent | null>;
+  eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null>;
   /** Returns the lines of user code that ran in an event, or that created a message. Null if none ran. */
   handlerRun(of: HandlerRunQuery): Promise<HandlerRun | null>;
   /** Sends a query from a test or another program that controls the page. */
@@ -121,54 +121,54 @@ export interface EngineClient {
 }
 
 /** Creates a client that sends numbered calls over `line` and matches each reply to its call. */
-export function createEngineClient(line: EngineChannel, events: EngineEvents): EngineClient {
+export function createEngineClient(line: EngineChannel, events: EngineListener): EngineClient {
   const waiting = new Map<
     number,
     { op: EngineRequest['op']; resolve: (answer: DecodedEngineReply) => void; reject: (failure: Error) => void }
   >();
   const known = new EngineUpdateCodec();
-  let long: number | null = null;
+  let longCallId: number | null = null;
   let calls = 0;
-  let dead: Error | null = null;
-  const over = (): void => {
-    events.takesLong((long = null));
+  let fatalError: Error | null = null;
+  const endLongCall = (): void => {
+    events.onLongCall((longCallId = null));
   };
   const end = (failure: Error): void => {
-    dead = failure;
+    fatalError = failure;
     for (const { reject } of waiting.values()) reject(failure);
     waiting.clear();
-    if (long !== null) over();
+    if (longCallId !== null) endLongCall();
   };
-  const silence = watchSilence(line, events);
+  const watchdog = createWatchdog(line, events);
   line.onReply((answer) => {
-    if (dead !== null) return;
-    silence.heard();
-    if ('lost' in answer) events.lost();
+    if (fatalError !== null) return;
+    watchdog.heard();
+    if ('lost' in answer) events.onProcessLost();
     if (!('call' in answer)) return;
     const caller = waiting.get(answer.call);
     if ('progress' in answer) {
       if (caller === undefined) return;
-      long = answer.call;
+      longCallId = answer.call;
       const cancel = (): void => line.send({ cancel: answer.call });
-      events.takesLong({ op: caller.op, progress: answer.progress, cancel });
+      events.onLongCall({ op: caller.op, progress: answer.progress, cancel });
       return;
     }
     const heard: DecodedEngineReply = 'update' in answer ? { ...answer, update: known.decode(answer.update) } : answer;
-    const failure = failureIn(heard);
+    const failure = errorInReply(heard);
     waiting.delete(answer.call);
-    if (long === answer.call) over();
+    if (longCallId === answer.call) endLongCall();
     if (failure === null) caller?.resolve(heard);
     else caller?.reject(failure);
   });
   line.onDeath((reason) => {
-    if (dead !== null) return;
+    if (fatalError !== null) return;
     end(new EngineFailure(reason));
-    events.died(reason);
+    events.onDeath(reason);
   });
-  const ask = (request: EngineRequest): Promise<DecodedEngineReply> =>
+  const send = (request: EngineRequest): Promise<DecodedEngineReply> =>
     new Promise((resolve, reject) => {
-      if (dead !== null) {
-        reject(dead);
+      if (fatalError !== null) {
+        reject(fatalError);
         return;
       }
       calls += 1;
@@ -176,47 +176,49 @@ export function createEngineClient(line: EngineChannel, events: EngineEvents): E
       line.send({ call: calls, request });
     });
   return {
-    ...questions(ask),
+    ...createRequestMethods(send),
     beat: (inTime) => {
-      silence.beat(dead === null && waiting.size > 0, inTime);
+      watchdog.beat(fatalError === null && waiting.size > 0, inTime);
     },
-    wait: silence.wait,
+    wait: watchdog.wait,
     close: () => {
       line.close();
-      end(new EngineGone('the page has ended this engine'));
+      end(new EngineClosedError('the page has ended this engine'));
     },
   };
 }
 
 /** Returns the error that a reply represents, or null if the call succeeded. */
-function failureIn(answer: DecodedEngineReply): Error | null {
+function errorInReply(answer: DecodedEngineReply): Error | null {
   if ('cancelled' in answer) return new CancelledError('It was cancelled.');
   if ('refused' in answer) return new RefusedError(answer.refused);
   return 'failed' in answer ? new EngineFailure(answer.failed) : null;
 }
 
 /** Builds the client's request methods, each of which extracts its result from the reply. */
-function questions(ask: (request: EngineRequest) => Promise<DecodedEngineReply>): Omit<EngineClient, 'beat' | 'wait' | 'close'> {
-  const pick = picker(ask);
+function createRequestMethods(
+  send: (request: EngineRequest) => Promise<DecodedEngineReply>,
+): Omit<EngineClient, 'beat' | 'wait' | 'close'> {
+  const pick = createFieldPicker(send);
   return {
     update: (request) => pick(request, 'update'),
-    exported: (told) => pick({ op: 'export', told }, 'exported'),
-    schedule: (event) => pick({ op: 'schedule', event }, 'exported'),
-    played: () => pick({ op: 'played' }, 'played'),
-    foreseen: (what, time) => pick({ op: 'foresee', what, time }, 'foreseen'),
-    eventWith: (event, bug) => pick({ op: 'eventWith', event, bug }, 'other'),
+    exportScenario: (narration) => pick({ op: 'export', told: narration }, 'exported'),
+    exportSchedule: (event) => pick({ op: 'schedule', event }, 'exported'),
+    playedRun: () => pick({ op: 'played' }, 'played'),
+    dryRun: (what, time) => pick({ op: 'foresee', what, time }, 'foreseen'),
+    eventWithBug: (event, bug) => pick({ op: 'eventWith', event, bug }, 'other'),
     handlerRun: (of) => pick({ op: 'handlerRun', of }, 'ran'),
     inspect: (question) => pick({ op: 'inspect', question }, 'inspected'),
   };
 }
 
 /** Returns a function that sends a request and extracts the field `key` from the reply. */
-function picker(ask: (request: EngineRequest) => Promise<DecodedEngineReply>) {
+function createFieldPicker(send: (request: EngineRequest) => Promise<DecodedEngineReply>) {
   return async <K extends 'update' | 'exported' | 'played' | 'foreseen' | 'other' | 'ran' | 'inspected'>(
     request: EngineRequest,
     key: K,
   ): Promise<Extract<DecodedEngineReply, Record<K, unknown>>[K]> => {
-    const answer = await ask(request);
+    const answer = await send(request);
     if (key in answer) return (answer as Extract<DecodedEngineReply, Record<K, unknown>>)[key];
     throw new EngineFailure(`the engine answered ${request.op} with something else`);
   };
@@ -227,31 +229,31 @@ function picker(ask: (request: EngineRequest) => Promise<DecodedEngineReply>) {
  * yields, and any message resets the count. A late beat resets it too, because then the page itself was starved (see
  * hosts/worker/pulse.ts).
  */
-function watchSilence(line: EngineChannel, events: EngineEvents) {
-  let quiet = 0;
-  let most = SILENT_BEATS;
+function createWatchdog(line: EngineChannel, events: EngineListener) {
+  let silentBeats = 0;
+  let maxSilentBeats = MAX_SILENT_BEATS;
   let silent = false;
   let pinged = false;
   const heard = (): void => {
-    quiet = 0;
+    silentBeats = 0;
     pinged = false;
-    if (silent) events.silent(null);
+    if (silent) events.onSilence(null);
     silent = false;
   };
   return {
     heard,
-    beat: (owes: boolean, inTime: boolean): void => {
-      quiet = owes && inTime ? quiet + 1 : 0;
-      const ping = owes && !pinged;
-      pinged = owes;
+    beat: (hasPendingCall: boolean, inTime: boolean): void => {
+      silentBeats = hasPendingCall && inTime ? silentBeats + 1 : 0;
+      const ping = hasPendingCall && !pinged;
+      pinged = hasPendingCall;
       if (ping) line.send({ ping: true });
-      if (silent || quiet < most) return;
+      if (silent || silentBeats < maxSilentBeats) return;
       silent = true;
-      events.silent(quiet);
+      events.onSilence(silentBeats);
     },
     wait: (): void => {
       heard();
-      most *= 2;
+      maxSilentBeats *= 2;
     },
   };
 }
@@ -260,16 +262,16 @@ function watchSilence(line: EngineChannel, events: EngineEvents) {
  * Runs one asynchronous request at a time. Of the requests submitted while one is running, only the newest is run next; the
  * others are dropped as outdated.
  */
-export class Latest<Q, A> {
-  readonly #ask: (question: Q) => Promise<A>;
-  readonly #answered: (question: Q, answer: A) => void;
+export class LatestOnlyQueue<Q, A> {
+  readonly #send: (question: Q) => Promise<A>;
+  readonly #onResult: (question: Q, answer: A) => void;
   #busy = false;
   #next: { readonly question: Q } | null = null;
 
   /** @param onResult called with each result, but not for a request that fails */
-  constructor(ask: (question: Q) => Promise<A>, answered: (question: Q, answer: A) => void = () => undefined) {
-    this.#ask = ask;
-    this.#answered = answered;
+  constructor(send: (question: Q) => Promise<A>, onResult: (question: Q, answer: A) => void = () => undefined) {
+    this.#send = send;
+    this.#onResult = onResult;
   }
 
   /** True while a request is running. */
@@ -278,23 +280,23 @@ export class Latest<Q, A> {
   }
 
   /** Drops the waiting request, if there is one. */
-  forget(): void {
+  clear(): void {
     this.#next = null;
   }
 
   /** Runs this request now if the queue is idle. Otherwise it replaces the waiting request. */
-  want(question: Q): void {
+  submit(question: Q): void {
     this.#next = { question };
-    if (!this.#busy) void this.#goOn();
+    if (!this.#busy) void this.#drain();
   }
 
-  async #goOn(): Promise<void> {
+  async #drain(): Promise<void> {
     this.#busy = true;
     while (this.#next !== null) {
       const { question } = this.#next;
       this.#next = null;
       try {
-        this.#answered(question, await this.#ask(question));
+        this.#onResult(question, await this.#send(question));
       } catch {
         // Ignore the failure: the page reports a dead engine by other means.
       }
@@ -304,7 +306,7 @@ export class Latest<Q, A> {
 }
 
 /** Publishes the progress of a long engine call in the page's store, and lets the user cancel it. */
-export class LongCalls {
+export class LongCallTracker {
   readonly #store: StoreApi<PageState>;
   #call: LongCall | null = null;
 
@@ -313,7 +315,7 @@ export class LongCalls {
   }
 
   /** Stores the latest progress of a long call, or clears it for null. */
-  readonly hear = (call: LongCall | null): void => {
+  readonly onLongCall = (call: LongCall | null): void => {
     this.#call = call;
     this.#store.setState(({ work }) => ({
       work: call === null ? null : { op: call.op, progress: call.progress, cancelling: work?.cancelling ?? false },
@@ -326,22 +328,22 @@ export class LongCalls {
   }
 }
 
-type KeptCommands = Pick<SavedBranch, 'commands' | 'marks'>;
-const NOTHING: KeptCommands = { commands: [] };
+type BranchCommands = Pick<SavedBranch, 'commands' | 'marks'>;
+const NO_COMMANDS: BranchCommands = { commands: [] };
 
 /**
  * Records on the page everything that determines the run (its setup and each branch's commands), so that the run can be saved or
  * restored even if the engine dies.
  */
-export class RunKeeper {
+export class RunRecorder {
   #setup: RunSetup | null = null;
   #title: string | null = null;
   /** The commands of the branch that was shown last. */
   #commands: readonly RecordedCommand[] = [];
-  readonly #branches = new Map<number, KeptCommands>();
+  readonly #branches = new Map<number, BranchCommands>();
 
   /** Records the setup, title and commands in an update. `branch` is the branch being shown after it. */
-  take({ setup, title, commands, marks }: EngineUpdate, branch: number): void {
+  recordUpdate({ setup, title, commands, marks }: EngineUpdate, branch: number): void {
     if (setup !== undefined) {
       this.#setup = setup;
       this.#branches.clear();
@@ -353,16 +355,16 @@ export class RunKeeper {
   }
 
   /** Records the commands of all branches of a run that has just been opened. Updates only cover the branch being shown. */
-  opened({ branches }: SavedRunCommands): void {
+  recordBranches({ branches }: SavedRunCommands): void {
     for (const { id, commands, marks } of branches)
       this.#branches.set(id, { commands, ...(marks && { marks }), ...this.#branches.get(id) });
   }
 
   /** Returns the run with all its branches, positioned after the event being shown. Null if no run has been opened yet. */
-  kept({ frame, story }: Pick<ClusterState, 'frame' | 'story'>, time: VirtualMs): SavedRun | null {
+  toSavedRun({ frame, story }: Pick<ClusterState, 'frame' | 'story'>, time: VirtualMs): SavedRun | null {
     if (this.#setup === null) return null;
     const { branches, branch, eventCount: events } = frame;
-    const all = branches.map((each) => ({ ...each, ...(this.#branches.get(each.id) ?? NOTHING) }));
+    const all = branches.map((each) => ({ ...each, ...(this.#branches.get(each.id) ?? NO_COMMANDS) }));
     return { setup: this.#setup, title: this.#title, story, branches: all, branch, time, events };
   }
 }

@@ -9,10 +9,10 @@ import './ownScripts.ts';
  * an obscure error.
  */
 function hasModuleWorkers(): boolean {
-  let asked = false;
+  let wasTypeRead = false;
   const options = {
     get type(): WorkerType {
-      asked = true;
+      wasTypeRead = true;
       return 'module';
     },
   };
@@ -22,7 +22,7 @@ function hasModuleWorkers(): boolean {
   } catch {
     // The invalid URL is expected to throw.
   }
-  return asked;
+  return wasTypeRead;
 }
 
 /** A running network worker. */
@@ -33,42 +33,42 @@ export interface EngineThread {
 }
 
 /** The window with a presenter's notes shows no run, so it needs no worker. */
-const isNotes = new URLSearchParams(globalThis.location?.search).has('notes');
+const isNotesWindow = new URLSearchParams(globalThis.location?.search).has('notes');
 
-let waiting: EngineThread | null = isNotes ? null : beginAhead();
+let prestarted: EngineThread | null = isNotesWindow ? null : prestartThread();
 
 /**
  * Returns a worker for one engine: the pre-started one on the first call, and a new one after that. Null if the browser has no
  * module workers.
  */
-export function engineThread(): EngineThread | null {
-  const thread = waiting;
-  waiting = null;
-  return thread ?? (hasModuleWorkers() ? begin() : null);
+export function acquireEngineThread(): EngineThread | null {
+  const thread = prestarted;
+  prestarted = null;
+  return thread ?? (hasModuleWorkers() ? startThread() : null);
 }
 
 /**
  * Starts the first worker early. A failure is ignored here: it recurs when the page asks for a worker, and by then the page can
  * display it.
  */
-function beginAhead(): EngineThread | null {
+function prestartThread(): EngineThread | null {
   try {
-    return hasModuleWorkers() ? begin() : null;
+    return hasModuleWorkers() ? startThread() : null;
   } catch {
     return null;
   }
 }
 
-function begin(): EngineThread {
+function startThread(): EngineThread {
   const worker = new Worker(new URL('../../../engineWorker.ts', import.meta.url), { type: 'module', name: 'network' });
-  const death = new Promise<string>((dies) => {
+  const death = new Promise<string>((resolve) => {
     worker.onerror = (event) => {
       // The error is reported through `death`, so don't let it surface as an uncaught error of the page too.
       event.preventDefault();
-      dies(event.message || 'the network worker could not be loaded');
+      resolve(event.message || 'the network worker could not be loaded');
     };
     worker.onmessageerror = () => {
-      dies('what the network worker said could not be read');
+      resolve('what the network worker said could not be read');
     };
   });
   return { worker, death };

@@ -12,9 +12,9 @@ import type { RunSetup } from '../../../trace/run.ts';
 import type { EngineReply, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { StartThread } from '../../sandbox/sandboxThread.ts';
-import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled, TestLine } from '../bench.testkit.ts';
-import { Consent, isTrusted, trustCode } from './consent.ts';
+import { createPlaygroundPage } from '../playgroundPage.ts';
+import { FakeBrowser, waitForEngines, FakeEngineWorker } from '../bench.testkit.ts';
+import { CodeConsent, isCodeTrusted, trustCode } from './consent.ts';
 
 beforeAll(() => allowUserCode(createUserCodeProgram));
 
@@ -35,14 +35,14 @@ const setupWith = (text: string): RunSetup => ({
   cluster: { ...threeNodeSetup.cluster, code: { text } },
 });
 
-class CodeBench extends Bench {
-  readonly sandboxed: TestLine[] = [];
+class CodeBench extends FakeBrowser {
+  readonly sandboxed: FakeEngineWorker[] = [];
   /** Requests in which the code gets stuck. */
   sticks: (request: EngineRequest) => boolean = () => false;
   /** What hostile code makes of an answer. */
   forges: (answer: EngineReply) => unknown = (answer) => answer;
   readonly thread: StartThread = (_role, { hear, died }) => {
-    const line = new TestLine();
+    const line = new FakeEngineWorker();
     this.sandboxed.push(line);
     line.onReply((answer) => {
       try {
@@ -58,7 +58,7 @@ class CodeBench extends Bench {
     };
     return { send, end: () => line.close() };
   };
-  readonly page = createPageWith(this);
+  readonly page = createPlaygroundPage(this);
   opened = 0;
 
   /** A page that has played its own code for a second. */
@@ -101,7 +101,7 @@ class CodeBench extends Bench {
 
   async held() {
     await this.page.code();
-    await settled();
+    await waitForEngines();
     return this.page.store.getState().codeAwaitingConsent;
   }
 }
@@ -115,7 +115,7 @@ describe('which engine plays', () => {
     await bench.page.newRun(threeNodeSetup);
     expect(bench.engines).toEqual([1, 0]);
     bench.page.undo();
-    await settled();
+    await waitForEngines();
     expect([bench.shown.frame.time, bench.engines]).toEqual([1000, [0, 2]]);
   });
 
@@ -162,26 +162,26 @@ describe('consent', () => {
     const held = await bench.held();
     await bench.page.newRun(threeNodeSetup);
     held?.run();
-    expect([await left, await bench.held(), isTrusted(text), bench.commands]).toEqual([null, null, false, []]);
+    expect([await left, await bench.held(), isCodeTrusted(text), bench.commands]).toEqual([null, null, false, []]);
   });
 
   it('asks in every tab for a text that was on trial when its tab died, but not while that is open or after a good-bye', () => {
     const storage = (text: string | null = null) => ({ read: () => text, write: (now: string) => ((text = now), true) });
     const [device, trials, open] = [storage(), storage(), new Set<string>()];
-    const tab = (own: string): Consent => (open.add(own), new Consent(device, trials, { own, isOpen: (name) => open.has(name) }));
+    const tab = (own: string): CodeConsent => (open.add(own), new CodeConsent(device, trials, { own, isOpen: (name) => open.has(name) }));
     tab('crashes').trust('bomb');
     const beside = tab('beside');
-    expect(beside.whyHeld('bomb')).toBeNull();
+    expect(beside.holdReason('bomb')).toBeNull();
     open.delete('crashes');
-    expect(beside.whyHeld('bomb')).toBe('stopped');
+    expect(beside.holdReason('bomb')).toBe('stopped');
     beside.trust('bomb');
     beside.trust('mine');
-    beside.leaves();
+    beside.endAllProbations();
     open.delete('beside');
     const again = tab('again');
-    expect(['bomb', 'mine', 'theirs'].map((text) => again.whyHeld(text))).toEqual(['stopped', null, 'foreign']);
+    expect(['bomb', 'mine', 'theirs'].map((text) => again.holdReason(text))).toEqual(['stopped', null, 'foreign']);
     again.allow('bomb');
-    expect(again.whyHeld('bomb')).toBeNull();
+    expect(again.holdReason('bomb')).toBeNull();
   });
 });
 
@@ -194,11 +194,11 @@ describe('a run made again', () => {
     await page.first.command({ type: 'drop', message: bench.shown.frame.inFlight.at(-1)?.id ?? 0 });
     await page.playTo(1500);
     page.first.seekEvent(bench.shown.frame.eventCount - 7);
-    await settled();
+    await waitForEngines();
     await page.first.command({ type: 'crash', node: bench.leader });
     await page.playTo(2500);
     page.first.seekEvent(bench.shown.frame.eventCount - 5);
-    await settled();
+    await waitForEngines();
     page.first.select({ kind: 'event', event: bench.shown.frame.eventCount - 1 });
     const [run, { frame, selection, openedAs }, text] = [page.toSavedRun(), bench.shown, unknownText()];
     expect(await bench.remake(text)).toBe('done');
@@ -260,11 +260,11 @@ describe('code that gets stuck', () => {
     const run = bench.page.toSavedRun();
     bench.sticks = ({ op }) => op === 'remake';
     expect(await bench.remake(unknownText())).toBe('stopped');
-    await settled();
+    await waitForEngines();
     expect([bench.page.toSavedRun(), bench.notices, bench.opened]).toEqual([run, [], 0]);
     bench.sticks = ({ op }) => op === 'seekTime';
     bench.page.seekTime(500);
-    await settled();
+    await waitForEngines();
     expect([bench.page.toSavedRun(), bench.notices]).toEqual([run, [{ kind: 'refused', reason: { kind: 'codeStuck' } }]]);
     expect([await bench.remake(unknownText()), bench.notices, bench.engines]).toEqual(['done', [], [0, 1]]);
   });
@@ -274,12 +274,12 @@ describe('code that gets stuck', () => {
     bench.sticks = ({ op }) => op === 'foresee';
     for (let i = 0; i < 3; i += 1) {
       await expect(bench.page.first.dryRun([])).rejects.toThrow('codeStuck');
-      await settled();
+      await waitForEngines();
     }
     expect(bench.sandboxed).toHaveLength(2);
     bench.sticks = () => true;
     await bench.page.playTo(2000);
-    await settled();
+    await waitForEngines();
     expect([bench.sandboxed.length, bench.page.store.getState().trouble?.is]).toEqual([3, 'died']);
     bench.sticks = () => false;
     expect([await bench.remake(unknownText()), bench.page.store.getState().trouble]).toEqual(['done', null]);
@@ -300,7 +300,7 @@ describe('what the sandbox says', () => {
     const run = bench.page.toSavedRun();
     bench.forges = (answer) => (bench.sandboxed.length === 1 ? { ...answer, update: { nodes: 7 } } : answer);
     expect(await bench.page.playTo(1100)).toBe(false);
-    await settled();
+    await waitForEngines();
     expect([bench.page.toSavedRun(), bench.notices]).toMatchObject([run, [{ reason: { kind: 'sandboxFailed' } }]]);
   });
 });

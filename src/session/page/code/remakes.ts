@@ -14,34 +14,34 @@ import type { Page } from '../../contract/page.ts';
 import type { BranchPlan } from '../../contract/pageCode.ts';
 
 /** The state carried from one remake of a run to the next: the plan of the user's commands, and their selection. */
-export class Remakes {
+export class RemakeState {
   readonly #page: Page;
   /** The plans of the last remake, and the commands that resulted as JSON. Different commands mean that the user has acted since. */
   #last: { readonly plans: readonly BranchPlan[]; readonly commands: string } | null = null;
   /** The event or message that the user selected, and its counterpart in the current run. */
-  #chosen: { readonly thing: Numbered; readonly shown: Selection | null } | null = null;
+  #selected: { readonly thing: SelectedItem; readonly shown: Selection | null } | null = null;
   /** The commands that were last reported as left out, as JSON. */
-  #told = '';
+  #reportedLeftOut = '';
 
   constructor(page: Page) {
     this.#page = page;
   }
 
   /** Resets the state when another run is opened. */
-  forget(): void {
-    this.#last = this.#chosen = null;
-    this.#told = '';
+  reset(): void {
+    this.#last = this.#selected = null;
+    this.#reportedLeftOut = '';
   }
 
   /** Builds the engine request that remakes `run` with `code`, or with the built-in Raft if `code` is null. */
-  request(run: SavedRun, code: ClusterCode | null, endInInstant: number | null): UpdateRequest {
+  buildRequest(run: SavedRun, code: ClusterCode | null, endInInstant: number | null): UpdateRequest {
     const { code: _old, ...cluster } = run.setup.cluster;
     const { moment } = this.#page.first.store.getState().frame;
     return {
       op: 'remake',
       run: { ...run, story: run.story === null ? null : { ...run.story, changed: true } },
       setup: { ...run.setup, cluster: code === null ? cluster : { ...cluster, code } },
-      plans: this.#last?.commands === commandsOf(run) ? this.#last.plans : null,
+      plans: this.#last?.commands === serializeCommands(run) ? this.#last.plans : null,
       // During playback the clock is ahead of the latest moment that the engine knows.
       moment: run.time > moment.time ? { ...moment, time: run.time, events: null } : moment,
       endInInstant,
@@ -49,57 +49,57 @@ export class Remakes {
   }
 
   /** Calls `applyUpdate` to show the remade run, then selects the counterpart of what was selected before. */
-  async show({ remade }: EngineUpdate, take: () => Promise<void>): Promise<void> {
+  async show({ remade }: EngineUpdate, applyUpdate: () => Promise<void>): Promise<void> {
     const { store } = this.#page.first;
     const before = store.getState();
-    const thing = this.#chosen?.shown === before.selection ? this.#chosen.thing : selectedIn(before);
-    const taken = take();
-    const selection = thing === null ? before.selection : counterpartIn(store.getState(), thing);
-    this.#chosen = thing === null ? null : { thing, shown: selection };
+    const item = this.#selected?.shown === before.selection ? this.#selected.thing : selectedItemIn(before);
+    const applied = applyUpdate();
+    const selection = item === null ? before.selection : findCounterpart(store.getState(), item);
+    this.#selected = item === null ? null : { thing: item, shown: selection };
     store.setState({ selection });
     const run = this.#page.toSavedRun();
     if (remade !== undefined && run !== null) {
-      this.#last = { plans: remade.plans, commands: commandsOf(run) };
-      this.#tell(remade.plans[run.branches.findIndex(({ id }) => id === run.branch)]);
+      this.#last = { plans: remade.plans, commands: serializeCommands(run) };
+      this.#reportLeftOut(remade.plans[run.branches.findIndex(({ id }) => id === run.branch)]);
     }
-    await taken;
+    await applied;
   }
 
   /**
    * Shows a single notice about the commands that were left out, and removes it once they all apply again. Also dismisses errors
    * caused by the previous code.
    */
-  #tell(plan: BranchPlan | undefined): void {
-    const left = (plan?.commands ?? []).flatMap(({ command, leftOut: reason }) =>
+  #reportLeftOut(plan: BranchPlan | undefined): void {
+    const leftOutCommands = (plan?.commands ?? []).flatMap(({ command, leftOut: reason }) =>
       reason === null || reason.kind === 'ofOldCode' ? [] : [{ command, reason }],
     );
-    const told = JSON.stringify(left);
-    const isNews = told !== this.#told;
-    this.#told = told;
+    const leftOutJson = JSON.stringify(leftOutCommands);
+    const hasChanged = leftOutJson !== this.#reportedLeftOut;
+    this.#reportedLeftOut = leftOutJson;
     for (const { id, message: fact } of this.#page.store.getState().notices) {
-      if (typeof fact === 'object' && (fact.kind === 'leftOut' ? isNews : isOfOldCode(fact))) this.#page.dismissNotice(id);
+      if (typeof fact === 'object' && (fact.kind === 'leftOut' ? hasChanged : isAboutOldCode(fact))) this.#page.dismissNotice(id);
     }
-    const [first] = left;
-    if (isNews && first !== undefined) this.#page.notify('info', { kind: 'leftOut', ...first, count: left.length });
+    const [first] = leftOutCommands;
+    if (hasChanged && first !== undefined) this.#page.notify('info', { kind: 'leftOut', ...first, count: leftOutCommands.length });
   }
 }
 
-function isOfOldCode(fact: NoticeFact): boolean {
+function isAboutOldCode(fact: NoticeFact): boolean {
   return fact.kind === 'processLost' || (fact.kind === 'refused' && ['codeStuck', 'sandboxFailed', 'notMade'].includes(fact.reason.kind));
 }
 
-function commandsOf({ branches }: SavedRun): string {
+function serializeCommands({ branches }: SavedRun): string {
   return JSON.stringify(branches.map(({ commands }) => commands));
 }
 
 /** A selected event or message. These are selected by id, and the same id means something else in a remade run. */
-type Numbered = { readonly event: TraceEvent } | { readonly envelope: Envelope };
+type SelectedItem = { readonly event: TraceEvent } | { readonly envelope: Envelope };
 
 function envelopesIn({ events, frame }: ClusterState): Envelope[] {
   return [...frame.inFlight, ...events.flatMap(({ sent, message }) => (message === null ? sent : [message, ...sent]))];
 }
 
-function selectedIn(state: ClusterState): Numbered | null {
+function selectedItemIn(state: ClusterState): SelectedItem | null {
   const { selection } = state;
   const event = selection?.kind === 'event' ? state.events.find(({ id }) => id === selection.event) : undefined;
   if (event !== undefined) return { event };
@@ -108,28 +108,31 @@ function selectedIn(state: ClusterState): Numbered | null {
 }
 
 /** Finds the event or message of the same kind that is closest in time to `item`. Null if the run has nothing similar. */
-function counterpartIn(state: ClusterState, thing: Numbered): Selection | null {
-  if ('event' in thing) {
-    const event = nearest(state.events, thing.event, eventLikeness, ({ time }) => time);
+function findCounterpart(state: ClusterState, item: SelectedItem): Selection | null {
+  if ('event' in item) {
+    const event = findNearestSimilar(state.events, item.event, eventKey, ({ time }) => time);
     return event === null ? null : { kind: 'event', event };
   }
-  const message = nearest(envelopesIn(state), thing.envelope, messageLikeness, ({ sentAt }) => sentAt);
+  const message = findNearestSimilar(envelopesIn(state), item.envelope, messageKey, ({ sentAt }) => sentAt);
   return message === null ? null : { kind: 'message', message };
 }
 
-const messageLikeness = ({ message: { type, from, to } }: Envelope): string => JSON.stringify([type, from, to]);
-const eventLikeness = ({ kind, node, message, command }: TraceEvent): string =>
-  JSON.stringify([kind, node, command?.type, message && messageLikeness(message)]);
+const messageKey = ({ message: { type, from, to } }: Envelope): string => JSON.stringify([type, from, to]);
+const eventKey = ({ kind, node, message, command }: TraceEvent): string =>
+  JSON.stringify([kind, node, command?.type, message && messageKey(message)]);
 
-function nearest<T extends { readonly id: number }>(
+function findNearestSimilar<T extends { readonly id: number }>(
   all: readonly T[],
   wanted: T,
-  likeness: (each: T) => string,
+  keyOf: (each: T) => string,
   timeOf: (each: T) => number,
 ): number | null {
-  const like = likeness(wanted);
-  const away = (each: T, of: (each: T) => number): number => Math.abs(of(each) - of(wanted));
-  const alike = all.filter((each) => likeness(each) === like);
+  const wantedKey = keyOf(wanted);
+  const distanceBy = (each: T, of: (each: T) => number): number => Math.abs(of(each) - of(wanted));
+  const alike = all.filter((each) => keyOf(each) === wantedKey);
   // Break ties by id: several may have the same time, and in manual mode all do.
-  return alike.sort((a, b) => away(a, timeOf) - away(b, timeOf) || away(a, ({ id }) => id) - away(b, ({ id }) => id))[0]?.id ?? null;
+  return (
+    alike.sort((a, b) => distanceBy(a, timeOf) - distanceBy(b, timeOf) || distanceBy(a, ({ id }) => id) - distanceBy(b, ({ id }) => id))[0]
+      ?.id ?? null
+  );
 }

@@ -2,10 +2,10 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
 import { currentLeader } from '../../facts/clusterFacts.ts';
-import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled } from '../bench.testkit.ts';
+import { createPlaygroundPage } from '../playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from '../bench.testkit.ts';
 
-let bench: Bench;
+let bench: FakeBrowser;
 let page: Page;
 const a = () => ({ ...page.store.getState(), ...page.first.store.getState() });
 const second = () => {
@@ -21,12 +21,12 @@ async function playTo(time: number): Promise<void> {
   page.play();
   for (let i = 0; i < 500 && page.clock.now() < time; i += 1) await bench.frame(20);
   page.pause();
-  await settled();
+  await waitForEngines();
 }
 
 beforeEach(async () => {
-  bench = new Bench();
-  page = createPageWith(bench);
+  bench = new FakeBrowser();
+  page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
 });
 
@@ -45,9 +45,9 @@ describe('a second cluster without a difference', () => {
     // A command in the midst of an instant has events of that instant before it and after it.
     const amid = a().events.findIndex(({ time }, i) => time > 0 && time === a().events[i + 1]?.time);
     page.first.seekEvent(a().events[amid]?.id ?? 0);
-    await settled();
+    await waitForEngines();
     void page.first.command({ type: 'heal', links: null });
-    await settled();
+    await waitForEngines();
     await playTo(400);
     expect(await page.compare({})).toBe(true);
     const tied = b()
@@ -56,13 +56,13 @@ describe('a second cluster without a difference', () => {
     expect(tied.length).toBeGreaterThan(3);
     for (const { id, time } of [...tied, ...tied.toReversed()]) {
       second().seekEvent(id);
-      await settled();
+      await waitForEngines();
       expect(b().frame).toMatchObject({ eventCount: id, time });
       expect(a().frame.time).toBe(time);
       expect(a().frame.moment.commands).toBe(b().frame.moment.commands);
     }
     page.seekEnd();
-    await settled();
+    await waitForEngines();
     expect(picture(b())).toEqual(picture(a()));
   });
 
@@ -75,26 +75,26 @@ describe('a second cluster without a difference', () => {
     expect(picture(b())).toEqual(picture(a()));
     for (let i = 0; i < 30; i += 1) {
       page.stepForward();
-      await settled();
+      await waitForEngines();
       expect(picture(b())).toEqual(picture(a()));
     }
     // Around the election several events share an instant: known future first, then from the start.
     page.seekTime(160);
-    await settled();
+    await waitForEngines();
     for (let i = 0; i < 20; i += 1) {
       page.stepForward();
-      await settled();
+      await waitForEngines();
       expect(picture(b())).toEqual(picture(a()));
     }
     for (const time of [450, 120, 0, 333]) {
       page.seekTime(time);
-      await settled();
+      await waitForEngines();
       expect(b().frame.time).toBe(a().frame.time);
       expect(picture(b())).toEqual(picture(a()));
     }
     for (let i = 0; i < 12; i += 1) {
       page.stepBack();
-      await settled();
+      await waitForEngines();
       expect(picture(b())).toEqual(picture(a()));
     }
   });
@@ -103,7 +103,7 @@ describe('a second cluster without a difference', () => {
     await page.compare({});
     for (let i = 0; i < 25; i += 1) {
       page.stepForward();
-      await settled();
+      await waitForEngines();
       expect(picture(b())).toEqual(picture(a()));
     }
   });
@@ -114,7 +114,7 @@ describe('a second cluster without a difference', () => {
     await playTo(500);
     await page.compare({});
     void page.first.command({ type: 'propose', to: leader(), command: { set: ['y', '2'] } });
-    await settled();
+    await waitForEngines();
     await playTo(700);
     expect(
       b()
@@ -128,13 +128,13 @@ describe('a second cluster without a difference', () => {
     await playTo(900);
     await page.compare({});
     page.seekTime(500);
-    await settled();
+    await waitForEngines();
     void page.first.command({ type: 'crash', node: leader() });
-    await settled();
+    await waitForEngines();
     expect(a().frame.branches).toHaveLength(2);
     expect(picture(b())).toEqual(picture(a()));
     page.switchBranch(0);
-    await settled();
+    await waitForEngines();
     expect(a().frame.time).toBeGreaterThan(800);
     expect(picture(b())).toEqual(picture(a()));
   });
@@ -163,10 +163,10 @@ describe('a second cluster with another option', () => {
     await playTo(800);
     const { frame, events } = b();
     const text = await second().exportScenario();
-    const alone = createPageWith(new Bench());
+    const alone = createPlaygroundPage(new FakeBrowser());
     expect(await alone.openScenario(text ?? '', 'second.json')).toBe(true);
     alone.seekEnd();
-    await settled();
+    await waitForEngines();
     expect(alone.first.store.getState().frame.nodes).toEqual(frame.nodes);
     expect(alone.first.store.getState().events).toEqual(events.slice(0, frame.eventCount));
   });
@@ -176,7 +176,7 @@ describe('a second cluster with another option', () => {
     const found = () => a().frame.inFlight.find(({ message }) => message.type === type);
     for (let i = 0; i < 100 && found() === undefined; i += 1) {
       page.stepForward();
-      await settled();
+      await waitForEngines();
     }
     return found()?.id ?? 0;
   }
@@ -187,7 +187,7 @@ describe('a second cluster with another option', () => {
     it('has no use for a message that it never sent, and says so', async () => {
       await page.compare(patient);
       void page.first.command({ type: 'drop', message: await untilSent('RequestVote') });
-      await settled();
+      await waitForEngines();
       expect(b().derived?.refused.map(({ index, command, reason }) => [index, command.type, reason])).toEqual([
         [0, 'drop', expect.objectContaining({ kind: 'noSuchMessage', type: 'RequestVote', term: 1 })],
       ]);
@@ -202,7 +202,7 @@ describe('a second cluster with another option', () => {
       void page.first.command({ type: 'drop', message: vote });
       void page.first.command({ type: 'restart', node: 'S1' });
       void page.first.command({ type: 'crash', node: 'S2' });
-      await settled();
+      await waitForEngines();
       expect(b().derived?.refused.map(({ index, command }) => [index, command.type])).toEqual([[1, 'drop']]);
       expect(a().notices.map(({ message }) => message)).toMatchObject([
         { kind: 'refusedByA', reason: { kind: 'isNot', node: 'S1', status: 'down' } },
@@ -214,25 +214,25 @@ describe('a second cluster with another option', () => {
       }
       page.first.seekEvent(0);
       page.seekEnd();
-      await settled();
+      await waitForEngines();
       expect(b().frame.nodes[1]?.status).toBe('down');
     });
 
     it('stops in the middle of an instant where the first does, though it has had fewer commands', async () => {
       await page.compare(patient);
       void page.first.command({ type: 'drop', message: await untilSent('RequestVote') });
-      await settled();
+      await waitForEngines();
       const before = b().frame.metrics.elections;
       void page.first.command({ type: 'campaign', node: 'S3' });
-      await settled();
+      await waitForEngines();
       page.stepBack();
-      await settled();
+      await waitForEngines();
       expect(a().frame.moment.events).toBe(0);
       expect(b().frame.moment.events).toBe(0);
       expect(b().frame.metrics.elections).toBe(before + 1);
       // Its vote for itself is not on its disk yet, and now never will be.
       void page.first.command({ type: 'crash', node: 'S3' });
-      await settled();
+      await waitForEngines();
       expect(a().frame.branches).toHaveLength(2);
       expect(b().frame.nodes[2]).toMatchObject({ status: 'down', diskTerm: 0 });
       expect(b().derived?.refused.map(({ index }) => index)).toEqual([0]);
@@ -244,11 +244,11 @@ describe('a second cluster with another option', () => {
       const { eventCount } = a().frame;
       await playTo(400);
       void page.first.command({ type: 'crash', node: 'S3' });
-      await settled();
+      await waitForEngines();
       page.first.seekEvent(eventCount);
-      await settled();
+      await waitForEngines();
       void page.first.command({ type: 'drop', message: vote });
-      await settled();
+      await waitForEngines();
       expect(b().derived?.refused).toHaveLength(1);
       await playTo(600);
       expect(a().frame.nodes[2]?.status).toBe('up');
@@ -258,7 +258,7 @@ describe('a second cluster with another option', () => {
     it('is made again from the first run’s commands to the same', async () => {
       await page.compare(patient);
       void page.first.command({ type: 'drop', message: await untilSent('RequestVote') });
-      await settled();
+      await waitForEngines();
       void page.first.command({ type: 'campaign', node: 'S2' });
       await playTo(500);
       void page.first.command({ type: 'crash', node: 'S2' });
@@ -305,7 +305,7 @@ describe('the page’s hands', () => {
     await ask('x');
     await playTo(600);
     page.seekTime(500);
-    await settled();
+    await waitForEngines();
     await ask('y');
     expect(a().frame.branches).toHaveLength(2);
     expect(await second().command({ type: 'restart', node: leader() })).toBeNull();
@@ -314,7 +314,7 @@ describe('the page’s hands', () => {
   it('does in neither what the first can’t do', async () => {
     await page.compare({});
     void second().command({ type: 'restart', node: 'S2' });
-    await settled();
+    await waitForEngines();
     expect(a().frame.eventCount).toBe(0);
     expect(b().frame.eventCount).toBe(0);
     expect(a().notices.map(({ tone }) => tone)).toEqual(['bad']);
@@ -340,7 +340,7 @@ describe('the page’s hands', () => {
     await page.compare({});
     bench.others[0]?.die('out of memory');
     page.stepForward();
-    await settled();
+    await waitForEngines();
     expect(page.store.getState().second).toBeNull();
     expect(a().notices.map(({ message }) => message)).toEqual([{ kind: 'twinLost', reason: 'out of memory' }]);
     expect(a().phase).toBe('ready');

@@ -7,22 +7,22 @@ import { applySetupChange, type PlayedRun, type SetupChange } from '../../contra
 import type { EngineChannel, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
 import type { FailureReason } from '../../contract/refused.ts';
-import { createEngineClient, type EngineClient, type EngineEvents } from '../channel/engineClient.ts';
-import type { ComparisonHost, SecondCluster } from './secondCluster.ts';
+import { createEngineClient, type EngineClient, type EngineListener } from '../channel/engineClient.ts';
+import type { SecondClusterDelegate, SecondCluster } from './secondCluster.ts';
 
 /** Owns the page's second cluster and its engine while two clusters are being compared. */
 export class Comparison {
   readonly #page: Page;
   readonly #start: () => EngineChannel;
-  readonly #takesLong: EngineEvents['takesLong'];
+  readonly #onLongCall: EngineListener['onLongCall'];
   /** Null if there is no comparison, and while the second cluster is still starting. */
   #second: SecondCluster | null = null;
   #engine: EngineClient | null = null;
 
-  constructor(page: Page, start: () => EngineChannel, takesLong: EngineEvents['takesLong']) {
+  constructor(page: Page, start: () => EngineChannel, onLongCall: EngineListener['onLongCall']) {
     this.#page = page;
     this.#start = start;
-    this.#takesLong = takesLong;
+    this.#onLongCall = onLongCall;
   }
 
   get second(): SecondCluster | null {
@@ -30,29 +30,29 @@ export class Comparison {
   }
 
   /** The second cluster if its next event comes before the first cluster's, otherwise null. */
-  get next(): SecondCluster | null {
-    return this.#second?.isNext() === true ? this.#second : null;
+  get secondIfDueFirst(): SecondCluster | null {
+    return this.#second?.isDueFirst() === true ? this.#second : null;
   }
 
   /** The virtual time of the next event in either cluster. Null if neither has one scheduled. */
   get nextEventAt(): VirtualMs | null {
-    return (this.next ?? this.#page.first).store.getState().frame.nextEventAt;
+    return (this.secondIfDueFirst ?? this.#page.first).store.getState().frame.nextEventAt;
   }
 
   /**
    * Starts the second cluster with `change` applied, and brings it to the first cluster's current moment.
    * @throws RefusedError, EngineFailure or EngineClosedError
    */
-  async open(host: Omit<ComparisonHost, 'lost'>, change: SetupChange): Promise<void> {
+  async open(delegate: Omit<SecondClusterDelegate, 'lost'>, change: SetupChange): Promise<void> {
     const { first, store } = this.#page;
     // Loaded on demand, when the user first starts a comparison.
     const { openSecondCluster } = await import('./secondCluster.ts');
     const since = first.store.getState().frame;
     this.#engine = createEngineClient(
       this.#start(),
-      secondEngineEvents(this.#page, this.#takesLong, () => void this.#second?.crashLost(), this.#lost),
+      createSecondEngineListener(this.#page, this.#onLongCall, () => void this.#second?.crashLostNodes(), this.#handleFailure),
     );
-    const second = await openSecondCluster({ ...host, lost: this.#lost }, this.#engine, change);
+    const second = await openSecondCluster({ ...delegate, lost: this.#handleFailure }, this.#engine, change);
     this.#second = second;
     first.select(null);
     store.setState({ second });
@@ -73,7 +73,7 @@ export class Comparison {
     this.#engine?.beat(inTime);
   }
 
-  #lost = (reason: FailureReason): void => {
+  #handleFailure = (reason: FailureReason): void => {
     if (this.#second === null) return;
     this.#page.notify('bad', { kind: 'twinLost', reason });
     this.end();
@@ -84,14 +84,14 @@ export class Comparison {
  * Returns the listener for the second engine. If it is silent the user is offered to end the comparison, and if it dies the
  * comparison ends. `crashLostNodes` and `onDeath` do nothing until the second cluster has started.
  */
-function secondEngineEvents(
+function createSecondEngineListener(
   page: Page,
-  takesLong: EngineEvents['takesLong'],
-  crashLost: () => void,
-  lost: (reason: string) => void,
-): EngineEvents {
+  onLongCall: EngineListener['onLongCall'],
+  crashLostNodes: () => void,
+  onDeath: (reason: string) => void,
+): EngineListener {
   return {
-    silent: (beats) => {
+    onSilence: (beats) => {
       if (beats === null) return;
       page.notify(
         'bad',
@@ -104,9 +104,9 @@ function secondEngineEvents(
         },
       );
     },
-    died: lost,
-    lost: crashLost,
-    takesLong,
+    onDeath,
+    onProcessLost: crashLostNodes,
+    onLongCall,
   };
 }
 
@@ -114,29 +114,29 @@ function secondEngineEvents(
  * Builds the requests that rerun a run with a changed setup. A rerun drops the commands that no longer apply, so successive
  * reruns all start from the original run. Reverting a change thus brings those commands back.
  */
-export class Reruns {
-  #first: PlayedRun | null = null;
+export class RerunTracker {
+  #original: PlayedRun | null = null;
   /** The number of commands in the last rerun. A different number means that the user has acted since. */
-  #commands = 0;
+  #commandCount = 0;
 
   /**
    * Returns the request that reruns `played` with `change` applied to its setup. It takes the commands from the original run,
    * unless the user has acted since the last rerun.
    */
-  request(played: PlayedRun, change: SetupChange, title: string | null): UpdateRequest {
-    const untouched = this.#first !== null && played.commands.length === this.#commands;
-    const run = untouched && this.#first !== null ? this.#first : played;
-    this.#first = run;
+  buildRequest(played: PlayedRun, change: SetupChange, title: string | null): UpdateRequest {
+    const untouched = this.#original !== null && played.commands.length === this.#commandCount;
+    const run = untouched && this.#original !== null ? this.#original : played;
+    this.#original = run;
     return { op: 'twin', run: { ...run, title }, setup: applySetupChange(played.setup, change) };
   }
 
   /** Records the run that resulted from the last request. */
-  opened(made: PlayedRun): void {
-    this.#commands = made.commands.length;
+  recordResult(rerun: PlayedRun): void {
+    this.#commandCount = rerun.commands.length;
   }
 
   /** Forgets the original run when an unrelated run is opened. */
-  forget(): void {
-    this.#first = null;
+  reset(): void {
+    this.#original = null;
   }
 }

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import { committedIndex, highestTerm, currentLeader } from '../../facts/clusterFacts.ts';
-import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled } from '../bench.testkit.ts';
+import { createPlaygroundPage } from '../playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from '../bench.testkit.ts';
 
 /** Both clusters at the end of a ready-made comparison. */
 async function ends(id: string) {
   const found = comparisonPresets.find((each) => each.id === id);
   if (found === undefined) throw new Error(`no comparison ${id}`);
-  const page = createPageWith(new Bench());
+  const page = createPlaygroundPage(new FakeBrowser());
   expect(await page.openScenario(found.text, id)).toBe(true);
   expect(page.store.getState().notices.filter(({ tone }) => tone === 'bad')).toEqual([]);
   expect(await page.compare({ options: found.options })).toBe(true);
   page.seekEnd();
-  await settled();
+  await waitForEngines();
   const { frame: a } = page.first.store.getState();
   const { frame: b = a, derived } = page.store.getState().second?.store.getState() ?? {};
   expect(b.time).toBe(a.time);

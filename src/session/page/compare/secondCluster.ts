@@ -23,11 +23,11 @@ import { translateCommand } from '../../contract/likeMessage.ts';
 import type { Page } from '../../contract/page.ts';
 import { emptyFrame } from '../../contract/pageState.ts';
 import type { FailureReason } from '../../contract/refused.ts';
-import { type EngineClient, failureOf } from '../channel/engineClient.ts';
+import { type EngineClient, errorToFailure } from '../channel/engineClient.ts';
 import { EngineCluster } from '../engineCluster.ts';
 
 /** The callbacks that the second cluster needs from the first cluster and the page. */
-export interface ComparisonHost {
+export interface SecondClusterDelegate {
   readonly page: Page;
   played(): Promise<PlayedRun>;
   /** Pauses playback and runs `work`, which moves the cursor. */
@@ -41,18 +41,18 @@ export interface ComparisonHost {
 /** The cluster that is shown beside the first one in a comparison, with the same commands and a changed setup. */
 export class SecondCluster extends EngineCluster {
   protected readonly engine: EngineClient;
-  readonly #host: ComparisonHost;
+  readonly #delegate: SecondClusterDelegate;
   readonly #change: SetupChange;
   /** Maps a command's result in the first run to its result in this run. */
   readonly #results = new WeakMap<CommandResult, CommandResult>();
   /** The first cluster's moment to which this cluster was last synchronised. */
-  #at: Moment = startMoment;
+  #syncedMoment: Moment = startMoment;
   /** Serialises operations, since the page may start the next one before the previous one has finished. */
-  #work: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
 
-  constructor(host: ComparisonHost, engine: EngineClient, change: SetupChange) {
-    super(host.page, {
-      ...host.page.first.store.getState(),
+  constructor(delegate: SecondClusterDelegate, engine: EngineClient, change: SetupChange) {
+    super(delegate.page, {
+      ...delegate.page.first.store.getState(),
       frame: emptyFrame,
       events: [],
       changes: [],
@@ -60,7 +60,7 @@ export class SecondCluster extends EngineCluster {
       derived: { change, refused: [] },
     });
     this.engine = engine;
-    this.#host = host;
+    this.#delegate = delegate;
     this.#change = change;
   }
 
@@ -69,41 +69,41 @@ export class SecondCluster extends EngineCluster {
    * @throws RefusedError or EngineFailure
    */
   open(): Promise<void> {
-    return this.#inTurn(() => this.#derive([]));
+    return this.#enqueue(() => this.#derive([]));
   }
 
   /** Brings this cluster up to date after the first cluster has completed `request`. `before` is the first cluster's previous frame. */
-  after(request: UpdateRequest, before: Frame, { results = [], left, lost }: EngineUpdate): Promise<void> {
+  syncAfter(request: UpdateRequest, before: Frame, { results = [], left, lost }: EngineUpdate): Promise<void> {
     const { commands } = this.page.first.store.getState().frame.moment;
     const follow = (): Promise<void> => {
       if (['branch', 'part', 'remake'].includes(request.op) || left !== undefined || lost !== undefined) return this.#derive(results);
-      return request.op === 'commands' ? this.#carryOut(request.given, results, commands, before) : this.#catchUp();
+      return request.op === 'commands' ? this.#applyCommands(request.given, results, commands, before) : this.#catchUp();
     };
-    return this.#guarded(() => this.#inTurn(follow));
+    return this.#guarded(() => this.#enqueue(follow));
   }
 
   /** Returns whether this cluster's next event comes before the first cluster's. */
-  isNext(): boolean {
+  isDueFirst(): boolean {
     const own = this.store.getState().frame.nextEventAt;
     const other = this.page.first.store.getState().frame.nextEventAt;
     return own !== null && (other === null || own < other);
   }
 
   /** Steps to this cluster's next event, and moves the first cluster to the same time. */
-  stepFirst(): Promise<void> {
-    return this.#guarded(() => this.#inTurn(() => this.#goFirst({ op: 'step', node: null })));
+  stepAndSync(): Promise<void> {
+    return this.#guarded(() => this.#enqueue(() => this.#moveAndSyncFirst({ op: 'step', node: null })));
   }
 
   /** Plays this cluster when the first has no events left, and moves the first cluster to the same time. */
-  advanceFirst(until: VirtualMs, budgetMs: number): Promise<void> {
-    return this.#guarded(() => this.#inTurn(() => this.#goFirst({ op: 'advance', until, budgetMs })));
+  advanceAndSync(until: VirtualMs, budgetMs: number): Promise<void> {
+    return this.#guarded(() => this.#enqueue(() => this.#moveAndSyncFirst({ op: 'advance', until, budgetMs })));
   }
 
   /** Handles the death of an idle node process in this cluster, which ends the comparison. */
-  crashLost(): Promise<void> {
+  crashLostNodes(): Promise<void> {
     return this.#guarded(() =>
-      this.#inTurn(async () => {
-        this.#take(await this.engine.update({ op: 'tend' }));
+      this.#enqueue(async () => {
+        this.#handleUpdate(await this.engine.update({ op: 'tend' }));
       }),
     );
   }
@@ -115,7 +115,7 @@ export class SecondCluster extends EngineCluster {
 
   /** Seeks to an event of this run, and moves the first cluster to the same time. */
   seekEvent(event: EventId, time: VirtualMs = 0): void {
-    this.#host.show(() => this.#guarded(() => this.#inTurn(() => this.#goFirst({ op: 'seekEvent', event, time }))));
+    this.#delegate.show(() => this.#guarded(() => this.#enqueue(() => this.#moveAndSyncFirst({ op: 'seekEvent', event, time }))));
   }
 
   /** The commands that only the first cluster could apply. */
@@ -129,34 +129,34 @@ export class SecondCluster extends EngineCluster {
 
   async command(command: RunCommand): Promise<CommandResult | null> {
     const { first } = this.page;
-    const carried = translateCommand(command, this.store.getState().frame.inFlight, first.store.getState().frame.inFlight);
-    if ('command' in carried) {
-      const result = await first.command(carried.command);
+    const translated = translateCommand(command, this.store.getState().frame.inFlight, first.store.getState().frame.inFlight);
+    if ('command' in translated) {
+      const result = await first.command(translated.command);
       return result === null ? null : (this.#results.get(result) ?? null);
     }
-    this.page.notify('info', { kind: 'refusedByA', reason: carried.refused });
+    this.page.notify('info', { kind: 'refusedByA', reason: translated.refused });
     return null;
   }
 
   /** Moves to the first cluster's moment, after subtracting the refused commands from its command count. */
   async #catchUp(): Promise<void> {
     const { moment } = this.page.first.store.getState().frame;
-    if (isSameMoment(moment, this.#at)) return;
-    this.#at = moment;
-    const without = this.#refused.filter(({ index }) => index < moment.commands).length;
-    this.#take(await this.engine.update({ op: 'follow', moment: { ...moment, commands: moment.commands - without } }));
+    if (isSameMoment(moment, this.#syncedMoment)) return;
+    this.#syncedMoment = moment;
+    const refusedCount = this.#refused.filter(({ index }) => index < moment.commands).length;
+    this.#handleUpdate(await this.engine.update({ op: 'follow', moment: { ...moment, commands: moment.commands - refusedCount } }));
   }
 
   /** Derives this run anew from the first cluster's. `firstResults` holds the results of the first run's newest commands. */
-  async #derive(led: readonly (CommandResult | null)[]): Promise<void> {
-    const run = await this.#host.played();
+  async #derive(firstResults: readonly (CommandResult | null)[]): Promise<void> {
+    const run = await this.#delegate.played();
     const setup = applySetupChange(run.setup, this.#change);
     const update = await this.engine.update({ op: 'twin', run, setup });
-    this.#take(update);
+    this.#handleUpdate(update);
     this.#refused = update.refused ?? [];
-    const done = led.filter((result) => result !== null);
-    this.#remember(done, update.results?.slice(-done.length) ?? []);
-    this.#at = startMoment;
+    const done = firstResults.filter((result) => result !== null);
+    this.#mapResults(done, update.results?.slice(-done.length) ?? []);
+    this.#syncedMoment = startMoment;
     await this.#catchUp();
   }
 
@@ -164,25 +164,30 @@ export class SecondCluster extends EngineCluster {
    * Applies to this run the commands that the first cluster has just accepted. `commands` is the first run's total command count,
    * including these. Message ids are translated by comparing the messages in flight in both clusters before the commands.
    */
-  async #carryOut(all: readonly IssuedCommand[], led: readonly (CommandResult | null)[], commands: number, before: Frame): Promise<void> {
-    const given = all.filter((_, at) => led[at] !== null);
+  async #applyCommands(
+    all: readonly IssuedCommand[],
+    firstResults: readonly (CommandResult | null)[],
+    commands: number,
+    before: Frame,
+  ): Promise<void> {
+    const given = all.filter((_, at) => firstResults[at] !== null);
     const first = commands - given.length;
     const here = this.store.getState().frame.inFlight;
-    const carried = given.map(({ command }) => translateCommand(command, before.inFlight, here));
-    const reasons = carried.map((each) => ('refused' in each ? each.refused : null));
+    const translated = given.map(({ command }) => translateCommand(command, before.inFlight, here));
+    const reasons = translated.map((each) => ('refused' in each ? each.refused : null));
     const results: (CommandResult | null)[] = given.map(() => null);
-    const asked = given.flatMap(({ time }, at) => {
-      const each = carried[at];
+    const toSend = given.flatMap(({ time }, at) => {
+      const each = translated[at];
       return each !== undefined && 'command' in each ? [{ at, command: each.command, time }] : [];
     });
-    if (asked.length > 0) {
-      const update = await this.engine.update({ op: 'commands', given: asked.map(({ command, time }) => ({ command, time })) });
-      this.#take(update);
-      for (const [i, { at }] of asked.entries()) results[at] = update.results?.[i] ?? null;
-      for (const { at, reason } of update.refusals ?? []) reasons[asked[at]?.at ?? 0] = reason;
+    if (toSend.length > 0) {
+      const update = await this.engine.update({ op: 'commands', given: toSend.map(({ command, time }) => ({ command, time })) });
+      this.#handleUpdate(update);
+      for (const [i, { at }] of toSend.entries()) results[at] = update.results?.[i] ?? null;
+      for (const { at, reason } of update.refusals ?? []) reasons[toSend[at]?.at ?? 0] = reason;
     }
-    this.#remember(
-      led.filter((result) => result !== null),
+    this.#mapResults(
+      firstResults.filter((result) => result !== null),
       results,
     );
     const refused = given.flatMap((each, at) => {
@@ -191,25 +196,25 @@ export class SecondCluster extends EngineCluster {
     });
     if (refused.length > 0) this.#refused = [...this.#refused, ...refused];
     for (const { command, reason } of refused) this.page.notify('info', { kind: 'onlyInA', command, reason });
-    this.#at = startMoment;
+    this.#syncedMoment = startMoment;
     await this.#catchUp();
   }
 
-  #remember(led: readonly CommandResult[], here: readonly (CommandResult | null)[]): void {
-    for (const [at, result] of led.entries()) {
+  #mapResults(firstResults: readonly CommandResult[], here: readonly (CommandResult | null)[]): void {
+    for (const [at, result] of firstResults.entries()) {
       const own = here[at] ?? null;
       if (own !== null) this.#results.set(result, own);
     }
   }
 
-  async #goFirst(request: UpdateRequest): Promise<void> {
-    this.#take(await this.engine.update(request));
-    await this.#host.goTo({ time: this.store.getState().frame.time, commands: this.#firstCommands(), events: null });
-    this.#at = this.page.first.store.getState().frame.moment;
+  async #moveAndSyncFirst(request: UpdateRequest): Promise<void> {
+    this.#handleUpdate(await this.engine.update(request));
+    await this.#delegate.goTo({ time: this.store.getState().frame.time, commands: this.#commandCountInFirst(), events: null });
+    this.#syncedMoment = this.page.first.store.getState().frame.moment;
   }
 
   /** Converts this cluster's command count into the first cluster's, by adding the commands that were refused up to this moment. */
-  #firstCommands(): number {
+  #commandCountInFirst(): number {
     const { moment } = this.store.getState().frame;
     return this.#refused.reduce(
       (commands, { index, time }) => (index < commands || (index === commands && time <= moment.time) ? commands + 1 : commands),
@@ -221,14 +226,14 @@ export class SecondCluster extends EngineCluster {
    * Shows an update from this cluster's engine.
    * @throws Error if a node's process has died, because a derived run can't contain a crash that the first run lacks
    */
-  #take(update: EngineUpdate): void {
+  #handleUpdate(update: EngineUpdate): void {
     for (const { node, reason } of update.lost ?? []) throw new Error(`${node} stopped: ${reason}`);
-    this.show(update);
+    this.applyUpdate(update);
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const done = this.#work.then(work);
-    this.#work = done.catch(() => undefined);
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(work);
+    this.#queue = done.catch(() => undefined);
     return done;
   }
 
@@ -237,7 +242,7 @@ export class SecondCluster extends EngineCluster {
     try {
       await work();
     } catch (error) {
-      this.#host.lost(failureOf(error));
+      this.#delegate.lost(errorToFailure(error));
     }
   }
 }
@@ -246,8 +251,12 @@ export class SecondCluster extends EngineCluster {
  * Creates a second cluster and brings it to the first cluster's moment. Closes its engine on failure.
  * @throws RefusedError, EngineFailure or EngineClosedError
  */
-export async function openSecondCluster(host: ComparisonHost, engine: EngineClient, change: SetupChange): Promise<SecondCluster> {
-  const second = new SecondCluster(host, engine, change);
+export async function openSecondCluster(
+  delegate: SecondClusterDelegate,
+  engine: EngineClient,
+  change: SetupChange,
+): Promise<SecondCluster> {
+  const second = new SecondCluster(delegate, engine, change);
   try {
     await second.open();
     return second;

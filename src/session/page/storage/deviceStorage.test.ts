@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { tabStorage } from './deviceStorage.ts';
+import { inheritedTabStorage } from './deviceStorage.ts';
 
 function emptyStorage(): Pick<Storage, 'getItem' | 'setItem'> {
   const texts = new Map<string, string>();
   return { getItem: (key) => texts.get(key) ?? null, setItem: (key, text) => void texts.set(key, text) };
 }
 
-const storage = tabStorage('run');
+const storage = inheritedTabStorage('run');
 /** What comes next is asked by a tab of its own. */
 const newTab = (): void => void vi.stubGlobal('sessionStorage', emptyStorage());
 
@@ -18,7 +18,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 it('a new tab begins with what the last one wrote, until that one has left it', () => {
   storage.write('mine');
-  storage.leave();
+  storage.clear();
   expect(storage.read()).toBe('');
   newTab();
   expect(storage.read() ?? '').toBe('');
@@ -27,7 +27,7 @@ it('a new tab begins with what the last one wrote, until that one has left it', 
 it('a tab leaves no more than its own', () => {
   storage.write('mine');
   newTab();
-  storage.leave();
+  storage.clear();
   newTab();
   expect(storage.read()).toBe('mine');
 });
@@ -36,6 +36,6 @@ it('where storage is forbidden there is nothing, and nothing fails', () => {
   vi.stubGlobal('localStorage', undefined);
   vi.stubGlobal('sessionStorage', undefined);
   expect(storage.write('mine')).toBe(false);
-  storage.leave();
+  storage.clear();
   expect(storage.read()).toBeNull();
 });

@@ -1,7 +1,7 @@
 // Wraps `localStorage` and `sessionStorage` as named text slots that never throw, even in a private window or when storage is
 // full. An embedded page reads and writes nothing. This file also remembers which saved run was open last.
 
-import type { Source } from '../opening.ts';
+import type { InitialRunSource } from '../opening.ts';
 
 /** One named string in the browser's storage. If storage is unavailable, reads return null and writes return false. */
 export interface TextStorage {
@@ -14,15 +14,15 @@ export interface TextStorage {
 /** A stored string that all tabs share, and whose changes they can observe. */
 export interface SharedTextStorage extends TextStorage {
   /** Calls `listener` with the new text whenever another tab writes it, or with null if the storage was cleared. */
-  hear(listener: (text: string | null) => void): void;
+  subscribe(listener: (text: string | null) => void): void;
 }
 
 /** Returns a slot in `localStorage`, which persists between visits and is shared by all tabs. */
 export function deviceStorage(name: string): SharedTextStorage {
   const key = `raft-playground.${name}`;
   return {
-    ...storageOf(() => localStorage, key),
-    hear: (listener) => {
+    ...createTextStorage(() => localStorage, key),
+    subscribe: (listener) => {
       if (!isEmbedded && typeof window !== 'undefined')
         addEventListener('storage', ({ key: of, newValue }) => (of === key || of === null) && listener(newValue));
     },
@@ -30,8 +30,8 @@ export function deviceStorage(name: string): SharedTextStorage {
 }
 
 /** Returns whether any version of this page has stored anything in `localStorage` on this device. */
-export function hasKeptAnything(): boolean {
-  const keys = tried(() => Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at)), []);
+export function hasStoredData(): boolean {
+  const keys = tryOr(() => Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at)), []);
   return keys.some((key) => key?.startsWith('raft-playground.'));
 }
 
@@ -39,40 +39,40 @@ export function hasKeptAnything(): boolean {
  * Returns a slot that each tab has for itself, but which a new tab inherits from the tab that wrote last. `clear` empties this
  * tab's value and stops new tabs from inheriting it.
  */
-export function tabStorage(name: string): TextStorage & { leave(): void } {
-  const last = deviceStorage(name);
-  const own = storageOf(() => sessionStorage, `raft-playground.${name}`);
+export function inheritedTabStorage(name: string): TextStorage & { clear(): void } {
+  const sharedValue = deviceStorage(name);
+  const tabValue = createTextStorage(() => sessionStorage, `raft-playground.${name}`);
   return {
-    read: () => own.read() ?? last.read(),
+    read: () => tabValue.read() ?? sharedValue.read(),
     write: (text) => {
-      own.write(text);
-      return last.write(text);
+      tabValue.write(text);
+      return sharedValue.write(text);
     },
-    leave: () => {
-      const before = own.read();
-      own.write('');
-      if (before !== null && last.read() === before) last.write('');
+    clear: () => {
+      const before = tabValue.read();
+      tabValue.write('');
+      if (before !== null && sharedValue.read() === before) sharedValue.write('');
     },
   };
 }
 
 /** Returns a slot in `sessionStorage`, which survives reloads and lasts until the tab is closed. New tabs don't inherit it. */
-export function visitStorage(name: string): TextStorage {
-  return storageOf(() => sessionStorage, `raft-playground.visit.${name}`);
+export function tabOnlyStorage(name: string): TextStorage {
+  return createTextStorage(() => sessionStorage, `raft-playground.visit.${name}`);
 }
 
-function storageOf(place: () => Storage, key: string): TextStorage {
+function createTextStorage(getStorage: () => Storage, key: string): TextStorage {
   return {
-    read: () => (isEmbedded ? null : tried(() => place().getItem(key), null)),
-    write: (text) => !isEmbedded && tried(() => (place().setItem(key, text), true), false),
+    read: () => (isEmbedded ? null : tryOr(() => getStorage().getItem(key), null)),
+    write: (text) => !isEmbedded && tryOr(() => (getStorage().setItem(key, text), true), false),
   };
 }
 
-function tried<T>(work: () => T, otherwise: T): T {
+function tryOr<T>(work: () => T, fallback: T): T {
   try {
     return work();
   } catch {
-    return otherwise;
+    return fallback;
   }
 }
 
@@ -83,13 +83,13 @@ export const isEmbedded = typeof location !== 'undefined' && new URLSearchParams
  * The id of the saved run that was open last, or empty if that run wasn't worth saving. It is stored here because startup needs
  * it synchronously.
  */
-const storage = tabStorage('run');
+const lastRunId = inheritedTabStorage('run');
 
 /** Opens the run that was open when the page was last closed, reloaded or crashed. Resolves to false if there is none. */
-export const lastRun: Source = async (page) => {
-  const id = storage.read() ?? '';
+export const openLastRun: InitialRunSource = async (page) => {
+  const id = lastRunId.read() ?? '';
   if (id === '') return false;
-  const { keepingOf } = await import('./keeping.ts');
+  const { getAutosaver: keepingOf } = await import('./keeping.ts');
   return keepingOf(page).openLast(id);
 };
 
@@ -97,7 +97,7 @@ export const lastRun: Source = async (page) => {
  * Remembers the id of the current saved run for the next page load. Pass null if the run isn't worth restoring, such as the
  * untouched default run.
  */
-export function rememberRun(id: string | null): void {
-  if (id === null) storage.leave();
-  else storage.write(id);
+export function rememberLastRun(id: string | null): void {
+  if (id === null) lastRunId.clear();
+  else lastRunId.write(id);
 }

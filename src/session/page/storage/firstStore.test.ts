@@ -1,32 +1,32 @@
 /** Tests backward compatibility: every run that the first version of the page saved in a browser must still open as it was left. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { createPageWith } from '../playgroundPage.ts';
-import { Bench } from '../bench.testkit.ts';
-import { contentsOf, type KeptRow, readRow } from './keptRow.ts';
-import { readKept } from './readKept.ts';
+import { createPlaygroundPage } from '../playgroundPage.ts';
+import { FakeBrowser } from '../bench.testkit.ts';
+import { hashRunContents, type SavedRunRow, parseSavedRunRow } from './keptRow.ts';
+import { parseSavedRun } from './readKept.ts';
 
 interface Store {
   readonly runs: readonly (readonly [key: readonly [part: 'row' | 'text', id: string], value: unknown])[];
 }
 
 const { runs } = JSON.parse(readFileSync(new URL('testFirstStore.json', import.meta.url), 'utf8')) as Store;
-const rows = runs.flatMap(([[part, id], value]) => (part === 'row' ? [value as KeptRow] : []).map((row) => ({ id, row })));
+const rows = runs.flatMap(([[part, id], value]) => (part === 'row' ? [value as SavedRunRow] : []).map((row) => ({ id, row })));
 const textOf = (id: string): string => String(runs.find(([[part, of]]) => part === 'text' && of === id)?.[1]);
 
 describe('a store of the first version', () => {
   it('is listed whole', () => {
     expect(rows).toHaveLength(11);
-    for (const { id, row } of rows) expect(readRow(id, row)).toEqual(row);
+    for (const { id, row } of rows) expect(parseSavedRunRow(id, row)).toEqual(row);
   });
 
   it.each(rows.map(({ id, row }) => [row.name ?? row.title, id, row] as const))('opens %s as it was left', async (_, id, row) => {
-    const kept = readKept(textOf(id));
+    const kept = parseSavedRun(textOf(id));
     // An option that came later is off.
     expect(kept).toEqual(JSON.parse(textOf(id).replace(/"maxSessions":\w+/, '$&,"hashicorpTimers":false')));
     if (!('run' in kept)) return;
-    expect(contentsOf(kept.run)).toBe(row.contents);
-    const page = createPageWith(new Bench());
+    expect(hashRunContents(kept.run)).toBe(row.contents);
+    const page = createPlaygroundPage(new FakeBrowser());
     expect(await page.openSavedRun(kept.run)).toBeNull();
     const { frame, story } = page.first.store.getState();
     expect(frame).toMatchObject({ eventCount: kept.run.events, endEvents: row.facts.events, branch: kept.run.branch });

@@ -3,16 +3,16 @@ import { assertDefined } from '../../../base/assert.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
-import { firstRun } from '../opening.ts';
-import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled } from '../bench.testkit.ts';
-import { Keeping, type KeepingParts } from './keeping.ts';
-import { KEPT_MOST, type KeptRow } from './keptRow.ts';
-import type { KeptNews, RunStorage } from './keptRuns.ts';
+import { firstVisitSetup } from '../opening.ts';
+import { createPlaygroundPage } from '../playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from '../bench.testkit.ts';
+import { Autosaver, type AutosaverDependencies } from './keeping.ts';
+import { MAX_SAVED_RUNS_SIZE, type SavedRunRow } from './keptRow.ts';
+import type { SavedRunNotification, RunStorage } from './keptRuns.ts';
 
 /** What a browser keeps, whichever of its tabs asks. */
 class Browser {
-  readonly rows = new Map<string, KeptRow>();
+  readonly rows = new Map<string, SavedRunRow>();
   readonly texts = new Map<string, string>();
   readonly claimed = new Set<string>();
   last: string | null = null;
@@ -24,7 +24,7 @@ class Browser {
   backup = '';
   #now = 0;
   #tabs = 0;
-  readonly #hearing: { readonly tab: number; readonly hear: (news: KeptNews) => void }[] = [];
+  readonly #hearing: { readonly tab: number; readonly hear: (news: SavedRunNotification) => void }[] = [];
 
   readonly storage: RunStorage = {
     rows: () =>
@@ -36,12 +36,12 @@ class Browser {
       if (this.refuses !== null) return Promise.reject(this.refuses);
       if (this.dropsWrites) return new Promise(() => undefined);
       this.writes += 1;
-      this.rows.set(id, structuredClone(row) as KeptRow);
+      this.rows.set(id, structuredClone(row) as SavedRunRow);
       if (text !== null) this.texts.set(id, text);
       return Promise.resolve();
     },
     change: (id, change) => {
-      this.rows.set(id, change(this.rows.get(id)) as KeptRow);
+      this.rows.set(id, change(this.rows.get(id)) as SavedRunRow);
       return Promise.resolve();
     },
     remove: (ids) => {
@@ -52,25 +52,25 @@ class Browser {
 
   /** A page in a tab of its own; `hide`: somebody closes or reloads it. */
   tab() {
-    const bench = new Bench();
-    const page = createPageWith(bench);
+    const bench = new FakeBrowser();
+    const page = createPlaygroundPage(bench);
     const own = new Set<string>();
     const tab = (this.#tabs += 1);
     let hide = (): void => undefined;
     let comeBack = (): void => undefined;
-    const parts: KeepingParts = {
+    const parts: AutosaverDependencies = {
       storage: this.storage,
       tabs: {
-        tell: (news) => this.#hearing.filter((other) => other.tab !== tab).forEach(({ hear }) => hear(news)),
-        hear: (hear) => this.#hearing.push({ tab, hear }),
+        publish: (news) => this.#hearing.filter((other) => other.tab !== tab).forEach(({ hear }) => hear(news)),
+        subscribe: (hear) => this.#hearing.push({ tab, hear }),
       },
-      claim: (id) => {
+      lockRun: (id) => {
         if (this.claimed.has(id)) return Promise.resolve(null);
         this.claimed.add(id);
         own.add(id);
         return Promise.resolve(() => this.claimed.delete(id));
       },
-      remember: (id) => (this.last = id),
+      rememberLastRun: (id) => (this.last = id),
       backup: { read: () => this.backup, write: (text) => ((this.backup = text), true) },
       now: () => (this.#now += 1),
       onHide: (listener) => (hide = listener),
@@ -80,7 +80,7 @@ class Browser {
       hide();
       for (const id of own) this.claimed.delete(id);
     };
-    return { bench, page, keeping: new Keeping(page, parts), close, comeBack: () => comeBack() };
+    return { bench, page, keeping: new Autosaver(page, parts), close, comeBack: () => comeBack() };
   }
 }
 
@@ -93,14 +93,14 @@ const shown = ({ first, clock }: Page) => ({
 });
 
 async function pass(ms: number): Promise<void> {
-  await settled();
+  await waitForEngines();
   vi.advanceTimersByTime(ms);
-  await settled();
+  await waitForEngines();
 }
 
 async function act(page: Page): Promise<void> {
   page.stepForward();
-  await settled();
+  await waitForEngines();
   await page.first.command({ type: 'crash', node: 'S1' });
 }
 
@@ -115,7 +115,7 @@ it('a page that was closed comes back where it was: branches, moment, selection,
   await page.newRun(threeNodeSetup);
   await act(page);
   page.first.seekEvent(1);
-  await settled();
+  await waitForEngines();
   await page.first.command({ type: 'crash', node: 'S2' });
   await page.compare({ options: { preVote: true } });
   page.first.select({ kind: 'node', node: 'S3' });
@@ -204,14 +204,14 @@ it('another run has another row, the same run the same, and what was left is kep
   await pass(1000);
   await act(page);
   const left = shown(page);
-  const id = keeping.runs.store.getState().own ?? '';
+  const id = keeping.runs.store.getState().currentRunId ?? '';
   await page.newRun({ ...threeNodeSetup, seed: 4 });
   await pass(1000);
   expect(browser.rows.size).toBe(2);
   expect(await keeping.open(id)).toBeNull();
   expect(shown(page)).toEqual(left);
   await pass(1000);
-  expect([browser.rows.size, keeping.runs.store.getState().own]).toEqual([2, id]);
+  expect([browser.rows.size, keeping.runs.store.getState().currentRunId]).toEqual([2, id]);
 });
 
 it('of two tabs with one run the later one goes on with a copy', async () => {
@@ -230,7 +230,7 @@ it('of two tabs with one run the later one goes on with a copy', async () => {
 
 it('the run of a first visit isn’t kept until something happens', async () => {
   const { page } = browser.tab();
-  await page.newRun(firstRun);
+  await page.newRun(firstVisitSetup);
   await pass(1000);
   expect([browser.rows.size, browser.last]).toEqual([0, null]);
   page.stepForward();
@@ -256,13 +256,13 @@ it('a name, a pin and what was taken out stay so', async () => {
   await page.newRun(threeNodeSetup);
   await pass(1000);
   const id = browser.last ?? '';
-  await keeping.change(id, { name: 'for Tuesday', pinned: true });
+  await keeping.edit(id, { name: 'for Tuesday', pinned: true });
   await act(page);
   await pass(1000);
   expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: true, facts: { events: page.toSavedRun()?.events } });
   const removed = await keeping.runs.remove(id);
   expect(browser.rows.size).toBe(0);
-  if (removed !== null) await keeping.runs.putBack(removed);
+  if (removed !== null) await keeping.runs.restore(removed);
   expect(browser.rows.get(id)?.name).toBe('for Tuesday');
   expect(browser.texts.has(id)).toBe(true);
 });
@@ -285,7 +285,7 @@ async function filled(others: number) {
     await tab.page.newRun({ ...threeNodeSetup, seed });
     await pass(1000);
   }
-  const size = KEPT_MOST / others;
+  const size = MAX_SAVED_RUNS_SIZE / others;
   for (const [id, row] of browser.rows) browser.rows.set(id, { ...row, size });
   return tab;
 }
@@ -329,14 +329,14 @@ it('a name and a pin that another tab gives stay when the run goes on, and a lis
   const second = browser.tab();
   await second.keeping.runs.refresh();
   const id = browser.last ?? '';
-  await second.keeping.change(id, { name: 'for Tuesday', pinned: true });
+  await second.keeping.edit(id, { name: 'for Tuesday', pinned: true });
   await pass(0);
   expect(first.keeping.runs.store.getState().rows).toMatchObject([{ name: 'for Tuesday' }]);
   await act(first.page);
   await pass(1000);
   expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: true, facts: { events: first.page.toSavedRun()?.events } });
   // Its list is of before the run went on.
-  await second.keeping.change(id, { pinned: false });
+  await second.keeping.edit(id, { pinned: false });
   expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: false, facts: { events: first.page.toSavedRun()?.events } });
 });
 
@@ -346,8 +346,8 @@ it('what another version has written is listed apart, and can be saved, deleted 
   await pass(1000);
   const id = browser.last ?? '';
   const later = { id: 'z', title: 'later', usedAt: 1, size: 10, contents: 'x' };
-  browser.rows.set('z', later as unknown as KeptRow);
-  browser.rows.set('y', { ...assertDefined(browser.rows.get(id), 'row'), version: 2 } as KeptRow);
+  browser.rows.set('z', later as unknown as SavedRunRow);
+  browser.rows.set('y', { ...assertDefined(browser.rows.get(id), 'row'), version: 2 } as SavedRunRow);
   browser.texts.set('y', '{"version":2,"runs":[]}');
   await keeping.runs.refresh();
   expect(keeping.runs.store.getState()).toMatchObject({
@@ -357,12 +357,12 @@ it('what another version has written is listed apart, and can be saved, deleted 
       { id: 'y', newer: true },
     ],
   });
-  expect(await keeping.runs.file('z')).toBe(JSON.stringify(later));
-  expect(await keeping.runs.file('y')).toBe('{"version":2,"runs":[]}');
+  expect(await keeping.runs.exportText('z')).toBe(JSON.stringify(later));
+  expect(await keeping.runs.exportText('y')).toBe('{"version":2,"runs":[]}');
   expect(await keeping.open('y')).toEqual({ kind: 'keptByNewer' });
   const removed = assertDefined(await keeping.runs.remove('z'), 'removed');
   expect(keeping.runs.store.getState().unread).toHaveLength(1);
-  await keeping.runs.putBack(removed);
+  await keeping.runs.restore(removed);
   expect(browser.rows.get('z')).toEqual(later);
 });
 
@@ -371,7 +371,7 @@ it('says from where on a run plays differently than when it was kept', async () 
   await page.newRun(threeNodeSetup);
   for (let steps = 0; steps < 100; steps += 1) {
     page.stepForward();
-    await settled();
+    await waitForEngines();
   }
   await pass(10);
   close();

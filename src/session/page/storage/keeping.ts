@@ -12,30 +12,38 @@ import type { FailureReason } from '../../contract/refused.ts';
 import { drawThumbnail, thumbnailSize } from '../../facts/sketch.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
-import { firstRun, openLeft, viewOf } from '../opening.ts';
+import { firstVisitSetup, openRunWithView, captureView } from '../opening.ts';
 import {
-  contentsOf,
-  factsOf,
-  isUntouched,
-  KEPT_VERSION,
-  type KeptChange,
-  type KeptRow,
-  nextCopy,
-  placeOf,
-  type RunPicture,
+  hashRunContents,
+  summarizeSavedRun,
+  isUntouchedRun,
+  SAVE_FORMAT_VERSION,
+  type SavedRunEdit,
+  type SavedRunRow,
+  nextCopyName,
+  cursorPositionOf,
+  type RunThumbnail,
 } from './keptRow.ts';
-import { browserStorage, type Claim, claimRun, type KeptNews, KeptRuns, type KeptRunsParts, otherTabs } from './keptRuns.ts';
-import { rememberRun, type TextStorage, visitStorage } from './deviceStorage.ts';
+import {
+  createIndexedDbStorage,
+  type RunLocker,
+  lockSavedRun,
+  type SavedRunNotification,
+  SavedRuns,
+  type SavedRunsDependencies,
+  tabBroadcast,
+} from './keptRuns.ts';
+import { rememberLastRun, type TextStorage, tabOnlyStorage } from './deviceStorage.ts';
 
 /** Delay between the last change and the save. */
-const SOON_MS = 300;
+const SAVE_DELAY_MS = 300;
 /** Interval between saves during playback. At most this much is lost if the tab crashes. */
-const PLAYING_MS = 2000;
+const PLAYING_SAVE_INTERVAL_MS = 2000;
 
 /** The browser services that the autosaver depends on. Tests supply fakes. */
-export interface KeepingParts extends KeptRunsParts {
-  readonly claim: Claim;
-  readonly remember: (id: string | null) => void;
+export interface AutosaverDependencies extends SavedRunsDependencies {
+  readonly lockRun: RunLocker;
+  readonly rememberLastRun: (id: string | null) => void;
   /** Synchronous storage that survives a reload. It holds a save that the database hasn't confirmed by the time the page is hidden. */
   readonly backup: TextStorage;
   readonly now: () => number;
@@ -45,49 +53,49 @@ export interface KeepingParts extends KeptRunsParts {
    * Registers a callback for when the page is restored from the back/forward cache. Another tab may have taken over its run in
    * the meantime.
    */
-  readonly onReturn: (comeBack: () => void) => void;
+  readonly onReturn: (listener: () => void) => void;
 }
 
 interface Save {
-  readonly row: KeptRow;
+  readonly row: SavedRunRow;
   readonly text: string;
 }
 
 /** Saves a page's current run whenever it changes, and reopens saved runs. */
-export class Keeping {
+export class Autosaver {
   /** All saved runs, including this page's. */
-  readonly runs: KeptRuns;
+  readonly runs: SavedRuns;
   readonly #page: Page;
-  readonly #parts: KeepingParts;
-  readonly #picturing = new Picturing();
+  readonly #dependencies: AutosaverDependencies;
+  readonly #thumbnails = new ThumbnailBuilder();
   /** The row to which the current run is saved. Null while that row is being looked up. */
-  #row: KeptRow | null = null;
-  #letGo: () => void = () => undefined;
-  #openings = 0;
+  #row: SavedRunRow | null = null;
+  #releaseLock: () => void = () => undefined;
+  #generation = 0;
   #timer: ReturnType<typeof setTimeout> | null = null;
   /** The latest save, until the database has finished with it. */
   #unconfirmed: Save | null = null;
 
-  constructor(page: Page, parts: KeepingParts) {
+  constructor(page: Page, dependencies: AutosaverDependencies) {
     this.#page = page;
-    this.#parts = parts;
-    this.runs = new KeptRuns(parts, (runs, undo) =>
+    this.#dependencies = dependencies;
+    this.runs = new SavedRuns(dependencies, (runs, undo) =>
       page.notify('bad', { kind: 'runsLetGo', runs }, { label: { kind: 'undo' }, run: undo }),
     );
-    parts.tabs.hear((news) => this.#heard(news));
+    dependencies.tabs.subscribe((update) => this.#applyEdit(update));
     const save = (): void => this.#save();
-    page.watchRuns({ beforeSwitch: save, opened: () => void this.#begin() });
-    page.first.store.subscribe(() => this.#soon());
+    page.watchRuns({ beforeSwitch: save, opened: () => void this.#acquireRow() });
+    page.first.store.subscribe(() => this.#scheduleSave());
     page.store.subscribe((now, before) => {
-      if (now.playing !== before.playing || now.speed !== before.speed || now.second !== before.second) this.#soon();
+      if (now.playing !== before.playing || now.speed !== before.speed || now.second !== before.second) this.#scheduleSave();
     });
-    parts.onHide(() => {
+    dependencies.onHide(() => {
       save();
       // WebKit can abort a transaction of a page that is unloading, even after `commit()`.
-      if (this.#unconfirmed !== null) parts.backup.write(JSON.stringify({ version: KEPT_VERSION, ...this.#unconfirmed }));
+      if (this.#unconfirmed !== null) dependencies.backup.write(JSON.stringify({ version: SAVE_FORMAT_VERSION, ...this.#unconfirmed }));
     });
-    parts.onReturn(() => void this.#begin());
-    if (page.toSavedRun() !== null) void this.#begin();
+    dependencies.onReturn(() => void this.#acquireRow());
+    if (page.toSavedRun() !== null) void this.#acquireRow();
   }
 
   /**
@@ -104,13 +112,13 @@ export class Keeping {
     }
     const { setup, frame } = this.#page.first.store.getState();
     const { branches, eventCount } = frame;
-    const at = placeOf(setup, eventCount, this.#page.clock.now());
+    const at = cursorPositionOf(setup, eventCount, this.#page.clock.now());
     this.#page.notify(
       'info',
       { kind: 'whereYouWere', at, branches: branches.length },
-      { label: { kind: 'startAfresh' }, run: () => void this.#page.newRun(firstRun) },
+      { label: { kind: 'startAfresh' }, run: () => void this.#page.newRun(firstVisitSetup) },
     );
-    this.#untilActed();
+    this.#dismissNoticeOnAction();
     return true;
   }
 
@@ -119,29 +127,29 @@ export class Keeping {
    * failure.
    */
   async open(id: string): Promise<FailureReason | 'gone' | null> {
-    const kept = await this.runs.read(id);
-    if (kept === null) return 'gone';
-    return 'run' in kept ? openLeft(this.#page, kept) : kept;
+    const saved = await this.runs.read(id);
+    if (saved === null) return 'gone';
+    return 'run' in saved ? openRunWithView(this.#page, saved) : saved;
   }
 
   /** Renames, pins or unpins a saved run. */
-  async change(id: string, change: KeptChange): Promise<void> {
-    this.#heard({ id, change });
-    await this.runs.change(id, change);
+  async edit(id: string, change: SavedRunEdit): Promise<void> {
+    this.#applyEdit({ id, change });
+    await this.runs.edit(id, change);
   }
 
   /** Repeats the save that the page's unloading may have aborted, unless another tab has saved that run since. */
   async #restoreBackup(): Promise<void> {
-    const backup = this.#parts.backup.read();
+    const backup = this.#dependencies.backup.read();
     if (!backup) return;
-    this.#parts.backup.write('');
+    this.#dependencies.backup.write('');
     const { version, row, text } = JSON.parse(backup) as Save & { readonly version: number };
     const stored = (await this.runs.refresh()).find(({ id }) => id === row.id);
-    if (version === KEPT_VERSION && (stored?.usedAt ?? 0) < row.usedAt) await this.runs.put(row, text);
+    if (version === SAVE_FORMAT_VERSION && (stored?.usedAt ?? 0) < row.usedAt) await this.runs.put(row, text);
   }
 
   /** Applies a rename or pin, from this tab or another, to the current row, so that the next save doesn't revert it. */
-  #heard({ id, change }: KeptNews): void {
+  #applyEdit({ id, change }: SavedRunNotification): void {
     if (this.#row?.id === id) this.#row = { ...this.#row, ...change };
   }
 
@@ -149,24 +157,24 @@ export class Keeping {
    * Finds and locks the row for the run that has just been opened. A run with the same contents reuses its row, unless another
    * tab holds the lock.
    */
-  async #begin(): Promise<void> {
-    const opening = (this.#openings += 1);
+  async #acquireRow(): Promise<void> {
+    const generation = (this.#generation += 1);
     const run = this.#page.toSavedRun();
-    this.#letGo();
-    this.#letGo = () => undefined;
+    this.#releaseLock();
+    this.#releaseLock = () => undefined;
     this.#row = null;
-    this.runs.store.setState({ own: null });
+    this.runs.store.setState({ currentRunId: null });
     if (run === null) return;
-    const contents = contentsOf(run);
+    const contents = hashRunContents(run);
     const rows = await this.runs.refresh();
     const known = rows.find((row) => row.contents === contents);
     const id = known?.id ?? this.#newId();
-    const letGo = await this.#parts.claim(id);
-    if (opening !== this.#openings) {
-      letGo?.();
+    const releaseLock = await this.#dependencies.lockRun(id);
+    if (generation !== this.#generation) {
+      releaseLock?.();
       return;
     }
-    const fresh: KeptRow = {
+    const fresh: SavedRunRow = {
       id,
       name: null,
       title: run.title,
@@ -176,23 +184,23 @@ export class Keeping {
       size: 0,
       core: RUN_VERSION,
       contents,
-      facts: factsOf(run, false),
+      facts: summarizeSavedRun(run, false),
       picture: null,
     };
-    this.#letGo = letGo ?? this.#letGo;
-    this.#row = letGo === null ? { ...fresh, ...nextCopy(rows, known ?? fresh), id: this.#newId() } : (known ?? fresh);
-    this.#soon();
+    this.#releaseLock = releaseLock ?? this.#releaseLock;
+    this.#row = releaseLock === null ? { ...fresh, ...nextCopyName(rows, known ?? fresh), id: this.#newId() } : (known ?? fresh);
+    this.#scheduleSave();
   }
 
   #newId(): string {
-    return `${this.#parts.now().toString(36)}-${Math.random().toString(36).slice(2)}`;
+    return `${this.#dependencies.now().toString(36)}-${Math.random().toString(36).slice(2)}`;
   }
 
-  #soon(): void {
+  #scheduleSave(): void {
     const { playing } = this.#page.store.getState();
     if (this.#timer !== null && playing) return;
     if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#save(), playing ? PLAYING_MS : SOON_MS);
+    this.#timer = setTimeout(() => this.#save(), playing ? PLAYING_SAVE_INTERVAL_MS : SAVE_DELAY_MS);
   }
 
   /** Saves the current run now if a save is scheduled, that is, if something has changed. */
@@ -202,81 +210,81 @@ export class Keeping {
     this.#timer = null;
     const run = this.#page.toSavedRun();
     if (run === null || this.#row === null) return;
-    if (isUntouched(run)) {
-      this.#parts.remember(null);
+    if (isUntouchedRun(run)) {
+      this.#dependencies.rememberLastRun(null);
       return;
     }
-    const view = viewOf(this.#page);
-    const text = JSON.stringify({ version: KEPT_VERSION, run, view });
-    const picture = this.#page.store.getState().playing ? this.#row.picture : this.#picturing.of(this.#page);
+    const view = captureView(this.#page);
+    const text = JSON.stringify({ version: SAVE_FORMAT_VERSION, run, view });
+    const picture = this.#page.store.getState().playing ? this.#row.picture : this.#thumbnails.build(this.#page);
     this.#row = {
       ...this.#row,
-      usedAt: this.#parts.now(),
+      usedAt: this.#dependencies.now(),
       size: text.length + JSON.stringify(picture).length,
       core: RUN_VERSION,
-      contents: contentsOf(run),
-      facts: factsOf(run, view.compared !== null),
+      contents: hashRunContents(run),
+      facts: summarizeSavedRun(run, view.compared !== null),
       picture,
     };
-    this.#parts.remember(this.#row.id);
-    this.runs.store.setState({ own: this.#row.id });
+    this.#dependencies.rememberLastRun(this.#row.id);
+    this.runs.store.setState({ currentRunId: this.#row.id });
     const save = (this.#unconfirmed = { row: this.#row, text });
     void this.runs.put(save.row, text).then(() => {
       if (this.#unconfirmed !== save) return;
       this.#unconfirmed = null;
-      this.#parts.backup.write('');
+      this.#dependencies.backup.write('');
     });
   }
 
   /** Dismisses the "where you were" notice as soon as the user does anything. */
-  #untilActed(): void {
+  #dismissNoticeOnAction(): void {
     const { store, first } = this.#page;
-    const over = (): void => {
-      for (const stop of stops) stop();
+    const dismiss = (): void => {
+      for (const stop of unsubscribers) stop();
       const notice = store.getState().notices.find(({ message }) => typeof message === 'object' && message.kind === 'whereYouWere');
       if (notice !== undefined) this.#page.dismissNotice(notice.id);
     };
-    const stops = [
+    const unsubscribers = [
       store.subscribe(
-        (now, before) => (now.playing !== before.playing || now.tool !== before.tool || now.second !== before.second) && over(),
+        (now, before) => (now.playing !== before.playing || now.tool !== before.tool || now.second !== before.second) && dismiss(),
       ),
-      first.store.subscribe(over),
+      first.store.subscribe(dismiss),
     ];
   }
 }
 
-const keepings = new WeakMap<Page, Keeping>();
+const autosavers = new WeakMap<Page, Autosaver>();
 
 /** Returns the page's autosaver, which is created and started by the first call. */
-export function keepingOf(page: Page): Keeping {
-  let keeping = keepings.get(page);
-  if (keeping === undefined) {
+export function getAutosaver(page: Page): Autosaver {
+  let autosaver = autosavers.get(page);
+  if (autosaver === undefined) {
     const onHide = (hide: () => void): void => {
       document.addEventListener('visibilitychange', () => document.visibilityState === 'hidden' && hide());
       window.addEventListener('pagehide', hide);
     };
-    const onReturn = (comeBack: () => void): void => window.addEventListener('pageshow', ({ persisted }) => persisted && comeBack());
-    keeping = new Keeping(page, {
-      storage: browserStorage(),
-      tabs: otherTabs,
-      claim: claimRun,
-      remember: rememberRun,
-      backup: visitStorage('unsaved'),
+    const onReturn = (listener: () => void): void => window.addEventListener('pageshow', ({ persisted }) => persisted && listener());
+    autosaver = new Autosaver(page, {
+      storage: createIndexedDbStorage(),
+      tabs: tabBroadcast,
+      lockRun: lockSavedRun,
+      rememberLastRun,
+      backup: tabOnlyStorage('unsaved'),
       now: Date.now,
       onHide,
       onReturn,
     });
-    keepings.set(page, keeping);
+    autosavers.set(page, autosaver);
   }
-  return keeping;
+  return autosaver;
 }
 
 /** Draws a thumbnail of the current run: its timeline lanes and the position of the playhead. */
-class Picturing {
+class ThumbnailBuilder {
   /** Reused, so that each thumbnail only has to process the new events. */
   readonly #builder = new TimelineBuilder();
 
-  of({ first, clock }: Page): RunPicture {
+  build({ first, clock }: Page): RunThumbnail {
     const shown = first.store.getState();
     const timeline = this.#builder.update(shown);
     const end = recordedEndPosition(shown);

@@ -4,57 +4,69 @@
 import { createStore as createDatabase, get, promisifyRequest, update } from 'idb-keyval';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { RefusalReason } from '../../contract/refused.ts';
-import type { LeftRun } from '../opening.ts';
+import type { RunWithView } from '../opening.ts';
 import { deviceStorage } from './deviceStorage.ts';
-import { KEPT_VERSION, type KeptChange, type KeptRow, readRow, toLetGo, type UnreadRow } from './keptRow.ts';
+import {
+  SAVE_FORMAT_VERSION,
+  type SavedRunEdit,
+  type SavedRunRow,
+  parseSavedRunRow,
+  selectRowsToEvict,
+  type UnreadableRow,
+} from './keptRow.ts';
 
 /** The list of saved runs and the state of their storage, for the UI to display. */
-export interface KeepingState {
+export interface SavedRunsState {
   /** Most recently used first. */
-  readonly rows: readonly KeptRow[];
+  readonly rows: readonly SavedRunRow[];
   /** Rows that this version of the page can't parse. */
-  readonly unread: readonly UnreadRow[];
+  readonly unread: readonly UnreadableRow[];
   /** The id of the page's current run. Null if that run hasn't been saved yet. */
-  readonly own: string | null;
+  readonly currentRunId: string | null;
   /** Why saving fails: 'noPlace' if the browser denies storage, or 'full' if the quota is used up. Null if saving works. */
   readonly refused: 'noPlace' | 'full' | null;
 }
 
 /** A deleted run with everything needed to restore it. `text` is null if it had none. */
-export interface Removed extends StoredRow {
+export interface RemovedRun extends StoredRow {
   readonly text: string | null;
 }
 
 /** The browser services that `SavedRuns` depends on. Tests supply fakes. */
-export interface KeptRunsParts {
+export interface SavedRunsDependencies {
   readonly storage: RunStorage;
-  readonly tabs: OtherTabs;
+  readonly tabs: TabBroadcast;
 }
 
 /**
  * The collection of runs saved in this browser. It keeps its list in sync with other tabs, and evicts old runs when the size
  * limit is exceeded.
  */
-export class KeptRuns {
-  readonly store: StoreApi<KeepingState> = createStore<KeepingState>(() => ({ rows: [], unread: [], own: null, refused: null }));
+export class SavedRuns {
+  readonly store: StoreApi<SavedRunsState> = createStore<SavedRunsState>(() => ({
+    rows: [],
+    unread: [],
+    currentRunId: null,
+    refused: null,
+  }));
   readonly #storage: RunStorage;
-  readonly #tabs: OtherTabs;
-  readonly #wentOut: (rows: readonly KeptRow[], undo: () => void) => void;
+  readonly #tabs: TabBroadcast;
+  readonly #onEvicted: (rows: readonly SavedRunRow[], undo: () => void) => void;
 
   /** @param onEvicted called with the runs that were deleted to make room, and a function that restores them */
-  constructor({ storage, tabs }: KeptRunsParts, wentOut: (rows: readonly KeptRow[], undo: () => void) => void) {
+  constructor({ storage, tabs }: SavedRunsDependencies, onEvicted: (rows: readonly SavedRunRow[], undo: () => void) => void) {
     this.#storage = storage;
     this.#tabs = tabs;
-    this.#wentOut = wentOut;
-    tabs.hear(() => void this.refresh());
+    this.#onEvicted = onEvicted;
+    tabs.subscribe(() => void this.refresh());
   }
 
   /** Reloads the list from storage, since other tabs save runs too. */
-  async refresh(): Promise<readonly KeptRow[]> {
+  async refresh(): Promise<readonly SavedRunRow[]> {
     try {
-      const all = (await this.#storage.rows()).map(({ id, row }) => readRow(id, row));
+      const all = (await this.#storage.rows()).map(({ id, row }) => parseSavedRunRow(id, row));
       const rows = newestFirst(all.filter((row) => 'facts' in row));
-      this.store.setState({ rows, unread: all.filter((row): row is UnreadRow => !('facts' in row)) });
+      this.store.setState({ rows, unread: all.filter((row): row is UnreadableRow => !('facts' in row)) });
       return rows;
     } catch {
       this.store.setState({ refused: 'noPlace' });
@@ -63,43 +75,43 @@ export class KeptRuns {
   }
 
   /** Loads and parses a saved run. Returns the reason if it can't be parsed, or null if it is no longer saved. */
-  async read(id: string): Promise<LeftRun | RefusalReason | null> {
+  async read(id: string): Promise<RunWithView | RefusalReason | null> {
     const text = await this.#storage.text(id).catch(() => null);
-    return text === null ? null : (await import('./readKept.ts')).readKept(text);
+    return text === null ? null : (await import('./readKept.ts')).parseSavedRun(text);
   }
 
   /** Saves a run. Older runs are evicted only after the write has succeeded. */
-  async put(row: KeptRow, text: string): Promise<void> {
+  async put(row: SavedRunRow, text: string): Promise<void> {
     const { rows } = this.store.getState();
     const isNew = !rows.some(({ id }) => id === row.id);
     try {
-      await this.#storage.put({ id: row.id, row: { version: KEPT_VERSION, ...row } }, text);
+      await this.#storage.put({ id: row.id, row: { version: SAVE_FORMAT_VERSION, ...row } }, text);
     } catch (error) {
       this.store.setState({ refused: error instanceof DOMException && error.name === 'QuotaExceededError' ? 'full' : 'noPlace' });
       return;
     }
     this.store.setState((state) => ({ refused: null, rows: newestFirst([row, ...state.rows.filter(({ id }) => id !== row.id)]) }));
-    if (isNew) this.#tabs.tell({ id: row.id, change: {} });
-    await this.#makeRoom();
+    if (isNew) this.#tabs.publish({ id: row.id, change: {} });
+    await this.#evictIfNeeded();
   }
 
   /** Renames, pins or unpins a saved run. */
-  async change(id: string, change: KeptChange): Promise<void> {
+  async edit(id: string, change: SavedRunEdit): Promise<void> {
     await this.#storage.change(id, (row) => (typeof row === 'object' && row !== null ? { ...row, ...change } : row));
-    this.#tabs.tell({ id, change });
+    this.#tabs.publish({ id, change });
     await this.refresh();
   }
 
   /** Deletes a saved run and returns the data that `restore` needs to bring it back. Null if it was already gone. */
-  async remove(id: string): Promise<Removed | null> {
-    const [removed = null] = await this.#takeOut([id]);
+  async remove(id: string): Promise<RemovedRun | null> {
+    const [removed = null] = await this.#delete([id]);
     await this.refresh();
     return removed;
   }
 
-  async putBack({ id, row, text }: Removed): Promise<void> {
+  async restore({ id, row, text }: RemovedRun): Promise<void> {
     await this.#storage.put({ id, row }, text);
-    this.#tabs.tell({ id, change: {} });
+    this.#tabs.publish({ id, change: {} });
     await this.refresh();
   }
 
@@ -107,12 +119,12 @@ export class KeptRuns {
    * Returns a saved run as text to download, for when the page can't open it. That is a scenario up to the cursor if the run can
    * be replayed, otherwise the raw stored data.
    */
-  async file(id: string): Promise<string | null> {
-    const kept = await this.read(id);
-    if (kept !== null && 'run' in kept) {
+  async exportText(id: string): Promise<string | null> {
+    const saved = await this.read(id);
+    if (saved !== null && 'run' in saved) {
       const { exportSavedRun: keptText } = await import('../../engine/keptText.ts');
       try {
-        return keptText(kept.run);
+        return keptText(saved.run);
       } catch {
         // The run can't be replayed, so fall back to the raw data.
       }
@@ -122,34 +134,34 @@ export class KeptRuns {
   }
 
   /** Evicts runs until the rest fit within the size limit. */
-  async #makeRoom(): Promise<void> {
-    const { rows, own } = this.store.getState();
-    const goes = toLetGo(rows, own);
-    if (goes.length === 0) return;
-    this.store.setState({ rows: rows.filter((row) => !goes.includes(row)) });
-    const removed = await this.#takeOut(goes.map(({ id }) => id)).catch(() => []);
+  async #evictIfNeeded(): Promise<void> {
+    const { rows, currentRunId } = this.store.getState();
+    const evicted = selectRowsToEvict(rows, currentRunId);
+    if (evicted.length === 0) return;
+    this.store.setState({ rows: rows.filter((row) => !evicted.includes(row)) });
+    const removed = await this.#delete(evicted.map(({ id }) => id)).catch(() => []);
     if (removed.length === 0) await this.refresh();
-    else this.#wentOut(goes, () => void this.#keepAfterAll(removed));
+    else this.#onEvicted(evicted, () => void this.#restoreAndPin(removed));
   }
 
   /** Restores evicted runs and pins them, since they would otherwise be evicted again. */
-  async #keepAfterAll(removed: readonly Removed[]): Promise<void> {
+  async #restoreAndPin(removed: readonly RemovedRun[]): Promise<void> {
     for (const each of removed) {
-      await this.putBack(each);
-      await this.change(each.id, { pinned: true });
+      await this.restore(each);
+      await this.edit(each.id, { pinned: true });
     }
   }
 
-  async #takeOut(ids: readonly string[]): Promise<Removed[]> {
+  async #delete(ids: readonly string[]): Promise<RemovedRun[]> {
     const there = (await this.#storage.rows()).filter(({ id }) => ids.includes(id));
     const whole = await Promise.all(there.map(async (row) => ({ ...row, text: await this.#storage.text(row.id) })));
     await this.#storage.remove(ids);
-    for (const id of ids) this.#tabs.tell({ id, change: {} });
+    for (const id of ids) this.#tabs.publish({ id, change: {} });
     return whole;
   }
 }
 
-function newestFirst(rows: readonly KeptRow[]): KeptRow[] {
+function newestFirst(rows: readonly SavedRunRow[]): SavedRunRow[] {
   return rows.toSorted((a, b) => b.usedAt - a.usedAt);
 }
 
@@ -178,7 +190,7 @@ export interface RunStorage {
 }
 
 /** Returns the `RunStorage` that is backed by this browser's IndexedDB. */
-export function browserStorage(): RunStorage {
+export function createIndexedDbStorage(): RunStorage {
   const inStore = createDatabase('raft-playground', 'runs');
   const change = (work: (store: IDBObjectStore) => void): Promise<void> =>
     inStore('readwrite', (store) => {
@@ -213,21 +225,21 @@ export function browserStorage(): RunStorage {
 }
 
 /** How long to wait for a run's lock. After a reload, the previous page may still hold it for a moment. */
-const PATIENCE_MS = 1000;
+const LOCK_TIMEOUT_MS = 1000;
 
 /**
  * Locks a saved run, so that no other tab writes it until the lock is released or this tab closes. Resolves to the function that
  * releases it, or to null if another tab holds the lock.
  */
-export type Claim = (id: string) => Promise<(() => void) | null>;
+export type RunLocker = (id: string) => Promise<(() => void) | null>;
 
 /** Locks a saved run with the Web Locks API. In a browser without that API it always succeeds. */
-export const claimRun: Claim = (id) => {
+export const lockSavedRun: RunLocker = (id) => {
   if (!('locks' in navigator)) return Promise.resolve(() => undefined);
   return new Promise((resolve) => {
     const held = navigator.locks.request(
       `raft-playground.run.${id}`,
-      { signal: AbortSignal.timeout(PATIENCE_MS) },
+      { signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) },
       () => new Promise<void>((release) => resolve(release)),
     );
     held.catch(() => resolve(null));
@@ -235,38 +247,38 @@ export const claimRun: Claim = (id) => {
 };
 
 /** Tells other tabs that a saved run was renamed or pinned. An empty `change` means that the run was added or removed. */
-export interface KeptNews {
+export interface SavedRunNotification {
   readonly id: string;
-  readonly change: KeptChange;
+  readonly change: SavedRunEdit;
 }
 
 /** Sends and receives notifications about saved runs between this site's tabs. */
-export interface OtherTabs {
-  tell(news: KeptNews): void;
-  hear(listener: (news: KeptNews) => void): void;
+export interface TabBroadcast {
+  publish(notification: SavedRunNotification): void;
+  subscribe(listener: (notification: SavedRunNotification) => void): void;
 }
 
-const storage = deviceStorage('kept');
+const broadcastSlot = deviceStorage('kept');
 
 /**
  * Notifies other tabs through `localStorage` events. If that storage is unavailable, they see the changes when they next reload
  * the list.
  */
-export const otherTabs: OtherTabs = {
+export const tabBroadcast: TabBroadcast = {
   // Add a timestamp, because writing an identical value fires no storage event.
-  tell: (news) => void storage.write(JSON.stringify({ ...news, at: Date.now() })),
-  hear: (listener) =>
-    storage.hear((text) => {
-      const news = text === null ? null : readNews(text);
-      if (news !== null) listener(news);
+  publish: (notification) => void broadcastSlot.write(JSON.stringify({ ...notification, at: Date.now() })),
+  subscribe: (listener) =>
+    broadcastSlot.subscribe((text) => {
+      const notification = text === null ? null : parseNotification(text);
+      if (notification !== null) listener(notification);
     }),
 };
 
 /** Parses a notification from another tab. Null if it has the format of another version of the page. */
-function readNews(text: string): KeptNews | null {
-  const { id, change } = JSON.parse(text) as Partial<Record<keyof KeptNews, unknown>>;
+function parseNotification(text: string): SavedRunNotification | null {
+  const { id, change } = JSON.parse(text) as Partial<Record<keyof SavedRunNotification, unknown>>;
   if (typeof id !== 'string' || typeof change !== 'object' || change === null) return null;
-  const { name, pinned } = change as Partial<Record<keyof KeptChange, unknown>>;
+  const { name, pinned } = change as Partial<Record<keyof SavedRunEdit, unknown>>;
   return {
     id,
     change: { ...(typeof name === 'string' || name === null ? { name } : {}), ...(typeof pinned === 'boolean' ? { pinned } : {}) },

@@ -28,22 +28,22 @@ import type { SetupChange } from '../../contract/comparing.ts';
 import type { RefusalReason } from '../../contract/refused.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
 import type { LessonRunInfo, RunStory, HomeworkRunInfo } from '../../contract/frame.ts';
-import type { KeptView, LeftRun } from '../opening.ts';
-import { KEPT_VERSION } from './keptRow.ts';
+import type { SavedView, RunWithView } from '../opening.ts';
+import { SAVE_FORMAT_VERSION } from './keptRow.ts';
 
-const COUNT = { low: 0, high: Number.MAX_SAFE_INTEGER };
-const SELECTIONS: readonly string[] = ['node', 'message', 'entry', 'event', 'link'] satisfies Selection['kind'][];
+const NON_NEGATIVE_RANGE = { low: 0, high: Number.MAX_SAFE_INTEGER };
+const SELECTION_KINDS: readonly string[] = ['node', 'message', 'entry', 'event', 'link'] satisfies Selection['kind'][];
 
 /** Matches the start of a saved run's text. This tells it apart from a scenario document, which has no `run` key. */
-export const KEPT_HEAD = /^\{("version":\d+,)?"run":/;
+export const SAVED_RUN_PREFIX = /^\{("version":\d+,)?"run":/;
 
 /** Parses a saved run and its view settings. Returns the reason instead if the text is malformed or from a newer version. */
-export function readKept(text: string): LeftRun | RefusalReason {
+export function parseSavedRun(text: string): RunWithView | RefusalReason {
   try {
-    const whole = readFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
+    const root = readFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
     // The first version wrote no version number.
-    if (readOptional(whole.at('version'), 1, count) > KEPT_VERSION) return { kind: 'keptByNewer' };
-    return { run: readRun(whole.at('run')), view: readView(whole.at('view')) };
+    if (readOptional(root.at('version'), 1, count) > SAVE_FORMAT_VERSION) return { kind: 'keptByNewer' };
+    return { run: readRun(root.at('run')), view: readView(root.at('view')) };
   } catch (error) {
     if (error instanceof ScenarioError || error instanceof SyntaxError) return { kind: 'document', defect: `${error.message}.` };
     throw error;
@@ -112,7 +112,7 @@ function readStory(place: DocumentValue): RunStory {
     chapters: list(at('chapters'), readChapter),
     ending: readNullable(at('ending'), (ending) => {
       const { at: of } = readFields(ending, null);
-      return { saw: readNullable(of('saw'), text), try: list(of('try'), withText<NextRun>) };
+      return { saw: readNullable(of('saw'), text), try: list(of('try'), readObjectWithText<NextRun>) };
     }),
     violations: list(at('violations'), readViolation),
     end: moment(at('end')),
@@ -129,7 +129,7 @@ function readChapter(place: DocumentValue): Chapter {
     name: text(at('name')),
     until: moment(at('until')),
     text: list(at('text'), text),
-    look: list(at('look'), withText<StoryPointer>),
+    look: list(at('look'), readObjectWithText<StoryPointer>),
   };
 }
 
@@ -174,12 +174,12 @@ function readBeginning(place: DocumentValue): LessonRunInfo['begins'] {
   return { event: count(at('event')), commands: count(at('commands')), ...(has('time') ? { time: time(at('time')) } : {}) };
 }
 
-function readView(place: DocumentValue): KeptView {
+function readView(place: DocumentValue): SavedView {
   const { at } = readFields(place, null);
   return {
     selection: readNullable(at('selection'), (selection) => {
       const kind = text(readFields(selection, null).at('kind'));
-      return SELECTIONS.includes(kind) ? (selection.value as unknown as Selection) : null;
+      return SELECTION_KINDS.includes(kind) ? (selection.value as unknown as Selection) : null;
     }),
     speed: readNullable(at('speed'), speed),
     // Not validated further: the second cluster refuses to start with unknown settings, and the page says why.
@@ -188,7 +188,7 @@ function readView(place: DocumentValue): KeptView {
 }
 
 /** Reads a `StoryPointer` or `NextRun`, checking only its `text`. The scenario decoder validated the rest before the run was saved. */
-function withText<T extends StoryPointer | NextRun>(place: DocumentValue): T {
+function readObjectWithText<T extends StoryPointer | NextRun>(place: DocumentValue): T {
   text(readFields(place, null).at('text'));
   return place.value as unknown as T;
 }
@@ -207,11 +207,11 @@ function text(place: DocumentValue): string {
 }
 
 function count(place: DocumentValue): number {
-  return readInteger(place, 'a number', COUNT);
+  return readInteger(place, 'a number', NON_NEGATIVE_RANGE);
 }
 
 function time(place: DocumentValue): number {
-  return readNumber(place, 'a time', COUNT);
+  return readNumber(place, 'a time', NON_NEGATIVE_RANGE);
 }
 
 function speed(place: DocumentValue): number {

@@ -1,11 +1,11 @@
 /** A run gone through event by event: what the page would show of each moment, and beside it the state of the simulation itself. */
 import { startInlineRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
-import { bootCluster } from '../../../session/page/opening.ts';
+import { initialClusterState } from '../../../session/page/opening.ts';
 import { FrameBuilder } from '../../../session/engine/frameBuilder.ts';
 import { BranchHistory } from '../../../session/engine/history.ts';
 import { monitorSimulation } from '../../../session/engine/replay.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { mergeUpdate } from '../../../session/page/engineCluster.ts';
+import { mergeEngineUpdate } from '../../../session/page/engineCluster.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { MadeRun } from './runs.ts';
@@ -36,11 +36,11 @@ export function* momentsOf({ setup, commands, events }: MadeRun, wanted: (event:
     () => history,
     (event) => frames.noteEvent(event),
   );
-  let state = { ...bootCluster, setup };
+  let state = { ...initialClusterState, setup };
   do {
     if (!wanted(simulation.eventCount)) continue;
     const update = frames.buildUpdate(world, history, [history]);
-    state = { ...state, ...mergeUpdate(state, { ...update, events: null }) };
+    state = { ...state, ...mergeEngineUpdate(state, { ...update, events: null }) };
     yield { frame: state.frame, simulation };
   } while (simulation.eventCount < events && runOneEvent(simulation, host, Infinity));
 }

@@ -1,8 +1,8 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { PlaygroundDriver } from '../../../session/driving/drivingContract.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { createPageWith } from '../../../session/page/playgroundPage.ts';
-import { Bench } from '../../../session/page/bench.testkit.ts';
+import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
+import { FakeBrowser } from '../../../session/page/bench.testkit.ts';
 import { driverOf } from './driver.ts';
 
 let page: Page;
@@ -10,7 +10,7 @@ let driver: PlaygroundDriver;
 
 beforeEach(async () => {
   vi.stubGlobal('requestAnimationFrame', () => 0);
-  page = createPageWith(new Bench());
+  page = createPlaygroundPage(new FakeBrowser());
   driver = driverOf(page);
   const opened = driver.open({ nodes: 3, seed: 4 });
   await page.openScenario('{"version":1,"cluster":{"nodes":["S1"]}}', 'the first run');

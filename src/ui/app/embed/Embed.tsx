@@ -3,8 +3,8 @@
 import { lazy, type MouseEvent, Suspense, type SyntheticEvent, use, useMemo, useRef } from 'react';
 import type { Root } from 'react-dom/client';
 import type { Page } from '../../../session/contract/page.ts';
-import { browserPage } from '../../../session/page/browserPage.ts';
-import { firstRun } from '../../../session/page/opening.ts';
+import { createBrowserPage } from '../../../session/page/browserPage.ts';
+import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { Fetching, Late, lazyPart } from '../../components/lazyPart.tsx';
 import { Caption } from '../../features/stage/Caption.tsx';
 import { StageField } from '../../features/stage/StagePanel.tsx';
@@ -228,7 +228,7 @@ function Unopened({ why }: { why: string }) {
 // its cluster when somebody comes to see it, so that a page can have many. docs/embedding.md
 
 export async function startEmbed(root: Root): Promise<void> {
-  const page = browserPage();
+  const page = createBrowserPage();
   const words = await loadWords('first');
   const { wishes, defect } = wishesIn(location.search);
   page.setTheme(wishes.theme);
@@ -267,7 +267,7 @@ function inView(): Promise<void> {
 async function openRun(page: Page): Promise<string | null> {
   const { hash } = location;
   if (hash.length <= 1) {
-    await page.newRun(firstRun);
+    await page.newRun(firstVisitSetup);
     return null;
   }
   if (await openAddress(page, hash)) {

@@ -3,7 +3,7 @@
 import { CircleDot, Ellipsis, PanelBottom, PanelRight, X } from 'lucide-react';
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { StepUiNeeds } from '../../../session/lessons/practice.ts';
-import { firstRun } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, IconMenu } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
@@ -69,7 +69,7 @@ function ToldBar({ head, more }: { head: ToldHead; more: readonly MenuEntry[] })
           { label: calm.everything.label, shortcut: 'Shift E', run: toggleEverything },
         ]}
       />
-      <Button look="quiet" title={told.leaveTitle} onClick={() => void page.newRun(firstRun)}>
+      <Button look="quiet" title={told.leaveTitle} onClick={() => void page.newRun(firstVisitSetup)}>
         {told.leave}
         <X size={15} aria-hidden />
       </Button>
@@ -89,7 +89,7 @@ function PhoneBar({ more, side }: { more: readonly MenuEntry[]; side: string | n
         {side === null ? <CircleDot size={17} aria-hidden /> : <PanelBottom size={17} aria-hidden />}
       </Button>
       <MoreMenu own={more} />
-      <IconButton label={told.leave} onClick={() => void page.newRun(firstRun)}>
+      <IconButton label={told.leave} onClick={() => void page.newRun(firstVisitSetup)}>
         <X size={18} />
       </IconButton>
     </PlainBar>

@@ -5,7 +5,7 @@ import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from '
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import { showsLesson, showsStory } from '../../../session/facts/story/storyMoments.ts';
-import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
@@ -253,7 +253,7 @@ function useSpotlight({ title, text }: Slide, { entries }: PresenterWords): stri
 const WINDOW = 'raft-playground-notes';
 
 /** A name that no other tab has. The notes that are open go on when this one is loaded again. */
-const storage = visitStorage('notes');
+const storage = tabOnlyStorage('notes');
 function lineName(): string {
   const name = storage.read() ?? Math.random().toString(36).slice(2);
   storage.write(name);

@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from 'vitest';
 import { threeNodeSetup } from '../../../session/engine/page.testkit.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { createPageWith } from '../../../session/page/playgroundPage.ts';
-import { Bench, settled } from '../../../session/page/bench.testkit.ts';
+import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from '../../../session/page/bench.testkit.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { sendOn } from './useClient.ts';
 
-let bench: Bench;
+let bench: FakeBrowser;
 let page: Page;
 const frame = () => page.first.store.getState().frame;
 const asked = { op: 'propose', command: { set: ['x', '7'] } } as const;
@@ -18,12 +18,12 @@ async function playTo(time: number): Promise<void> {
   page.play();
   for (let i = 0; i < 500 && page.clock.now() < time; i += 1) await bench.frame(20);
   page.pause();
-  await settled();
+  await waitForEngines();
 }
 
 beforeEach(async () => {
-  bench = new Bench();
-  page = createPageWith(bench);
+  bench = new FakeBrowser();
+  page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);
   page.setSpeed(1);
   await playTo(400);
@@ -31,7 +31,7 @@ beforeEach(async () => {
 
 it('a refused request goes on to the leader that was named', async () => {
   void sendOn(page.first, follower(), asked, () => true);
-  await settled();
+  await waitForEngines();
   expect(sentTo()).toEqual([
     [follower(), 'refused'],
     [leader(), 'pending'],
@@ -41,7 +41,7 @@ it('a refused request goes on to the leader that was named', async () => {
 it('it doesn’t while nobody wants that, and no further than to who takes it', async () => {
   void sendOn(page.first, follower(), asked, () => false);
   void sendOn(page.first, leader(), asked, () => true);
-  await settled();
+  await waitForEngines();
   await playTo(700);
   expect(sentTo()).toEqual([
     [follower(), 'refused'],
@@ -52,7 +52,7 @@ it('it doesn’t while nobody wants that, and no further than to who takes it', 
 it('the same request twice is two requests, each sent on by itself', async () => {
   void sendOn(page.first, follower(), asked, () => true);
   void sendOn(page.first, follower(), asked, () => true);
-  await settled();
+  await waitForEngines();
   expect(sentTo()).toEqual([
     [follower(), 'refused'],
     [follower(), 'refused'],
@@ -63,7 +63,7 @@ it('the same request twice is two requests, each sent on by itself', async () =>
 
 it('looking at the past changes nothing: who goes back to before a request waits for it no more', async () => {
   page.first.seekEvent(frame().endEvents);
-  await settled();
+  await waitForEngines();
   // A leader that reaches nobody answers late.
   const cut = leader();
   await page.first.command({
@@ -77,11 +77,11 @@ it('looking at the past changes nothing: who goes back to before a request waits
   });
   const before = frame().eventCount;
   void sendOn(page.first, cut, asked, () => true);
-  await settled();
+  await waitForEngines();
   page.first.seekEvent(before - 1);
-  await settled();
+  await waitForEngines();
   page.seekEnd();
-  await settled();
+  await waitForEngines();
   await playTo(frame().time + 2000);
   expect(sentTo().filter(([to]) => to !== cut)).toEqual([]);
 });

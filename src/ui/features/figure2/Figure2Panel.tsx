@@ -16,7 +16,7 @@ import {
 } from '../../../session/facts/bookFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
-import { Latest } from '../../../session/page/channel/engineClient.ts';
+import { LatestOnlyQueue } from '../../../session/page/channel/engineClient.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { fires, type Firing, rulingOf } from '../../../trace/reasonRanks.ts';
@@ -158,7 +158,7 @@ function useEventWith(event: EventId | null, bug: string): TraceEvent | null | u
   const key = `${branch} ${event}`;
   const latest = useMemo(
     () =>
-      new Latest<{ readonly key: string; readonly event: EventId }, TraceEvent | null>(
+      new LatestOnlyQueue<{ readonly key: string; readonly event: EventId }, TraceEvent | null>(
         (asked) => cluster.eventWithBug(asked.event, bug),
         (asked, other) => {
           setTold({ key: asked.key, other });
@@ -167,7 +167,7 @@ function useEventWith(event: EventId | null, bug: string): TraceEvent | null | u
     [cluster, bug],
   );
   useEffect(() => {
-    if (event !== null && !playing) latest.want({ key, event });
+    if (event !== null && !playing) latest.submit({ key, event });
   }, [latest, key, event, playing]);
   return told?.key === key ? told.other : undefined;
 }

@@ -6,7 +6,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { type FuzzRunCounts, type FuzzCounterexample, type FuzzProgress, ZERO_RUN_COUNTS, addRunCounts } from '../../../fuzzer/huntFind.ts';
-import { isTrusted } from '../../../session/page/code/consent.ts';
+import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
 import { type AboutText, useIsStale } from '../../state/editor/staleness.ts';
@@ -93,7 +93,7 @@ class BackgroundHunt {
     this.#work.abort();
     this.#work = new AbortController();
     const code = this.#code;
-    if (code !== null && !document.hidden && isTrusted(code.text)) void this.#hunt(code, afterMs, this.#work.signal);
+    if (code !== null && !document.hidden && isCodeTrusted(code.text)) void this.#hunt(code, afterMs, this.#work.signal);
   }
 
   async #hunt(code: ClusterCode, afterMs: number, signal: AbortSignal): Promise<void> {

@@ -4,9 +4,9 @@ import { Pencil, Pin, PinOff, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { FailureReason } from '../../../session/contract/refused.ts';
-import { type Keeping, keepingOf } from '../../../session/page/storage/keeping.ts';
-import { KEPT_MOST, type KeptRow, sizeOf, type UnreadRow } from '../../../session/page/storage/keptRow.ts';
-import type { Removed } from '../../../session/page/storage/keptRuns.ts';
+import { type Autosaver, getAutosaver } from '../../../session/page/storage/keeping.ts';
+import { MAX_SAVED_RUNS_SIZE, type SavedRunRow, totalSizeOf, type UnreadableRow } from '../../../session/page/storage/keptRow.ts';
+import type { RemovedRun } from '../../../session/page/storage/keptRuns.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
@@ -19,20 +19,20 @@ import { daysAgo } from './librarySteps.ts';
 import styles from './Recent.module.css';
 
 /** Downloads a saved run as a file, which the page can open like a scenario. */
-async function saveKept(keeping: Keeping, id: string, name: string): Promise<void> {
-  const text = await keeping.runs.file(id);
+async function saveKept(keeping: Autosaver, id: string, name: string): Promise<void> {
+  const text = await keeping.runs.exportText(id);
   if (text !== null) saveScenario(text, scenarioFileName(name, 0));
 }
 
 /** Renders one saved run: its thumbnail, name and cursor position. */
-function RecentRow({ keeping, row, onDelete }: { keeping: Keeping; row: KeptRow; onDelete: () => void }) {
+function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedRunRow; onDelete: () => void }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
   const [renaming, setRenaming] = useState(false);
   const [failure, setFailure] = useState<FailureReason | 'gone' | null>(null);
   const opener = useRef<HTMLButtonElement>(null);
   const { id, pinned, picture, facts, usedAt, size, core } = row;
-  const isOpen = keeping.runs.store.getState().own === id;
+  const isOpen = keeping.runs.store.getState().currentRunId === id;
   const name = notices.runName(row);
   const open = async () => {
     if (isOpen) showOverRun(null);
@@ -40,7 +40,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Keeping; row: KeptRow;
   };
   const rename = (to: string | null) => {
     setRenaming(false);
-    if (to !== null) void keeping.change(id, { name: to.trim() === '' ? null : to.trim() });
+    if (to !== null) void keeping.edit(id, { name: to.trim() === '' ? null : to.trim() });
     // The input is removed during this task, so move the focus afterwards.
     queueMicrotask(() => opener.current?.focus());
   };
@@ -82,7 +82,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Keeping; row: KeptRow;
         <span className={styles.size}>{words.size(size)}</span>
       </p>
       <div className={styles.tools}>
-        <IconButton label={`${pinned ? words.unpin : words.pin} ${name}`} onClick={() => void keeping.change(id, { pinned: !pinned })}>
+        <IconButton label={`${pinned ? words.unpin : words.pin} ${name}`} onClick={() => void keeping.edit(id, { pinned: !pinned })}>
           {pinned ? <PinOff size={15} /> : <Pin size={15} />}
         </IconButton>
         <IconButton label={`${words.rename} ${name}`} shortcut="F2" onClick={() => setRenaming(true)}>
@@ -123,7 +123,15 @@ function NameField({ name, label, onDone }: { name: string; label: string; onDon
 }
 
 /** Renders a saved run that another version of the page wrote and this version can't read. */
-function UnreadRecentRow({ keeping, row: { id, title, newer }, onDelete }: { keeping: Keeping; row: UnreadRow; onDelete: () => void }) {
+function UnreadRecentRow({
+  keeping,
+  row: { id, title, newer },
+  onDelete,
+}: {
+  keeping: Autosaver;
+  row: UnreadableRow;
+  onDelete: () => void;
+}) {
   const { recent: words } = useLibraryWords();
   const name = title ?? words.unnamed;
   return (
@@ -148,21 +156,21 @@ function UnreadRecentRow({ keeping, row: { id, title, newer }, onDelete }: { kee
 const FIRST = 4;
 
 /** Returns the runs saved in this browser, most recently used first. Reloads them when the component mounts. */
-export function useKept(): { readonly keeping: Keeping; readonly rows: readonly KeptRow[] } {
-  const keeping = keepingOf(usePage());
+export function useKept(): { readonly keeping: Autosaver; readonly rows: readonly SavedRunRow[] } {
+  const keeping = getAutosaver(usePage());
   const rows = useStore(keeping.runs.store, (state) => state.rows);
   useEffect(() => void keeping.runs.refresh(), [keeping]);
   return { keeping, rows };
 }
 
 /** Renders the library's first section, the user's saved runs. A non-empty `query` filters them by name. */
-export function Recent({ keeping, rows, query }: { keeping: Keeping; rows: readonly KeptRow[]; query: string }) {
+export function Recent({ keeping, rows, query }: { keeping: Autosaver; rows: readonly SavedRunRow[]; query: string }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
   const refused = useStore(keeping.runs.store, (state) => state.refused);
   const unread = useStore(keeping.runs.store, (state) => state.unread);
   const [all, setAll] = useState(false);
-  const [deleted, setDeleted] = useState<{ readonly at: number; readonly name: string; readonly run: Removed } | null>(null);
+  const [deleted, setDeleted] = useState<{ readonly at: number; readonly name: string; readonly run: RemovedRun } | null>(null);
   const isFound = (name: string): boolean => name.toLowerCase().includes(query.toLowerCase());
   const found = rows.filter((row) => isFound(notices.runName(row)));
   const strange = unread.filter(({ title }) => isFound(title ?? words.unnamed));
@@ -188,7 +196,7 @@ export function Recent({ keeping, rows, query }: { keeping: Keeping; rows: reado
   if (deleted !== null) {
     const undo = () => {
       setDeleted(null);
-      void keeping.runs.putBack(deleted.run);
+      void keeping.runs.restore(deleted.run);
     };
     lines.splice(deleted.at, 0, <DeletedLine key="deleted" name={deleted.name} onUndo={undo} />);
   }
@@ -201,7 +209,7 @@ export function Recent({ keeping, rows, query }: { keeping: Keeping; rows: reado
       {refused === null && (
         <p className={styles.room}>
           {shown.length < found.length && <Button onClick={() => setAll(true)}>{words.all(found.length)}</Button>}
-          {words.room(sizeOf(rows), KEPT_MOST)}
+          {words.room(totalSizeOf(rows), MAX_SAVED_RUNS_SIZE)}
         </p>
       )}
     </section>

@@ -5,8 +5,8 @@ import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { bugZoo } from '../../../bugs/zoo.ts';
 import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
-import { failureOf } from '../../../session/page/channel/engineClient.ts';
-import { keepingOf } from '../../../session/page/storage/keeping.ts';
+import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
+import { getAutosaver } from '../../../session/page/storage/keeping.ts';
 import { BarWindow } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
@@ -212,7 +212,10 @@ export function NewRun({ onClose, basis }: { onClose: () => void; basis?: RunBas
   const [more, setMore] = useState(basis !== undefined);
   const [beginning, setBeginning] = useState<RunBasis | ''>(kept === null ? (basis ?? 'defaults') : '');
   const [form, setForm] = useState(() => kept ?? formFrom(basis ?? 'defaults', cluster.store.getState().setup));
-  const stays = useStore(keepingOf(page).runs.store, ({ own, rows, refused }) => refused === null && rows.some(({ id }) => id === own));
+  const stays = useStore(
+    getAutosaver(page).runs.store,
+    ({ currentRunId, rows, refused }) => refused === null && rows.some(({ id }) => id === currentRunId),
+  );
   const beginFrom = (chosen: RunBasis) => {
     setBeginning(chosen);
     setForm(formFrom(chosen, cluster.store.getState().setup));
@@ -231,7 +234,7 @@ export function NewRun({ onClose, basis }: { onClose: () => void; basis?: RunBas
       .newRun(checked.setup)
       .then(() => lab && showTab('right', 'console'))
       .catch((error: unknown) => {
-        page.notify('bad', run.notStarted(failureOf(error)));
+        page.notify('bad', run.notStarted(errorToFailure(error)));
       });
   };
   const broken = checked.errors.length;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstRun } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { defaultOptions } from '../../../trace/run.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import { draftOf } from '../../state/formDrafts.ts';
@@ -34,7 +34,7 @@ test('a new run begins from the defaults whatever run is at hand, or like that o
     englishWords,
   );
   if (setup === null) throw new Error('the form is good');
-  expect(formFrom('defaults', setup)).toEqual(formOfSetup(firstRun));
+  expect(formFrom('defaults', setup)).toEqual(formOfSetup(firstVisitSetup));
   expect(formFrom('present', setup)).toEqual({ ...formOfSetup(setup), bugs: [] });
 });
 
@@ -105,6 +105,6 @@ test('every preset is valid without a warning, and is recognised again', () => {
     expect(validateRunForm(form, englishWords)).toMatchObject({ errors: [], warnings: [] });
     expect(presetOf(form)).toBe(preset);
   }
-  expect(presetOf(formOfSetup(firstRun))?.name).toBe('playground');
+  expect(presetOf(formOfSetup(firstVisitSetup))?.name).toBe('playground');
   expect(presetOf({ ...good, heartbeat: '51' })).toBeNull();
 });

@@ -1,7 +1,7 @@
 // Defines the New run form, its timing presets, and its validation into a run setup. Fields hold strings and booleans, so that
 // half-typed numbers can be represented.
 
-import { firstRun } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { freshCluster, type RunSetup } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import {
@@ -48,7 +48,7 @@ export type RunBasis = 'defaults' | 'present';
 
 /** Returns the initial form. Bugs always start disabled, so that nobody carries one into a new run unawares. */
 export function formFrom(beginning: RunBasis, present: RunSetup): RunForm {
-  return { ...formOfSetup(beginning === 'present' ? present : firstRun), bugs: [] };
+  return { ...formOfSetup(beginning === 'present' ? present : firstVisitSetup), bugs: [] };
 }
 
 /** Returns the form filled in with a run's settings. The run's history isn't carried over. */
@@ -75,7 +75,7 @@ export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm
  */
 export function changedSettings(form: RunForm): number {
   const settings = ({ options, ...rest }: RunForm): Record<string, unknown> => ({ ...rest, ...options, size: null });
-  const usual = settings(formOfSetup(firstRun));
+  const usual = settings(formOfSetup(firstVisitSetup));
   return Object.entries(settings(form)).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name])).length;
 }
 

@@ -1,7 +1,7 @@
 /** Opens files and pasted text, and exports the current run as a file or to the clipboard. Nothing leaves the user's machine. */
 import { useMemo } from 'react';
 import { escapeAndTruncate } from '../../../base/quote.ts';
-import { CancelledError, failureOf } from '../../../session/page/channel/engineClient.ts';
+import { CancelledError, errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
@@ -26,7 +26,7 @@ async function openText(page: Page, words: FileWords, name: string, size: number
   try {
     await page.openScenario(await text(), name);
   } catch (error) {
-    page.notify('bad', words.notOpened(name, failureOf(error)));
+    page.notify('bad', words.notOpened(name, errorToFailure(error)));
   }
 }
 
@@ -61,7 +61,7 @@ async function exported(page: Page, cluster: Cluster, words: FileWords): Promise
     return await cluster.exportScenario();
   } catch (error) {
     if (error instanceof CancelledError) page.notify('info', words.cancelled);
-    else page.notify('bad', words.notExported(failureOf(error)));
+    else page.notify('bad', words.notExported(errorToFailure(error)));
     return null;
   }
 }

@@ -3,7 +3,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import type { Page } from '../../../session/contract/page.ts';
-import { firstRun } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/opening.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Fetching, lazyPart } from '../../components/lazyPart.tsx';
@@ -34,7 +34,7 @@ async function takeWay(page: Page, words: FirstWords, way: InvitationWay): Promi
 /** The run at hand, if nothing has happened in it yet; else a new one. */
 async function atBeginning(page: Page): Promise<void> {
   const { story, frame } = page.first.store.getState();
-  if (story !== null || frame.endEvents > 0) await page.newRun(firstRun);
+  if (story !== null || frame.endEvents > 0) await page.newRun(firstVisitSetup);
 }
 
 /** Before anything has happened, for who is here for the first time. */

@@ -1,6 +1,6 @@
 // What the browser keeps with an entry of its history, beyond a reload.
 
-import type { Source } from '../../../session/page/opening.ts';
+import type { InitialRunSource } from '../../../session/page/opening.ts';
 
 /** The pages that can be on show in place of the run; what each shows is in ui/app/OverRunPage.tsx. */
 const inPlaceOfRun = ['library', 'course', 'foreign', 'homework', 'numbers'] as const;
@@ -31,10 +31,10 @@ export const entryAtFirst = typeof history === 'undefined' ? null : entryOf(hist
 
 // The page's address as a place where somebody left a run. What reads it comes only when there is something to read.
 
-export const address: Source = async (page) => {
+export const address: InitialRunSource = async (page) => {
   const { hash } = location;
   return hash.length > 1 && (await import('./openAddress.ts')).openAddress(page, hash);
 };
 
 /** An address that this tab has opened before is reloaded: what was done since is worth more. */
-export const newAddress: Source = (page) => (entryAtFirst === null ? address(page) : Promise.resolve(false));
+export const newAddress: InitialRunSource = (page) => (entryAtFirst === null ? address(page) : Promise.resolve(false));

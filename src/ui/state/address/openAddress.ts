@@ -1,10 +1,10 @@
 /** Opens what an address names: a run that comes with the page, or one that is written in the address itself. */
-import { failureOf } from '../../../session/page/channel/engineClient.ts';
+import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { type LinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { isLinkHash, linkKindOf, readRunLink } from '../../../session/links/link.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { showView } from '../../../session/page/opening.ts';
+import { restoreView } from '../../../session/page/opening.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords } from '../../../i18n/catalogue.ts';
@@ -71,12 +71,12 @@ async function openLink(page: Page, hash: string): Promise<boolean> {
       page.notify('bad', words.notOpened(failure));
       return false;
     }
-    if (link.view !== null) await showView(page, link.view);
+    if (link.view !== null) await restoreView(page, link.view);
     if (typeof link.view?.panel === 'string') showTab('right', link.view.panel);
     tellWhetherSame(page, link, words);
     return true;
   } catch (error) {
-    page.notify('bad', error instanceof LinkError ? words.trouble(error.reason) : words.notOpened(failureOf(error)));
+    page.notify('bad', error instanceof LinkError ? words.trouble(error.reason) : words.notOpened(errorToFailure(error)));
     return false;
   }
 }

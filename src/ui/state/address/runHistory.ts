@@ -4,7 +4,7 @@
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { type LeftRun, openLeft, runOnShow } from '../../../session/page/opening.ts';
+import { type RunWithView, openRunWithView, captureRunWithView } from '../../../session/page/opening.ts';
 import { loadWords } from '../language.tsx';
 import { present, roomStore } from '../roomStore.ts';
 import { openDialog, showOverRun, uiStore } from '../uiStore.ts';
@@ -18,7 +18,7 @@ const LEFT_MOST = 20;
 export class RunHistory {
   readonly #page: Page;
   /** Runs that were left, by their name in the history; the one left last is the last. */
-  readonly #left = new Map<string, LeftRun>();
+  readonly #left = new Map<string, RunWithView>();
   /** Of what is on show, and its part of the address from the `#` on. */
   #entry: HistoryEntry;
   #hash = '';
@@ -58,7 +58,7 @@ export class RunHistory {
   }
 
   #keep(): void {
-    const left = runOnShow(this.#page);
+    const left = captureRunWithView(this.#page);
     if (left === null || this.#lent) return;
     this.#left.delete(this.#entry.run);
     this.#left.set(this.#entry.run, left);
@@ -169,7 +169,7 @@ export class RunHistory {
       if (!isNamed) this.#page.notify('info', (await loadWords('asked')).share.gone);
       return isNamed && openAddress(this.#page, hash);
     }
-    const failure = await openLeft(this.#page, left);
+    const failure = await openRunWithView(this.#page, left);
     if (failure !== null) this.#page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
     return failure === null;
   }

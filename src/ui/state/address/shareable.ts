@@ -5,7 +5,7 @@ import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import { writeRunLink } from '../../../session/links/link.ts';
 import { type LinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
-import { viewOf } from '../../../session/page/opening.ts';
+import { captureView } from '../../../session/page/opening.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { deskAddress, deskStore } from '../editor/desk.ts';
@@ -119,7 +119,7 @@ export function linkOf(page: Page, { branches, moment, view }: LinkParts): LinkC
   return {
     run: { ...run, story: null, ...(branches ? {} : { branches: alone, branch: 0 }), ...(moment ? {} : { events: 0, time: 0 }) },
     made: { core: RUN_VERSION, seen: moment ? fingerprintRun(frame, events) : null },
-    view: view ? { ...viewOf(page), panel: panelOnShow() } : null,
+    view: view ? { ...captureView(page), panel: panelOnShow() } : null,
     told: offeredOnShow({ story }),
   };
 }

@@ -25,7 +25,7 @@ class Device {
         if (key === 'text') for (const each of this.#listeners) if (each.tab !== tab) each.hear(text);
         return true;
       },
-      hear: (hear) => void (asleep || this.#listeners.push({ tab, hear })),
+      subscribe: (hear) => void (asleep || this.#listeners.push({ tab, hear })),
     });
     const spare = { read: () => session?.get('text') ?? null, write: (text: string) => session?.set('text', text) !== undefined };
     return new KeptText(START, { text: place('text'), versions: place('versions'), ran: place('ran'), spare }, () => (this.now += 1));

@@ -4,7 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
-import { deviceStorage, type SharedTextStorage, type TextStorage, visitStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { deviceStorage, type SharedTextStorage, type TextStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { fieldsIn } from '../shared.ts';
 
 /** The name of free play's text. */
@@ -70,7 +70,7 @@ export class KeptText {
       versions: versionsIn(places.versions.read()),
       saved: spare === null ? 'device' : 'tab',
     }));
-    places.text.hear((kept) => this.#hear(kept));
+    places.text.subscribe((kept) => this.#hear(kept));
   }
 
   /** What it says for as long as nobody has written in it. */
@@ -178,7 +178,7 @@ export function keptText(name: string, start: string): KeptText {
       text: deviceStorage(`text.${name}`),
       versions: deviceStorage(`versions.${name}`),
       ran: deviceStorage(`ran.${name}`),
-      spare: visitStorage(`text.${name}`),
+      spare: tabOnlyStorage(`text.${name}`),
     });
   texts.set(name, kept);
   return kept;

@@ -14,7 +14,7 @@ import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/
 import { linkKindOf } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { isStopped } from '../../../session/page/code/consent.ts';
+import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { deskStore, goToLine, openText, showRail, type TextToOpen } from './desk.ts';
 import { keptText } from './keptTexts.ts';
@@ -75,14 +75,14 @@ async function openWithCluster(page: Page, toOpen: TextToOpen, writes: readonly 
   showRail(railAt(toOpen.place));
   const { text: now } = kept.store.getState();
   // Somebody may have left in the middle of a line.
-  const text = now === toOpen.start || (await check(now, undefined)).runs || isStopped(now) ? now : toOpen.start;
+  const text = now === toOpen.start || (await check(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
   // A second click on Next may have opened another text during the check.
   if (deskStore.getState().open?.kept !== kept) return false;
   kept.runs(text);
   followTests(page);
   const shows = async (each: string): Promise<boolean> => showRun(page, await workingRun(each));
   // Whoever won't run a text that crashed a tab still gets the editor, to fix it.
-  if (!(await shows(text)) && !(isStopped(text) && text !== toOpen.start && (await shows(toOpen.start)))) return false;
+  if (!(await shows(text)) && !(hasCodeCrashedTab(text) && text !== toOpen.start && (await shows(toOpen.start)))) return false;
   page.play();
   const [[from, to] = [1, 1]] = declarationLineRanges(now, writes);
   goToLine(Math.max(from, to - 1));

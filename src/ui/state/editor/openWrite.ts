@@ -5,8 +5,8 @@ import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { readFileText, normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { isStopped, isTrusted, trustCode } from '../../../session/page/code/consent.ts';
-import { firstRun } from '../../../session/page/opening.ts';
+import { hasCodeCrashedTab, isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
+import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { loadWords } from '../language.tsx';
 import { saveText } from '../files.ts';
 import { showOverRun, showTab } from '../uiStore.ts';
@@ -42,12 +42,12 @@ async function openRun(page: Page, toOpen: TextToOpen): Promise<boolean> {
   const kept = openText(toOpen);
   const { text: now, versions } = kept.store.getState();
   // Somebody may have left in the middle of a line.
-  const earlier = versions.find((version) => version.ran && isTrusted(version.text))?.text ?? WHOLE_RAFT;
-  const text = now === WHOLE_RAFT || (await check(now, undefined)).runs || isStopped(now) ? now : earlier;
+  const earlier = versions.find((version) => version.ran && isCodeTrusted(version.text))?.text ?? WHOLE_RAFT;
+  const text = now === WHOLE_RAFT || (await check(now, undefined)).runs || hasCodeCrashedTab(now) ? now : earlier;
   for (const each of new Set([text, WHOLE_RAFT])) {
     trustCode(each);
     kept.runs(each);
-    if (await page.newRun({ ...firstRun, cluster: { ...firstRun.cluster, code: { text: each } } })) {
+    if (await page.newRun({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text: each } } })) {
       page.play();
       return true;
     }
@@ -62,7 +62,7 @@ export async function openWriteAt(page: Page, place: string | null): Promise<boo
 
 /** Back to the run from which somebody came, or to a new one. Their text stays where it is. */
 export async function leaveWrite(page: Page): Promise<void> {
-  if (left === null || (await page.openSavedRun(left)) !== null) await page.newRun(firstRun);
+  if (left === null || (await page.openSavedRun(left)) !== null) await page.newRun(firstVisitSetup);
 }
 
 /** The open text becomes the reader's own Raft. What that was stays as a version. */

@@ -16,7 +16,7 @@ import {
 } from '../../../session/homework/codeHomework.ts';
 import { linkKindOf } from '../../../session/links/link.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { isTrusted } from '../../../session/page/code/consent.ts';
+import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import { deskStore, markLines, setFailedTest } from './desk.ts';
 import { keptTestStore } from './keptTests.ts';
@@ -168,7 +168,8 @@ class TestFollower {
     const { open, rail } = deskStore.getState();
     const { checked } = writingStore.getState();
     const { code } = this.#page.first.store.getState().setup.cluster;
-    if (open === null || code === undefined || code.rule !== undefined || checked?.runs !== true || !isTrusted(checked.text)) return null;
+    if (open === null || code === undefined || code.rule !== undefined || checked?.runs !== true || !isCodeTrusted(checked.text))
+      return null;
     const stage = stageAt(open.place);
     const isOne = coursePlaceOf(open.place) !== null && usesMixedCluster(stage);
     return {

@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { RuleExampleRun, RuleVerdict } from '../../../grader/rules/judgeRule.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { isTrusted, trustCode } from '../../../session/page/code/consent.ts';
+import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import { deskStore, setFailedTest } from './desk.ts';
 import { type AboutText, useIsStale } from './staleness.ts';
@@ -87,7 +87,7 @@ class RuleFollower {
         shown = verdict.scene.name;
       };
       trustCode(text);
-      if (!isTrusted(text)) return hear({ is: 'stuck' });
+      if (!isCodeTrusted(text)) return hear({ is: 'stuck' });
       const request = { rule: place.exercise.rule, text, shown: ruleStore.getState().scene?.name ?? null };
       void startJob('rule', request, { signal, onProgress: hear }).then((end) =>
         end.is === 'cancelled' || signal.aborted ? resolve(false) : hear(end.is === 'done' ? end.result : { is: 'stuck' }),

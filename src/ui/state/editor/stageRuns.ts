@@ -2,7 +2,7 @@
 import type { Page } from '../../../session/contract/page.ts';
 import { emptyStory } from '../../../session/facts/story/untold.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
-import { firstRun } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { defaultClient } from '../../../trace/client.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';
@@ -91,8 +91,8 @@ export function clusterAtWork(title: string, code: ClusterCode, first: string, t
     { type: 'startClient', client: 'C1', settings: defaultClient },
     { type: 'campaign', node: first },
   ];
-  const options = { ...firstRun.cluster.options, snapshotThreshold: takesSnapshots ? 4 : null };
+  const options = { ...firstVisitSetup.cluster.options, snapshotThreshold: takesSnapshots ? 4 : null };
   const commands = given.map((command, afterEvents) => ({ time: 0, afterEvents, command }));
-  const run: Run = { ...firstRun, version: RUN_VERSION, cluster: { ...firstRun.cluster, options, code }, commands };
+  const run: Run = { ...firstVisitSetup, version: RUN_VERSION, cluster: { ...firstVisitSetup.cluster, options, code }, commands };
   return { title, run, event: commands.length };
 }

@@ -5,8 +5,8 @@ import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { isTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
-import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { isCodeTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
+import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import { changedLines, type CodeSlip } from '../../../trace/code.ts';
 import type { EventId } from '../../../trace/names.ts';
@@ -75,7 +75,7 @@ export function textOfRun(page: Page, node: NodeId | null = null, event: EventId
 }
 
 /** Over a reload a tab has the text and the rail that it had. */
-const remembered = visitStorage('desk');
+const remembered = tabOnlyStorage('desk');
 
 function lastDesk(): { readonly text: TextToOpen; readonly rail: string | null } | null {
   try {
@@ -202,7 +202,7 @@ class Writing {
 export async function check(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CheckedText> {
   await openTabs.ready;
   trustCode(text);
-  const end = isTrusted(text) ? await startJob('checkCode', { text, rule }, signal && { signal }) : null;
+  const end = isCodeTrusted(text) ? await startJob('checkCode', { text, rule }, signal && { signal }) : null;
   return end?.is === 'done' ? { text, ...end.result } : { text, runs: false, slips: [], stuck: true };
 }
 

@@ -9,7 +9,7 @@ import { isJunkFile, unpackArchives } from '../../../session/importedLogs/archiv
 import { decodeBytes, decodeFileBytes } from '../../../session/importedLogs/decodeBytes.ts';
 import type { LogRange } from '../../../session/importedLogs/fileRanges.ts';
 import { type LogFormatChoice, type LogImportRequest, importLogsInWorker } from '../../../session/importedLogs/logReader.ts';
-import { deviceStorage, visitStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { deviceStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { chooseFiles } from '../files.ts';
 import { loadWords } from '../language.tsx';
 import { openDialog, showOverRun, uiStore } from '../uiStore.ts';
@@ -22,8 +22,8 @@ const SIZE_MOST = 100_000_000;
 /** Bytes of what is left of them: browsers give a site five million characters. */
 const ROOM = 3_500_000;
 
-const storage = visitStorage('logs');
-const placeStorage = visitStorage('logs-place');
+const storage = tabOnlyStorage('logs');
+const placeStorage = tabOnlyStorage('logs-place');
 
 /** Written and read by the same page. */
 interface KeptLogs extends Omit<LogImportRequest, 'files'> {

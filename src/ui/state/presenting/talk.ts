@@ -8,7 +8,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story/storyMoments.ts';
 import { conditionContextOf } from '../../../session/lessons/holds.ts';
 import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
-import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { entryAtFirst } from '../address/historyEntry.ts';
 import { loadWords } from '../language.tsx';
 import {
@@ -105,7 +105,7 @@ interface KeptTalk {
   readonly minutes: number | null;
 }
 
-const storage = visitStorage('talk');
+const storage = tabOnlyStorage('talk');
 let goesOn = entryAtFirst?.shows === 'room' ? keptTalk() : null;
 
 export const talkStore = createStore<TalkState>(() => {
