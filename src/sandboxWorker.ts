@@ -16,7 +16,7 @@ import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './sessio
 import { Engine } from './session/engine/engine.ts';
 import { createUserCodeHandler } from './session/engine/handlerRun.ts';
 import { createRequestHandler } from './session/engine/handle.ts';
-import { type JobOrder, jobTable, serveJobs } from './session/sandbox/jobTable.ts';
+import { type JobRequest, jobTable, createJobHandler } from './session/sandbox/jobTable.ts';
 import { runProbeWorkload, createSlowWorkerCheck } from './hosts/worker/probe.ts';
 import { englishReasonFormatter } from './i18n/en/steps.ts';
 
@@ -98,12 +98,12 @@ function serveAsEngine(port: MessagePort): void {
 
 function serveAsJobRunner(port: MessagePort): void {
   const signalAlive = enableUserCode(port);
-  const handleOrder = serveJobs(jobTable, {
-    say: (report) => port.postMessage(report),
+  const handleOrder = createJobHandler(jobTable, {
+    postReport: (report) => port.postMessage(report),
     now,
-    breathe: () => (signalAlive(), yieldToEventLoop()),
+    yieldToEventLoop: () => (signalAlive(), yieldToEventLoop()),
   });
-  port.onmessage = ({ data }: MessageEvent<JobOrder>) => handleOrder(data);
+  port.onmessage = ({ data }: MessageEvent<JobRequest>) => handleOrder(data);
 }
 
 function serveAsGradingSide(role: 'answer' | 'grader', port: MessagePort): void {

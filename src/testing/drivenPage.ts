@@ -12,17 +12,17 @@ import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
 import { FakeBrowser, FakeEngineWorker } from '../session/page/bench.testkit.ts';
-import type { StartThread } from '../session/sandbox/sandboxThread.ts';
+import type { SandboxThreadFactory } from '../session/sandbox/sandboxThread.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { driverOf } from '../ui/app/driving/driver.ts';
 import { englishReasonFormatter } from '../i18n/en/steps.ts';
 
 const englishLine = (): FakeEngineWorker => Object.assign(new FakeEngineWorker(), { wording: englishReasonFormatter });
 
-const sandboxThread: StartThread = (_role, { hear }) => {
+const sandboxThread: SandboxThreadFactory = (_role, { onMessage }) => {
   const line = englishLine();
-  line.onReply(hear);
-  return { send: (message) => line.send(message as Parameters<FakeEngineWorker['send']>[0]), end: () => line.close() };
+  line.onReply(onMessage);
+  return { send: (message) => line.send(message as Parameters<FakeEngineWorker['send']>[0]), terminate: () => line.close() };
 };
 
 export async function drivenPage(): Promise<{ readonly page: Page; readonly driver: PlaygroundDriver }> {

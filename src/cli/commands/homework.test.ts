@@ -55,7 +55,7 @@ async function verdicts(stage: CoursePart, codes: Record<string, string>): Promi
 const electing = (code: string): string => editReferenceRaft('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`);
 
 /** Threads that die at once, so that no process is needed. */
-const dying: GradingOptions['start'] = (_role, listener) => ({ send: () => listener.died({ is: 'stuck' }), end: () => undefined });
+const dying: GradingOptions['start'] = (_role, listener) => ({ send: () => listener.onDeath({ is: 'stuck' }), terminate: () => undefined });
 
 it('numbers the rows of runs as the file does, and suspects nobody for one action at the start', async () => {
   const task = await makeTask();

@@ -20,7 +20,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../session/driving/testText.ts';
 import { counterexampleToLink } from '../../session/links/findExports.ts';
-import { codeLens } from '../../session/sandbox/huntJob.ts';
+import { createBlameContext } from '../../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
 import { huntTableHead, huntTableRow, timeHunts } from '../bench/huntBench.ts';
@@ -117,7 +117,7 @@ function huntSeeds(
   const isZoo = target.code === undefined && target.setup === undefined && target.bugs?.length !== 0;
   const totals = { runs: 0, events: 0, incomplete: 0, unreproduced: 0 };
   for (const seed of seedsIn(seeds)) {
-    const { counterexample, ...done } = runWithProgress(runFuzzer(target, seed, budget, codeLens()), terminal, (progress) =>
+    const { counterexample, ...done } = runWithProgress(runFuzzer(target, seed, budget, createBlameContext()), terminal, (progress) =>
       progressLine(seed, progress),
     );
     if (counterexample !== null) {

@@ -29,8 +29,8 @@ async function run(args: string[], more: Partial<TestContext> = {}): Promise<{ c
     patienceMs: 120_000,
     // A process takes a second to load the sources, so only the tests that need one start it.
     start: (_role, listener) => ({
-      send: (order) => void testFile(order as FileTestRequest, (said) => listener.hear(said)),
-      end: () => undefined,
+      send: (order) => void testFile(order as FileTestRequest, (said) => listener.onMessage(said)),
+      terminate: () => undefined,
     }),
     ...more,
   });

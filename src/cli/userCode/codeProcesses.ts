@@ -1,7 +1,7 @@
 /** Starts the child processes in which somebody's code is tested or graded. Code that fills the memory or never returns ends only its own. */
 import { fork } from 'node:child_process';
 import type { GradingThreadRole } from '../../session/homework/codeGrading.ts';
-import type { SandboxThread, ThreadListener } from '../../session/sandbox/sandboxThread.ts';
+import type { SandboxThread, SandboxListener } from '../../session/sandbox/sandboxThread.ts';
 import { childEntry } from '../io/packageFolder.ts';
 
 export const HEAP_LIMIT_MB = 512;
@@ -14,7 +14,10 @@ const FULL = /out of memory|invalid size error|invalid (array|table) (length|siz
 export const OUT_OF_MEMORY = 'out of memory';
 
 /** If the process runs out of memory, `died` gets the error `OUT_OF_MEMORY`. */
-export function startCodeProcess(role: GradingThreadRole | 'test', listener: Pick<ThreadListener, 'hear' | 'died'>): SandboxThread {
+export function startCodeProcess(
+  role: GradingThreadRole | 'test',
+  listener: Pick<SandboxListener, 'onMessage' | 'onDeath'>,
+): SandboxThread {
   const { path, execArgv } = childEntry('userCode/codeProcess.ts');
   const child = fork(path, [role, String(PROCESS_LIMIT_BYTES)], {
     execArgv: [...execArgv, `--max-old-space-size=${HEAP_LIMIT_MB}`],
@@ -30,18 +33,18 @@ export function startCodeProcess(role: GradingThreadRole | 'test', listener: Pic
   const die = (error: string): void => {
     if (isOver) return;
     end();
-    listener.died({ is: 'failed', error });
+    listener.onDeath({ is: 'failed', error });
   };
   child.stderr?.setEncoding('utf8').on('data', (text: string) => {
     errors = (errors + text).slice(-4000);
     if (FULL.test(errors)) die(OUT_OF_MEMORY);
   });
-  child.on('message', (message) => isOver || listener.hear(message));
+  child.on('message', (message) => isOver || listener.onMessage(message));
   child.on('error', ({ message }) => die(message));
   child.on('close', (code, signal) => {
     const cause = /^\w*Error\b.*/m.exec(errors)?.[0];
     die(`Its process ended with ${signal === null ? `exit code ${code}` : `signal ${signal}`}.${cause === undefined ? '' : ` ${cause}`}`);
   });
   // If the process is gone, its end says why.
-  return { send: (order) => void child.send({ order }, () => undefined), end };
+  return { send: (order) => void child.send({ order }, () => undefined), terminate: end };
 }

@@ -22,19 +22,19 @@ export async function testInChildProcess(
     const end = (message: FileTestMessage | null): void => {
       clearTimeout(silence);
       clearProgress();
-      child.end();
+      child.terminate();
       resolve(message);
     };
     const giveUp = (says: string): void => end({ is: 'gaveUp', problem: { line: null, says } });
     const child = start('test', {
-      hear(received) {
+      onMessage(received) {
         const message = received as FileTestMessage;
         if (message.is === 'done' || message.is === 'gaveUp') return end(message);
         clearTimeout(silence);
         silence = setTimeout(() => giveUp(stuckMessage(patienceMs)), patienceMs);
         return message.is === 'print' ? print(message.text) : progress(testProgressLine(message.finished));
       },
-      died(death) {
+      onDeath(death) {
         const error = death.is === 'failed' ? death.error : '';
         giveUp(error === OUT_OF_MEMORY ? OUT_OF_MEMORY_MESSAGE : `The tests couldn’t be finished. ${error}`);
       },

@@ -11,7 +11,7 @@
  */
 import type { SubmissionThreadMessage, GraderThreadMessage, GraderReport } from '../../grader/grading/gradingProtocol.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
-import type { SandboxThread, ThreadListener } from '../sandbox/sandboxThread.ts';
+import type { SandboxThread, SandboxListener } from '../sandbox/sandboxThread.ts';
 import { type CodeGrade, INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { type CodeTask, gradingRequestForTask, summarizeTestVerdicts } from './codeHomework.ts';
 
@@ -25,7 +25,7 @@ export type GradingThreadRole = 'answer' | 'grader';
 
 export interface GradingOptions {
   /** Starts a thread, which must reply to each message with `{ reply }` or `{ error }`. */
-  readonly start: (role: GradingThreadRole, listener: ThreadListener) => SandboxThread;
+  readonly start: (role: GradingThreadRole, listener: SandboxListener) => SandboxThread;
   readonly seed: number;
   /** How many ms a thread may take for one batch in the first attempt. */
   readonly patienceMs?: number | undefined;
@@ -75,7 +75,7 @@ function attemptGrading(
     const connect = (role: GradingThreadRole): ((order: unknown) => Promise<unknown>) => {
       let pending: { readonly settle: (reply: unknown) => void; readonly cancel: () => void } | null = null;
       const thread = start(role, {
-        hear(message) {
+        onMessage(message) {
           const { reply, error } = message as { reply?: unknown; error?: unknown };
           if (pending === null || error !== undefined) return fail(error ?? 'A thread sent what nobody had asked for.');
           pending.cancel();
@@ -83,17 +83,17 @@ function attemptGrading(
           pending = null;
           return undefined;
         },
-        died(death) {
+        onDeath(death) {
           if (death.is === 'stuck') end({ kind: 'stuck' });
           else if (role === 'answer' && /out of memory/i.test(death.error)) end({ kind: 'outOfMemory' });
           else fail(death.error);
         },
         // Disables the thread's own watchdog, which allows only a few seconds. The deadlines in this function replace it.
-        owes: () => false,
+        isReplyPending: () => false,
       });
       cleanUps.push(() => {
         pending?.cancel();
-        thread.end();
+        thread.terminate();
       });
       return (order) =>
         new Promise((settle) => {

@@ -7,7 +7,7 @@ import { formatErrorWithStack } from '../../base/assert.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { gradeRule, type RuleGradeRequest } from '../../grader/rules/judgeRule.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
-import { findAgainJob, huntJob } from './huntJob.ts';
+import { runRecheckJob, runFuzzJob } from './huntJob.ts';
 import { checkUserCode } from '../../userCode/runCode.ts';
 
 /**
@@ -29,8 +29,8 @@ export const jobTable = {
     return checkUserCode(text, rule);
   },
   judge: (request: GradeRequest) => gradeUserCode(request),
-  hunt: huntJob,
-  findAgain: findAgainJob,
+  hunt: runFuzzJob,
+  findAgain: runRecheckJob,
   rule: (request: RuleGradeRequest) => gradeRule(request),
 } satisfies Readonly<Record<string, SandboxJob>>;
 
@@ -41,7 +41,7 @@ export type JobProgress<Name extends JobName> = PartsOf<(typeof jobTable)[Name]>
 export type JobResult<Name extends JobName> = PartsOf<(typeof jobTable)[Name]>[2];
 
 /** A message from the page that starts a job, or cancels the current one. A worker runs one job at a time. */
-export type JobOrder = { readonly job: string; readonly input: unknown } | { readonly cancel: true };
+export type JobRequest = { readonly job: string; readonly input: unknown } | { readonly cancel: true };
 
 /** A message from the worker about its current job. Every kind except `progress` ends the job. */
 export type JobReport =
@@ -54,45 +54,48 @@ export type JobReport =
  * The services that the job runner needs from its worker. `yieldToEventLoop` lets a cancel message arrive, and also tells the
  * page that the worker is alive.
  */
-export interface JobThread {
-  readonly say: (report: JobReport) => void;
+export interface JobWorkerContext {
+  readonly postReport: (report: JobReport) => void;
   readonly now: () => number;
-  readonly breathe: () => Promise<void>;
+  readonly yieldToEventLoop: () => Promise<void>;
 }
 
 /**
  * How long a job runs before it yields to the event loop. This bounds how long the job for newly typed code waits for its
  * predecessor to be cancelled.
  */
-const PIECE_MS = 10;
+const TIME_SLICE_MS = 10;
 
 /** Creates the worker's handler for the page's requests to start and cancel jobs. */
-export function serveJobs(table: Readonly<Record<string, SandboxJob>>, { say, now, breathe }: JobThread): (order: JobOrder) => void {
+export function createJobHandler(
+  table: Readonly<Record<string, SandboxJob>>,
+  { postReport, now, yieldToEventLoop }: JobWorkerContext,
+): (order: JobRequest) => void {
   let current = { cancelled: false };
-  async function work(pieces: Resumable<unknown, unknown>, job: typeof current): Promise<JobReport> {
+  async function runJob(steps: Resumable<unknown, unknown>, job: typeof current): Promise<JobReport> {
     for (let pausedAt = now(); !job.cancelled;) {
-      const { done, value } = pieces.next();
+      const { done, value } = steps.next();
       if (done === true) return { is: 'done', result: value };
-      if (value !== undefined && value !== null) say({ is: 'progress', progress: value });
-      if (now() - pausedAt < PIECE_MS) continue;
-      await breathe();
+      if (value !== undefined && value !== null) postReport({ is: 'progress', progress: value });
+      if (now() - pausedAt < TIME_SLICE_MS) continue;
+      await yieldToEventLoop();
       pausedAt = now();
     }
-    pieces.return(undefined);
+    steps.return(undefined);
     return { is: 'cancelled' };
   }
-  async function begin(name: string, input: unknown): Promise<void> {
+  async function startJobByName(name: string, input: unknown): Promise<void> {
     current = { cancelled: false };
     try {
       const job = table[name];
       if (job === undefined) throw new Error(`There is no job ${name}.`);
-      say(await work(job(input as never, now), current));
+      postReport(await runJob(job(input as never, now), current));
     } catch (error) {
-      say({ is: 'failed', error: formatErrorWithStack(error) });
+      postReport({ is: 'failed', error: formatErrorWithStack(error) });
     }
   }
   return (order) => {
     if ('cancel' in order) current.cancelled = true;
-    else void begin(order.job, order.input);
+    else void startJobByName(order.job, order.input);
   };
 }

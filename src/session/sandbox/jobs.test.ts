@@ -4,9 +4,9 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { WATCHDOG_BEAT_MS } from '../../hosts/worker/pulse.ts';
-import { JobLane } from './jobs.ts';
-import { type JobOrder, type SandboxJob, serveJobs } from './jobTable.ts';
-import { sandboxThread } from './sandboxThread.ts';
+import { SandboxJobQueue } from './jobs.ts';
+import { type JobRequest, type SandboxJob, createJobHandler } from './jobTable.ts';
+import { startSandboxThread } from './sandboxThread.ts';
 
 let letGo = 0;
 const table: Record<string, SandboxJob> = {
@@ -54,22 +54,26 @@ async function portsDelivered(): Promise<void> {
 }
 
 /** Starts a job whose worker says nothing more. */
-function hang(lane: JobLane): Promise<{ end: Promise<unknown> }> {
+function hang(lane: SandboxJobQueue): Promise<{ end: Promise<unknown> }> {
   return new Promise((began) => {
     const end = lane.run({ job: 'hang', input: null }, { onProgress: () => began({ end }) });
   });
 }
 
-const laneOf = (): JobLane =>
-  new JobLane((role, listener) =>
-    sandboxThread(role, listener, (opened, port) => {
+const laneOf = (): SandboxJobQueue =>
+  new SandboxJobQueue((role, listener) =>
+    startSandboxThread(role, listener, (opened, port) => {
       if (opened === 'probe') return openProbe(port);
       const worker = { ended: false, hangs: false, port };
       workers.push(worker);
       let ms = 0;
       const breathe = (): Promise<void> => new Promise((turned) => setImmediate(turned));
-      const hear = serveJobs(table, { say: (report) => port.postMessage(report), now: () => (ms += 4), breathe });
-      port.onmessage = ({ data }: MessageEvent<JobOrder>) => {
+      const hear = createJobHandler(table, {
+        postReport: (report) => port.postMessage(report),
+        now: () => (ms += 4),
+        yieldToEventLoop: breathe,
+      });
+      port.onmessage = ({ data }: MessageEvent<JobRequest>) => {
         if ('job' in data && data.job === 'hang') {
           worker.hangs = true;
           port.postMessage({ is: 'progress', progress: 'began' });

@@ -6,10 +6,10 @@ import type { EngineReply, EngineChannel, EngineRequest, EncodedUpdate } from '.
 import type { NoticeFact } from '../contract/notice.ts';
 import type { RefusalReason } from '../contract/refused.ts';
 import type { RunStory } from '../contract/frame.ts';
-import type { StartThread, ThreadDeath } from './sandboxThread.ts';
+import type { SandboxThreadFactory, SandboxFailure } from './sandboxThread.ts';
 
 /** A channel to an engine in the sandbox. */
-export interface SandboxLine extends EngineChannel {
+export interface SandboxChannel extends EngineChannel {
   /** Cancels all pending requests of this kind. */
   cancel(op: EngineRequest['op']): void;
 }
@@ -21,51 +21,55 @@ export interface SandboxLine extends EngineChannel {
  * refused with the reason. Operations in `disabledOps` are refused at once, because the user code got stuck in one of them
  * before.
  */
-export function sandboxLine(
-  start: StartThread,
-  died: (death: ThreadDeath, op: EngineRequest['op'] | null) => void,
-  barred: ReadonlySet<EngineRequest['op']> = new Set(),
-): SandboxLine {
-  const owed = new Map<number, EngineRequest>();
+export function openSandboxChannel(
+  start: SandboxThreadFactory,
+  onDeath: (death: SandboxFailure, op: EngineRequest['op'] | null) => void,
+  disabledOps: ReadonlySet<EngineRequest['op']> = new Set(),
+): SandboxChannel {
+  const pending = new Map<number, EngineRequest>();
   let listener: (answer: EngineReply) => void = () => undefined;
   let refused: RefusalReason | null = null;
-  const die = (death: ThreadDeath): void => {
+  const die = (death: SandboxFailure): void => {
     const reason: RefusalReason = death.is === 'stuck' ? { kind: 'codeStuck' } : { kind: 'sandboxFailed', error: firstLine(death.error) };
     refused = reason;
-    thread.end();
-    const [doing] = owed.values();
-    died(death, doing?.op ?? null);
-    for (const call of owed.keys()) listener({ call, refused: reason });
-    owed.clear();
+    thread.terminate();
+    const [oldestRequest] = pending.values();
+    onDeath(death, oldestRequest?.op ?? null);
+    for (const call of pending.keys()) listener({ call, refused: reason });
+    pending.clear();
   };
-  const hear = (answer: EngineReply): void => {
+  const onReply = (answer: EngineReply): void => {
     if (!('call' in answer)) return listener(answer);
-    const request = owed.get(answer.call);
+    const request = pending.get(answer.call);
     if (request === undefined) return undefined;
     if ('failed' in answer) return die({ is: 'failed', error: `${answer.failed}` });
-    listener('update' in answer ? { call: answer.call, update: believed(answer.update, request) } : answer);
-    if (!('progress' in answer)) owed.delete(answer.call);
+    listener('update' in answer ? { call: answer.call, update: sanitizeUpdate(answer.update, request) } : answer);
+    if (!('progress' in answer)) pending.delete(answer.call);
     return undefined;
   };
-  const thread = start('engine', { hear: (said) => hear(said as EngineReply), died: die, owes: () => owed.size > 0 });
+  const thread = start('engine', {
+    onMessage: (message) => onReply(message as EngineReply),
+    onDeath: die,
+    isReplyPending: () => pending.size > 0,
+  });
   return {
     send: (message) => {
       if ('call' in message) {
-        const reason = refused ?? (barred.has(message.request.op) ? { kind: 'codeStuck' } : null);
+        const reason = refused ?? (disabledOps.has(message.request.op) ? { kind: 'codeStuck' } : null);
         if (reason !== null) return listener({ call: message.call, refused: reason });
-        owed.set(message.call, message.request);
+        pending.set(message.call, message.request);
       }
       // Answer pings locally, because the sandbox thread has its own watchdog.
       return 'ping' in message ? listener({ alive: true }) : thread.send(message);
     },
     cancel: (op) => {
-      for (const [call, request] of owed) if (request.op === op) thread.send({ cancel: call });
+      for (const [call, request] of pending) if (request.op === op) thread.send({ cancel: call });
     },
-    onReply: (hears) => {
-      listener = hears;
+    onReply: (newListener) => {
+      listener = newListener;
     },
     onDeath: () => undefined,
-    close: () => thread.end(),
+    close: () => thread.terminate(),
   };
 }
 
@@ -74,15 +78,18 @@ function firstLine(text: string): string {
 }
 
 /** The kinds of notice that a sandboxed engine may send. All others may only come from the page itself. */
-const remarkKinds: readonly NoticeFact['kind'][] = ['opened', 'mismatch', 'stepFailed', 'stepBroke', 'playsDifferently'];
+const allowedNoticeKinds: readonly NoticeFact['kind'][] = ['opened', 'mismatch', 'stepFailed', 'stepBroke', 'playsDifferently'];
 
 /**
  * Strips from a sandboxed engine's update whatever it has no right to say. An update may describe what happens in the run. It may
  * not switch to another run, which would add an entry to the browser's history, or claim to be a lesson or homework, for which
  * the page records progress.
  */
-function believed({ setup, story, title, remarks, isSameRun: _same, ...update }: EncodedUpdate, request: EngineRequest): EncodedUpdate {
-  const rest = { ...update, ...(remarks && { remarks: remarks.filter(({ fact }) => remarkKinds.includes(fact.kind)) }) };
+function sanitizeUpdate(
+  { setup, story, title, remarks, isSameRun: _same, ...update }: EncodedUpdate,
+  request: EngineRequest,
+): EncodedUpdate {
+  const rest = { ...update, ...(remarks && { remarks: remarks.filter(({ fact }) => allowedNoticeKinds.includes(fact.kind)) }) };
   const opened = (run: { setup?: EncodedUpdate['setup']; title?: string | null | undefined; story?: RunStory | null }): EncodedUpdate => ({
     ...rest,
     ...(run.setup && { setup: run.setup }),
@@ -95,6 +102,6 @@ function believed({ setup, story, title, remarks, isSameRun: _same, ...update }:
   if (request.op === 'remake') return opened({ ...request.run, setup: request.setup });
   if (request.op !== 'scenario') return rest;
   if (story === undefined) return opened({ setup, title });
-  const { lesson: _lesson, task: _task, ...told } = story;
-  return opened({ setup, title, story: { ...told, document: request.text } });
+  const { lesson: _lesson, task: _task, ...plainStory } = story;
+  return opened({ setup, title, story: { ...plainStory, document: request.text } });
 }

@@ -9,22 +9,22 @@
 import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
 
 /** Why a sandbox worker was terminated. `stuck` means that it owed a reply and was silent for too long. */
-export type ThreadDeath = { readonly is: 'stuck' } | { readonly is: 'failed'; readonly error: string };
+export type SandboxFailure = { readonly is: 'stuck' } | { readonly is: 'failed'; readonly error: string };
 
 /** The callbacks through which a sandbox worker reports to its owner. */
-export interface ThreadListener {
+export interface SandboxListener {
   /** Receives a message from the worker. If this throws, the message counts as malformed and the worker is terminated. */
-  hear(said: unknown): void;
+  onMessage(message: unknown): void;
   /** Called when the worker fails or is stuck. It is called at most once, and never after `terminate`. */
-  died(death: ThreadDeath): void;
+  onDeath(death: SandboxFailure): void;
   /** Returns whether the worker currently owes a reply. Silence counts against it only then. */
-  owes(): boolean;
+  isReplyPending(): boolean;
 }
 
 /** A handle to a worker that runs in the sandbox. */
 export interface SandboxThread {
   send(message: unknown): void;
-  end(): void;
+  terminate(): void;
 }
 
 /**
@@ -33,7 +33,7 @@ export interface SandboxThread {
  */
 export type SandboxRole = 'engine' | 'jobs' | 'answer' | 'grader' | 'probe';
 /** Starts a sandbox worker for a role. Tests and the command line supply their own implementations. */
-export type StartThread = (role: SandboxRole, listener: ThreadListener) => SandboxThread;
+export type SandboxThreadFactory = (role: SandboxRole, listener: SandboxListener) => SandboxThread;
 
 /**
  * The number of silent watchdog checks (1 to 1.5 s) after which a probe is started; see hosts/worker/probe.ts. A busy worker
@@ -43,64 +43,68 @@ const SILENT_BEATS = 3;
 /** The number of checks to wait for a worker's first message. It is generous, because the script may have to be downloaded. */
 const LOAD_BEATS = 120;
 /** The most messages accepted between two checks. More would leave the page no time to draw. */
-const MESSAGES_MAX = 10_000;
-const ERROR_MAX = 2000;
+const MAX_MESSAGES_PER_BEAT = 10_000;
+const MAX_ERROR_LENGTH = 2000;
 
 /** Launches a worker that communicates over `port`, and returns a function that terminates it. */
-export type OpenWorker = (role: SandboxRole, port: MessagePort, failed: (error: string) => void) => () => void;
+export type SandboxWorkerLauncher = (role: SandboxRole, port: MessagePort, failed: (error: string) => void) => () => void;
 
 /** Starts a worker in the sandbox, with a watchdog that terminates it if it hangs, floods the page or sends something unreadable. */
-export function sandboxThread(role: SandboxRole, listener: ThreadListener, open: OpenWorker = openFrame): SandboxThread {
+export function startSandboxThread(
+  role: SandboxRole,
+  listener: SandboxListener,
+  launch: SandboxWorkerLauncher = launchInFrame,
+): SandboxThread {
   const { port1: port, port2 } = new MessageChannel();
   const pulse = new WatchdogTimer();
-  let [quiet, most, heard] = [0, LOAD_BEATS, 0];
+  let [silentBeats, maxSilentBeats, messageCount] = [0, LOAD_BEATS, 0];
   let isOver = false;
   let probe: SandboxThread | null = null;
   let isProbeDone = false;
   const endProbe = (): void => {
-    probe?.end();
+    probe?.terminate();
     [probe, isProbeDone] = [null, false];
   };
   const probeDone = (): void => void (isProbeDone = true);
   const end = (): void => {
     isOver = true;
     endProbe();
-    clearInterval(watch);
+    clearInterval(watchdog);
     port.close();
     close();
   };
-  const die = (death: ThreadDeath): void => {
+  const die = (death: SandboxFailure): void => {
     if (isOver) return;
     end();
-    listener.died(death);
+    listener.onDeath(death);
   };
-  const fail = (error: string): void => die({ is: 'failed', error: error.slice(0, ERROR_MAX) });
-  const watch = setInterval(() => {
-    heard = 0;
-    quiet = pulse.beat(performance.now()) && listener.owes() ? quiet + 1 : 0;
-    if (quiet < most) return;
-    if (most === LOAD_BEATS) fail('the sandbox did not start');
+  const fail = (error: string): void => die({ is: 'failed', error: error.slice(0, MAX_ERROR_LENGTH) });
+  const watchdog = setInterval(() => {
+    messageCount = 0;
+    silentBeats = pulse.beat(performance.now()) && listener.isReplyPending() ? silentBeats + 1 : 0;
+    if (silentBeats < maxSilentBeats) return;
+    if (maxSilentBeats === LOAD_BEATS) fail('the sandbox did not start');
     else if (isProbeDone) die({ is: 'stuck' });
-    else probe ??= sandboxThread('probe', { hear: probeDone, died: probeDone, owes: () => !isProbeDone }, open);
+    else probe ??= startSandboxThread('probe', { onMessage: probeDone, onDeath: probeDone, isReplyPending: () => !isProbeDone }, launch);
   }, WATCHDOG_BEAT_MS);
-  const close = open(role, port2, fail);
+  const close = launch(role, port2, fail);
   port.onmessageerror = () => fail('what the sandbox said could not be read');
   port.onmessage = ({ data }: MessageEvent<unknown>) => {
     if (isOver) return;
-    [quiet, most, heard] = [0, SILENT_BEATS, heard + 1];
+    [silentBeats, maxSilentBeats, messageCount] = [0, SILENT_BEATS, messageCount + 1];
     endProbe();
     try {
-      if (heard > MESSAGES_MAX) fail('the sandbox sent messages without end');
-      else if (data !== null) listener.hear(data);
+      if (messageCount > MAX_MESSAGES_PER_BEAT) fail('the sandbox sent messages without end');
+      else if (data !== null) listener.onMessage(data);
     } catch (error) {
       fail(`what the sandbox said could not be read (${String(error)})`);
     }
   };
-  return { send: (message) => port.postMessage(message), end };
+  return { send: (message) => port.postMessage(message), terminate: end };
 }
 
 /** Launches the worker in a new sandboxed frame. The frame's side of this handshake is in tools/sandbox.mjs. */
-const openFrame: OpenWorker = (role, port, failed) => {
+const launchInFrame: SandboxWorkerLauncher = (role, port, failed) => {
   const frame = Object.assign(document.createElement('iframe'), { src: 'sandbox.html', hidden: true, title: 'Sandbox' });
   const loaded = new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }));
   const deaths = new MessageChannel();

@@ -100,7 +100,10 @@ describe('one answer', () => {
       const serve = role === 'answer' ? createSubmissionHandler() : createGraderHandler();
       const isSilent = role === 'answer' && (counted.tries += 1) <= silent;
       counted.alive += 1;
-      return { send: (order) => isSilent || listener.hear({ reply: serve(order as never) }), end: () => void (counted.alive -= 1) };
+      return {
+        send: (order) => isSilent || listener.onMessage({ reply: serve(order as never) }),
+        terminate: () => void (counted.alive -= 1),
+      };
     };
     const counted = Object.assign(start, { alive: 0, tries: 0 });
     return counted;

@@ -19,7 +19,7 @@ import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, FakeEngineWorker } from '../../session/page/bench.testkit.ts';
 import * as jobs from '../../session/sandbox/jobs.ts';
 import { jobTable, type SandboxJob } from '../../session/sandbox/jobTable.ts';
-import type { StartThread } from '../../session/sandbox/sandboxThread.ts';
+import type { SandboxThreadFactory } from '../../session/sandbox/sandboxThread.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { writeRaftWords } from '../../i18n/en/writeWords.ts';
 import * as buttons from '../components/Button.tsx';
@@ -58,10 +58,10 @@ vi.mock('../features/editor/DeskEditor.tsx', () => ({ DeskEditor: () => null }))
 allowUserCode(createUserCodeProgram);
 
 /** The sandbox's engine runs on this thread. */
-const thread: StartThread = (_role, { hear }) => {
+const thread: SandboxThreadFactory = (_role, { onMessage }) => {
   const line = new FakeEngineWorker();
-  line.onReply(hear);
-  return { send: (call) => line.send(call as EngineCall), end: () => line.close() };
+  line.onReply(onMessage);
+  return { send: (call) => line.send(call as EngineCall), terminate: () => line.close() };
 };
 const page = createPlaygroundPage(Object.assign(new FakeBrowser(), { thread }));
 

@@ -11,7 +11,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import type { EngineReply, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
-import type { StartThread } from '../../sandbox/sandboxThread.ts';
+import type { SandboxThreadFactory } from '../../sandbox/sandboxThread.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser, waitForEngines, FakeEngineWorker } from '../bench.testkit.ts';
 import { CodeConsent, isCodeTrusted, trustCode } from './consent.ts';
@@ -41,22 +41,22 @@ class CodeBench extends FakeBrowser {
   sticks: (request: EngineRequest) => boolean = () => false;
   /** What hostile code makes of an answer. */
   forges: (answer: EngineReply) => unknown = (answer) => answer;
-  readonly thread: StartThread = (_role, { hear, died }) => {
+  readonly thread: SandboxThreadFactory = (_role, { onMessage, onDeath }) => {
     const line = new FakeEngineWorker();
     this.sandboxed.push(line);
     line.onReply((answer) => {
       try {
-        if (!line.closed) hear(this.forges(answer));
+        if (!line.closed) onMessage(this.forges(answer));
       } catch (error) {
-        died({ is: 'failed', error: String(error) });
+        onDeath({ is: 'failed', error: String(error) });
       }
     });
     const send = (message: unknown): void => {
       const { request } = message as Partial<EngineCall>;
-      if (request !== undefined && this.sticks(request)) queueMicrotask(() => died({ is: 'stuck' }));
+      if (request !== undefined && this.sticks(request)) queueMicrotask(() => onDeath({ is: 'stuck' }));
       else line.send(message as EngineCall);
     };
-    return { send, end: () => line.close() };
+    return { send, terminate: () => line.close() };
   };
   readonly page = createPlaygroundPage(this);
   opened = 0;

@@ -23,8 +23,8 @@ import type {
 } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
 import type { CodeAwaitingConsent, UserCodeControls, RemakeOutcome } from '../../contract/pageCode.ts';
-import { type SandboxLine, sandboxLine } from '../../sandbox/sandboxLine.ts';
-import { sandboxThread, type StartThread, type ThreadDeath } from '../../sandbox/sandboxThread.ts';
+import { type SandboxChannel, openSandboxChannel } from '../../sandbox/sandboxLine.ts';
+import { startSandboxThread, type SandboxThreadFactory, type SandboxFailure } from '../../sandbox/sandboxThread.ts';
 import { whileBusy } from '../busy.ts';
 import { CancelledError, type EngineClient, EngineClosedError, RefusedError } from '../channel/engineClient.ts';
 import { codeConsent, openTabs } from './consent.ts';
@@ -47,7 +47,7 @@ export interface UserCodeRunsDelegate {
   /** Starts a regular engine, outside the sandbox. */
   readonly startRegularEngine: () => EngineChannel;
   /** Starts a sandboxed worker. Only tests set this. */
-  readonly thread?: StartThread | undefined;
+  readonly thread?: SandboxThreadFactory | undefined;
   /** Sends the queued commands to the engine. */
   flush(): void;
   /** Shows an update of the current run, without telling the page's run watchers that another run was opened. */
@@ -67,9 +67,9 @@ export class UserCodeRuns implements UserCodeControls {
   readonly #delegate: UserCodeRunsDelegate;
   readonly #remakeState: RemakeState;
   /** The connection to the sandboxed engine that has the run. Null if the regular engine has it. */
-  #line: SandboxLine | null = null;
+  #line: SandboxChannel | null = null;
   /** The connection to the first cluster's most recently started sandboxed engine, which may not have the run yet. */
-  #newest: SandboxLine | null = null;
+  #newest: SandboxChannel | null = null;
   /** Queries in which the current code got stuck. They are blocked, since repeating them would kill one engine after another. */
   readonly #blockedQueries = new Set<EngineRequest['op']>();
   /** Pending while the run is switching its engine or code. Other requests wait for it. */
@@ -90,7 +90,9 @@ export class UserCodeRuns implements UserCodeControls {
 
   /** Starts another engine that can play the current run, for the second cluster of a comparison. */
   startCompatibleEngine(): EngineChannel {
-    return this.#line === null ? this.#delegate.startRegularEngine() : sandboxLine(this.#delegate.thread ?? sandboxThread, () => undefined);
+    return this.#line === null
+      ? this.#delegate.startRegularEngine()
+      : openSandboxChannel(this.#delegate.thread ?? startSandboxThread, () => undefined);
   }
 
   /**
@@ -212,11 +214,11 @@ export class UserCodeRuns implements UserCodeControls {
     }
   }
 
-  #startInSandbox(): SandboxLine {
-    const died = (death: ThreadDeath, op: EngineRequest['op'] | null): void => {
+  #startInSandbox(): SandboxChannel {
+    const died = (death: SandboxFailure, op: EngineRequest['op'] | null): void => {
       if (line === this.#line) this.#handleDeath(death, op);
     };
-    const line = sandboxLine(this.#delegate.thread ?? sandboxThread, died, this.#blockedQueries);
+    const line = openSandboxChannel(this.#delegate.thread ?? startSandboxThread, died, this.#blockedQueries);
     this.#newest = line;
     return line;
   }
@@ -225,7 +227,7 @@ export class UserCodeRuns implements UserCodeControls {
    * Handles the death of the sandboxed engine during request `op`: that request is refused, and the run is reopened in a new
    * engine. If reopening fails too, the user decides what to do.
    */
-  #handleDeath(death: ThreadDeath, op: EngineRequest['op'] | null): void {
+  #handleDeath(death: SandboxFailure, op: EngineRequest['op'] | null): void {
     const { page, supervisor } = this.#delegate;
     const giveUp = (): void => supervisor.reportDeath(death.is === 'failed' ? death.error : 'its code did not come back, and was ended');
     // No request caused the death, so a new engine would die in the same way.

@@ -103,7 +103,7 @@ class BackgroundHunt {
     while (!signal.aborted && backgroundStore.getState().find === null && this.#round < this.#rounds && stuck < MOST_STUCK) {
       const onProgress = (progress: FuzzProgress): void => this.#tell(progress);
       const order = { target: { code }, seed: this.#round + 1, budget: { events: ROUND_EVENTS }, clean: this.#clean };
-      const end = await startJob('hunt', order, { signal, onProgress, lane: LANE });
+      const end = await startJob('hunt', order, { signal, onProgress, queue: LANE });
       if (signal.aborted) return;
       this.#round += 1;
       if (end.is !== 'done') {
@@ -132,7 +132,7 @@ class BackgroundHunt {
     // Also replay a fixed counterexample, because a later change can break it again.
     const find = known.find ?? known.mended;
     if (find === null) return;
-    const end = await startJob('findAgain', { kept: find.kept, origin: find.origin, code, clean: this.#clean }, { signal, lane: LANE });
+    const end = await startJob('findAgain', { kept: find.kept, origin: find.origin, code, clean: this.#clean }, { signal, queue: LANE });
     if (signal.aborted) return;
     const result = end.is === 'done' ? end.result : 'unknown';
     const again = result === 'unknown' ? null : result;

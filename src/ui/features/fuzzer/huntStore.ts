@@ -15,7 +15,7 @@ import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { counterexampleToSavedRun } from '../../../session/links/findExports.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
-import { type JobEnd, startJob } from '../../../session/sandbox/jobs.ts';
+import { type JobOutcome, startJob } from '../../../session/sandbox/jobs.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import type { AboutText } from '../../state/editor/staleness.ts';
 import { timelineStore } from '../../state/timelineStore.ts';
@@ -34,7 +34,7 @@ export interface PanelHunt extends AboutText {
   readonly progress: FuzzProgress | null;
   readonly seconds: number;
   /** How the job ended. Null while it is running. */
-  readonly end: JobEnd<FuzzProgress> | null;
+  readonly end: JobOutcome<FuzzProgress> | null;
 }
 
 interface HuntState {

@@ -5,7 +5,7 @@ import type { GradingConditions } from '../../../session/homework/codeGrade.ts';
 import { gradeAnswer } from '../../../session/homework/codeGrading.ts';
 import { saveGrades, withGradingConditions } from '../../../session/homework/savedGrades.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
-import { sandboxThread } from '../../../session/sandbox/sandboxThread.ts';
+import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
 import { answersStore, savedAnswers } from './openHomework.ts';
 
 /** `isSaved`: the browser has kept the answers and the grades so far. */
@@ -38,7 +38,7 @@ export async function gradeAnswers(given: CodeAnswerBatch, terms: GradingConditi
     save(row);
     // The click holds for "Open code", too.
     trustCode(code);
-    const verdict = await gradeAnswer(batch.task, code, { start: sandboxThread, seed: terms.seed, signal });
+    const verdict = await gradeAnswer(batch.task, code, { start: startSandboxThread, seed: terms.seed, signal });
     if (verdict === null || answersStore.getState().codeBatch !== batch) break;
     batch = { ...batch, rows: batch.rows.map((each) => (each === row ? { ...row, verdict } : each)) };
     answersStore.setState({ codeBatch: batch });
