@@ -5,7 +5,7 @@
  */
 import { assertDefined } from '../base/assert.ts';
 import { type ExportedRun, captureRunForExport } from '../scenarios/export/exportedRun.ts';
-import { toMicros } from '../simulation/clock.ts';
+import { roundToMicros } from '../simulation/clock.ts';
 import { advisesTimeout, type ExperimentColumn, type ExperimentDefinition } from './askQuestion.ts';
 import {
   type ExperimentSettings,
@@ -163,7 +163,7 @@ export function runTrial({ question, columns }: ExperimentPlan, column: number, 
   // The seed doesn't depend on the column, so that columns differ by their settings more than by chance.
   const trialRun = new TrialRun(assertDefined(columns[column], `column ${column}`).settings, question.seed * TRIAL_SEED_STRIDE + number);
   const { spans, ended, reason, elections, tally = null } = measure(question, trialRun);
-  const ms = ended ? toMicros(spans.reduce((sum, [from, to]) => sum + to - from, 0)) : null;
+  const ms = ended ? roundToMicros(spans.reduce((sum, [from, to]) => sum + to - from, 0)) : null;
   const trial = { column, number, ms, cause: causeOf(reason, ended), elections, tally };
   return { ...captureRunForExport(trialRun.simulation, null), dot: trial, spans, reason };
 }

@@ -58,7 +58,7 @@ function healthyDelayMs({ simulation }: CheckedRun): number {
  */
 export function isNetworkReliable({ simulation }: CheckedRun): boolean {
   const { loss, duplicate } = simulation.conditions.network;
-  const last = simulation.run().commands.findLast(({ command }) => command.type === 'network')?.command;
+  const last = simulation.toRun().commands.findLast(({ command }) => command.type === 'network')?.command;
   return loss === 0 && duplicate === 0 && (last?.type !== 'network' || last.link === null);
 }
 

@@ -51,7 +51,7 @@ export function* explainCounterexample(
   const recorded = recordEvents(checkedRun);
   const { finding, simulation, ignoredFailures, divergentEvents } = playSavedSteps(steps, checkedRun);
   const { property, harm, event, time } = assertDefined(finding, 'the harm of a find');
-  const fullRun = simulation.run();
+  const fullRun = simulation.toRun();
   const run = { ...fullRun, commands: fullRun.commands.filter(({ afterEvents }) => afterEvents < event) };
   const saved = { ...steps, property };
   const { code } = setup.cluster;

@@ -119,7 +119,7 @@ export function fuzzSeed(seed: number, options: FuzzRunOptions = {}): FuzzRunRes
     events,
     finding: run.finding,
     undecided: first.isUndecided || run.isUndecided,
-    run: run.simulation.run(),
+    run: run.simulation.toRun(),
     waiting: run.waiting,
   };
 }
@@ -220,7 +220,7 @@ function repairAndConverge(run: CheckedRun): void {
 function branchAtDivergence(before: CheckedRun, prng: Prng, options: FuzzRunOptions): CheckedRun {
   const [first = 0] = before.divergentEvents;
   const from = chance(prng, 0.5) ? first : pick(prng, before.divergentEvents);
-  return branchRun(before.simulation.run(), from, prng, { ...options, rules: before.rules });
+  return branchRun(before.simulation.toRun(), from, prng, { ...options, rules: before.rules });
 }
 
 /**

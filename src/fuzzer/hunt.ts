@@ -170,7 +170,7 @@ class FuzzSearch {
     const newStateEvents = this.#hasDiverged ? [] : this.#coverage.newStateEvents;
     const branchPoints = [ignored, divergentEvents, newStateEvents.slice(-1)].find((events) => events.length > 0) ?? [];
     const [first] = branchPoints;
-    if (first !== undefined) this.#corpus.add(prng, simulation.run(), chance(prng, 0.5) ? first : pick(prng, branchPoints));
+    if (first !== undefined) this.#corpus.add(prng, simulation.toRun(), chance(prng, 0.5) ? first : pick(prng, branchPoints));
     // Charge at least 10 events per run, so that the budget runs out even if runs have no events.
     const events = Math.max(10, simulation.eventCount);
     // A run that hits its event limit isn't a failure here. For the built-in Raft, `npm run fuzz` reports those, since it can
@@ -188,7 +188,7 @@ class FuzzSearch {
     this.events += events;
     const minSeverity = this.counterexample === null ? 0 : severityOf(this.counterexample.harm);
     return failed && severityOf(finding.harm) >= minSeverity
-      ? { run: simulation.run(), finding, waiting: run.waiting, number: this.runs }
+      ? { run: simulation.toRun(), finding, waiting: run.waiting, number: this.runs }
       : null;
   }
 

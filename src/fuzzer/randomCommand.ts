@@ -233,7 +233,7 @@ function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunComma
 export function randomManualCommand(prng: Prng, simulation: Simulation): RunCommand {
   const { observed } = simulation;
   const paused = observed.filter(({ status }) => status === 'paused');
-  const writing = observed.filter(({ id }) => simulation.waitingAt(id).writes.length > 0);
+  const writing = observed.filter(({ id }) => simulation.pendingWorkOf(id).writes.length > 0);
   const oneOf = (nodes: readonly { readonly id: NodeId }[]): NodeId =>
     nodes.length === 0 ? randomNode(prng, simulation) : pick(prng, nodes).id;
   const node = randomNode(prng, simulation);

@@ -36,7 +36,7 @@ export function replayCounterexample(saved: SavedCounterexample, code?: ClusterC
   return {
     harm: finding?.harm ?? null,
     isUndecided,
-    run: simulation.run(),
+    run: simulation.toRun(),
     event: finding?.event ?? simulation.eventCount,
     time: finding?.time ?? simulation.now,
   };

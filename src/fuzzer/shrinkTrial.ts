@@ -161,7 +161,7 @@ function playManual(run: CheckedRun, moves: readonly ShrinkMove[], afterMove?: (
   });
   for (const move of moves) {
     if (run.finding !== null) break;
-    simulation.passTo(move.at);
+    simulation.advanceManualTime(move.at);
     if ('command' in move) {
       if (!run.apply(move.command)) continue;
       applied.push(move);

@@ -97,7 +97,7 @@ export class CheckedRun {
     const simulation = Simulation.create(setup, commands);
     this.simulation = simulation;
     this.#host = new InlineHost(this.#createProgram(setup));
-    for (const start of simulation.boot()) simulation.booted(start.id, this.#host.start(start));
+    for (const start of simulation.initialStarts()) simulation.attachNode(start.id, this.#host.start(start));
     const checker = createChecker(setup.cluster, simulation.observed);
     this.#checker = checker;
     for (const violation of checker.violations) this.report({ kind: 'violated', violation });
@@ -183,8 +183,8 @@ export class CheckedRun {
 
   /** Applies `command` if it is applicable now, and returns whether it was. */
   apply(command: RunCommand): boolean {
-    if (this.simulation.whyNot(command) !== null) return false;
-    this.simulation.command(command);
+    if (this.simulation.checkCommand(command) !== null) return false;
+    this.simulation.recordCommand(command);
     this.#next(this.simulation.now);
     return true;
   }

@@ -111,7 +111,7 @@ export class GraderTestRun {
   protected startNodes(onEvent: (event: TraceEvent) => void): void {
     const { simulation } = this;
     try {
-      for (const start of simulation.boot()) simulation.booted(start.id, this.#host.start(start));
+      for (const start of simulation.initialStarts()) simulation.attachNode(start.id, this.#host.start(start));
     } catch (error) {
       if (!(error instanceof NodeFailure)) throw error;
       this.fail({ kind: 'stopped', node: error.node, error: error.message, slip: error.slip ?? null }, 'noProgress', {
@@ -158,8 +158,8 @@ export class GraderTestRun {
 
   /** Executes a command. Returns false, and does nothing, if the command isn't possible in the current state. */
   tryCommand(command: RunCommand): boolean {
-    if (this.simulation.whyNot(command) !== null) return false;
-    this.simulation.command(command);
+    if (this.simulation.checkCommand(command) !== null) return false;
+    this.simulation.recordCommand(command);
     this.step(this.now);
     return true;
   }
@@ -191,7 +191,7 @@ export class GraderTestRun {
     severity: FindingSeverity,
     at: BlamedEvent = { event: this.simulation.eventCount, node: null },
   ): TestFinding {
-    return { mismatch, scene: 0, harm: severity, run: this.simulation.run(), ...at, line: null };
+    return { mismatch, scene: 0, harm: severity, run: this.simulation.toRun(), ...at, line: null };
   }
 
   /** Returns the worst violation as a finding, or null if every invariant has held. */

@@ -7,7 +7,7 @@
  * simulation's order, so the speed of the threads never affects the trace.
  */
 import type { Outcome } from '../raft/contract.ts';
-import type { AheadSteps } from '../simulation/lookahead.ts';
+import type { LookaheadSteps } from '../simulation/lookahead.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
 import type { RecordedCommand } from '../trace/command.ts';
@@ -40,10 +40,10 @@ export class EventLost extends Error {
 
 /** Starts the nodes of a new simulation on `host`, in parallel. */
 export async function bootNodes(simulation: Simulation, host: NodeHost): Promise<void> {
-  const starts = simulation.boot();
+  const starts = simulation.initialStarts();
   const memories = await Promise.all(starts.map(async (start) => host.start(start)));
   memories.forEach((memory) => {
-    simulation.booted(memory.id, memory);
+    simulation.attachNode(memory.id, memory);
   });
 }
 
@@ -65,7 +65,7 @@ export async function restoreOnHost(
       return null;
     }),
   );
-  for (const memory of memories) if (memory !== null) simulation.booted(memory.id, memory);
+  for (const memory of memories) if (memory !== null) simulation.attachNode(memory.id, memory);
   return simulation;
 }
 
@@ -99,7 +99,7 @@ export async function driveUntil(simulation: Simulation, host: NodeHost, until: 
  */
 type EarlySteps = Map<MessageId, Promise<Outcome | undefined>>;
 
-function startEarlySteps(host: NodeHost, { id, messages, inputs }: AheadSteps, earlySteps: EarlySteps): void {
+function startEarlySteps(host: NodeHost, { id, messages, inputs }: LookaheadSteps, earlySteps: EarlySteps): void {
   // Wait until the steps already started for this node have been consumed.
   if (messages.some((message) => earlySteps.has(message))) return;
   // The async wrapper turns an exception from a synchronous host into a rejection.

@@ -4,7 +4,7 @@
 import { unreachable } from '../base/assert.ts';
 import { runToCompletion, type Resumable } from '../base/pieces.ts';
 import type { NodeId } from '../raft/types.ts';
-import { toMicros } from '../simulation/clock.ts';
+import { roundToMicros } from '../simulation/clock.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { CodeSlip } from '../trace/code.ts';
@@ -118,7 +118,7 @@ export function* runScenarioResumable(
   const expectsUndecided = steps.some(
     (step) => step.kind === 'expect' && findDifferences({ linearizable: null }, step.partial).length === 0,
   );
-  return { reports: all, state, run: world.simulation.run(), ok, undecided: state.linearizable === null && !expectsUndecided, unchecked };
+  return { reports: all, state, run: world.simulation.toRun(), ok, undecided: state.linearizable === null && !expectsUndecided, unchecked };
 }
 
 /**
@@ -177,7 +177,7 @@ function* runStep(
   budget: EventBudget,
 ): ResumableStep<StepReport | null> {
   try {
-    if (step.at !== undefined) world.simulation.passTo(step.at);
+    if (step.at !== undefined) world.simulation.advanceManualTime(step.at);
     if (step.kind === 'expect') {
       const found = check(step.partial);
       return found.length === 0 ? null : { kind: 'mismatch', step: number, differences: found };
@@ -211,7 +211,7 @@ function* perform(
       yield* quiesce(world, budget);
       return null;
     case 'run':
-      yield* runUntil(world, toMicros(world.simulation.now + step.byMs), budget);
+      yield* runUntil(world, roundToMicros(world.simulation.now + step.byMs), budget);
       return null;
     case 'runEvents':
       yield* runEvents(step, world, budget);
@@ -230,7 +230,7 @@ function* actOnMessages(
   const { simulation } = world;
   const found = filterMessages(simulation.inFlight(filter.id), filter);
   for (const { id } of found) {
-    const full = action === 'duplicate' ? simulation.whyNoMoreInFlight() : null;
+    const full = action === 'duplicate' ? simulation.checkInFlightLimit() : null;
     if (full !== null) throw new LimitReached(full);
     const command = action === 'delay' ? ({ type: action, message: id, byMs } as const) : ({ type: action, message: id } as const);
     yield* applyCommand(world, command, budget);
@@ -303,5 +303,5 @@ function* settle(world: SteppableWorld, budget: EventBudget): ResumableStep {
  * only when they resume, and writes that a step must complete.
  */
 function isWriting({ simulation }: SteppableWorld): boolean {
-  return simulation.observed.some(({ id, status }) => status === 'up' && simulation.waitingAt(id).writesByItself);
+  return simulation.observed.some(({ id, status }) => status === 'up' && simulation.pendingWorkOf(id).writesByItself);
 }

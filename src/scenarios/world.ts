@@ -70,9 +70,9 @@ export type ResumableStep<T = void> = Resumable<undefined, T>;
 /** Executes `command` without running the events that follow from it. Returns the reason if the command is refused, otherwise null. */
 export function* applyCommand(world: SteppableWorld, command: RunCommand, budget: EventBudget): ResumableStep<CommandRefusal | null> {
   const { simulation } = world;
-  const reason = simulation.whyNot(command);
+  const reason = simulation.checkCommand(command);
   if (reason !== null) return reason;
-  simulation.command(command);
+  simulation.recordCommand(command);
   world.runOne(simulation.now);
   if (budget.spend()) yield;
   return null;

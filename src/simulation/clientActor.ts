@@ -6,7 +6,7 @@ import type { ClientActor } from '../trace/client.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 
 /** The mutable state of an automatic client: the public `ClientActor` fields, plus those that only the simulation needs. */
-export interface Client extends ClientActor {
+export interface SimulatedClient extends ClientActor {
   phase: ClientActor['phase'];
   target: NodeId;
   wakeAt: VirtualMs | null;
@@ -16,15 +16,15 @@ export interface Client extends ClientActor {
   reply: ClientReply | null;
   timeoutAt: VirtualMs;
   /** With the `remembers` setting, the nodes tried for the current operation. Cleared once all nodes have been tried. */
-  asked: readonly NodeId[];
+  triedNodes: readonly NodeId[];
   /** With the `remembers` setting, the nodes that the client was redirected to. It follows a redirect to each node only once. */
-  followed: readonly NodeId[];
+  redirectedTo: readonly NodeId[];
   /** The event that causes the client's next step. */
   cause: EventId | null;
   readonly prng: Prng;
 }
 
 /** Returns a copy of `client` with its own random generator, for a checkpoint. */
-export function cloneClient(client: Client): Client {
+export function cloneClient(client: SimulatedClient): SimulatedClient {
   return { ...client, prng: { ...client.prng } };
 }

@@ -13,8 +13,8 @@ import type { ClientId, ClientRequest, DictCommand, NodeId, RequestId } from '..
 import type { ClientOperation, ClientSettings, ClientStep } from '../trace/client.ts';
 import type { RequestCommand } from '../trace/command.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
-import { toMicros } from './clock.ts';
-import type { Client } from './clientActor.ts';
+import { roundToMicros } from './clock.ts';
+import type { SimulatedClient } from './clientActor.ts';
 import type { SimulationState } from './simulationState.ts';
 import { clientPrng } from './streams.ts';
 
@@ -22,14 +22,14 @@ const MICROSECOND = 0.001;
 
 /** The result of an automatic client's turn: either a step of its own, or its request arriving at a node. */
 export type ClientTurn =
-  | { readonly is: 'step'; readonly step: ClientStep }
-  | { readonly is: 'request'; readonly command: RequestCommand; readonly cause: EventId | null };
+  | { readonly kind: 'step'; readonly step: ClientStep }
+  | { readonly kind: 'request'; readonly command: RequestCommand; readonly cause: EventId | null };
 
 /**
  * Returns true if a client with these settings can spend at least a microsecond, the resolution of virtual time, thinking or on
  * the network. Otherwise it could loop for ever within one instant.
  */
-export function timePasses({ thinkMs, latencyMs }: Pick<ClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
+export function clientTakesTime({ thinkMs, latencyMs }: Pick<ClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
   return thinkMs[1] >= MICROSECOND || latencyMs[1] >= MICROSECOND;
 }
 
@@ -38,18 +38,18 @@ export function startClient(state: SimulationState, id: ClientId, settings: Clie
   const known = state.clients.findIndex((client) => client.id === id);
   const prng = known >= 0 ? assertDefined(state.clients[known], id).prng : clientPrng(state.setup.seed, state.clients.length);
   const first = assertDefined(state.slots[nextIntBelow(prng, state.slots.length)], 'a node');
-  const client: Client = {
+  const client: SimulatedClient = {
     id,
     settings,
     phase: 'thinks',
     target: first.id,
-    wakeAt: after(state, prng, settings.thinkMs),
+    wakeAt: timeAfterDelay(state, prng, settings.thinkMs),
     operation: known >= 0 ? assertDefined(state.clients[known], id).operation : null,
     request: null,
     reply: null,
     timeoutAt: Infinity,
-    asked: [],
-    followed: [],
+    triedNodes: [],
+    redirectedTo: [],
     cause: state.eventCount + 1,
     prng,
   };
@@ -60,18 +60,18 @@ export function startClient(state: SimulationState, id: ClientId, settings: Clie
 /** Stops an automatic client and marks its open operation as given up. Requests that have reached a node still take their course. */
 export function stopClient(state: SimulationState, id: ClientId): void {
   const client = assertDefined(
-    state.clients.find((one) => one.id === id),
+    state.clients.find((each) => each.id === id),
     id,
   );
-  if (isOpen(state, client)) endOperation(state, client, 'gaveUp', null);
+  if (hasOpenOperation(state, client)) endOperation(state, client, 'gaveUp', null);
   client.phase = 'stopped';
   client.wakeAt = null;
   client.request = null;
 }
 
 /** Returns the client whose next step is due first, or null if none is due before `before`. */
-export function nextClient(state: SimulationState, before: VirtualMs): Client | null {
-  let first: Client | null = null;
+export function nextDueClient(state: SimulationState, before: VirtualMs): SimulatedClient | null {
+  let first: SimulatedClient | null = null;
   for (const client of state.clients) {
     if (client.wakeAt !== null && client.wakeAt < (first?.wakeAt ?? before)) first = client;
   }
@@ -79,34 +79,34 @@ export function nextClient(state: SimulationState, before: VirtualMs): Client | 
 }
 
 /** Performs the client's next step, according to its phase: send, arrive at the node, time out, or receive the reply. */
-export function takeTurn(state: SimulationState, client: Client): ClientTurn {
+export function takeClientTurn(state: SimulationState, client: SimulatedClient): ClientTurn {
   switch (client.phase) {
     case 'thinks':
-      return { is: 'step', step: send(state, client) };
+      return { kind: 'step', step: send(state, client) };
     case 'sends':
       return arrive(state, client);
     case 'waits':
-      return { is: 'step', step: timeOut(state, client) };
+      return { kind: 'step', step: timeOut(state, client) };
     case 'hears':
-      return { is: 'step', step: hear(state, client) };
+      return { kind: 'step', step: receiveReply(state, client) };
     case 'stopped':
       throw new RangeError(`${client.id} has stopped`);
   }
 }
 
 /** Records that the client's request has reached its node and was given `id`, so that the reply can be matched to it. */
-export function noteRequest(state: SimulationState, client: Client, id: RequestId): void {
+export function recordClientRequest(state: SimulationState, client: SimulatedClient, id: RequestId): void {
   client.request = id;
   changeOperation(state, client, ({ requests }) => ({ requests: [...requests, id] }));
 }
 
 /** Sends `replies` over the network to the clients waiting for them. A reply is dropped if it is lost or would arrive after the timeout. */
-export function answerClients(state: SimulationState, replies: readonly ClientReply[], event: EventId): void {
+export function sendRepliesToClients(state: SimulationState, replies: readonly ClientReply[], event: EventId): void {
   for (const client of state.clients) {
     if (client.phase !== 'waits' || client.request === null) continue;
     const reply = replies.find(({ request }) => request === client.request);
     if (reply === undefined || nextFloat(client.prng) < client.settings.loss) continue;
-    const heardAt = after(state, client.prng, client.settings.latencyMs);
+    const heardAt = timeAfterDelay(state, client.prng, client.settings.latencyMs);
     if (heardAt >= client.timeoutAt) continue;
     client.phase = 'hears';
     client.reply = reply;
@@ -116,91 +116,91 @@ export function answerClients(state: SimulationState, replies: readonly ClientRe
 }
 
 /** Sends the open operation again, or starts a new one. */
-function send(state: SimulationState, client: Client): ClientStep {
-  if (!isOpen(state, client)) beginOperation(state, client);
+function send(state: SimulationState, client: SimulatedClient): ClientStep {
+  if (!hasOpenOperation(state, client)) beginOperation(state, client);
   changeOperation(state, client, ({ attempts }) => ({ attempts: attempts + 1 }));
   const { settings, prng } = client;
-  if (settings.remembers) client.asked = [...client.asked, client.target];
+  if (settings.remembers) client.triedNodes = [...client.triedNodes, client.target];
   const lost = nextFloat(prng) < settings.loss;
-  const arrivesAt = after(state, prng, settings.latencyMs);
-  client.timeoutAt = toMicros(state.now + settings.timeoutMs);
+  const arrivesAt = timeAfterDelay(state, prng, settings.latencyMs);
+  client.timeoutAt = roundToMicros(state.now + settings.timeoutMs);
   client.request = null;
   client.phase = lost ? 'waits' : 'sends';
   client.wakeAt = lost ? client.timeoutAt : arrivesAt;
-  const step = stepOf(state, client, lost ? 'loses' : 'sends', lost ? null : arrivesAt, null);
+  const step = createClientStep(state, client, lost ? 'loses' : 'sends', lost ? null : arrivesAt, null);
   client.cause = state.eventCount + 1;
   return step;
 }
 
-function arrive(state: SimulationState, client: Client): ClientTurn {
+function arrive(state: SimulationState, client: SimulatedClient): ClientTurn {
   const { asks } = operationOf(state, client);
   client.phase = 'waits';
   client.wakeAt = Math.max(client.timeoutAt, state.now);
-  return { is: 'request', command: commandOf(asks, client.target), cause: client.cause };
+  return { kind: 'request', command: commandOf(asks, client.target), cause: client.cause };
 }
 
-function timeOut(state: SimulationState, client: Client): ClientStep {
-  const step = stepOf(state, client, 'timesOut', null, null);
-  askAnother(state, client);
+function timeOut(state: SimulationState, client: SimulatedClient): ClientStep {
+  const step = createClientStep(state, client, 'timesOut', null, null);
+  retryAtNextNode(state, client);
   return step;
 }
 
-function hear(state: SimulationState, client: Client): ClientStep {
+function receiveReply(state: SimulationState, client: SimulatedClient): ClientStep {
   const reply = assertDefined(client.reply, `an answer for ${client.id}`);
-  const named = reply.status === 'refused' && reply.leader !== client.target ? reply.leader : null;
-  const known = named !== null && client.followed.includes(named);
-  const step = { ...stepOf(state, client, 'hears', null, reply), ...(known && { known }) };
+  const redirect = reply.status === 'refused' && reply.leader !== client.target ? reply.leader : null;
+  const known = redirect !== null && client.redirectedTo.includes(redirect);
+  const step = { ...createClientStep(state, client, 'hears', null, reply), ...(known && { known }) };
   client.reply = null;
   client.cause = state.eventCount + 1;
   if (reply.status === 'ok') {
     endOperation(state, client, 'ok', reply);
     think(state, client);
-  } else if (named !== null && !known) {
-    client.target = named;
-    if (client.settings.remembers) client.followed = [...client.followed, named];
+  } else if (redirect !== null && !known) {
+    client.target = redirect;
+    if (client.settings.remembers) client.redirectedTo = [...client.redirectedTo, redirect];
     client.phase = 'thinks';
     client.wakeAt = state.now;
   } else if (reply.reason?.kind === 'sessionExpired') {
     endOperation(state, client, 'gaveUp', reply);
     client.phase = 'stopped';
     client.wakeAt = null;
-  } else askAnother(state, client);
+  } else retryAtNextNode(state, client);
   return step;
 }
 
 /** Schedules a retry after the think time, at the next node that the client doesn't remember trying. */
-function askAnother(state: SimulationState, client: Client): void {
+function retryAtNextNode(state: SimulationState, client: SimulatedClient): void {
   const { slots } = state;
   const at = slots.findIndex(({ id }) => id === client.target);
   const others = [...slots.slice(at + 1), ...slots.slice(0, at + 1)];
-  if (others.every(({ id }) => client.asked.includes(id))) forgetAsked(client);
+  if (others.every(({ id }) => client.triedNodes.includes(id))) clearTriedNodes(client);
   client.target = assertDefined(
-    others.find(({ id }) => !client.asked.includes(id)),
+    others.find(({ id }) => !client.triedNodes.includes(id)),
     'the next node',
   ).id;
   client.cause = state.eventCount + 1;
   think(state, client);
 }
 
-function forgetAsked(client: Client): void {
-  client.asked = [];
-  client.followed = [];
+function clearTriedNodes(client: SimulatedClient): void {
+  client.triedNodes = [];
+  client.redirectedTo = [];
 }
 
-function think(state: SimulationState, client: Client): void {
+function think(state: SimulationState, client: SimulatedClient): void {
   client.request = null;
   client.phase = 'thinks';
-  client.wakeAt = after(state, client.prng, client.settings.thinkMs);
+  client.wakeAt = timeAfterDelay(state, client.prng, client.settings.thinkMs);
 }
 
-function after(state: SimulationState, prng: Prng, [low, high]: readonly [number, number]): VirtualMs {
-  return toMicros(state.now + nextDurationMs(prng, low, high));
+function timeAfterDelay(state: SimulationState, prng: Prng, [low, high]: readonly [number, number]): VirtualMs {
+  return roundToMicros(state.now + nextDurationMs(prng, low, high));
 }
 
-function beginOperation(state: SimulationState, client: Client): void {
+function beginOperation(state: SimulationState, client: SimulatedClient): void {
   const number = 1 + (client.operation === null ? 0 : operationOf(state, client).number);
   client.operation = state.operations.length;
-  forgetAsked(client);
+  clearTriedNodes(client);
   state.operations.push({
     client: client.id,
     number,
@@ -215,7 +215,7 @@ function beginOperation(state: SimulationState, client: Client): void {
 }
 
 /** Generates the client's next operation. Values contain the client's name and the operation's number, which keeps histories readable. */
-function nextRequest({ id, settings, prng }: Client, number: number): ClientRequest {
+function nextRequest({ id, settings, prng }: SimulatedClient, number: number): ClientRequest {
   const { does, key, reads, session } = settings;
   if (reads !== null && number % 2 === 0) return { op: 'read', key, mode: reads };
   const kinds = does === 'mixed' ? (['append', 'set', 'delete'] as const) : [does];
@@ -238,26 +238,30 @@ function commandOf(asks: ClientRequest, to: NodeId): RequestCommand {
   throw new RangeError(`clients don't ask for a ${asks.op}`);
 }
 
-function isOpen(state: SimulationState, client: Client): boolean {
+function hasOpenOperation(state: SimulationState, client: SimulatedClient): boolean {
   return client.operation !== null && operationOf(state, client).outcome === 'open';
 }
 
-function operationOf(state: SimulationState, client: Client): ClientOperation {
+function operationOf(state: SimulationState, client: SimulatedClient): ClientOperation {
   return state.operations[client.operation ?? -1] ?? throwMissing(`an operation of ${client.id}`);
 }
 
-function changeOperation(state: SimulationState, client: Client, change: (operation: ClientOperation) => Partial<ClientOperation>): void {
+function changeOperation(
+  state: SimulationState,
+  client: SimulatedClient,
+  change: (operation: ClientOperation) => Partial<ClientOperation>,
+): void {
   const operation = operationOf(state, client);
   state.operations[client.operation ?? -1] = { ...operation, ...change(operation) };
 }
 
-function endOperation(state: SimulationState, client: Client, outcome: 'ok' | 'gaveUp', reply: ClientReply | null): void {
+function endOperation(state: SimulationState, client: SimulatedClient, outcome: 'ok' | 'gaveUp', reply: ClientReply | null): void {
   changeOperation(state, client, () => ({ outcome, endedAt: state.now, result: reply?.result ?? null }));
 }
 
-function stepOf(
+function createClientStep(
   state: SimulationState,
-  client: Client,
+  client: SimulatedClient,
   did: ClientStep['did'],
   arrivesAt: VirtualMs | null,
   reply: ClientReply | null,

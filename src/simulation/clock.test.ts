@@ -3,32 +3,32 @@ import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
 import { sweep } from '../testing/sweep.ts';
 import type { DiskSettings, RunCommand } from '../trace/command.ts';
 import { freshCluster } from '../trace/run.ts';
-import { advanceClock, lastMicro, localTime, setRate, trueClock, virtualTime } from './clock.ts';
-import { Driver, setupOf } from './driver.testkit.ts';
+import { advanceClock, floorToMicros, toLocalTime, setClockRate, createExactClock, toVirtualTime } from './clock.ts';
+import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
 describe('a clock', () => {
   it('shows virtual time at first', () => {
-    expect([localTime(trueClock(), 12.345), virtualTime(trueClock(), 12.345)]).toEqual([12.345, 12.345]);
+    expect([toLocalTime(createExactClock(), 12.345), toVirtualTime(createExactClock(), 12.345)]).toEqual([12.345, 12.345]);
   });
 
   it('never goes back, and wakes no deadline early by more than the rounding, whatever is done to it', () => {
     for (let seed = 1; seed <= sweep(20, 200); seed += 1) {
       const prng = createPrng(seed);
-      const clock = trueClock();
+      const clock = createExactClock();
       let now = 0;
       let shown = 0;
       for (let i = 0; i < 30; i += 1) {
         now += nextDurationMs(prng, 0, 200);
         const kind = nextIntBelow(prng, 3);
-        if (kind === 0) setRate(clock, now, nextDurationMs(prng, 0.1, 4));
+        if (kind === 0) setClockRate(clock, now, nextDurationMs(prng, 0.1, 4));
         if (kind === 1) advanceClock(clock, nextDurationMs(prng, 0, 50));
-        const local = localTime(clock, now);
+        const local = toLocalTime(clock, now);
         expect(local).toBeGreaterThanOrEqual(shown - 0.0011);
         shown = local;
         const deadline = local + nextDurationMs(prng, 0, 300);
-        const at = virtualTime(clock, deadline);
+        const at = toVirtualTime(clock, deadline);
         expect(at).toBeGreaterThanOrEqual(now - 0.0011);
-        expect(Math.abs(localTime(clock, at) - deadline)).toBeLessThan(0.01);
+        expect(Math.abs(toLocalTime(clock, at) - deadline)).toBeLessThan(0.01);
       }
     }
   });
@@ -39,16 +39,16 @@ it('the last whole microsecond is never after the time it is asked for, and neve
   for (let i = 0; i < sweep(1000, 20_000); i += 1) {
     const micros = nextIntBelow(prng, 2 ** (1 + nextIntBelow(prng, 24)));
     const whole = micros / 1000;
-    expect(lastMicro(whole)).toBe(whole);
+    expect(floorToMicros(whole)).toBe(whole);
     for (const after of [1e-10, 0.0004999, 0.0005, 0.0009]) {
-      expect(lastMicro(whole + after)).toBe(whole);
-      expect(lastMicro(whole - after)).toBe((micros - 1) / 1000);
+      expect(floorToMicros(whole + after)).toBe(whole);
+      expect(floorToMicros(whole - after)).toBe((micros - 1) / 1000);
     }
   }
 });
 
 it('time that runs on stops before what is due, however little is missing', () => {
-  const driver = new Driver(setupOf());
+  const driver = new SimulationDriver(testRunSetup());
   for (let i = 0; i < 200; i += 1) {
     const { simulation } = driver;
     const due = simulation.nextEventAt() ?? 0;
@@ -58,14 +58,14 @@ it('time that runs on stops before what is due, however little is missing', () =
         expect(simulation.now).toBeLessThan(due);
       }
     }
-    driver.one(Infinity);
+    driver.step(Infinity);
   }
 });
 
 it('virtual time stays on whole microseconds, whatever it is told to run to', () => {
-  const driver = new Driver(setupOf());
+  const driver = new SimulationDriver(testRunSetup());
   for (let i = 0; i < 100; i += 1) {
-    driver.pass(1 / 3);
+    driver.runFor(1 / 3);
     const { now } = driver.simulation;
     expect(now).toBe(Math.round(now * 1000) / 1000);
   }
@@ -75,11 +75,11 @@ it('virtual time stays on whole microseconds, whatever it is told to run to', ()
 describe('a node’s clock rate', () => {
   it('makes its timers run that much faster or slower in virtual time', () => {
     for (const rate of [0.5, 1, 2, 3]) {
-      const driver = new Driver(setupOf({ cluster: freshCluster(1) }));
+      const driver = new SimulationDriver(testRunSetup({ cluster: freshCluster(1) }));
       const timeout = driver.node('S1').electionTimeoutMs;
-      driver.do({ type: 'clockRate', node: 'S1', rate });
+      driver.apply({ type: 'clockRate', node: 'S1', rate });
       expect(driver.simulation.timersOf('S1').electionAt).toBeCloseTo(timeout / rate, 2);
-      const [fired] = driver.run(2000);
+      const [fired] = driver.runUntil(2000);
       expect(fired?.kind).toBe('timer');
       expect(fired?.time).toBeCloseTo(timeout / rate, 2);
       expect(driver.observed('S1').clockRate).toBe(rate);
@@ -87,27 +87,27 @@ describe('a node’s clock rate', () => {
   });
 
   it('counts from the moment it is changed', () => {
-    const driver = new Driver(setupOf({ cluster: freshCluster(1) }));
+    const driver = new SimulationDriver(testRunSetup({ cluster: freshCluster(1) }));
     const timeout = driver.node('S1').electionTimeoutMs;
-    driver.pass(100);
-    driver.do({ type: 'clockRate', node: 'S1', rate: 2 });
-    expect(driver.pass(2000)[0]?.time).toBeCloseTo(100 + (timeout - 100) / 2, 2);
+    driver.runFor(100);
+    driver.apply({ type: 'clockRate', node: 'S1', rate: 2 });
+    expect(driver.runFor(2000)[0]?.time).toBeCloseTo(100 + (timeout - 100) / 2, 2);
   });
 
   it('gives a leader with a fast clock more heartbeats', () => {
     const beats = (rate: number): number => {
-      const driver = new Driver(setupOf());
-      const leader = driver.leader();
-      driver.do({ type: 'clockRate', node: leader, rate });
-      return driver.pass(1000).filter(({ kind, node }) => kind === 'timer' && node === leader).length;
+      const driver = new SimulationDriver(testRunSetup());
+      const leader = driver.runUntilLeader();
+      driver.apply({ type: 'clockRate', node: leader, rate });
+      return driver.runFor(1000).filter(({ kind, node }) => kind === 'timer' && node === leader).length;
     };
     expect(beats(1)).toBe(20);
     expect(beats(2)).toBe(40);
   });
 
   it('has to be positive', () => {
-    const driver = new Driver(setupOf());
-    const refused = driver.simulation.whyNot({ type: 'clockRate', node: 'S1', rate: 0 });
+    const driver = new SimulationDriver(testRunSetup());
+    const refused = driver.simulation.checkCommand({ type: 'clockRate', node: 'S1', rate: 0 });
     expect(refused).toEqual({ kind: 'belowLeast', setting: 'clockRate', value: 0, least: 0.01 });
   });
 });
@@ -121,24 +121,24 @@ const write: RunCommand = { type: 'write', node: 'S1' };
 const value = (text: string): RunCommand => ({ type: 'propose', to: 'S1', command: { set: ['x', text] } });
 
 /** A leader that is alone, with a write that takes 100 ms from 20 ms on. */
-function writing(): Driver {
-  const driver = new Driver(setupOf({ size: 1 }));
-  driver.do({ type: 'campaign', node: 'S1' });
-  driver.run(20);
-  driver.do(disk(slow));
-  driver.do(value('1'));
+function writing(): SimulationDriver {
+  const driver = new SimulationDriver(testRunSetup({ size: 1 }));
+  driver.apply({ type: 'campaign', node: 'S1' });
+  driver.runUntil(20);
+  driver.apply(disk(slow));
+  driver.apply(value('1'));
   return driver;
 }
 
 /** When each entry after the no-op became durable, in that order; nothing else may have happened to the log. */
-function durable(driver: Driver): [index: number, time: number][] {
+function durable(driver: SimulationDriver): [index: number, time: number][] {
   const found: [number, number][] = [];
   const before = driver.observed('S1').disk.log.entries.length;
   driver.simulation.onEvent(({ time }) => {
     const { length } = driver.observed('S1').disk.log.entries;
     if (length > before + found.length) found.push([length, time]);
   });
-  driver.run(1000);
+  driver.runUntil(1000);
   expect(driver.events.filter(({ error }) => error !== null)).toEqual([]);
   expect(driver.node('S1').writes).toEqual([]);
   return found;
@@ -147,7 +147,7 @@ function durable(driver: Driver): [index: number, time: number][] {
 describe('the writes of one disk', () => {
   it('wait for the slow one before them when disks complete them by themselves again', () => {
     const driver = writing();
-    for (const command of [disk(byHand), value('2'), value('3'), disk(slow), value('4')]) driver.do(command);
+    for (const command of [disk(byHand), value('2'), value('3'), disk(slow), value('4')]) driver.apply(command);
     expect(durable(driver)).toEqual([
       [2, 120],
       [3, 120],
@@ -158,7 +158,7 @@ describe('the writes of one disk', () => {
 
   it('are done at once when nothing is before them, and later ones take their time', () => {
     const driver = writing();
-    for (const command of [disk(byHand), value('2'), write, disk(slow), value('3')]) driver.do(command);
+    for (const command of [disk(byHand), value('2'), write, disk(slow), value('3')]) driver.apply(command);
     expect(durable(driver)).toEqual([
       [2, 20],
       [3, 20],
@@ -168,16 +168,17 @@ describe('the writes of one disk', () => {
 
   it('are completed by hand from the oldest on, as many as are asked for in one moment', () => {
     const driver = writing();
-    for (const command of [disk(byHand), value('2'), value('3'), write, write]) driver.do(command);
-    driver.run(500);
+    for (const command of [disk(byHand), value('2'), value('3'), write, write]) driver.apply(command);
+    driver.runUntil(500);
     expect(driver.observed('S1').disk.log.entries).toHaveLength(3);
-    driver.do(write);
+    driver.apply(write);
     expect(durable(driver)).toEqual([[4, 500]]);
   });
 
   it('keep their order when one that is due is asked for, and none is forgotten', () => {
     const driver = writing();
-    for (const command of [disk(byHand), value('2'), write, disk({ fsyncMs: [0, 0] }), value('3'), write, value('4')]) driver.do(command);
+    for (const command of [disk(byHand), value('2'), write, disk({ fsyncMs: [0, 0] }), value('3'), write, value('4')])
+      driver.apply(command);
     expect(durable(driver)).toEqual([
       [2, 20],
       [3, 20],

@@ -16,55 +16,55 @@ export interface NodeClock {
 }
 
 /** Returns a clock that shows virtual time exactly, with no drift or offset. */
-export function trueClock(): NodeClock {
+export function createExactClock(): NodeClock {
   return { rate: 1, virtualBase: 0, localBase: 0 };
 }
 
-function isTrue(clock: NodeClock): boolean {
+function isExact(clock: NodeClock): boolean {
   return clock.rate === 1 && clock.localBase - clock.virtualBase === 0;
 }
 
 /** Rounds milliseconds to a whole microsecond, so that sums of times print cleanly and compare exactly. */
-export function toMicros(ms: number): number {
+export function roundToMicros(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
 /** Rounds milliseconds down to a whole microsecond, so that advancing to `ms` never reaches an event that is due later. */
-export function lastMicro(ms: number): number {
-  const nearest = toMicros(ms);
+export function floorToMicros(ms: number): number {
+  const nearest = roundToMicros(ms);
   return nearest <= ms ? nearest : (Math.round(ms * 1000) - 1) / 1000;
 }
 
 /** Converts virtual time `now` to the time that `clock` shows. */
-export function localTime(clock: NodeClock, now: VirtualMs): LocalMs {
-  if (isTrue(clock)) return now as number;
-  return toMicros(clock.localBase + (now - clock.virtualBase) * clock.rate);
+export function toLocalTime(clock: NodeClock, now: VirtualMs): LocalMs {
+  if (isExact(clock)) return now as number;
+  return roundToMicros(clock.localBase + (now - clock.virtualBase) * clock.rate);
 }
 
 /** Returns the virtual time at which `clock` shows `local`, rounded up to the microsecond. */
-export function virtualTime(clock: NodeClock, local: LocalMs): VirtualMs {
-  if (isTrue(clock)) return toMicros(local);
+export function toVirtualTime(clock: NodeClock, local: LocalMs): VirtualMs {
+  if (isExact(clock)) return roundToMicros(local);
   const ms = clock.virtualBase + (local - clock.localBase) / clock.rate;
   return Math.ceil(ms * 1000 - 1e-6) / 1000;
 }
 
 /** Changes the speed of `clock` from virtual time `now` on, without making it jump. */
-export function setRate(clock: NodeClock, now: VirtualMs, rate: number): void {
-  clock.localBase = localTime(clock, now);
+export function setClockRate(clock: NodeClock, now: VirtualMs, rate: number): void {
+  clock.localBase = toLocalTime(clock, now);
   clock.virtualBase = now;
   clock.rate = rate;
 }
 
 /** Makes `clock` jump forward by `ms`. */
 export function advanceClock(clock: NodeClock, ms: number): void {
-  clock.localBase = toMicros(clock.localBase + ms);
+  clock.localBase = roundToMicros(clock.localBase + ms);
 }
 
 // The disk is kept outside the node's process, so that it survives a crash. A write becomes durable when its fsync completes, and
 // a crash loses the writes that haven't.
 
 /** A disk write whose fsync hasn't completed, with the messages (`gated`) that may be sent only once it has. */
-export interface WriteUnderWay {
+export interface InFlightWrite {
   readonly write: DiskWrite;
   /** The event that issued the write. */
   readonly cause: EventId;
@@ -74,7 +74,7 @@ export interface WriteUnderWay {
 }
 
 /** Creates a node's disk from its initial state in the run's setup. All of that state counts as durable. */
-export function preparedDisk(node: PreparedNode): Disk {
+export function createInitialDisk(node: PreparedNode): Disk {
   return {
     currentTerm: node.term,
     votedFor: node.votedFor,
@@ -89,7 +89,7 @@ export function cloneDisk(disk: Disk): Disk {
 }
 
 /** Applies `write` to `disk`: first term and vote, then the truncation, the snapshot, and the new entries. */
-export function applyWrite(disk: Disk, write: DiskWrite): void {
+export function applyDiskWrite(disk: Disk, write: DiskWrite): void {
   if (write.hardState !== null) {
     disk.currentTerm = write.hardState.currentTerm;
     disk.votedFor = write.hardState.votedFor;

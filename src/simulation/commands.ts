@@ -11,23 +11,23 @@ import type { Disk, Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/names.ts';
 import { askedNode } from '../trace/request.ts';
 import { startClient, stopClient } from './clients.ts';
-import { advanceClock, localTime, setRate, toMicros, type WriteUnderWay } from './clock.ts';
+import { advanceClock, toLocalTime, setClockRate, roundToMicros, type InFlightWrite } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
-import { addMember, duplicate, partition, setCut, setLink } from './network.ts';
-import { stopProcess, wake } from './followOutcome.ts';
-import { findInFlight, nextSeq, placeInFlight, queueWrite, takeInFlight } from './queue.ts';
-import { openRequest, requestInput, resolveRequests } from './requests.ts';
-import { addedSlot, codeOf, type InboxItem, nodeStart, type Slot } from './slots.ts';
-import { makeSlow } from './slowness.ts';
+import { addNetworkNode, duplicateEnvelope, partitionNetwork, setCut, setLinkSettings } from './network.ts';
+import { stopProcess, scheduleWakeUp } from './followOutcome.ts';
+import { findInFlight, nextSeq, putInFlight, queueWrite, removeInFlight } from './queue.ts';
+import { openRequest, toNodeInput, resolveRequests } from './requests.ts';
+import { createJoiningSlot, userCodeOf, type InboxItem, startParamsOf, type NodeSlot } from './slots.ts';
+import { setSlowness } from './slowness.ts';
 import { type SimulationState, slotOf } from './simulationState.ts';
 import { NO_WORK, type NodeWork } from './limits.ts';
 
 /** Executes `command`, which must already be validated, and returns the work that a node has to do as a result. */
-export function carryOut(state: SimulationState, draft: EventDraft, command: RunCommand): NodeWork {
+export function executeCommand(state: SimulationState, draft: EventDraft, command: RunCommand): NodeWork {
   switch (command.type) {
     case 'campaign':
     case 'heartbeat':
-      return stepOf(state, draft, command.node, (now) => ({ kind: command.type, now }));
+      return stepWork(state, draft, command.node, (now) => ({ kind: command.type, now }));
     case 'crash':
       return crash(state, draft, command.node, command.reason ?? null);
     case 'restart':
@@ -37,18 +37,18 @@ export function carryOut(state: SimulationState, draft: EventDraft, command: Run
     case 'resume':
       return resume(state, draft, command.node, command.keepInbox === true);
     case 'timer':
-      return runOut(state, draft, command.node, command.which);
+      return fireTimer(state, draft, command.node, command.which);
     case 'write':
       return completeWrite(state, draft, command.node);
     case 'take':
-      return take(state, draft, command.node, command.nth);
+      return takeFromInbox(state, draft, command.node, command.nth);
     case 'propose':
     case 'read':
     case 'change':
     case 'transfer':
-      return request(state, draft, command);
+      return submitRequest(state, draft, command);
     case 'compact':
-      return stepOf(state, draft, command.node, (now) => ({ kind: 'compact', now, upTo: command.upTo }));
+      return stepWork(state, draft, command.node, (now) => ({ kind: 'compact', now, upTo: command.upTo }));
     case 'addNode':
       return addNode(state, draft, command.node);
     case 'startClient':
@@ -58,7 +58,7 @@ export function carryOut(state: SimulationState, draft: EventDraft, command: Run
       stopClient(state, command.client);
       return NO_WORK;
     case 'partition':
-      partition(state.network, command.groups);
+      partitionNetwork(state.network, command.groups);
       return NO_WORK;
     case 'cut':
       setCut(state.network, command.links, true);
@@ -67,16 +67,16 @@ export function carryOut(state: SimulationState, draft: EventDraft, command: Run
       setCut(state.network, command.links, false);
       return NO_WORK;
     case 'network':
-      setLink(state.network, command.link, command.settings);
+      setLinkSettings(state.network, command.link, command.settings);
       return NO_WORK;
     case 'disk':
       state.disk = command.settings;
-      if (command.settings.mode === undefined) state.slots.forEach((slot) => completeByThemselves(state, slot));
+      if (command.settings.mode === undefined) state.slots.forEach((slot) => scheduleWaitingWrites(state, slot));
       return NO_WORK;
     case 'slow':
       draft.slot = slotOf(state, command.node);
-      makeSlow(state, draft.slot, command.settings);
-      wake(state, draft.slot);
+      setSlowness(state, draft.slot, command.settings);
+      scheduleWakeUp(state, draft.slot);
       return NO_WORK;
     case 'code':
       return changeCode(state, command);
@@ -88,17 +88,17 @@ export function carryOut(state: SimulationState, draft: EventDraft, command: Run
     case 'duplicate':
     case 'delay':
     case 'hold':
-      return touchMessage(state, draft, command);
+      return executeMessageCommand(state, draft, command);
     default:
       return unreachable(command);
   }
 }
 
 /** Returns the work of stepping node `id`. `input` builds the step's input from the node's local time. */
-function stepOf(state: SimulationState, draft: EventDraft, id: NodeId, input: (now: LocalMs) => NodeInput): NodeWork {
+function stepWork(state: SimulationState, draft: EventDraft, id: NodeId, input: (now: LocalMs) => NodeInput): NodeWork {
   const slot = slotOf(state, id);
   draft.slot = slot;
-  return { op: 'step', id, input: input(localTime(slot.clock, state.now)), message: null };
+  return { op: 'step', id, input: input(toLocalTime(slot.clock, state.now)), message: null };
 }
 
 function crash(state: SimulationState, draft: EventDraft, id: NodeId, reason: string | null): NodeWork {
@@ -115,8 +115,8 @@ function restart(state: SimulationState, draft: EventDraft, id: NodeId): NodeWor
   slot.status = 'up';
   slot.error = null;
   if (slot.slip !== undefined) delete slot.slip;
-  slot.disk = recovered(state, slot.disk);
-  return { op: 'start', id, start: nodeStart(state.setup, slot, state.now, 0) };
+  slot.disk = recoverDisk(state, slot.disk);
+  return { op: 'start', id, start: startParamsOf(state.setup, slot, state.now, 0) };
 }
 
 function pause(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork {
@@ -125,7 +125,7 @@ function pause(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork 
   slot.status = 'paused';
   // A manual pause replaces any stall in progress, and lasts until the node is resumed.
   if (slot.slow !== null) slot.slow.stall = draft.event.stall ?? null;
-  wake(state, slot);
+  scheduleWakeUp(state, slot);
   return NO_WORK;
 }
 
@@ -135,32 +135,32 @@ function resume(state: SimulationState, draft: EventDraft, id: NodeId, keepInbox
   draft.slot = slot;
   slot.status = 'up';
   if (slot.slow !== null) slot.slow.stall = null;
-  if (!keepInbox) slot.inbox.splice(0).forEach((item) => handle(state, slot, item));
-  wake(state, slot);
+  if (!keepInbox) slot.inbox.splice(0).forEach((item) => enqueueInboxItem(state, slot, item));
+  scheduleWakeUp(state, slot);
   return NO_WORK;
 }
 
 /** Moves an inbox item to the event queue, due immediately. */
-function handle(state: SimulationState, { position }: Slot, item: InboxItem): void {
+function enqueueInboxItem(state: SimulationState, { position }: NodeSlot, item: InboxItem): void {
   const due = { time: state.now, seq: nextSeq(state), position };
   if (item.kind === 'disk') heapPush(state.queue, { ...due, ...item, durable: true });
   else if (item.kind === 'message') heapPush(state.queue, { ...due, ...item, arrived: true });
   else heapPush(state.queue, { ...due, ...item });
 }
 
-function take(state: SimulationState, draft: EventDraft, id: NodeId, nth: number): NodeWork {
+function takeFromInbox(state: SimulationState, draft: EventDraft, id: NodeId, nth: number): NodeWork {
   const slot = slotOf(state, id);
   draft.slot = slot;
-  slot.inbox.splice(nth - 1, 1).forEach((item) => handle(state, slot, item));
+  slot.inbox.splice(nth - 1, 1).forEach((item) => enqueueInboxItem(state, slot, item));
   return NO_WORK;
 }
 
 /** Clocks have a resolution of one microsecond, so a deadline that is closer than this counts as due. */
 const ROUNDING_MS = 0.001;
 
-function runOut(state: SimulationState, draft: EventDraft, id: NodeId, which: TimerKind): NodeWork {
+function fireTimer(state: SimulationState, draft: EventDraft, id: NodeId, which: TimerKind): NodeWork {
   const slot = slotOf(state, id);
-  const local = localTime(slot.clock, state.now);
+  const local = toLocalTime(slot.clock, state.now);
   const { deadline } = slot;
   const now = deadline !== null && deadline - local < ROUNDING_MS ? Math.max(local, deadline) : local;
   draft.slot = slot;
@@ -183,7 +183,7 @@ function completeWrite(state: SimulationState, draft: EventDraft, id: NodeId): N
  * Schedules the writes that were waiting for a command, when the disks leave manual mode. Each completes as soon as the one
  * before it has.
  */
-function completeByThemselves(state: SimulationState, slot: Slot): void {
+function scheduleWaitingWrites(state: SimulationState, slot: NodeSlot): void {
   let earliest = state.now;
   for (const write of slot.writes) {
     if (write.doneAt === Infinity) completeAt(state, slot, write, earliest);
@@ -191,17 +191,17 @@ function completeByThemselves(state: SimulationState, slot: Slot): void {
   }
 }
 
-function completeAt(state: SimulationState, slot: Slot, write: WriteUnderWay, time: VirtualMs): void {
+function completeAt(state: SimulationState, slot: NodeSlot, write: InFlightWrite, time: VirtualMs): void {
   write.doneAt = time;
   queueWrite(state, time, slot.position, write);
 }
 
-function request(state: SimulationState, draft: EventDraft, command: RequestCommand): NodeWork {
+function submitRequest(state: SimulationState, draft: EventDraft, command: RequestCommand): NodeWork {
   const to = askedNode(command);
   const slot = slotOf(state, to);
   const id = openRequest(state, command);
   draft.slot = slot;
-  if (slot.status === 'up') return stepOf(state, draft, to, (now) => requestInput(command, id, now));
+  if (slot.status === 'up') return stepWork(state, draft, to, (now) => toNodeInput(command, id, now));
   if (slot.status === 'paused') {
     slot.inbox.push({ kind: 'request', request: id, command });
     return NO_WORK;
@@ -212,25 +212,25 @@ function request(state: SimulationState, draft: EventDraft, command: RequestComm
 }
 
 /** Returns the disk as a restarting node finds it: unchanged, unless an enabled bug overrides the `recover` rule. */
-function recovered(state: SimulationState, disk: Disk): Disk {
+function recoverDisk(state: SimulationState, disk: Disk): Disk {
   const found = rulesWithBugs(state.setup.cluster.bugs).recover(disk);
   return found === disk ? disk : { ...found, log: cloneLog(found.log) };
 }
 
 /** Starts a new node with an empty disk. Other nodes don't send to it until a configuration includes it. */
 function addNode(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork {
-  const slot = addedSlot(id, state.slots.length);
+  const slot = createJoiningSlot(id, state.slots.length);
   state.slots.push(slot);
-  addMember(state.network, id);
+  addNetworkNode(state.network, id);
   draft.slot = slot;
-  return { op: 'start', id, start: nodeStart(state.setup, slot, state.now, 0) };
+  return { op: 'start', id, start: startParamsOf(state.setup, slot, state.now, 0) };
 }
 
 /** Assigns new user code to nodes. An event changes at most one node, so each process picks the code up with its own next step. */
 function changeCode({ setup: { cluster }, slots }: SimulationState, { text, nodes }: Extract<RunCommand, { type: 'code' }>): NodeWork {
   const rule = cluster.code?.rule;
   for (const slot of slots) {
-    if (!(nodes?.includes(slot.id) ?? codeOf(cluster, slot))) continue;
+    if (!(nodes?.includes(slot.id) ?? userCodeOf(cluster, slot))) continue;
     slot.code = { text, ...(rule && { rule }) };
     slot.isCodeNew = true;
   }
@@ -246,11 +246,11 @@ function changeClocks(
   for (const slot of slots) {
     if (command.type === 'advance') advanceClock(slot.clock, command.byMs);
     else {
-      setRate(slot.clock, state.now, command.rate);
+      setClockRate(slot.clock, state.now, command.rate);
       slot.clockRate = command.rate;
     }
-    wake(state, slot);
-    if (command.type === 'advance' && command.look !== false) lookAtClock(state, slot);
+    scheduleWakeUp(state, slot);
+    if (command.type === 'advance' && command.look !== false) checkDeadlinesAfterAdvance(state, slot);
   }
   if (command.node !== null) draft.slot = slots[0] ?? null;
   return NO_WORK;
@@ -260,30 +260,30 @@ function changeClocks(
  * In manual mode, makes a node check its quorum, transfer and catch-up deadlines after its clock was moved. No timer fires by
  * itself in that mode.
  */
-function lookAtClock(state: SimulationState, slot: Slot): void {
+function checkDeadlinesAfterAdvance(state: SimulationState, slot: NodeSlot): void {
   const { node } = slot;
   if (node === null || state.setup.network.mode !== 'manual') return;
   const due = nextAuxiliaryDeadline(node);
-  if (due === null || due > localTime(slot.clock, state.now)) return;
+  if (due === null || due > toLocalTime(slot.clock, state.now)) return;
   if (slot.status === 'paused') slot.inbox.push({ kind: 'clock' });
-  else handle(state, slot, { kind: 'clock' });
+  else enqueueInboxItem(state, slot, { kind: 'clock' });
 }
 
-function touchMessage(state: SimulationState, draft: EventDraft, command: Extract<RunCommand, { message: MessageId }>): NodeWork {
+function executeMessageCommand(state: SimulationState, draft: EventDraft, command: Extract<RunCommand, { message: MessageId }>): NodeWork {
   if (command.type === 'duplicate') {
-    const copy = duplicate(state.network, assertDefined(findInFlight(state, command.message), 'message'), state.now);
-    placeInFlight(state, copy);
+    const copy = duplicateEnvelope(state.network, assertDefined(findInFlight(state, command.message), 'message'), state.now);
+    putInFlight(state, copy);
     draft.event.sent = [copy];
     return NO_WORK;
   }
-  const envelope = takeInFlight(state, command.message);
+  const envelope = removeInFlight(state, command.message);
   draft.event.message = envelope;
   draft.event.cause = envelope.sentBy;
   draft.event.removed = [envelope.id];
   if (command.type === 'drop') return NO_WORK;
-  const again = { ...envelope, deliverAt: newArrival(state, envelope, command) };
-  placeInFlight(state, again);
-  draft.event.sent = [again];
+  const rescheduled = { ...envelope, deliverAt: newArrival(state, envelope, command) };
+  putInFlight(state, rescheduled);
+  draft.event.sent = [rescheduled];
   return NO_WORK;
 }
 
@@ -295,5 +295,5 @@ function newArrival(
   if (command.type === 'hold') return null;
   if (command.type === 'deliver') return state.now;
   if (envelope.deliverAt === null) return null;
-  return toMicros(envelope.deliverAt + command.byMs);
+  return roundToMicros(envelope.deliverAt + command.byMs);
 }

@@ -11,8 +11,8 @@ import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../tra
 import { Simulation } from './simulation.ts';
 
 /** Builds a run setup for tests. By default it has three fresh nodes, the default network and disk, and seed 1. */
-export function setupOf(
-  is: {
+export function testRunSetup(
+  options: {
     readonly size?: number;
     readonly seed?: number;
     readonly cluster?: RunSetup['cluster'];
@@ -21,15 +21,15 @@ export function setupOf(
   } = {},
 ): RunSetup {
   return {
-    seed: is.seed ?? 1,
-    cluster: is.cluster ?? freshCluster(is.size ?? 3),
-    network: { ...defaultNetwork, ...is.network },
-    disk: is.disk ?? defaultDisk,
+    seed: options.seed ?? 1,
+    cluster: options.cluster ?? freshCluster(options.size ?? 3),
+    network: { ...defaultNetwork, ...options.network },
+    disk: options.disk ?? defaultDisk,
   };
 }
 
 /** Steps a simulation and its nodes synchronously, and collects the events for a test to inspect. */
-export class Driver {
+export class SimulationDriver {
   readonly simulation: Simulation;
   readonly events: TraceEvent[] = [];
   readonly #nodes = new Map<NodeId, RaftNode>();
@@ -39,15 +39,15 @@ export class Driver {
     this.simulation = Simulation.create(setup, commands);
     this.#rules = rules;
     this.simulation.onEvent((event) => this.events.push(event));
-    for (const start of this.simulation.boot()) {
+    for (const start of this.simulation.initialStarts()) {
       const node = createNode(start, rules);
       this.#nodes.set(start.id, node);
-      this.simulation.booted(start.id, node);
+      this.simulation.attachNode(start.id, node);
     }
   }
 
   /** Processes the next event. Returns false if none is due by `until`. */
-  one(until: VirtualMs): boolean {
+  step(until: VirtualMs): boolean {
     const work = this.simulation.next(until);
     if (work === null) return false;
     if (work.op === 'none' || work.op === 'stop') {
@@ -71,24 +71,24 @@ export class Driver {
   }
 
   /** Processes all events up to virtual time `until`, and returns them. */
-  run(until: VirtualMs): TraceEvent[] {
+  runUntil(until: VirtualMs): TraceEvent[] {
     const from = this.events.length;
-    while (this.one(until));
+    while (this.step(until));
     return this.events.slice(from);
   }
 
   /** Runs for `ms` of virtual time, and returns the events. */
-  pass(ms: number): TraceEvent[] {
-    return this.run(this.simulation.now + ms);
+  runFor(ms: number): TraceEvent[] {
+    return this.runUntil(this.simulation.now + ms);
   }
 
   /**
    * Executes `command` immediately and returns its event.
    * @throws RangeError if the command is refused
    */
-  do(command: RunCommand): TraceEvent {
-    this.simulation.command(command);
-    this.one(this.simulation.now);
+  apply(command: RunCommand): TraceEvent {
+    this.simulation.recordCommand(command);
+    this.step(this.simulation.now);
     const event = this.events.at(-1);
     if (event === undefined) throw new Error('no event');
     return event;
@@ -96,7 +96,7 @@ export class Driver {
 
   /** Proposes `command` to node `to`, and returns the id of the request. */
   propose(to: NodeId, command: DictCommand | null): RequestId {
-    this.do({ type: 'propose', to, command });
+    this.apply({ type: 'propose', to, command });
     return this.simulation.requests.length;
   }
 
@@ -104,12 +104,12 @@ export class Driver {
    * Runs until a node is leader, and returns its name.
    * @throws Error if there is no leader within `ms`
    */
-  leader(ms = 5000): NodeId {
+  runUntilLeader(ms = 5000): NodeId {
     const until = this.simulation.now + ms;
     for (;;) {
       const leader = this.simulation.observed.find(({ node }) => node?.role === 'leader');
       if (leader !== undefined) return leader.id;
-      if (!this.one(until)) throw new Error(`no leader within ${ms} ms`);
+      if (!this.step(until)) throw new Error(`no leader within ${ms} ms`);
     }
   }
 
@@ -126,14 +126,14 @@ export class Driver {
   }
 
   /** Returns the messages in flight, optionally filtered by type, sender and receiver. */
-  flying(is: { type?: MessageType; from?: NodeId; to?: NodeId } = {}): Envelope[] {
+  inFlight(options: { type?: MessageType; from?: NodeId; to?: NodeId } = {}): Envelope[] {
     return this.simulation
       .inFlight()
       .filter(
         ({ message }) =>
-          (is.type === undefined || message.type === is.type) &&
-          (is.from === undefined || message.from === is.from) &&
-          (is.to === undefined || message.to === is.to),
+          (options.type === undefined || message.type === options.type) &&
+          (options.from === undefined || message.from === options.from) &&
+          (options.to === undefined || message.to === options.to),
       );
   }
 }

@@ -3,23 +3,28 @@ import type { Mutable } from '../base/typeLevel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope, EventKind, TraceEvent } from '../trace/event.ts';
 import type { EventId } from '../trace/names.ts';
-import type { Slot } from './slots.ts';
+import type { NodeSlot } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 
 /** The empty array shared by all events that have no messages, writes, replies or notes. Must never be mutated. */
-export const NOTHING: never[] = [];
+export const EMPTY_LIST: never[] = [];
 
 export interface EventDraft {
   /** The event, with the fields that are known so far. */
   readonly event: Mutable<Omit<TraceEvent, 'sent'>> & { sent: Envelope[] };
   /** The node that the event concerns, if any. */
-  slot: Slot | null;
+  slot: NodeSlot | null;
   /** The messages that were waiting for the disk and are sent with this event. */
   gated: readonly Message[];
 }
 
 /** Creates an empty draft of the run's next event, at the current virtual time. */
-export function draftOf({ eventCount, now }: SimulationState, kind: EventKind, slot: Slot | null, cause: EventId | null): EventDraft {
+export function createEventDraft(
+  { eventCount, now }: SimulationState,
+  kind: EventKind,
+  slot: NodeSlot | null,
+  cause: EventId | null,
+): EventDraft {
   const event = {
     id: eventCount + 1,
     time: now,
@@ -28,12 +33,12 @@ export function draftOf({ eventCount, now }: SimulationState, kind: EventKind, s
     cause,
     message: null,
     command: null,
-    sent: NOTHING,
-    removed: NOTHING,
-    persist: NOTHING,
-    replies: NOTHING,
-    notes: NOTHING,
+    sent: EMPTY_LIST,
+    removed: EMPTY_LIST,
+    persist: EMPTY_LIST,
+    replies: EMPTY_LIST,
+    notes: EMPTY_LIST,
     error: null,
   };
-  return { event, slot, gated: NOTHING };
+  return { event, slot, gated: EMPTY_LIST };
 }

@@ -1,7 +1,7 @@
 /** Tests that a node whose step throws is treated as crashed, while the rest of the cluster keeps running. */
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { Driver, setupOf } from './driver.testkit.ts';
+import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
 /** Rules that throw when a command's entry of `term` is checked against the log. */
 function throwing(): { rules: Rules; arm: () => void } {
@@ -22,11 +22,11 @@ function throwing(): { rules: Rules; arm: () => void } {
 describe('a node that throws', () => {
   it('is crashed, says why, and its work and its clients are answered', () => {
     const { rules, arm } = throwing();
-    const driver = new Driver(setupOf(), [], rules);
-    const leader = driver.leader();
-    driver.pass(100);
+    const driver = new SimulationDriver(testRunSetup(), [], rules);
+    const leader = driver.runUntilLeader();
+    driver.runFor(100);
     arm();
-    const event = driver.pass(100).find(({ error }) => error !== null);
+    const event = driver.runFor(100).find(({ error }) => error !== null);
     expect(event).toMatchObject({ kind: 'deliver', error: 'the disk controller is on fire', sent: [], persist: [], notes: [] });
     const victim = event?.node ?? '';
     expect(victim).not.toBe(leader);
@@ -36,17 +36,17 @@ describe('a node that throws', () => {
 
   it('does not stop the others, and can be restarted', () => {
     const { rules, arm } = throwing();
-    const driver = new Driver(setupOf(), [], rules);
-    const leader = driver.leader();
-    driver.pass(100);
+    const driver = new SimulationDriver(testRunSetup(), [], rules);
+    const leader = driver.runUntilLeader();
+    driver.runFor(100);
     arm();
-    driver.pass(100);
+    driver.runFor(100);
     const victim = driver.simulation.observed.find(({ status }) => status === 'down')?.id ?? '';
     const request = driver.propose(leader, { set: ['x', '1'] });
-    driver.pass(100);
+    driver.runFor(100);
     expect(driver.simulation.requests[request - 1]).toMatchObject({ status: 'ok' });
-    driver.do({ type: 'restart', node: victim });
-    driver.pass(200);
+    driver.apply({ type: 'restart', node: victim });
+    driver.runFor(200);
     expect(driver.observed(victim)).toMatchObject({ status: 'up', error: null });
     expect(driver.node(victim).dict.get('x')).toBe('1');
   });
@@ -60,27 +60,27 @@ describe('a node that throws', () => {
         return paperRules.matchAfterAck(match, acked);
       },
     };
-    const driver = new Driver(setupOf(), [], rules);
-    const leader = driver.leader();
-    driver.pass(100);
+    const driver = new SimulationDriver(testRunSetup(), [], rules);
+    const leader = driver.runUntilLeader();
+    driver.runFor(100);
     const request = driver.propose(leader, { set: ['x', '1'] });
     armed = true;
-    const event = driver.pass(40).find(({ error }) => error !== null);
+    const event = driver.runFor(40).find(({ error }) => error !== null);
     expect(event?.replies).toMatchObject([{ request, status: 'unknown', reason: { kind: 'stopped', node: leader, error: 'boom' } }]);
     armed = false;
-    driver.pass(2000);
-    expect(driver.leader()).not.toBe(leader);
+    driver.runFor(2000);
+    expect(driver.runUntilLeader()).not.toBe(leader);
   });
 
   it('can throw while it starts', () => {
     const rules: Rules = { ...paperRules, mayCampaign: (config, id) => paperRules.mayCampaign(config, id) };
-    const driver = new Driver(setupOf(), [], rules);
-    driver.leader();
-    driver.do({ type: 'crash', node: 'S1' });
+    const driver = new SimulationDriver(testRunSetup(), [], rules);
+    driver.runUntilLeader();
+    driver.apply({ type: 'crash', node: 'S1' });
     rules.mayCampaign = () => {
       throw new Error('no such file');
     };
-    const event = driver.do({ type: 'restart', node: 'S1' });
+    const event = driver.apply({ type: 'restart', node: 'S1' });
     expect(event).toMatchObject({ kind: 'command', node: 'S1', error: 'no such file' });
     expect(driver.observed('S1').status).toBe('down');
   });

@@ -9,21 +9,21 @@ import type { LostRequestReason } from '../raft/notes.ts';
 import type { LocalMs } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
-import { localTime, toMicros, virtualTime, type WriteUnderWay } from './clock.ts';
-import { type EventDraft, NOTHING } from './eventDraft.ts';
+import { toLocalTime, roundToMicros, toVirtualTime, type InFlightWrite } from './clock.ts';
+import { type EventDraft, EMPTY_LIST } from './eventDraft.ts';
 import { NO_WORK, type NodeWork } from './limits.ts';
-import { isCut, post, strayCopy } from './network.ts';
-import { placeInFlight, queueWrite } from './queue.ts';
+import { isCut, transmitMessage, maybeDuplicate } from './network.ts';
+import { putInFlight, queueWrite } from './queue.ts';
 import { abandonRequests } from './requests.ts';
 import type { SimulationState } from './simulationState.ts';
-import type { Slot } from './slots.ts';
-import { stallDue } from './slowness.ts';
+import type { NodeSlot } from './slots.ts';
+import { nextStallChangeAt } from './slowness.ts';
 
 /**
  * Carries out a step's `outcome`: sends its messages, schedules its writes and sets its deadline. Messages in `sendAfterPersist`
  * wait for the node's last pending write, or are sent at once if there is none.
  */
-export function followOutcome(state: SimulationState, draft: EventDraft, slot: Slot, outcome: Outcome): void {
+export function applyOutcome(state: SimulationState, draft: EventDraft, slot: NodeSlot, outcome: Outcome): void {
   const { id } = draft.event;
   for (const message of draft.gated) send(state, draft, message);
   for (const message of outcome.sendNow) send(state, draft, message);
@@ -31,11 +31,11 @@ export function followOutcome(state: SimulationState, draft: EventDraft, slot: S
     const { now, disk, diskPrng } = state;
     const [low, high] = state.setup.network.mode === 'manual' ? [0, 0] : (slot.slow?.settings.fsyncMs ?? disk.fsyncMs);
     const earliest = slot.writes.at(-1)?.doneAt ?? now;
-    const byHand = disk.mode === 'manual';
-    const doneAt = byHand ? Infinity : Math.max(earliest, toMicros(now + nextDurationMs(diskPrng, low, high)));
-    const done: WriteUnderWay = { write, cause: id, doneAt, gated: [] };
-    slot.writes.push(done);
-    if (doneAt < Infinity) queueWrite(state, doneAt, slot.position, done);
+    const isManual = disk.mode === 'manual';
+    const doneAt = isManual ? Infinity : Math.max(earliest, roundToMicros(now + nextDurationMs(diskPrng, low, high)));
+    const pending: InFlightWrite = { write, cause: id, doneAt, gated: [] };
+    slot.writes.push(pending);
+    if (doneAt < Infinity) queueWrite(state, doneAt, slot.position, pending);
   }
   const waitingFor = slot.writes.at(-1);
   for (const message of outcome.sendAfterPersist) {
@@ -46,33 +46,33 @@ export function followOutcome(state: SimulationState, draft: EventDraft, slot: S
 }
 
 /** Sets the local time at which the node needs its next timer event. If the deadline changed, records `cause` as the event that set it. */
-export function setDeadline(state: SimulationState, slot: Slot, deadline: LocalMs | null, cause: EventId | null): void {
+export function setDeadline(state: SimulationState, slot: NodeSlot, deadline: LocalMs | null, cause: EventId | null): void {
   if (deadline !== slot.deadline) {
     slot.deadline = deadline;
     slot.deadlineCause = cause;
   }
-  wake(state, slot);
+  scheduleWakeUp(state, slot);
 }
 
 function send(state: SimulationState, { event }: EventDraft, message: Message): void {
   const { network, now } = state;
-  const first = post(network, message, now, event.id);
-  placeSent(state, event, first);
-  const copy = strayCopy(network, first, now);
-  if (copy !== null) placeSent(state, event, copy);
+  const first = transmitMessage(network, message, now, event.id);
+  recordSent(state, event, first);
+  const copy = maybeDuplicate(network, first, now);
+  if (copy !== null) recordSent(state, event, copy);
 }
 
-function placeSent(state: SimulationState, event: EventDraft['event'], envelope: Envelope): void {
+function recordSent(state: SimulationState, event: EventDraft['event'], envelope: Envelope): void {
   // Events are stored for a long time, and an array literal needs a sixth of the memory of an array grown by `push`.
-  if (event.sent === NOTHING) event.sent = [envelope];
+  if (event.sent === EMPTY_LIST) event.sent = [envelope];
   else event.sent.push(envelope);
-  if (envelope.lost === null) placeInFlight(state, envelope);
+  if (envelope.lost === null) putInFlight(state, envelope);
 }
 
 /** Recomputes `slot.wakeAt`, the time of the node's next timer or stall. Call it whenever its deadline, clock, writes or status change. */
-export function wake(state: SimulationState, slot: Slot): void {
-  const timer = timerDue(state, slot);
-  const at = slot.slow === null ? timer : Math.min(timer, stallDue(slot, slot.slow));
+export function scheduleWakeUp(state: SimulationState, slot: NodeSlot): void {
+  const timer = timerDueAt(state, slot);
+  const at = slot.slow === null ? timer : Math.min(timer, nextStallChangeAt(slot, slot.slow));
   slot.wakeAt = at > state.now ? at : state.now;
 }
 
@@ -80,15 +80,15 @@ export function wake(state: SimulationState, slot: Slot): void {
  * Returns the virtual time at which the node's timer fires, which may be in the past. Infinity if it has no deadline, isn't up,
  * or the mode is manual.
  */
-export function timerDue(state: SimulationState, { deadline, status, clock }: Slot): VirtualMs {
-  return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : virtualTime(clock, deadline);
+export function timerDueAt(state: SimulationState, { deadline, status, clock }: NodeSlot): VirtualMs {
+  return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : toVirtualTime(clock, deadline);
 }
 
 /**
  * Kills a node's process, discarding its memory, its inbox and its pending writes. Returns the failure replies for its pending
  * client requests.
  */
-export function stopProcess(state: SimulationState, slot: Slot, reason: LostRequestReason): ClientReply[] {
+export function stopProcess(state: SimulationState, slot: NodeSlot, reason: LostRequestReason): ClientReply[] {
   slot.status = 'down';
   slot.node = null;
   slot.writes = [];
@@ -96,7 +96,7 @@ export function stopProcess(state: SimulationState, slot: Slot, reason: LostRequ
   slot.deadline = null;
   slot.deadlineCause = null;
   slot.wakeAt = Infinity;
-  slot.life += 1;
+  slot.incarnation += 1;
   if (slot.slow !== null) slot.slow.stall = null;
   heapRemoveWhere(state.queue, (item) => item.position === slot.position && (item.kind !== 'message' || item.arrived));
   return abandonRequests(state, slot.id, reason);
@@ -106,14 +106,20 @@ export function stopProcess(state: SimulationState, slot: Slot, reason: LostRequ
  * Handles a message that reaches its receiver. It is lost if the node is down or the link is cut, waits in the inbox if the node
  * is paused, and is delivered otherwise. `arrived` means that it comes from the inbox, so cuts no longer apply.
  */
-export function arrive(state: SimulationState, { event }: EventDraft, slot: Slot, envelope: Envelope, arrived: boolean): NodeWork {
+export function handleMessageArrival(
+  state: SimulationState,
+  { event }: EventDraft,
+  slot: NodeSlot,
+  envelope: Envelope,
+  arrived: boolean,
+): NodeWork {
   const { message } = envelope;
   const cut = !arrived && isCut(state.network, message.from, message.to);
   event.kind = slot.status === 'down' || cut ? 'lost' : slot.status === 'paused' ? 'inbox' : 'deliver';
   event.message = cut ? { ...envelope, lost: 'cut' } : envelope;
   if (event.kind === 'inbox') slot.inbox.push({ kind: 'message', envelope });
   if (event.kind !== 'deliver') return NO_WORK;
-  const now = localTime(slot.clock, state.now);
+  const now = toLocalTime(slot.clock, state.now);
   const input = { kind: 'message', now, message } as const;
   return { op: 'step', id: slot.id, input, message: envelope.id };
 }

@@ -25,7 +25,7 @@ export class LimitReached extends Error {
 }
 
 /** Returns the result of `work`, or the limit that stopped it if it throws `LimitReached`. */
-export async function unlessAtLimit<T>(work: () => Promise<T>): Promise<T | RunLimit> {
+export async function catchRunLimit<T>(work: () => Promise<T>): Promise<T | RunLimit> {
   try {
     return await work();
   } catch (error) {
@@ -35,7 +35,7 @@ export async function unlessAtLimit<T>(work: () => Promise<T>): Promise<T | RunL
 }
 
 /** Returns the limit that prevents the next event, which is due at `time`, or null if the run may continue. */
-export function limitReached(state: SimulationState, time: number): RunLimit | null {
+export function checkRunLimits(state: SimulationState, time: number): RunLimit | null {
   const { now, instantEvents, requests } = state;
   if (time === now && instantEvents >= EVENTS_OF_INSTANT_MAX) {
     return { kind: 'timeStandsStill', now, events: EVENTS_OF_INSTANT_MAX };
@@ -43,11 +43,11 @@ export function limitReached(state: SimulationState, time: number): RunLimit | n
   if (requests.length > REQUESTS_MAX) {
     return { kind: 'tooManyRequests', now, most: REQUESTS_MAX };
   }
-  return unlessRoomInFlight(state);
+  return checkInFlightLimit(state);
 }
 
 /** Returns the limit if there are too many messages in flight to add another, and null otherwise. */
-export function unlessRoomInFlight(state: SimulationState): InFlightLimit | null {
+export function checkInFlightLimit(state: SimulationState): InFlightLimit | null {
   const inFlight = countInFlight(state, IN_FLIGHT_MAX);
   return inFlight <= IN_FLIGHT_MAX ? null : { kind: 'tooManyInFlight', now: state.now, inFlight, most: IN_FLIGHT_MAX };
 }

@@ -9,47 +9,47 @@
 import type { NodeInput } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { MessageId, VirtualMs } from '../trace/names.ts';
-import { localTime } from './clock.ts';
+import { toLocalTime } from './clock.ts';
 import { isFarFromLimits } from './limits.ts';
 import { isCut } from './network.ts';
-import type { Slot } from './slots.ts';
+import type { NodeSlot } from './slots.ts';
 import type { QueueItem, SimulationState } from './simulationState.ts';
 
 /** The steps that one node may compute ahead of their turn, in order. `inputs[i]` is the delivery of `messages[i]`. */
-export interface AheadSteps {
+export interface LookaheadSteps {
   readonly id: NodeId;
   readonly messages: readonly MessageId[];
   readonly inputs: readonly NodeInput[];
 }
 
-const NONE: readonly AheadSteps[] = [];
+const NONE: readonly LookaheadSteps[] = [];
 /** With more queued items than this, scanning the queue costs more than lookahead gains. */
-const QUEUE_LIMIT = 256;
+const MAX_QUEUE_LENGTH = 256;
 
 /**
  * Returns, for each node, the message deliveries that are certain to happen by `until`, before anything else that is due on that
  * node. A node's own step may still schedule a write or a timer between them, which the host must check for. Doesn't modify
  * `state`.
  */
-export function lookahead(state: SimulationState, nextEventAt: VirtualMs | null, until: VirtualMs): readonly AheadSteps[] {
+export function findLookaheadSteps(state: SimulationState, nextEventAt: VirtualMs | null, until: VirtualMs): readonly LookaheadSteps[] {
   const { commands, nextCommand, queue, slots } = state;
-  const latency = leastLatency(state);
+  const latency = minLatency(state);
   // A recorded command that is still to come could cut a link or crash a node in between.
   if (latency <= 0 || nextCommand < commands.length || nextEventAt === null) return NONE;
-  if (queue.length < 2 || queue.length > QUEUE_LIMIT || !isFarFromLimits(state)) return NONE;
+  if (queue.length < 2 || queue.length > MAX_QUEUE_LENGTH || !isFarFromLimits(state)) return NONE;
   // A client's request could arrive in between, so don't look beyond the next step of any client.
   const { clients } = state;
-  const soonest = clients.reduce((least, { wakeAt }) => Math.min(least, wakeAt ?? Infinity), Infinity);
+  const soonest = clients.reduce((min, { wakeAt }) => Math.min(min, wakeAt ?? Infinity), Infinity);
   const horizon = Math.min(nextEventAt + latency, soonest);
   const due: QueueItem[][] = slots.map(() => []);
   for (const item of queue) {
     if (item.time < horizon && item.time <= until) due[item.position]?.push(item);
   }
-  return slots.flatMap((slot) => stepsOf(state, slot, due[slot.position] ?? []));
+  return slots.flatMap((slot) => leadingDeliveries(state, slot, due[slot.position] ?? []));
 }
 
 /** Returns the consecutive message deliveries at the start of the items `due` for `slot`. */
-function stepsOf(state: SimulationState, slot: Slot, due: QueueItem[]): AheadSteps[] {
+function leadingDeliveries(state: SimulationState, slot: NodeSlot, due: QueueItem[]): LookaheadSteps[] {
   // A slow node may stall after any of its steps.
   if (slot.status !== 'up' || slot.isCodeNew || slot.slow !== null || due.length === 0) return [];
   due.sort((a, b) => a.time - b.time || a.seq - b.seq);
@@ -61,17 +61,17 @@ function stepsOf(state: SimulationState, slot: Slot, due: QueueItem[]): AheadSte
     const { id, message } = item.envelope;
     if (isCut(state.network, message.from, message.to)) break;
     messages.push(id);
-    inputs.push({ kind: 'message', now: localTime(slot.clock, time), message });
+    inputs.push({ kind: 'message', now: toLocalTime(slot.clock, time), message });
   }
   return messages.length === 0 ? [] : [{ id: slot.id, messages, inputs }];
 }
 
-function leastLatency(state: SimulationState): number {
-  const { settings, own } = state.network;
+function minLatency(state: SimulationState): number {
+  const { settings, linkOverrides } = state.network;
   if (settings.mode === 'manual') return 0;
-  let least = settings.latencyMs[0];
-  for (const link of own) {
-    if (link?.latencyMs !== undefined) least = Math.min(least, link.latencyMs[0]);
+  let min = settings.latencyMs[0];
+  for (const link of linkOverrides) {
+    if (link?.latencyMs !== undefined) min = Math.min(min, link.latencyMs[0]);
   }
-  return least;
+  return min;
 }

@@ -4,79 +4,80 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../trace/event.ts';
-import { Driver, setupOf } from './driver.testkit.ts';
+import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
-const manual = (): Driver => new Driver(setupOf({ network: { mode: 'manual', loss: 1, duplicate: 1 }, disk: { fsyncMs: [20, 30] } }));
+const manual = (): SimulationDriver =>
+  new SimulationDriver(testRunSetup({ network: { mode: 'manual', loss: 1, duplicate: 1 }, disk: { fsyncMs: [20, 30] } }));
 
 /** Delivers what is in flight now. */
-function deliverAll(driver: Driver, wanted: (envelope: Envelope) => boolean = () => true): void {
-  for (const envelope of driver.flying().filter(wanted)) {
-    driver.do({ type: 'deliver', message: envelope.id });
-    driver.run(Infinity);
+function deliverAll(driver: SimulationDriver, wanted: (envelope: Envelope) => boolean = () => true): void {
+  for (const envelope of driver.inFlight().filter(wanted)) {
+    driver.apply({ type: 'deliver', message: envelope.id });
+    driver.runUntil(Infinity);
   }
 }
 
 describe('manual mode', () => {
   it('fires no timer and lets no time pass', () => {
     const driver = manual();
-    expect(driver.run(1_000_000)).toEqual([]);
+    expect(driver.runUntil(1_000_000)).toEqual([]);
     expect([driver.simulation.now, driver.simulation.nextEventAt()]).toEqual([0, null]);
   });
 
   it('keeps every message until it is delivered, without chance, and writes at once', () => {
     const driver = manual();
-    driver.do({ type: 'campaign', node: 'S1' });
-    expect(driver.run(Infinity)).toMatchObject([{ kind: 'disk', node: 'S1', time: 0 }]);
-    expect(driver.flying()).toMatchObject([
+    driver.apply({ type: 'campaign', node: 'S1' });
+    expect(driver.runUntil(Infinity)).toMatchObject([{ kind: 'disk', node: 'S1', time: 0 }]);
+    expect(driver.inFlight()).toMatchObject([
       { deliverAt: null, lost: null, copyOf: null, message: { to: 'S2' } },
       { deliverAt: null, lost: null, copyOf: null, message: { to: 'S3' } },
     ]);
-    driver.run(Infinity);
-    expect(driver.flying()).toHaveLength(2);
+    driver.runUntil(Infinity);
+    expect(driver.inFlight()).toHaveLength(2);
   });
 
   it('elects and commits by hand', () => {
     const driver = manual();
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.run(Infinity);
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.runUntil(Infinity);
     for (let round = 0; round < 4; round += 1) deliverAll(driver);
     expect(driver.node('S1')).toMatchObject({ role: 'leader', commitIndex: 1 });
     expect(driver.node('S2').commitIndex).toBe(0);
-    driver.do({ type: 'heartbeat', node: 'S1' });
+    driver.apply({ type: 'heartbeat', node: 'S1' });
     deliverAll(driver);
     expect(driver.node('S2').commitIndex).toBe(1);
   });
 
   it('moves clocks when told, and still fires no timer', () => {
     const driver = manual();
-    driver.do({ type: 'advance', node: 'S1', byMs: 5000 });
-    driver.do({ type: 'advance', node: null, byMs: 100 });
-    expect(driver.run(Infinity)).toEqual([]);
-    driver.do({ type: 'campaign', node: 'S1' });
+    driver.apply({ type: 'advance', node: 'S1', byMs: 5000 });
+    driver.apply({ type: 'advance', node: null, byMs: 100 });
+    expect(driver.runUntil(Infinity)).toEqual([]);
+    driver.apply({ type: 'campaign', node: 'S1' });
     expect(driver.node('S1').electionDeadline).toBe(5100 + driver.node('S1').electionTimeoutMs);
     expect(driver.simulation.now).toBe(0);
   });
 
   it('drops what is sent into a cut, and loses what is delivered over one', () => {
     const driver = manual();
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.run(Infinity);
-    driver.do({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.runUntil(Infinity);
+    driver.apply({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
     deliverAll(driver);
     expect(driver.events.filter(({ kind }) => kind === 'lost')).toHaveLength(2);
-    driver.do({ type: 'campaign', node: 'S1' });
-    const [write] = driver.run(Infinity);
+    driver.apply({ type: 'campaign', node: 'S1' });
+    const [write] = driver.runUntil(Infinity);
     expect(write?.sent.map(({ lost }) => lost)).toEqual(['cut', 'cut']);
-    expect(driver.flying()).toEqual([]);
+    expect(driver.inFlight()).toEqual([]);
   });
 
   it('doubles a message into another that waits', () => {
     const driver = manual();
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.run(Infinity);
-    const [first] = driver.flying();
-    driver.do({ type: 'duplicate', message: first?.id ?? 0 });
-    expect(driver.flying().map(({ copyOf, deliverAt }) => [copyOf, deliverAt])).toEqual([
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.runUntil(Infinity);
+    const [first] = driver.inFlight();
+    driver.apply({ type: 'duplicate', message: first?.id ?? 0 });
+    expect(driver.inFlight().map(({ copyOf, deliverAt }) => [copyOf, deliverAt])).toEqual([
       [null, null],
       [null, null],
       [first?.id, null],
@@ -85,73 +86,83 @@ describe('manual mode', () => {
 
   it('lets virtual time pass when told, and with it every clock; nothing happens by that', () => {
     const driver = manual();
-    driver.do({ type: 'clockRate', node: 'S2', rate: 2 });
-    driver.simulation.passTo(5000);
-    expect([driver.run(Infinity), driver.simulation.now]).toEqual([[], 5000]);
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.do({ type: 'campaign', node: 'S2' });
+    driver.apply({ type: 'clockRate', node: 'S2', rate: 2 });
+    driver.simulation.advanceManualTime(5000);
+    expect([driver.runUntil(Infinity), driver.simulation.now]).toEqual([[], 5000]);
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.apply({ type: 'campaign', node: 'S2' });
     expect(driver.node('S1').electionDeadline).toBe(5000 + driver.node('S1').electionTimeoutMs);
     expect(driver.node('S2').electionDeadline).toBe(10_000 + driver.node('S2').electionTimeoutMs);
-    driver.run(Infinity);
-    const { commands, ...setup } = driver.simulation.run();
+    driver.runUntil(Infinity);
+    const { commands, ...setup } = driver.simulation.toRun();
     expect(commands.map(({ time }) => time)).toEqual([0, 5000, 5000]);
-    const again = new Driver(setup, commands);
-    again.run(Infinity);
+    const again = new SimulationDriver(setup, commands);
+    again.runUntil(Infinity);
     expect([again.simulation.now, again.node('S2')]).toEqual([5000, driver.node('S2')]);
   });
 
   it('fires the timers whose time has come, or the one that is named', () => {
     const driver = manual();
     const { electionDeadline } = driver.node('S1');
-    driver.do({ type: 'timer', node: 'S1', which: 'due' });
+    driver.apply({ type: 'timer', node: 'S1', which: 'due' });
     expect(driver.node('S1').role).toBe('follower');
-    driver.simulation.passTo(Number(electionDeadline));
-    driver.do({ type: 'timer', node: 'S1', which: 'due' });
+    driver.simulation.advanceManualTime(Number(electionDeadline));
+    driver.apply({ type: 'timer', node: 'S1', which: 'due' });
     expect(driver.node('S1').role).toBe('candidate');
-    driver.do({ type: 'timer', node: 'S2', which: 'heartbeat' });
+    driver.apply({ type: 'timer', node: 'S2', which: 'heartbeat' });
     expect(driver.node('S2').role).toBe('follower');
-    driver.do({ type: 'timer', node: 'S2', which: 'election' });
+    driver.apply({ type: 'timer', node: 'S2', which: 'election' });
     expect(driver.node('S2').role).toBe('candidate');
   });
 
   it('completes writes by hand, the oldest first, when disks wait for it', () => {
     const driver = manual();
-    driver.do({ type: 'disk', settings: { fsyncMs: [0, 0], mode: 'manual' } });
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.do({ type: 'campaign', node: 'S1' });
-    expect([driver.run(Infinity), driver.flying()]).toEqual([[], []]);
-    driver.do({ type: 'write', node: 'S1' });
-    expect(driver.run(Infinity)).toMatchObject([{ kind: 'disk', node: 'S1', cause: 2 }]);
+    driver.apply({ type: 'disk', settings: { fsyncMs: [0, 0], mode: 'manual' } });
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.apply({ type: 'campaign', node: 'S1' });
+    expect([driver.runUntil(Infinity), driver.inFlight()]).toEqual([[], []]);
+    driver.apply({ type: 'write', node: 'S1' });
+    expect(driver.runUntil(Infinity)).toMatchObject([{ kind: 'disk', node: 'S1', cause: 2 }]);
     expect(driver.simulation.observed[0]?.disk.currentTerm).toBe(1);
-    driver.do({ type: 'disk', settings: { fsyncMs: [0, 0] } });
-    expect(driver.run(Infinity)).toMatchObject([{ kind: 'disk', node: 'S1', cause: 3 }]);
+    driver.apply({ type: 'disk', settings: { fsyncMs: [0, 0] } });
+    expect(driver.runUntil(Infinity)).toMatchObject([{ kind: 'disk', node: 'S1', cause: 3 }]);
     expect(driver.simulation.observed[0]?.disk.currentTerm).toBe(2);
-    expect(driver.simulation.whyNot({ type: 'write', node: 'S1' })).toEqual({ kind: 'writesNothing', node: 'S1' });
+    expect(driver.simulation.checkCommand({ type: 'write', node: 'S1' })).toEqual({ kind: 'writesNothing', node: 'S1' });
   });
 
   it('completes a write before its time in timed mode too, once', () => {
-    const driver = new Driver(setupOf({ disk: { fsyncMs: [50, 50] } }));
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.do({ type: 'write', node: 'S1' });
-    expect(driver.run(0)).toMatchObject([{ kind: 'disk', node: 'S1', time: 0 }]);
-    expect(driver.run(60).filter(({ kind, node }) => kind === 'disk' && node === 'S1')).toEqual([]);
+    const driver = new SimulationDriver(testRunSetup({ disk: { fsyncMs: [50, 50] } }));
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.apply({ type: 'write', node: 'S1' });
+    expect(driver.runUntil(0)).toMatchObject([{ kind: 'disk', node: 'S1', time: 0 }]);
+    expect(driver.runUntil(60).filter(({ kind, node }) => kind === 'disk' && node === 'S1')).toEqual([]);
   });
 
   it('hands a process that goes on what waited, one by one, when its inbox waits', () => {
     const driver = manual();
-    driver.do({ type: 'pause', node: 'S3' });
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.do({ type: 'campaign', node: 'S2' });
-    driver.run(Infinity);
+    driver.apply({ type: 'pause', node: 'S3' });
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.apply({ type: 'campaign', node: 'S2' });
+    driver.runUntil(Infinity);
     deliverAll(driver, ({ message }) => message.to === 'S3');
-    driver.do({ type: 'resume', node: 'S3', keepInbox: true });
-    expect([driver.run(Infinity), driver.node('S3').votedFor]).toEqual([[], null]);
-    driver.do({ type: 'take', node: 'S3', nth: 2 });
-    expect(driver.run(Infinity)).toMatchObject([{ kind: 'deliver', message: { message: { from: 'S2' } } }, { kind: 'disk' }]);
+    driver.apply({ type: 'resume', node: 'S3', keepInbox: true });
+    expect([driver.runUntil(Infinity), driver.node('S3').votedFor]).toEqual([[], null]);
+    driver.apply({ type: 'take', node: 'S3', nth: 2 });
+    expect(driver.runUntil(Infinity)).toMatchObject([{ kind: 'deliver', message: { message: { from: 'S2' } } }, { kind: 'disk' }]);
     expect(driver.node('S3').votedFor).toBe('S2');
-    expect(driver.simulation.whyNot({ type: 'take', node: 'S3', nth: 2 })).toEqual({ kind: 'nothingWaits', node: 'S3', length: 1, nth: 2 });
-    driver.do({ type: 'take', node: 'S3', nth: 1 });
-    driver.run(Infinity);
-    expect(driver.simulation.whyNot({ type: 'take', node: 'S3', nth: 1 })).toEqual({ kind: 'nothingWaits', node: 'S3', length: 0, nth: 1 });
+    expect(driver.simulation.checkCommand({ type: 'take', node: 'S3', nth: 2 })).toEqual({
+      kind: 'nothingWaits',
+      node: 'S3',
+      length: 1,
+      nth: 2,
+    });
+    driver.apply({ type: 'take', node: 'S3', nth: 1 });
+    driver.runUntil(Infinity);
+    expect(driver.simulation.checkCommand({ type: 'take', node: 'S3', nth: 1 })).toEqual({
+      kind: 'nothingWaits',
+      node: 'S3',
+      length: 0,
+      nth: 1,
+    });
   });
 });

@@ -2,8 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../trace/event.ts';
 import type { NetworkSettings } from '../trace/command.ts';
 import { defaultNetwork } from '../trace/run.ts';
-import { createNetwork, partition, cutLinks, post, setLink, strayCopy, type Network } from './network.ts';
-import { Driver, setupOf } from './driver.testkit.ts';
+import {
+  createNetwork,
+  partitionNetwork,
+  listCutLinks,
+  transmitMessage,
+  setLinkSettings,
+  maybeDuplicate,
+  type Network,
+} from './network.ts';
+import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 import type { Message } from '../raft/messages.ts';
 
 const ids = ['S1', 'S2', 'S3'];
@@ -11,15 +19,15 @@ const message: Message = { type: 'RequestVoteReply', from: 'S1', to: 'S2', term:
 
 /** Posts one message; what becomes of it, and of its stray copy, is added to `out`. */
 function send(network: Network, content: Message, now: number, out: Envelope[]): void {
-  const first = post(network, content, now, 1);
-  const copy = strayCopy(network, first, now);
+  const first = transmitMessage(network, content, now, 1);
+  const copy = maybeDuplicate(network, first, now);
   out.push(first, ...(copy === null ? [] : [copy]));
 }
 
 /** What becomes of `count` messages of one link, one sent each ms. */
 function sendMany(count: number, settings: Partial<NetworkSettings>, link: Partial<NetworkSettings> | null = null): Envelope[] {
   const network = createNetwork(ids, { ...defaultNetwork, ...settings }, 5);
-  if (link !== null) setLink(network, { from: 'S1', to: 'S2' }, link);
+  if (link !== null) setLinkSettings(network, { from: 'S1', to: 'S2' }, link);
   const out: Envelope[] = [];
   for (let i = 0; i < count; i += 1) send(network, message, i, out);
   return out;
@@ -67,7 +75,7 @@ describe('a link', () => {
     const network = createNetwork(ids, { ...defaultNetwork, latencyMs: [100, 100], reorder: false }, 5);
     const out: Envelope[] = [];
     send(network, message, 0, out);
-    setLink(network, null, { latencyMs: [1, 1] });
+    setLinkSettings(network, null, { latencyMs: [1, 1] });
     send(network, message, 1, out);
     expect(arrivals(out)).toEqual([100, 100]);
   });
@@ -75,10 +83,10 @@ describe('a link', () => {
   it('has settings of its own, until the network’s are set for all', () => {
     expect(sendMany(50, { loss: 0 }, { loss: 1 }).every(({ lost }) => lost === 'loss')).toBe(true);
     const network = createNetwork(ids, defaultNetwork, 5);
-    setLink(network, { from: 'S1', to: 'S2' }, { loss: 1 });
+    setLinkSettings(network, { from: 'S1', to: 'S2' }, { loss: 1 });
     const out: Envelope[] = [];
     send(network, { ...message, from: 'S2', to: 'S1' }, 0, out);
-    setLink(network, null, { duplicate: 0 });
+    setLinkSettings(network, null, { duplicate: 0 });
     send(network, message, 0, out);
     expect(out.map(({ lost }) => lost)).toEqual([null, null]);
   });
@@ -86,10 +94,12 @@ describe('a link', () => {
 
 describe('FIFO links of a whole cluster', () => {
   it('deliver in the order of sending, in every direction', () => {
-    const driver = new Driver(setupOf({ size: 5, network: { latencyMs: [1, 80], reorder: false, duplicate: 0.2, loss: 0.1 } }));
+    const driver = new SimulationDriver(
+      testRunSetup({ size: 5, network: { latencyMs: [1, 80], reorder: false, duplicate: 0.2, loss: 0.1 } }),
+    );
     for (let i = 0; i < 50; i += 1) {
-      driver.propose(driver.leader(20_000), { set: ['x', String(i)] });
-      driver.pass(40);
+      driver.propose(driver.runUntilLeader(20_000), { set: ['x', String(i)] });
+      driver.runFor(40);
     }
     const last = new Map<string, number>();
     let deliveries = 0;
@@ -106,17 +116,17 @@ describe('FIFO links of a whole cluster', () => {
 
 describe('a cut', () => {
   /** A leader and one of its followers. */
-  function pair(): { driver: Driver; leader: string; follower: string } {
-    const driver = new Driver(setupOf());
-    const leader = driver.leader();
-    driver.pass(100);
+  function pair(): { driver: SimulationDriver; leader: string; follower: string } {
+    const driver = new SimulationDriver(testRunSetup());
+    const leader = driver.runUntilLeader();
+    driver.runFor(100);
     return { driver, leader, follower: leader === 'S1' ? 'S2' : 'S1' };
   }
 
   it('loses what is sent into it, in its direction only', () => {
     const { driver, leader, follower } = pair();
-    driver.do({ type: 'cut', links: [{ from: leader, to: follower }] });
-    const sent = driver.pass(120).flatMap((event) => event.sent);
+    driver.apply({ type: 'cut', links: [{ from: leader, to: follower }] });
+    const sent = driver.runFor(120).flatMap((event) => event.sent);
     const into = sent.filter(({ message: m }) => m.from === leader && m.to === follower);
     expect(into.length).toBeGreaterThan(1);
     expect(into.every(({ lost }) => lost === 'cut')).toBe(true);
@@ -125,103 +135,109 @@ describe('a cut', () => {
 
   it('takes what is in flight if it is still there on delivery', () => {
     const { driver, leader, follower } = pair();
-    driver.do({ type: 'heartbeat', node: leader });
-    const [flying] = driver.flying({ from: leader, to: follower }).slice(-1);
-    driver.do({ type: 'cut', links: [{ from: leader, to: follower }] });
-    const event = driver.pass(16).find(({ message: m }) => m?.id === flying?.id);
+    driver.apply({ type: 'heartbeat', node: leader });
+    const [flying] = driver.inFlight({ from: leader, to: follower }).slice(-1);
+    driver.apply({ type: 'cut', links: [{ from: leader, to: follower }] });
+    const event = driver.runFor(16).find(({ message: m }) => m?.id === flying?.id);
     expect(event).toMatchObject({ kind: 'lost', node: follower, message: { lost: 'cut' } });
   });
 
   it('leaves what is in flight alone if it is healed before delivery', () => {
     const { driver, leader, follower } = pair();
-    driver.do({ type: 'heartbeat', node: leader });
-    const [flying] = driver.flying({ from: leader, to: follower }).slice(-1);
-    driver.do({ type: 'cut', links: [{ from: leader, to: follower }] });
-    driver.pass(5);
-    driver.do({ type: 'heal', links: [{ from: leader, to: follower }] });
-    const event = driver.pass(16).find(({ message: m }) => m?.id === flying?.id);
+    driver.apply({ type: 'heartbeat', node: leader });
+    const [flying] = driver.inFlight({ from: leader, to: follower }).slice(-1);
+    driver.apply({ type: 'cut', links: [{ from: leader, to: follower }] });
+    driver.runFor(5);
+    driver.apply({ type: 'heal', links: [{ from: leader, to: follower }] });
+    const event = driver.runFor(16).find(({ message: m }) => m?.id === flying?.id);
     expect(event).toMatchObject({ kind: 'deliver', node: follower });
   });
 
   it('between groups leaves a node in no group alone, and replaces every cut before', () => {
     const network = createNetwork(['A', 'B', 'C', 'D'], defaultNetwork, 1);
-    partition(network, [['A', 'B']]);
-    const keys = (): string[] => cutLinks(network).map(({ from, to }) => from + to);
+    partitionNetwork(network, [['A', 'B']]);
+    const keys = (): string[] => listCutLinks(network).map(({ from, to }) => from + to);
     expect(keys()).toEqual(['AC', 'AD', 'BC', 'BD', 'CA', 'CB', 'CD', 'DA', 'DB', 'DC']);
-    partition(network, [['A', 'C', 'D'], ['B']]);
+    partitionNetwork(network, [['A', 'C', 'D'], ['B']]);
     expect(keys()).toEqual(['AB', 'BA', 'BC', 'BD', 'CB', 'DB']);
-    partition(network, [['A', 'B', 'C', 'D']]);
+    partitionNetwork(network, [['A', 'B', 'C', 'D']]);
     expect(keys()).toEqual([]);
   });
 
   it('is healed all at once, too', () => {
-    const driver = new Driver(setupOf());
-    driver.do({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
+    const driver = new SimulationDriver(testRunSetup());
+    driver.apply({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
     expect(driver.simulation.conditions.cuts).toHaveLength(4);
-    driver.do({ type: 'heal', links: null });
+    driver.apply({ type: 'heal', links: null });
     expect(driver.simulation.conditions.cuts).toEqual([]);
   });
 });
 
 describe('a message in flight', () => {
   /** S1 has asked S2 and S3 for their votes; links take 10 ms. */
-  function asked(): { driver: Driver; ask: Envelope } {
-    const driver = new Driver(setupOf({ network: { latencyMs: [10, 10] } }));
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.run(0);
-    const ask = driver.flying({ to: 'S2' })[0];
+  function asked(): { driver: SimulationDriver; ask: Envelope } {
+    const driver = new SimulationDriver(testRunSetup({ network: { latencyMs: [10, 10] } }));
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.runUntil(0);
+    const ask = driver.inFlight({ to: 'S2' })[0];
     if (ask === undefined) throw new Error('no vote request');
     return { driver, ask };
   }
 
   it('is dropped', () => {
     const { driver, ask } = asked();
-    expect(driver.do({ type: 'drop', message: ask.id })).toMatchObject({ removed: [ask.id], sent: [], cause: ask.sentBy });
-    expect(driver.pass(10).filter(({ node }) => node === 'S2')).toEqual([]);
-    expect(driver.simulation.whyNot({ type: 'drop', message: ask.id })).toEqual({ kind: 'notInFlight', message: ask.id });
+    expect(driver.apply({ type: 'drop', message: ask.id })).toMatchObject({ removed: [ask.id], sent: [], cause: ask.sentBy });
+    expect(driver.runFor(10).filter(({ node }) => node === 'S2')).toEqual([]);
+    expect(driver.simulation.checkCommand({ type: 'drop', message: ask.id })).toEqual({ kind: 'notInFlight', message: ask.id });
   });
 
   it('is delivered at once', () => {
     const { driver, ask } = asked();
-    driver.do({ type: 'deliver', message: ask.id });
-    expect(driver.run(0)[0]).toMatchObject({ kind: 'deliver', node: 'S2', time: 0, message: { id: ask.id }, cause: ask.sentBy });
-    expect(driver.pass(15).filter(({ message: m }) => m?.id === ask.id)).toEqual([]);
+    driver.apply({ type: 'deliver', message: ask.id });
+    expect(driver.runUntil(0)[0]).toMatchObject({ kind: 'deliver', node: 'S2', time: 0, message: { id: ask.id }, cause: ask.sentBy });
+    expect(driver.runFor(15).filter(({ message: m }) => m?.id === ask.id)).toEqual([]);
   });
 
   it('is delayed', () => {
     const { driver, ask } = asked();
-    driver.do({ type: 'delay', message: ask.id, byMs: 7 });
-    expect(driver.pass(50).find(({ message: m, kind }) => m?.id === ask.id && kind === 'deliver')?.time).toBe(17);
+    driver.apply({ type: 'delay', message: ask.id, byMs: 7 });
+    expect(driver.runFor(50).find(({ message: m, kind }) => m?.id === ask.id && kind === 'deliver')?.time).toBe(17);
   });
 
   it('is doubled: both arrive', () => {
     const { driver, ask } = asked();
-    const event = driver.do({ type: 'duplicate', message: ask.id });
+    const event = driver.apply({ type: 'duplicate', message: ask.id });
     expect(event.sent).toMatchObject([{ copyOf: ask.id, message: ask.message }]);
-    const at2 = driver.pass(10).filter(({ node, kind }) => node === 'S2' && kind === 'deliver');
+    const at2 = driver.runFor(10).filter(({ node, kind }) => node === 'S2' && kind === 'deliver');
     expect(at2.map(({ message: m }) => m?.copyOf)).toEqual([null, ask.id]);
   });
 
   it('is held until somebody lets it go', () => {
     const { driver, ask } = asked();
-    driver.do({ type: 'hold', message: ask.id });
-    driver.pass(100);
-    expect(driver.flying({ to: 'S2', type: 'RequestVote' })).toMatchObject([{ id: ask.id, deliverAt: null }]);
-    driver.do({ type: 'deliver', message: ask.id });
-    expect(driver.run(driver.simulation.now).find(({ message: m }) => m?.id === ask.id)).toMatchObject({ kind: 'deliver', time: 100 });
+    driver.apply({ type: 'hold', message: ask.id });
+    driver.runFor(100);
+    expect(driver.inFlight({ to: 'S2', type: 'RequestVote' })).toMatchObject([{ id: ask.id, deliverAt: null }]);
+    driver.apply({ type: 'deliver', message: ask.id });
+    expect(driver.runUntil(driver.simulation.now).find(({ message: m }) => m?.id === ask.id)).toMatchObject({ kind: 'deliver', time: 100 });
   });
 });
 
 describe('settings', () => {
   it('are refused when they are none', () => {
-    const driver = new Driver(setupOf());
-    const set = (settings: object) => driver.simulation.whyNot({ type: 'network', link: null, settings });
+    const driver = new SimulationDriver(testRunSetup());
+    const set = (settings: object) => driver.simulation.checkCommand({ type: 'network', link: null, settings });
     expect(set({ loss: 1.5 })).toEqual({ kind: 'noProbability', setting: 'loss', value: 1.5 });
     expect(set({ duplicate: Number.NaN })).toEqual({ kind: 'noProbability', setting: 'duplicate', value: Number.NaN });
     expect(set({ latencyMs: [20, 10] })).toEqual({ kind: 'noRange', setting: 'latency', low: 20, high: 10 });
-    expect(() => driver.do({ type: 'disk', settings: { fsyncMs: [-1, 0] } })).toThrow(RangeError);
-    expect(driver.simulation.whyNot({ type: 'cut', links: [{ from: 'S1', to: 'S1' }] })).toEqual({ kind: 'linkToItself', node: 'S1' });
-    expect(driver.simulation.whyNot({ type: 'partition', groups: [['S1'], ['S1', 'S2']] })).toEqual({ kind: 'inTwoGroups', node: 'S1' });
+    expect(() => driver.apply({ type: 'disk', settings: { fsyncMs: [-1, 0] } })).toThrow(RangeError);
+    expect(driver.simulation.checkCommand({ type: 'cut', links: [{ from: 'S1', to: 'S1' }] })).toEqual({
+      kind: 'linkToItself',
+      node: 'S1',
+    });
+    expect(driver.simulation.checkCommand({ type: 'partition', groups: [['S1'], ['S1', 'S2']] })).toEqual({
+      kind: 'inTwoGroups',
+      node: 'S1',
+    });
     expect(driver.events).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ import type { NodeId } from '../raft/types.ts';
 import type { LinkEnd, LinkSettings, NetworkSettings } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
-import { toMicros } from './clock.ts';
+import { roundToMicros } from './clock.ts';
 import { networkPrng } from './streams.ts';
 
 /** The state of the simulated network, as plain data. Per-link arrays are indexed by `from × size + to`, using the nodes' positions. */
@@ -17,7 +17,7 @@ export interface Network {
   position: ReadonlyMap<NodeId, number>;
   settings: NetworkSettings;
   /** The settings that each link overrides. Null if it uses those of the whole network. */
-  own: (LinkSettings | null)[];
+  linkOverrides: (LinkSettings | null)[];
   cut: boolean[];
   /** The latest arrival time on each link, used to keep messages in order when `reorder` is off. */
   lastArrival: VirtualMs[];
@@ -32,7 +32,7 @@ export function createNetwork(ids: readonly NodeId[], settings: NetworkSettings,
     ids,
     position: new Map(ids.map((id, i) => [id, i])),
     settings,
-    own: new Array<LinkSettings | null>(links).fill(null),
+    linkOverrides: new Array<LinkSettings | null>(links).fill(null),
     cut: new Array<boolean>(links).fill(false),
     lastArrival: new Array<VirtualMs>(links).fill(0),
     nextMessageId: 1,
@@ -41,7 +41,7 @@ export function createNetwork(ids: readonly NodeId[], settings: NetworkSettings,
 }
 
 /** Adds a node with links to and from all others. Existing links keep their state. */
-export function addMember(network: Network, id: NodeId): void {
+export function addNetworkNode(network: Network, id: NodeId): void {
   const before = network.ids.length;
   const size = before + 1;
   const grown = <T>(links: readonly T[], fresh: T): T[] =>
@@ -50,18 +50,18 @@ export function addMember(network: Network, id: NodeId): void {
       const to = at % size;
       return from < before && to < before ? (links[from * before + to] ?? fresh) : fresh;
     });
-  network.own = grown(network.own, null);
+  network.linkOverrides = grown(network.linkOverrides, null);
   network.cut = grown(network.cut, false);
   network.lastArrival = grown(network.lastArrival, 0);
   network.ids = [...network.ids, id];
-  network.position = new Map(network.ids.map((one, at) => [one, at]));
+  network.position = new Map(network.ids.map((each, at) => [each, at]));
 }
 
 /** Returns a copy of `network` that can be changed without affecting the original. */
 export function cloneNetwork(network: Network): Network {
   return {
     ...network,
-    own: network.own.slice(),
+    linkOverrides: network.linkOverrides.slice(),
     cut: network.cut.slice(),
     lastArrival: network.lastArrival.slice(),
     prng: { ...network.prng },
@@ -79,7 +79,7 @@ export function isCut(network: Network, from: NodeId, to: NodeId): boolean {
 }
 
 /** Returns all links that are cut, one per direction, in cluster order. */
-export function cutLinks(network: Network): LinkEnd[] {
+export function listCutLinks(network: Network): LinkEnd[] {
   const { ids } = network;
   return ids.flatMap((from) => ids.filter((to) => isCut(network, from, to)).map((to) => ({ from, to })));
 }
@@ -91,7 +91,7 @@ export function setCut(network: Network, links: readonly LinkEnd[] | null, cut: 
 }
 
 /** Cuts all links between different groups, and heals all others. A node that is in no group is isolated. */
-export function partition(network: Network, groups: readonly (readonly NodeId[])[]): void {
+export function partitionNetwork(network: Network, groups: readonly (readonly NodeId[])[]): void {
   const groupOf = new Map(groups.flatMap((group, i) => group.map((id) => [id, i] as const)));
   for (const from of network.ids) {
     for (const to of network.ids) {
@@ -102,41 +102,41 @@ export function partition(network: Network, groups: readonly (readonly NodeId[])
 }
 
 /** Changes the settings of one link. If `link` is null, changes those of the whole network and discards all per-link overrides. */
-export function setLink(network: Network, link: LinkEnd | null, settings: LinkSettings): void {
+export function setLinkSettings(network: Network, link: LinkEnd | null, settings: LinkSettings): void {
   if (link === null) {
     network.settings = { ...network.settings, ...settings };
-    network.own.fill(null);
+    network.linkOverrides.fill(null);
     return;
   }
   const index = linkIndex(network, link.from, link.to);
-  network.own[index] = { ...network.own[index], ...settings };
+  network.linkOverrides[index] = { ...network.linkOverrides[index], ...settings };
 }
 
 /**
  * Sends `message` at time `now`, and returns an envelope that says when it arrives or why it is lost. In manual mode nothing is
  * random, and the message waits until a command delivers it.
  */
-export function post(network: Network, message: Message, now: VirtualMs, sentBy: EventId): Envelope {
+export function transmitMessage(network: Network, message: Message, now: VirtualMs, sentBy: EventId): Envelope {
   const link = linkIndex(network, message.from, message.to);
   const cut = network.cut[link] === true;
   if (network.settings.mode === 'manual') {
-    return envelope(network, message, now, sentBy, cut ? now : null, cut ? 'cut' : null, null);
+    return createEnvelope(network, message, now, sentBy, cut ? now : null, cut ? 'cut' : null, null);
   }
   const settings = settingsOf(network, link);
   const arrival = arrivalTime(network, link, settings, now);
   const lost = cut ? 'cut' : happens(network, settings.loss) ? 'loss' : null;
-  return envelope(network, message, now, sentBy, arrival, lost, null);
+  return createEnvelope(network, message, now, sentBy, arrival, lost, null);
 }
 
 /** Duplicates a message that was just sent, with the link's `duplicate` probability. Returns the copy, or null if there is none. */
-export function strayCopy(network: Network, first: Envelope, now: VirtualMs): Envelope | null {
+export function maybeDuplicate(network: Network, first: Envelope, now: VirtualMs): Envelope | null {
   const { message } = first;
   const link = linkIndex(network, message.from, message.to);
   const settings = settingsOf(network, link);
   if (settings.mode === 'manual' || !happens(network, settings.duplicate)) return null;
   const arrival = arrivalTime(network, link, settings, now);
   const lost = network.cut[link] === true ? 'cut' : null;
-  return envelope(network, message, now, first.sentBy, arrival, lost, first.id);
+  return createEnvelope(network, message, now, first.sentBy, arrival, lost, first.id);
 }
 
 /** Returns true with the given probability. Draws no random number if that is 0. */
@@ -145,28 +145,28 @@ function happens(network: Network, probability: number): boolean {
 }
 
 function settingsOf(network: Network, link: number): NetworkSettings {
-  const own = network.own[link];
-  return own === null || own === undefined ? network.settings : { ...network.settings, ...own };
+  const overrides = network.linkOverrides[link];
+  return overrides === null || overrides === undefined ? network.settings : { ...network.settings, ...overrides };
 }
 
 /** Creates another copy of a message in flight, with its own id and arrival time. */
-export function duplicate(network: Network, original: Envelope, now: VirtualMs): Envelope {
+export function duplicateEnvelope(network: Network, original: Envelope, now: VirtualMs): Envelope {
   const { message } = original;
   const link = linkIndex(network, message.from, message.to);
   const settings = settingsOf(network, link);
   const arrival = settings.mode === 'manual' ? null : arrivalTime(network, link, settings, now);
-  return envelope(network, message, now, original.sentBy, arrival, null, original.id);
+  return createEnvelope(network, message, now, original.sentBy, arrival, null, original.id);
 }
 
 function arrivalTime(network: Network, link: number, settings: NetworkSettings, now: VirtualMs): VirtualMs {
   const [low, high] = settings.latencyMs;
-  let arrival = toMicros(now + nextDurationMs(network.prng, low, high));
+  let arrival = roundToMicros(now + nextDurationMs(network.prng, low, high));
   if (!settings.reorder) arrival = Math.max(arrival, network.lastArrival[link] ?? 0);
   network.lastArrival[link] = arrival;
   return arrival;
 }
 
-function envelope(
+function createEnvelope(
   network: Network,
   message: Message,
   sentAt: VirtualMs,

@@ -5,10 +5,10 @@ import { defaultClient } from '../trace/client.ts';
 import { IN_FLIGHT_MAX } from '../trace/inputLimits.ts';
 import { LimitReached } from './limits.ts';
 import { Simulation } from './simulation.ts';
-import { Driver, setupOf } from './driver.testkit.ts';
+import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
 /** What is under way by the events alone: sent, and neither taken off nor arrived since. */
-function sentAndNotArrived({ events }: Driver): number[] {
+function sentAndNotArrived({ events }: SimulationDriver): number[] {
   const under = new Set<number>();
   for (const { kind, message, sent, removed } of events) {
     for (const id of removed) under.delete(id);
@@ -18,7 +18,7 @@ function sentAndNotArrived({ events }: Driver): number[] {
   return [...under].sort((a, b) => a - b);
 }
 
-const touched = (driver: Driver, nth: number): number | undefined => {
+const touched = (driver: SimulationDriver, nth: number): number | undefined => {
   const flying = driver.simulation.inFlight();
   return flying[nth % Math.max(1, flying.length)]?.id;
 };
@@ -31,19 +31,20 @@ describe('messages under way', () => {
     );
     fc.assert(
       fc.property(fc.array(act, { minLength: 10, maxLength: 120 }), fc.constantFrom('timed', 'manual'), (acts, mode) => {
-        const driver = new Driver(setupOf({ network: { mode, latencyMs: [0, 30], duplicate: mode === 'timed' ? 0.2 : 0 } }));
-        driver.do({ type: 'campaign', node: 'S1' });
+        const driver = new SimulationDriver(testRunSetup({ network: { mode, latencyMs: [0, 30], duplicate: mode === 'timed' ? 0.2 : 0 } }));
+        driver.apply({ type: 'campaign', node: 'S1' });
         for (const [what, nth] of acts) {
           const node = `S${1 + (nth % 3)}`;
           const message = touched(driver, nth);
-          if (what === 'pass') driver.pass(nth);
+          if (what === 'pass') driver.runFor(nth);
           else if (what === 'crash' || what === 'restart' || what === 'pause' || what === 'resume') {
-            if (driver.simulation.whyNot({ type: what, node }) === null) driver.do({ type: what, node });
+            if (driver.simulation.checkCommand({ type: what, node }) === null) driver.apply({ type: what, node });
           } else if (message !== undefined && !(mode === 'manual' && what === 'delay')) {
-            driver.do(what === 'delay' ? { type: what, message, byMs: nth } : { type: what, message });
+            driver.apply(what === 'delay' ? { type: what, message, byMs: nth } : { type: what, message });
           }
           expect(driver.simulation.inFlight().map(({ id }) => id)).toEqual(sentAndNotArrived(driver));
-          for (const { id } of driver.simulation.inFlight()) expect(driver.simulation.whyNot({ type: 'drop', message: id })).toBe(null);
+          for (const { id } of driver.simulation.inFlight())
+            expect(driver.simulation.checkCommand({ type: 'drop', message: id })).toBe(null);
         }
         // A copy has the same ahead of it.
         const next = driver.simulation.nextEventAt();
@@ -55,25 +56,25 @@ describe('messages under way', () => {
   });
 
   it('that were taken off by the thousand leave nothing behind in the queue', () => {
-    const driver = new Driver(setupOf({ network: { latencyMs: [50, 50] } }));
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.pass(0);
+    const driver = new SimulationDriver(testRunSetup({ network: { latencyMs: [50, 50] } }));
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.runFor(0);
     const message = touched(driver, 0) ?? 0;
-    for (let i = 0; i < 3000; i += 1) driver.do({ type: 'delay', message, byMs: 0.001 });
+    for (let i = 0; i < 3000; i += 1) driver.apply({ type: 'delay', message, byMs: 0.001 });
     expect(driver.simulation.checkpoint().queue.length).toBeLessThan(200);
-    driver.pass(60);
+    driver.runFor(60);
     expect(driver.events.filter(({ kind, message: arrived }) => kind === 'deliver' && arrived?.id === message)).toHaveLength(1);
   });
 });
 
 describe('limits', () => {
   /** A manual run with one message more than there may be. */
-  function full(): Driver {
-    const driver = new Driver(setupOf({ network: { mode: 'manual' } }));
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.pass(0);
+  function full(): SimulationDriver {
+    const driver = new SimulationDriver(testRunSetup({ network: { mode: 'manual' } }));
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.runFor(0);
     const message = touched(driver, 0) ?? 0;
-    while (driver.simulation.whyNot({ type: 'duplicate', message }) === null) driver.do({ type: 'duplicate', message });
+    while (driver.simulation.checkCommand({ type: 'duplicate', message }) === null) driver.apply({ type: 'duplicate', message });
     return driver;
   }
 
@@ -81,37 +82,37 @@ describe('limits', () => {
     const driver = full();
     expect(driver.simulation.inFlight()).toHaveLength(IN_FLIGHT_MAX + 1);
     const copy = { type: 'duplicate', message: touched(driver, 0) ?? 0 } as const;
-    expect(driver.simulation.whyNot(copy)).toEqual({ kind: 'tooManyInFlight', now: 0, inFlight: 20001, most: 20000 });
-    driver.simulation.command({ type: 'drop', message: copy.message });
-    driver.one(0);
+    expect(driver.simulation.checkCommand(copy)).toEqual({ kind: 'tooManyInFlight', now: 0, inFlight: 20001, most: 20000 });
+    driver.simulation.recordCommand({ type: 'drop', message: copy.message });
+    driver.step(0);
     expect(driver.simulation.inFlight()).toHaveLength(IN_FLIGHT_MAX);
   });
 
   it('events of one moment: virtual time that stands still is said, and a command goes on', () => {
-    const driver = new Driver(setupOf({ network: { latencyMs: [0, 0] } }));
-    driver.do({ type: 'campaign', node: 'S1' });
+    const driver = new SimulationDriver(testRunSetup({ network: { latencyMs: [0, 0] } }));
+    driver.apply({ type: 'campaign', node: 'S1' });
     const state = driver.simulation.checkpoint();
     expect(driver.simulation.nextEventAt()).toBe(state.now);
     const stuck = Simulation.restore({ ...state, instantEvents: 100_000 });
     expect(() => stuck.next(Infinity)).toThrow(new LimitReached({ kind: 'timeStandsStill', now: 0, events: 100000 }));
     expect(stuck.eventCount).toBe(state.eventCount);
-    stuck.command({ type: 'heal', links: null });
+    stuck.recordCommand({ type: 'heal', links: null });
     expect(stuck.next(Infinity)).not.toBe(null);
     stuck.complete(null, null);
     expect(stuck.checkpoint().instantEvents).toBe(1);
   });
 
   it('clients', () => {
-    const driver = new Driver(setupOf());
+    const driver = new SimulationDriver(testRunSetup());
     const start = (client: string) => ({ type: 'startClient', client, settings: defaultClient }) as const;
-    for (let i = 0; i < 1000; i += 1) driver.do(start(`c${i}`));
-    expect(driver.simulation.whyNot(start('c1000'))).toEqual({ kind: 'clientsFull', most: 1000 });
-    expect(driver.simulation.whyNot(start('c7'))).toBe(null);
+    for (let i = 0; i < 1000; i += 1) driver.apply(start(`c${i}`));
+    expect(driver.simulation.checkCommand(start('c1000'))).toEqual({ kind: 'clientsFull', most: 1000 });
+    expect(driver.simulation.checkCommand(start('c7'))).toBe(null);
   });
 
   it('requests of clients', () => {
-    const driver = new Driver(setupOf());
-    driver.pass(1000);
+    const driver = new SimulationDriver(testRunSetup());
+    driver.runFor(1000);
     const state = driver.simulation.checkpoint();
     const [request] = (driver.propose('S1', { set: ['x', '1'] }), driver.simulation.requests);
     const many = Simulation.restore({ ...state, requests: Array.from({ length: 200_001 }, () => request as NonNullable<typeof request>) });

@@ -6,7 +6,7 @@ import { throwMissing } from '../base/assert.ts';
 import { heapPush, heapRemoveAt } from '../base/heap.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/names.ts';
-import type { WriteUnderWay } from './clock.ts';
+import type { InFlightWrite } from './clock.ts';
 import type { QueueItem, SimulationState } from './simulationState.ts';
 
 /** Returns the next sequence number, which orders queue items that are due at the same time. */
@@ -17,12 +17,12 @@ export function nextSeq(state: SimulationState): number {
 }
 
 /** Schedules the completion of a disk write on the node at `position`. */
-export function queueWrite(state: SimulationState, time: VirtualMs, position: number, done: WriteUnderWay): void {
+export function queueWrite(state: SimulationState, time: VirtualMs, position: number, done: InFlightWrite): void {
   heapPush(state.queue, { time, seq: nextSeq(state), position, kind: 'disk', done, durable: false });
 }
 
 /** Returns the time of the next queue item, timer or client step, ignoring recorded commands. Infinity if there is none. */
-export function earliest({ queue, slots, clients }: SimulationState): VirtualMs {
+export function earliestDueTime({ queue, slots, clients }: SimulationState): VirtualMs {
   let time = queue[0]?.time ?? Infinity;
   for (const { wakeAt } of slots) if (wakeAt < time) time = wakeAt;
   for (const { wakeAt } of clients) if (wakeAt !== null && wakeAt < time) time = wakeAt;
@@ -30,7 +30,7 @@ export function earliest({ queue, slots, clients }: SimulationState): VirtualMs 
 }
 
 /** Puts a message in flight: into the queue if it has an arrival time, and otherwise among the held messages. */
-export function placeInFlight(state: SimulationState, envelope: Envelope): void {
+export function putInFlight(state: SimulationState, envelope: Envelope): void {
   const { deliverAt: time, message } = envelope;
   if (time === null) {
     state.held.set(envelope.id, envelope);
@@ -41,9 +41,9 @@ export function placeInFlight(state: SimulationState, envelope: Envelope): void 
 }
 
 /** Returns all messages in flight, in the order in which they were sent. O(n log n). */
-export function inFlight({ held, queue }: SimulationState): Envelope[] {
+export function listInFlight({ held, queue }: SimulationState): Envelope[] {
   const found = [...held.values()];
-  for (const item of queue) if (isUnderWay(item)) found.push(item.envelope);
+  for (const item of queue) if (isInFlight(item)) found.push(item.envelope);
   return found.sort((a, b) => a.id - b.id);
 }
 
@@ -51,9 +51,9 @@ export function inFlight({ held, queue }: SimulationState): Envelope[] {
  * Counts the messages in flight. The count is exact if it exceeds `limit`; otherwise it may be a cheap overestimate that is at
  * most `limit`.
  */
-export function countInFlight({ held, queue }: SimulationState, most: number): number {
+export function countInFlight({ held, queue }: SimulationState, limit: number): number {
   const count = held.size + queue.length;
-  return count <= most ? count : held.size + queue.filter(isUnderWay).length;
+  return count <= limit ? count : held.size + queue.filter(isInFlight).length;
 }
 
 /** Returns the message in flight with this id, or null. O(queue). */
@@ -65,7 +65,7 @@ export function findInFlight(state: SimulationState, id: MessageId): Envelope | 
 }
 
 /** Removes the message with this id from the network and returns it. The message must be in flight. O(queue). */
-export function takeInFlight(state: SimulationState, id: MessageId): Envelope {
+export function removeInFlight(state: SimulationState, id: MessageId): Envelope {
   const envelope = findInFlight(state, id) ?? throwMissing(`message ${id} in flight`);
   if (!state.held.delete(id))
     heapRemoveAt(
@@ -76,10 +76,10 @@ export function takeInFlight(state: SimulationState, id: MessageId): Envelope {
 }
 
 function carries(item: QueueItem, id: MessageId): boolean {
-  return isUnderWay(item) && item.envelope.id === id;
+  return isInFlight(item) && item.envelope.id === id;
 }
 
 /** Returns true for a message that is still on the network, as opposed to one requeued from an inbox. */
-function isUnderWay(item: QueueItem): item is Extract<QueueItem, { kind: 'message' }> {
+function isInFlight(item: QueueItem): item is Extract<QueueItem, { kind: 'message' }> {
   return item.kind === 'message' && !item.arrived;
 }

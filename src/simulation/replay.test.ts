@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RecordedCommand } from '../trace/command.ts';
-import { Driver, setupOf } from './driver.testkit.ts';
+import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
 it('a recorded command that can’t be carried out is an event with its reason, and the run goes on', () => {
   const commands: RecordedCommand[] = [
@@ -10,8 +10,8 @@ it('a recorded command that can’t be carried out is an event with its reason, 
     { time: 5, afterEvents: 3, command: { type: 'campaign', node: 'S9' } },
     { time: 6, afterEvents: 4, command: { type: 'campaign', node: 'S2' } },
   ];
-  const driver = new Driver(setupOf(), commands);
-  driver.run(100);
+  const driver = new SimulationDriver(testRunSetup(), commands);
+  driver.runUntil(100);
   expect(driver.events.slice(0, 5).map(({ kind, time, refused }) => [kind, time, refused])).toEqual([
     ['command', 0, undefined],
     ['command', 0, { kind: 'isAlready', node: 'S1', status: 'down' }],
@@ -24,10 +24,10 @@ it('a recorded command that can’t be carried out is an event with its reason, 
 
 it('a command given in the middle drops the recorded future', () => {
   const commands: RecordedCommand[] = [{ time: 50, afterEvents: 0, command: { type: 'crash', node: 'S1' } }];
-  const driver = new Driver(setupOf(), commands);
-  driver.pass(20);
-  driver.do({ type: 'pause', node: 'S2' });
-  driver.pass(100);
+  const driver = new SimulationDriver(testRunSetup(), commands);
+  driver.runFor(20);
+  driver.apply({ type: 'pause', node: 'S2' });
+  driver.runFor(100);
   expect(driver.observed('S1').status).toBe('up');
-  expect(driver.simulation.run().commands).toEqual([{ time: 20, afterEvents: 0, command: { type: 'pause', node: 'S2' } }]);
+  expect(driver.simulation.toRun().commands).toEqual([{ time: 20, afterEvents: 0, command: { type: 'pause', node: 'S2' } }]);
 });

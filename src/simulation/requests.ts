@@ -8,19 +8,19 @@ import { askedNode, requestOf } from '../trace/request.ts';
 import type { SimulationState } from './simulationState.ts';
 
 /** Converts a request command to the input that the node's `step` takes. */
-export function requestInput(command: RequestCommand, request: RequestId, now: LocalMs): NodeInput {
-  const asked = requestOf(command);
-  switch (asked.op) {
+export function toNodeInput(command: RequestCommand, request: RequestId, now: LocalMs): NodeInput {
+  const clientRequest = requestOf(command);
+  switch (clientRequest.op) {
     case 'propose':
-      return { kind: 'propose', now, request, command: asked.command };
+      return { kind: 'propose', now, request, command: clientRequest.command };
     case 'read':
-      return { kind: 'read', now, request, key: asked.key, mode: asked.mode };
+      return { kind: 'read', now, request, key: clientRequest.key, mode: clientRequest.mode };
     case 'change':
-      return { kind: 'change', now, request, voters: asked.voters, learners: asked.learners };
+      return { kind: 'change', now, request, voters: clientRequest.voters, learners: clientRequest.learners };
     case 'transfer':
-      return { kind: 'transfer', now, request, target: asked.target };
+      return { kind: 'transfer', now, request, target: clientRequest.target };
     default:
-      return unreachable(asked);
+      return unreachable(clientRequest);
   }
 }
 

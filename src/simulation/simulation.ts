@@ -22,23 +22,23 @@ import type { CommandRefusal, InFlightLimit, LinkEnd, RecordedCommand, RunComman
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
 import { RUN_VERSION, type Run, type RunSetup } from '../trace/run.ts';
-import { arrive, followOutcome, setDeadline, stopProcess, timerDue, wake } from './followOutcome.ts';
-import { answerClients, nextClient, noteRequest, takeTurn } from './clients.ts';
-import type { Client } from './clientActor.ts';
-import { applyWrite, lastMicro, localTime, virtualTime } from './clock.ts';
-import { carryOut } from './commands.ts';
-import { draftOf, type EventDraft } from './eventDraft.ts';
-import { LimitReached, limitReached, NO_WORK, type NodeWork, unlessRoomInFlight } from './limits.ts';
-import { lookahead, type AheadSteps } from './lookahead.ts';
-import { cutLinks } from './network.ts';
-import { earliest, findInFlight, inFlight } from './queue.ts';
-import { requestInput, resolveRequests } from './requests.ts';
-import { nodeStart, type Slot } from './slots.ts';
-import { takeStall } from './slowness.ts';
-import { cloneState, createState, type QueueItem, type SimulationState } from './simulationState.ts';
-import { suppose, type Supposition } from './suppose.ts';
-import { waitingAt, type PendingWork } from './waiting.ts';
-import { whyNot } from './whyNot.ts';
+import { handleMessageArrival, applyOutcome, setDeadline, stopProcess, timerDueAt, scheduleWakeUp } from './followOutcome.ts';
+import { sendRepliesToClients, nextDueClient, recordClientRequest, takeClientTurn } from './clients.ts';
+import type { SimulatedClient } from './clientActor.ts';
+import { applyDiskWrite, floorToMicros, toLocalTime, toVirtualTime } from './clock.ts';
+import { executeCommand } from './commands.ts';
+import { createEventDraft, type EventDraft } from './eventDraft.ts';
+import { LimitReached, checkRunLimits, NO_WORK, type NodeWork, checkInFlightLimit } from './limits.ts';
+import { findLookaheadSteps, type LookaheadSteps } from './lookahead.ts';
+import { listCutLinks } from './network.ts';
+import { earliestDueTime, findInFlight, listInFlight } from './queue.ts';
+import { toNodeInput, resolveRequests } from './requests.ts';
+import { startParamsOf, type NodeSlot } from './slots.ts';
+import { beginOrEndStall } from './slowness.ts';
+import { cloneSimulationState, createSimulationState, type QueueItem, type SimulationState } from './simulationState.ts';
+import { beginHypotheticalEvent, type HypotheticalInput } from './suppose.ts';
+import { pendingWorkOf, type PendingWork } from './waiting.ts';
+import { checkCommand } from './whyNot.ts';
 import type { CodeSlip } from '../trace/code.ts';
 
 /** Called after each event has taken effect, with the event and the current state of all nodes. */
@@ -56,7 +56,7 @@ export class Simulation {
 
   /** Creates a simulation at time 0. To replay a run, pass its recorded `commands`. */
   static create(setup: RunSetup, commands: readonly RecordedCommand[] = []): Simulation {
-    return new Simulation(createState(setup, commands));
+    return new Simulation(createSimulationState(setup, commands));
   }
 
   /**
@@ -64,7 +64,7 @@ export class Simulation {
    * `commands` if more were recorded after the checkpoint; the earlier ones must be unchanged.
    */
   static restore(checkpoint: SimulationState, commands?: readonly RecordedCommand[]): Simulation {
-    const state = cloneState(checkpoint);
+    const state = cloneSimulationState(checkpoint);
     if (commands !== undefined) state.commands = commands.slice();
     return new Simulation(state);
   }
@@ -72,7 +72,7 @@ export class Simulation {
   /** Returns a copy of the whole state, for `restore`. Must be called between events. */
   checkpoint(): SimulationState {
     assert(this.#draft === null, 'no checkpoint in the middle of an event');
-    return cloneState(this.#state);
+    return cloneSimulationState(this.#state);
   }
 
   /** Registers `listener` to be called after each event. Listeners run in the order of registration. */
@@ -99,9 +99,9 @@ export class Simulation {
    * The points at which the run was interrupted while more events were still due at the same virtual time. Each is the index of a
    * command, or `commandsDone` for the present moment. At all other points, virtual time alone says how far the run had got.
    */
-  get amid(): readonly number[] {
-    const { amid, nextCommand, now } = this.#state;
-    return earliest(this.#state) <= now ? [...amid, nextCommand] : amid;
+  get midInstantStops(): readonly number[] {
+    const { midInstantCommands, nextCommand, now } = this.#state;
+    return earliestDueTime(this.#state) <= now ? [...midInstantCommands, nextCommand] : midInstantCommands;
   }
 
   get setup(): RunSetup {
@@ -111,7 +111,7 @@ export class Simulation {
   /** The current network and disk settings, and the links that are cut. */
   get conditions(): Pick<SimulationState, 'disk'> & { network: RunSetup['network']; cuts: LinkEnd[] } {
     const { network, disk } = this.#state;
-    return { network: network.settings, disk, cuts: cutLinks(network) };
+    return { network: network.settings, disk, cuts: listCutLinks(network) };
   }
 
   /** The observable state of each node, in cluster order. The array is live: every event updates it in place. */
@@ -136,13 +136,13 @@ export class Simulation {
 
   /** Returns the messages in flight, in the order in which they were sent. With `id`, returns only that message, if it is in flight. */
   inFlight(id: MessageId | null = null): Envelope[] {
-    const one = id === null ? null : findInFlight(this.#state, id);
-    return id === null ? inFlight(this.#state) : one === null ? [] : [one];
+    const found = id === null ? null : findInFlight(this.#state, id);
+    return id === null ? listInFlight(this.#state) : found === null ? [] : [found];
   }
 
   /** Returns a node's pending disk writes and unhandled messages. O(queue). */
-  waitingAt(id: NodeId): PendingWork {
-    return waitingAt(this.#state, id);
+  pendingWorkOf(id: NodeId): PendingWork {
+    return pendingWorkOf(this.#state, id);
   }
 
   /** Returns the virtual times at which a node's timers fire. Null if the timer is off, the node is down, or the mode is manual. */
@@ -152,13 +152,13 @@ export class Simulation {
       id,
     );
     const at = (local: number | null | undefined): VirtualMs | null =>
-      local === null || local === undefined || this.#state.setup.network.mode === 'manual' ? null : virtualTime(slot.clock, local);
+      local === null || local === undefined || this.#state.setup.network.mode === 'manual' ? null : toVirtualTime(slot.clock, local);
     return { electionAt: at(slot.node?.electionDeadline), heartbeatAt: at(slot.node?.heartbeatDeadline) };
   }
 
   /** Converts a time on a node's own clock to virtual time, at the clock's current rate. */
   virtualTimeOf(id: NodeId, local: LocalMs): VirtualMs {
-    return virtualTime(
+    return toVirtualTime(
       assertDefined(
         this.#state.slots.find((s) => s.id === id),
         id,
@@ -171,7 +171,7 @@ export class Simulation {
    * Returns the setup and the recorded commands, from which the same trace can be reproduced. In a replay, includes the commands
    * still to come.
    */
-  run(): Run {
+  toRun(): Run {
     return { ...this.#state.setup, version: RUN_VERSION, commands: this.#state.commands.slice() };
   }
 
@@ -179,18 +179,18 @@ export class Simulation {
    * Returns the start parameters of the nodes that are up at time 0. The host must start each and pass it to `attachNode` before
    * the first event.
    */
-  boot(): NodeStartParams[] {
+  initialStarts(): NodeStartParams[] {
     const { setup, slots } = this.#state;
     return slots
       .filter((slot) => slot.status === 'up')
       .map((slot) => {
         const prepared = assertDefined(setup.cluster.nodes[slot.position], slot.id);
-        return nodeStart(setup, slot, 0, prepared.commitIndex);
+        return startParamsOf(setup, slot, 0, prepared.commitIndex);
       });
   }
 
   /** Registers the in-memory state of a node that the host has started, at time 0 or after `restore`, and schedules its timer. */
-  booted(id: NodeId, memory: RaftNode): void {
+  attachNode(id: NodeId, memory: RaftNode): void {
     const slot = assertDefined(
       this.#state.slots.find((s) => s.id === id),
       id,
@@ -200,13 +200,13 @@ export class Simulation {
   }
 
   /** Returns the reason why `command` can't be executed at this moment, or null if it can. */
-  whyNot(command: RunCommand): CommandRefusal | null {
-    return whyNot(this.#state, command);
+  checkCommand(command: RunCommand): CommandRefusal | null {
+    return checkCommand(this.#state, command);
   }
 
   /** Returns the limit if there are too many messages in flight to duplicate one, and null otherwise. */
-  whyNoMoreInFlight(): InFlightLimit | null {
-    return unlessRoomInFlight(this.#state);
+  checkInFlightLimit(): InFlightLimit | null {
+    return checkInFlightLimit(this.#state);
   }
 
   /**
@@ -214,8 +214,8 @@ export class Simulation {
    * still to come, so the run diverges from here.
    * @throws RangeError if the command can't be executed
    */
-  command(command: RunCommand): void {
-    const refused = this.whyNot(command);
+  recordCommand(command: RunCommand): void {
+    const refused = this.checkCommand(command);
     if (refused !== null) throw new RangeError(`${command.type}: ${JSON.stringify(refused)}`);
     const { commands, nextCommand, now, eventCount } = this.#state;
     commands.length = nextCommand;
@@ -223,9 +223,9 @@ export class Simulation {
   }
 
   /** In manual mode, advances virtual time and all clocks to `time`. This causes no event. */
-  passTo(time: VirtualMs): void {
+  advanceManualTime(time: VirtualMs): void {
     assert(this.#state.setup.network.mode === 'manual', 'in timed mode time passes by itself');
-    this.#state.now = Math.max(this.#state.now, lastMicro(time));
+    this.#state.now = Math.max(this.#state.now, floorToMicros(time));
   }
 
   /**
@@ -234,19 +234,19 @@ export class Simulation {
    */
   waitUntil(time: VirtualMs): void {
     const recorded = this.#dueCommand();
-    if (recorded === null ? earliest(this.#state) > time : recorded.time >= time) this.#idleUntil(time, recorded !== null);
+    if (recorded === null ? earliestDueTime(this.#state) > time : recorded.time >= time) this.#idleUntil(time, recorded !== null);
   }
 
   /** Returns the time of the next event, or null if nothing will happen without a new command. */
   nextEventAt(): VirtualMs | null {
     const { now } = this.#state;
-    const time = this.#dueCommand()?.time ?? earliest(this.#state);
+    const time = this.#dueCommand()?.time ?? earliestDueTime(this.#state);
     return time === Infinity ? null : Math.max(now, time);
   }
 
   /** Returns the steps that hosts with parallel nodes may compute ahead of their turn. Doesn't change the simulation. */
-  lookahead(until: VirtualMs): readonly AheadSteps[] {
-    return lookahead(this.#state, this.nextEventAt(), until);
+  lookahead(until: VirtualMs): readonly LookaheadSteps[] {
+    return findLookaheadSteps(this.#state, this.nextEventAt(), until);
   }
 
   /**
@@ -277,48 +277,48 @@ export class Simulation {
       if (recorded.time > until) return this.#idleUntil(until, true);
       state.instantEvents = 0;
       state.now = Math.max(state.now, recorded.time);
-      if (earliest(this.#state) <= state.now) state.amid.push(state.nextCommand);
+      if (earliestDueTime(this.#state) <= state.now) state.midInstantCommands.push(state.nextCommand);
       state.nextCommand += 1;
       const draft = this.#begin('command', null, null);
       draft.event.command = recorded.command;
       // Live commands were validated when they were given, but an edited run may contain invalid ones.
-      const refused = whyNot(state, recorded.command);
-      if (refused === null) return carryOut(state, draft, recorded.command);
+      const refused = checkCommand(state, recorded.command);
+      if (refused === null) return executeCommand(state, draft, recorded.command);
       draft.event.refused = refused;
       return NO_WORK;
     }
     const top = state.queue[0];
     let time = top === undefined ? Infinity : top.time;
-    let waking: Slot | null = null;
+    let waking: NodeSlot | null = null;
     // On a tie, queued items go before timers, so a heartbeat that arrives exactly at the deadline is in time.
     for (const slot of state.slots) {
       if (slot.wakeAt >= time) continue;
       time = slot.wakeAt;
       waking = slot;
     }
-    const client = state.clients.length === 0 ? null : nextClient(state, time);
+    const client = state.clients.length === 0 ? null : nextDueClient(state, time);
     if (client?.wakeAt !== null && client !== null) time = client.wakeAt;
     if (time > until || time === Infinity) return this.#idleUntil(until);
-    const reached = limitReached(state, Math.max(time, state.now));
+    const reached = checkRunLimits(state, Math.max(time, state.now));
     if (reached !== null) throw new LimitReached(reached);
     if (time > state.now) {
       state.now = time;
       state.instantEvents = 0;
     }
-    if (client !== null) return this.#turnOf(client);
-    if (waking !== null) return this.#fire(waking);
+    if (client !== null) return this.#beginClientTurn(client);
+    if (waking !== null) return this.#wake(waking);
     const item = assertDefined(heapPop(state.queue), 'the earliest item');
-    return this.#take(item, assertDefined(state.slots[item.position], 'its slot'));
+    return this.#beginQueued(item, assertDefined(state.slots[item.position], 'its slot'));
   }
 
   /**
    * Returns a copy of the simulation in which `input` has begun, now or at virtual time `at` if that is later. The caller must
    * follow up with the copy's `complete` or `fail`.
    */
-  suppose(what: Supposition, at: VirtualMs): { readonly copy: Simulation; readonly work: NodeWork } {
+  forkWith(input: HypotheticalInput, at: VirtualMs): { readonly copy: Simulation; readonly work: NodeWork } {
     const copy = new Simulation(this.checkpoint());
     copy.#idleUntil(at);
-    const { draft, work } = suppose(copy.#state, what);
+    const { draft, work } = beginHypotheticalEvent(copy.#state, input);
     copy.#draft = draft;
     return { copy, work: copy.#withNewCode(work) };
   }
@@ -337,7 +337,7 @@ export class Simulation {
       if (outcome === null) setDeadline(state, slot, nextDeadline(memory), event.id);
     }
     if (slot !== null && outcome !== null) {
-      followOutcome(state, draft, slot, outcome);
+      applyOutcome(state, draft, slot, outcome);
       event.persist = outcome.persist;
       event.notes = outcome.notes;
       if (outcome.replies.length > 0) {
@@ -345,26 +345,26 @@ export class Simulation {
         event.replies = [...event.replies, ...outcome.replies];
       }
     }
-    this.#tell(draft);
+    this.#publish(draft);
   }
 
   /**
    * Finishes the current event after the node threw `error`, and marks the node as crashed. `diagnostic` describes an error in
    * user code.
    */
-  fail(error: string, slip?: CodeSlip): void {
+  fail(error: string, diagnostic?: CodeSlip): void {
     const draft = assertDefined(this.#draft, 'an event under way');
     const slot = assertDefined(draft.slot, 'a node that failed');
     this.#state.eventCount = draft.event.id;
     draft.event.replies = stopProcess(this.#state, slot, { kind: 'stopped', node: slot.id, error });
     draft.event.error = error;
     slot.error = error;
-    if (slip !== undefined) draft.event.slip = slot.slip = slip;
-    this.#tell(draft);
+    if (diagnostic !== undefined) draft.event.slip = slot.slip = diagnostic;
+    this.#publish(draft);
   }
 
-  #begin(kind: EventKind, slot: Slot | null, cause: EventId | null): EventDraft {
-    const draft = draftOf(this.#state, kind, slot, cause);
+  #begin(kind: EventKind, slot: NodeSlot | null, cause: EventId | null): EventDraft {
+    const draft = createEventDraft(this.#state, kind, slot, cause);
     this.#draft = draft;
     return draft;
   }
@@ -381,92 +381,92 @@ export class Simulation {
     const { time, afterEvents } = recorded;
     // In manual mode, time can advance while events are still due.
     if (afterEvents <= eventCount && (time <= now || setup.network.mode === 'manual')) return recorded;
-    return earliest(this.#state) > time ? recorded : null;
+    return earliestDueTime(this.#state) > time ? recorded : null;
   }
 
   /** Advances virtual time without an event. In manual mode, does so only if a recorded command is `expected` later. */
   #idleUntil(until: VirtualMs, expected = false): null {
     const state = this.#state;
     if ((expected || state.setup.network.mode === 'timed') && until !== Infinity) {
-      state.now = Math.max(state.now, lastMicro(until));
+      state.now = Math.max(state.now, floorToMicros(until));
     }
     return null;
   }
 
-  #fire(slot: Slot): NodeWork {
+  #wake(slot: NodeSlot): NodeWork {
     // A process handles everything that is due before it stalls again, so even the slowest node makes progress.
-    if (slot.slow !== null && timerDue(this.#state, slot) > this.#state.now) {
+    if (slot.slow !== null && timerDueAt(this.#state, slot) > this.#state.now) {
       const draft = this.#begin('command', slot, null);
-      draft.event.command = takeStall(this.#state, draft, slot);
-      return carryOut(this.#state, draft, draft.event.command);
+      draft.event.command = beginOrEndStall(this.#state, draft, slot);
+      return executeCommand(this.#state, draft, draft.event.command);
     }
     const { deadline } = slot;
     this.#begin('timer', slot, slot.deadlineCause);
     slot.wakeAt = Infinity;
     // Rounding between the two clocks must not make the timer look early to the node.
-    const now = Math.max(localTime(slot.clock, this.#state.now), deadline ?? 0);
+    const now = Math.max(toLocalTime(slot.clock, this.#state.now), deadline ?? 0);
     return { op: 'step', id: slot.id, input: { kind: 'timer', now }, message: null };
   }
 
-  #take(item: QueueItem, slot: Slot): NodeWork {
+  #beginQueued(item: QueueItem, slot: NodeSlot): NodeWork {
     switch (item.kind) {
       case 'message':
-        return arrive(this.#state, this.#begin('deliver', slot, item.envelope.sentBy), slot, item.envelope, item.arrived);
+        return handleMessageArrival(this.#state, this.#begin('deliver', slot, item.envelope.sentBy), slot, item.envelope, item.arrived);
       case 'disk':
-        return this.#written(item, slot);
+        return this.#completeWrite(item, slot);
       case 'request': {
         this.#begin('command', slot, null).event.command = item.command;
-        const now = localTime(slot.clock, this.#state.now);
-        const input = requestInput(item.command, item.request, now);
+        const now = toLocalTime(slot.clock, this.#state.now);
+        const input = toNodeInput(item.command, item.request, now);
         return { op: 'step', id: slot.id, input, message: null };
       }
       case 'clock': {
         this.#begin('timer', slot, slot.deadlineCause);
-        const now = localTime(slot.clock, this.#state.now);
+        const now = toLocalTime(slot.clock, this.#state.now);
         return { op: 'step', id: slot.id, input: { kind: 'clock', now }, message: null };
       }
     }
   }
 
   /** Begins the event for a client's turn: a step of its own, or the arrival of its request at a node. */
-  #turnOf(client: Client): NodeWork {
+  #beginClientTurn(client: SimulatedClient): NodeWork {
     const state = this.#state;
-    const turn = takeTurn(state, client);
-    if (turn.is === 'step') {
+    const turn = takeClientTurn(state, client);
+    if (turn.kind === 'step') {
       this.#begin('client', null, turn.step.after).event.client = turn.step;
       return NO_WORK;
     }
     const draft = this.#begin('command', null, turn.cause);
     draft.event.command = turn.command;
-    noteRequest(state, client, state.requests.length + 1);
-    return carryOut(state, draft, turn.command);
+    recordClientRequest(state, client, state.requests.length + 1);
+    return executeCommand(state, draft, turn.command);
   }
 
-  #written({ done, durable }: Extract<QueueItem, { kind: 'disk' }>, slot: Slot): NodeWork {
+  #completeWrite({ done, durable }: Extract<QueueItem, { kind: 'disk' }>, slot: NodeSlot): NodeWork {
     const draft = this.#begin('disk', slot, done.cause);
     if (!durable) {
-      applyWrite(slot.disk, done.write);
+      applyDiskWrite(slot.disk, done.write);
       slot.writes.shift();
     }
     if (slot.status === 'paused') {
       slot.inbox.push({ kind: 'disk', done });
-      wake(this.#state, slot);
+      scheduleWakeUp(this.#state, slot);
       return NO_WORK;
     }
     draft.gated = done.gated;
-    const now = localTime(slot.clock, this.#state.now);
+    const now = toLocalTime(slot.clock, this.#state.now);
     const input = { kind: 'persisted', now, write: done.write.id } as const;
     return { op: 'step', id: slot.id, input, message: null };
   }
 
   /** Finalises an event: sends its replies to the waiting clients and notifies the listeners. */
-  #tell({ event, slot }: EventDraft): void {
+  #publish({ event, slot }: EventDraft): void {
     const state = this.#state;
     this.#draft = null;
     state.instantEvents += 1;
     event.node = slot === null ? null : slot.id;
     if (event.sent.length > 1) event.sent = event.sent.slice();
-    if (event.replies.length > 0) answerClients(state, event.replies, event.id);
+    if (event.replies.length > 0) sendRepliesToClients(state, event.replies, event.id);
     for (let i = 0; i < this.#listeners.length; i += 1) this.#listeners[i]?.(event, state.slots);
   }
 }

@@ -7,10 +7,10 @@ import type { DiskSettings, RecordedCommand, RequestCommand } from '../trace/com
 import type { Envelope, RequestRecord } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { cloneClient, type Client } from './clientActor.ts';
-import type { WriteUnderWay } from './clock.ts';
+import { cloneClient, type SimulatedClient } from './clientActor.ts';
+import type { InFlightWrite } from './clock.ts';
 import { cloneNetwork, createNetwork, type Network } from './network.ts';
-import { cloneSlot, createSlots, type Slot } from './slots.ts';
+import { cloneSlot, createSlots, type NodeSlot } from './slots.ts';
 import { diskPrng } from './streams.ts';
 
 /** The time at which a queue item is due, and the position of its node. `seq`, the insertion order, breaks ties. */
@@ -29,7 +29,7 @@ export type QueueItem = Due &
     | /** `arrived` is true if the message comes from the inbox of a paused process, so the network can no longer affect it. */
       { readonly kind: 'message'; readonly envelope: Envelope; readonly arrived: boolean }
     /** `durable` is true if the write completed while the process was paused, so only the notification remains. */
-    | { readonly kind: 'disk'; readonly done: WriteUnderWay; readonly durable: boolean }
+    | { readonly kind: 'disk'; readonly done: InFlightWrite; readonly durable: boolean }
     | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand }
     /** The node's clock was moved by a command. */
     | { readonly kind: 'clock' }
@@ -42,7 +42,7 @@ export interface SimulationState {
   nextSeq: number;
   /** The number of events since virtual time last advanced, or since the last command. */
   instantEvents: number;
-  slots: Slot[];
+  slots: NodeSlot[];
   network: Network;
   disk: DiskSettings;
   diskPrng: Prng;
@@ -50,7 +50,7 @@ export interface SimulationState {
   /** The messages in flight that wait for manual delivery, by id. All others are in `queue`. */
   held: Map<MessageId, Envelope>;
   /** The automatic clients, in the order in which they started. */
-  clients: Client[];
+  clients: SimulatedClient[];
   /** The operations of all automatic clients, oldest first. */
   operations: ClientOperation[];
   /** All client requests, indexed by id − 1. */
@@ -59,11 +59,11 @@ export interface SimulationState {
   commands: RecordedCommand[];
   nextCommand: number;
   /** The indexes of the commands that were executed while other events were still due at the same virtual time. */
-  amid: number[];
+  midInstantCommands: number[];
 }
 
 /** Creates the state at time 0. `commands` are the recorded commands to replay, if any. */
-export function createState(setup: RunSetup, commands: readonly RecordedCommand[]): SimulationState {
+export function createSimulationState(setup: RunSetup, commands: readonly RecordedCommand[]): SimulationState {
   const ids = setup.cluster.nodes.map((node) => node.id);
   return {
     setup,
@@ -82,14 +82,14 @@ export function createState(setup: RunSetup, commands: readonly RecordedCommand[
     requests: [],
     commands: commands.slice(),
     nextCommand: 0,
-    amid: [],
+    midInstantCommands: [],
   };
 }
 
 /** Returns a copy of `state` that can be advanced without affecting the original. Immutable parts are shared. */
-export function cloneState(state: SimulationState): SimulationState {
+export function cloneSimulationState(state: SimulationState): SimulationState {
   const slots = state.slots.map(cloneSlot);
-  const copies = new Map<WriteUnderWay, WriteUnderWay>();
+  const copies = new Map<InFlightWrite, InFlightWrite>();
   slots.forEach(({ writes }, i) => {
     writes.forEach((write, j) => copies.set(assertDefined(state.slots[i]?.writes[j], 'the write it is a copy of'), write));
   });
@@ -104,7 +104,7 @@ export function cloneState(state: SimulationState): SimulationState {
     operations: state.operations.slice(),
     requests: state.requests.slice(),
     commands: state.commands.slice(),
-    amid: state.amid.slice(),
+    midInstantCommands: state.midInstantCommands.slice(),
   };
 }
 
@@ -112,7 +112,7 @@ export function cloneState(state: SimulationState): SimulationState {
  * Copies a queue item. A pending write is referenced from both its slot and the queue, and messages are still added to it, so
  * both references in the copy must point to the same object. All other items are immutable.
  */
-function cloneItem(item: QueueItem, copies: ReadonlyMap<WriteUnderWay, WriteUnderWay>): QueueItem {
+function cloneItem(item: QueueItem, copies: ReadonlyMap<InFlightWrite, InFlightWrite>): QueueItem {
   if (item.kind !== 'disk' || item.durable) return item;
   return { ...item, done: assertDefined(copies.get(item.done), 'a write under way') };
 }
@@ -121,7 +121,7 @@ function cloneItem(item: QueueItem, copies: ReadonlyMap<WriteUnderWay, WriteUnde
  * Returns the slot of the node named `id`.
  * @throws RangeError if the cluster has no such node
  */
-export function slotOf(state: SimulationState, id: NodeId): Slot {
+export function slotOf(state: SimulationState, id: NodeId): NodeSlot {
   const slot = state.slots.find((candidate) => candidate.id === id);
   if (slot === undefined) throw new RangeError(`no node ${id} in this cluster`);
   return slot;

@@ -11,19 +11,19 @@ import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
 import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import { freshNode, type ClusterSetup, type PreparedNode, type RunSetup } from '../trace/run.ts';
-import { cloneDisk, localTime, type NodeClock, preparedDisk, trueClock, type WriteUnderWay } from './clock.ts';
+import { cloneDisk, toLocalTime, type NodeClock, createInitialDisk, createExactClock, type InFlightWrite } from './clock.ts';
 import { processPrng } from './streams.ts';
 import type { CodeSlip } from '../trace/code.ts';
 
 /** An input that arrived while a node was paused, and waits until the node resumes. */
 export type InboxItem =
   | { readonly kind: 'message'; readonly envelope: Envelope }
-  | { readonly kind: 'disk'; readonly done: WriteUnderWay }
+  | { readonly kind: 'disk'; readonly done: InFlightWrite }
   | { readonly kind: 'clock' }
   | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand };
 
 /** The state of a node that has been made slow: its settings, its current stall, and when the next stalls begin. */
-export interface SlowState {
+export interface SlownessState {
   readonly settings: Slowness;
   /** The current stall. Null if the process is running, down, or paused by a command. */
   stall: Stall | null;
@@ -36,7 +36,7 @@ export interface SlowState {
 }
 
 /** The simulation's mutable record of one node: its process, disk, clock, pending writes, inbox and timer. */
-export interface Slot extends ObservedNode {
+export interface NodeSlot extends ObservedNode {
   readonly id: NodeId;
   readonly position: number;
   status: 'up' | 'paused' | 'down';
@@ -47,8 +47,8 @@ export interface Slot extends ObservedNode {
   disk: Disk;
   clockRate: number;
   clock: NodeClock;
-  slow: SlowState | null;
-  writes: WriteUnderWay[];
+  slow: SlownessState | null;
+  writes: InFlightWrite[];
   inbox: InboxItem[];
   /** The node's next deadline on its own clock. `deadlineCause` is the event that set it. */
   deadline: LocalMs | null;
@@ -59,39 +59,39 @@ export interface Slot extends ObservedNode {
    */
   wakeAt: VirtualMs;
   /** The number of times that the process has died. Each incarnation gets its own random stream. */
-  life: number;
+  incarnation: number;
   /** User code assigned by a `code` command. `isCodeNew` is true until the process has received it. */
   code?: NodeCode;
   isCodeNew?: boolean;
 }
 
 /** Creates a slot for each node in `setup`. Nodes that start up have no process until the host boots them. */
-export function createSlots(setup: RunSetup): Slot[] {
+export function createSlots(setup: RunSetup): NodeSlot[] {
   return setup.cluster.nodes.map(createSlot);
 }
 
 /** Creates the slot of a node that joins a running cluster: up, with an empty disk. */
-export function addedSlot(id: NodeId, position: number): Slot {
+export function createJoiningSlot(id: NodeId, position: number): NodeSlot {
   return createSlot(freshNode(id), position);
 }
 
-function createSlot(prepared: PreparedNode, position: number): Slot {
+function createSlot(prepared: PreparedNode, position: number): NodeSlot {
   return {
     id: prepared.id,
     position,
     status: prepared.up ? 'up' : 'down',
     error: null,
     node: null,
-    disk: preparedDisk(prepared),
+    disk: createInitialDisk(prepared),
     clockRate: 1,
-    clock: trueClock(),
+    clock: createExactClock(),
     slow: null,
     writes: [],
     inbox: [],
     deadline: null,
     deadlineCause: null,
     wakeAt: Infinity,
-    life: 0,
+    incarnation: 0,
   };
 }
 
@@ -99,7 +99,7 @@ function createSlot(prepared: PreparedNode, position: number): Slot {
  * Returns a copy of `slot` that can be changed without affecting the original. Entries, messages and commands are immutable, and
  * shared.
  */
-export function cloneSlot(slot: Slot): Slot {
+export function cloneSlot(slot: NodeSlot): NodeSlot {
   return {
     ...slot,
     node: slot.node === null ? null : cloneNode(slot.node),
@@ -112,25 +112,25 @@ export function cloneSlot(slot: Slot): Slot {
 }
 
 /** Returns the parameters for starting the slot's next process, with a random stream specific to this incarnation. */
-export function nodeStart(setup: RunSetup, slot: Slot, now: VirtualMs, commitIndex: LogIndex): NodeStartParams {
+export function startParamsOf(setup: RunSetup, slot: NodeSlot, now: VirtualMs, commitIndex: LogIndex): NodeStartParams {
   const { cluster, seed } = setup;
-  const code = codeOf(cluster, slot);
+  const code = userCodeOf(cluster, slot);
   return {
     id: slot.id,
     options: cluster.options,
     config: { voters: cluster.voters, votersOutgoing: [], learners: cluster.learners },
     disk: slot.disk,
     commitIndex,
-    restarted: slot.life > 0,
-    prng: processPrng(seed, slot.position, slot.life),
-    now: localTime(slot.clock, now),
+    restarted: slot.incarnation > 0,
+    prng: processPrng(seed, slot.position, slot.incarnation),
+    now: toLocalTime(slot.clock, now),
     ...(code && { code }),
   };
 }
 
 /** Returns the user code that the node runs, or will run when it starts. Undefined if it runs the built-in implementation. */
-export function codeOf({ code }: ClusterSetup, slot: Slot): NodeCode | undefined {
+export function userCodeOf({ code }: ClusterSetup, slot: NodeSlot): NodeCode | undefined {
   if (code === undefined || slot.code !== undefined) return slot.code;
-  const { nodes, ...own } = code;
-  return nodes?.includes(slot.id) === false ? undefined : own;
+  const { nodes, ...nodeCode } = code;
+  return nodes?.includes(slot.id) === false ? undefined : nodeCode;
 }

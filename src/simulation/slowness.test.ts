@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import type { Slowness } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { Simulation } from './simulation.ts';
-import { Driver, setupOf } from './driver.testkit.ts';
+import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
 /** A cluster at rest whose leader has just become slow. */
-function slowLeader(settings: Slowness): { readonly driver: Driver; readonly leader: string } {
-  const driver = new Driver(setupOf());
-  const leader = driver.leader();
-  driver.pass(200);
-  driver.do({ type: 'slow', node: leader, settings });
+function slowLeader(settings: Slowness): { readonly driver: SimulationDriver; readonly leader: string } {
+  const driver = new SimulationDriver(testRunSetup());
+  const leader = driver.runUntilLeader();
+  driver.runFor(200);
+  driver.apply({ type: 'slow', node: leader, settings });
   return { driver, leader };
 }
 
@@ -27,7 +27,7 @@ describe('a slow disk', () => {
     const { driver, leader } = slowLeader({ fsyncMs: [900, 900] });
     const begun = driver.simulation.now;
     driver.propose(leader, null);
-    const events = driver.pass(1000);
+    const events = driver.runFor(1000);
     const writes = events.filter(({ kind }) => kind === 'disk');
     expect(writes.filter(({ time }) => time > begun + 100).map(({ node }) => node)).toEqual([leader]);
     expect(writes).toHaveLength(3);
@@ -36,15 +36,15 @@ describe('a slow disk', () => {
 
   it('holds up the heartbeats of a process that waits for it', () => {
     const { driver, leader } = slowLeader({ fsyncMs: [900, 900], waitsForDisk: true });
-    expect(stalls(driver.pass(500))).toEqual([]);
+    expect(stalls(driver.runFor(500))).toEqual([]);
     const begun = driver.simulation.now;
     driver.propose(leader, null);
     const wrote = driver.simulation.eventCount;
-    const events = driver.pass(899);
+    const events = driver.runFor(899);
     expect(events[0]).toMatchObject({ command: { type: 'pause', node: leader }, stall: { by: 'disk' }, cause: wrote, time: begun });
     expect(events.filter(({ node, sent }) => node === leader && sent.length > 0)).toEqual([]);
     expect(elections(events)).toBeGreaterThan(0);
-    expect(driver.pass(2).find(({ stall }) => stall)?.command).toEqual({ type: 'resume', node: leader });
+    expect(driver.runFor(2).find(({ stall }) => stall)?.command).toEqual({ type: 'resume', node: leader });
     expect(driver.node(leader).role).toBe('follower');
   });
 });
@@ -53,7 +53,7 @@ describe('a process that pauses', () => {
   const PAUSES: Slowness = { pauses: { everyMs: [200, 400], forMs: [20, 60] } };
 
   it('stands still for as long and as often as it says', () => {
-    const found = stalls(slowLeader(PAUSES).driver.pass(5000));
+    const found = stalls(slowLeader(PAUSES).driver.runFor(5000));
     expect(found.length).toBeGreaterThan(10);
     for (const [i, [from, to]] of found.entries()) {
       expect(Math.abs(to - from - 40)).toBeLessThanOrEqual(20);
@@ -63,49 +63,49 @@ describe('a process that pauses', () => {
 
   it('stays paused when somebody pauses it during a stall', () => {
     const { driver, leader } = slowLeader(PAUSES);
-    while (driver.observed(leader).status === 'up') driver.one(Infinity);
-    driver.do({ type: 'pause', node: leader });
-    driver.pass(2000);
+    while (driver.observed(leader).status === 'up') driver.step(Infinity);
+    driver.apply({ type: 'pause', node: leader });
+    driver.runFor(2000);
     expect(driver.observed(leader)).toMatchObject({ status: 'paused', slow: { stall: null } });
   });
 
   it('pauses after a restart too, and stops at once when it is told to', () => {
     const { driver, leader } = slowLeader(PAUSES);
-    while (driver.observed(leader).status === 'up') driver.one(Infinity);
-    driver.do({ type: 'crash', node: leader });
-    expect(stalls(driver.pass(1000))).toEqual([]);
-    driver.do({ type: 'restart', node: leader });
-    expect(stalls(driver.pass(1000)).length).toBeGreaterThan(1);
-    while (driver.observed(leader).status === 'up') driver.one(Infinity);
-    driver.do({ type: 'slow', node: leader, settings: {} });
-    driver.pass(0);
+    while (driver.observed(leader).status === 'up') driver.step(Infinity);
+    driver.apply({ type: 'crash', node: leader });
+    expect(stalls(driver.runFor(1000))).toEqual([]);
+    driver.apply({ type: 'restart', node: leader });
+    expect(stalls(driver.runFor(1000)).length).toBeGreaterThan(1);
+    while (driver.observed(leader).status === 'up') driver.step(Infinity);
+    driver.apply({ type: 'slow', node: leader, settings: {} });
+    driver.runFor(0);
     expect(driver.observed(leader).status).toBe('up');
-    expect(stalls(driver.pass(2000))).toEqual([]);
+    expect(stalls(driver.runFor(2000))).toEqual([]);
   });
 
   it('goes on from a checkpoint as it would have', () => {
     const { driver } = slowLeader(PAUSES);
     const checkpoint = driver.simulation.checkpoint();
     const before = JSON.stringify(checkpoint.slots);
-    driver.pass(2000);
+    driver.runFor(2000);
     expect(JSON.stringify(Simulation.restore(checkpoint).observed)).toBe(before);
   });
 });
 
 describe('a busy machine', () => {
   it('takes its share of the time, in short turns', () => {
-    const found = stalls(slowLeader({ busy: 0.8 }).driver.pass(20_000)).map(([from, to]) => to - from);
+    const found = stalls(slowLeader({ busy: 0.8 }).driver.runFor(20_000)).map(([from, to]) => to - from);
     expect(found.reduce((sum, ms) => sum + ms) / 20_000).toBeCloseTo(0.8, 1);
     expect(Math.max(...found)).toBeLessThanOrEqual(80);
   });
 
   it('still lets its node send heartbeats', () => {
-    expect(elections(slowLeader({ busy: 0.9 }).driver.pass(5000))).toBe(0);
+    expect(elections(slowLeader({ busy: 0.9 }).driver.runFor(5000))).toBe(0);
   });
 });
 
 it('refuses pauses that would let no time pass', () => {
   const { driver, leader } = slowLeader({});
   const settings: Slowness = { pauses: { everyMs: [0, 0], forMs: [0, 0] } };
-  expect(driver.simulation.whyNot({ type: 'slow', node: leader, settings })).toMatchObject({ kind: 'belowLeast', setting: 'pauses' });
+  expect(driver.simulation.checkCommand({ type: 'slow', node: leader, settings })).toMatchObject({ kind: 'belowLeast', setting: 'pauses' });
 });

@@ -9,9 +9,9 @@ import { assertDefined } from '../base/assert.ts';
 import { nextDurationMs, type Prng } from '../base/prng.ts';
 import type { RunCommand, Slowness } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/names.ts';
-import { toMicros } from './clock.ts';
+import { roundToMicros } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
-import type { Slot, SlowState } from './slots.ts';
+import type { NodeSlot, SlownessState } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 import { slownessPrng } from './streams.ts';
 
@@ -19,7 +19,7 @@ import { slownessPrng } from './streams.ts';
 const BUSY_ROUND_MS = 100;
 
 /** Applies new slowness settings to a node, and ends any stall in progress. */
-export function makeSlow(state: SimulationState, slot: Slot, settings: Slowness): void {
+export function setSlowness(state: SimulationState, slot: NodeSlot, settings: Slowness): void {
   const { now } = state;
   const prng = slot.slow?.prng ?? slownessPrng(state.setup.seed, slot.position);
   const stall = slot.slow?.stall ?? null;
@@ -37,14 +37,14 @@ export function makeSlow(state: SimulationState, slot: Slot, settings: Slowness)
  * Returns the time at which the node's next stall begins or its current one ends, which may be in the past. Infinity if neither
  * is scheduled.
  */
-export function stallDue({ status, writes }: Slot, { settings, stall, pauseAt, busyAt }: SlowState): VirtualMs {
+export function nextStallChangeAt({ status, writes }: NodeSlot, { settings, stall, pauseAt, busyAt }: SlownessState): VirtualMs {
   if (stall !== null) return stall.until ?? (writes.length === 0 ? 0 : Infinity);
   if (status !== 'up') return Infinity;
   return settings.waitsForDisk === true && writes.length > 0 ? 0 : Math.min(pauseAt, busyAt);
 }
 
 /** Begins or ends the stall that is due. Records the reason on the event, and returns the `pause` or `resume` command to execute. */
-export function takeStall({ now }: SimulationState, { event }: EventDraft, slot: Slot): RunCommand {
+export function beginOrEndStall({ now }: SimulationState, { event }: EventDraft, slot: NodeSlot): RunCommand {
   const slow = assertDefined(slot.slow, 'a slow node');
   const { settings, stall, prng } = slow;
   const write = settings.waitsForDisk === true ? slot.writes.at(-1) : undefined;
@@ -57,11 +57,11 @@ export function takeStall({ now }: SimulationState, { event }: EventDraft, slot:
     event.cause = write.cause;
     event.stall = { by: 'disk', until: null };
   } else if (settings.pauses !== undefined && slow.pauseAt <= now) {
-    const until = toMicros(now + nextDurationMs(prng, ...settings.pauses.forMs));
+    const until = roundToMicros(now + nextDurationMs(prng, ...settings.pauses.forMs));
     slow.pauseAt = nextPause(settings, prng, until);
     event.stall = { by: 'pause', until };
   } else {
-    const until = toMicros(now + nextDurationMs(prng, 0, BUSY_ROUND_MS * (settings.busy ?? 0)));
+    const until = roundToMicros(now + nextDurationMs(prng, 0, BUSY_ROUND_MS * (settings.busy ?? 0)));
     slow.busyAt = nextBusy(settings, prng, until);
     event.stall = { by: 'busy', until };
   }
@@ -69,9 +69,9 @@ export function takeStall({ now }: SimulationState, { event }: EventDraft, slot:
 }
 
 function nextPause({ pauses }: Slowness, prng: Prng, from: VirtualMs): VirtualMs {
-  return pauses === undefined ? Infinity : toMicros(from + nextDurationMs(prng, ...pauses.everyMs));
+  return pauses === undefined ? Infinity : roundToMicros(from + nextDurationMs(prng, ...pauses.everyMs));
 }
 
 function nextBusy({ busy = 0 }: Slowness, prng: Prng, from: VirtualMs): VirtualMs {
-  return busy === 0 ? Infinity : toMicros(from + nextDurationMs(prng, 0, BUSY_ROUND_MS * (1 - busy)));
+  return busy === 0 ? Infinity : roundToMicros(from + nextDurationMs(prng, 0, BUSY_ROUND_MS * (1 - busy)));
 }

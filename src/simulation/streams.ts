@@ -13,8 +13,8 @@ export function diskPrng(seed: number): Prng {
 }
 
 /** Returns the generator for the process of the node at `position`. `incarnation` is the number of times that it has died. */
-export function processPrng(seed: number, position: number, life: number): Prng {
-  return createPrng(seed, 1 + position + 64 * life);
+export function processPrng(seed: number, position: number, incarnation: number): Prng {
+  return createPrng(seed, 1 + position + 64 * incarnation);
 }
 
 /** Returns the generator for the stalls of the slow node at `position`. */

@@ -19,7 +19,7 @@ export interface PendingWork {
  * Returns the pending writes and unhandled messages of node `id`. O(queue).
  * @throws RangeError if the cluster has no such node
  */
-export function waitingAt(state: SimulationState, id: NodeId): PendingWork {
+export function pendingWorkOf(state: SimulationState, id: NodeId): PendingWork {
   const { position, writes, inbox } = slotOf(state, id);
   const found: { readonly seq: number; readonly id: MessageId }[] = [];
   for (const item of state.queue) {

@@ -9,26 +9,26 @@ import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, Setting, Slowne
 import type { MessageId } from '../trace/names.ts';
 import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/inputLimits.ts';
 import { validateCommand } from '../trace/request.ts';
-import { timePasses } from './clients.ts';
-import { unlessRoomInFlight } from './limits.ts';
+import { clientTakesTime } from './clients.ts';
+import { checkInFlightLimit } from './limits.ts';
 import { findInFlight } from './queue.ts';
 import { slotOf, type SimulationState } from './simulationState.ts';
-import { codeOf } from './slots.ts';
+import { userCodeOf } from './slots.ts';
 
 /** Returns the reason why `command` can't be executed at this moment, or null if it can. */
-export function whyNot(state: SimulationState, command: RunCommand): CommandRefusal | null {
-  return unlessPossible(state, command) ?? (state.setup.cluster.code ? unlessCodeCan(state, command) : null);
+export function checkCommand(state: SimulationState, command: RunCommand): CommandRefusal | null {
+  return checkPreconditions(state, command) ?? (state.setup.cluster.code ? checkUserCodeSupports(state, command) : null);
 }
 
 /**
  * Refuses features that a user's complete Raft lacks: it implements only Figure 2, and optionally snapshots. Lease reads are
  * refused on all nodes, because a lease is safe only if every node honours it.
  */
-function unlessCodeCan({ setup: { cluster }, slots }: SimulationState, command: RunCommand): CommandRefusal | null {
+function checkUserCodeSupports({ setup: { cluster }, slots }: SimulationState, command: RunCommand): CommandRefusal | null {
   const { type } = command;
   const mode = type === 'read' ? command.mode : type === 'startClient' ? command.settings.reads : null;
   for (const slot of slots) {
-    const code = codeOf(cluster, slot);
+    const code = userCodeOf(cluster, slot);
     if (code === undefined || code.rule !== undefined) continue;
     const lacks = { kind: 'notInCode', node: slot.id } as const;
     if (type === 'change' || type === 'addNode') return { ...lacks, feature: 'members' };
@@ -39,117 +39,117 @@ function unlessCodeCan({ setup: { cluster }, slots }: SimulationState, command: 
   return null;
 }
 
-function unlessPossible(state: SimulationState, command: RunCommand): CommandRefusal | null {
+function checkPreconditions(state: SimulationState, command: RunCommand): CommandRefusal | null {
   switch (command.type) {
     case 'campaign':
     case 'heartbeat':
     case 'timer':
-      return unlessUp(state, command.node);
+      return checkNodeIsUp(state, command.node);
     case 'pause':
-      return state.slots.some(({ id, slow }) => id === command.node && slow?.stall) ? null : unlessUp(state, command.node);
+      return state.slots.some(({ id, slow }) => id === command.node && slow?.stall) ? null : checkNodeIsUp(state, command.node);
     case 'crash':
-      return unlessKnown(state, command.node) ?? unlessStatus(state, command.node, 'down', false);
+      return checkNodeExists(state, command.node) ?? checkStatus(state, command.node, 'down', false);
     case 'restart':
-      return unlessKnown(state, command.node) ?? unlessStatus(state, command.node, 'down', true);
+      return checkNodeExists(state, command.node) ?? checkStatus(state, command.node, 'down', true);
     case 'resume':
-      return unlessKnown(state, command.node) ?? unlessStatus(state, command.node, 'paused', true);
+      return checkNodeExists(state, command.node) ?? checkStatus(state, command.node, 'paused', true);
     case 'write':
-      return unlessKnown(state, command.node) ?? unlessWriting(state, command.node);
+      return checkNodeExists(state, command.node) ?? checkHasPendingWrite(state, command.node);
     case 'take':
-      return unlessKnown(state, command.node) ?? unlessWaiting(state, command.node, command.nth);
+      return checkNodeExists(state, command.node) ?? checkInboxHas(state, command.node, command.nth);
     case 'propose':
     case 'read':
-      return unlessKnown(state, command.to);
+      return checkNodeExists(state, command.to);
     case 'change':
-      return unlessAllKnown(state, [command.via, ...command.voters, ...command.learners]);
+      return checkNodesExist(state, [command.via, ...command.voters, ...command.learners]);
     case 'transfer':
-      return unlessAllKnown(state, [command.from, command.to]);
+      return checkNodesExist(state, [command.from, command.to]);
     case 'compact':
-      return unlessUp(state, command.node) ?? unlessApplied(state, command.node, command.upTo);
+      return checkNodeIsUp(state, command.node) ?? checkCanCompact(state, command.node, command.upTo);
     case 'addNode':
-      return unlessNew(state, command.node);
+      return checkCanAddNode(state, command.node);
     case 'startClient':
       return (
-        unlessTimed(state) ??
-        unlessRoomForClient(state, command.client) ??
-        unlessNamed('client', command.client) ??
-        unlessClientSettings(command.settings)
+        checkTimedMode(state) ??
+        checkClientLimit(state, command.client) ??
+        checkNameLength('client', command.client) ??
+        checkClientSettings(command.settings)
       );
     case 'stopClient':
-      return unlessActing(state, command.client);
+      return checkClientRunning(state, command.client);
     case 'partition':
-      return unlessAllKnown(state, command.groups.flat()) ?? unlessOnce(command.groups.flat());
+      return checkNodesExist(state, command.groups.flat()) ?? checkNoDuplicates(command.groups.flat());
     case 'cut':
-      return unlessLinks(state, command.links);
+      return checkLinks(state, command.links);
     case 'heal':
-      return command.links === null ? null : unlessLinks(state, command.links);
+      return command.links === null ? null : checkLinks(state, command.links);
     case 'deliver':
     case 'drop':
     case 'hold':
-      return unlessInFlight(state, command.message);
+      return checkIsInFlight(state, command.message);
     case 'duplicate':
-      return unlessInFlight(state, command.message) ?? unlessRoomInFlight(state);
+      return checkIsInFlight(state, command.message) ?? checkInFlightLimit(state);
     case 'delay':
-      return unlessInFlight(state, command.message) ?? unlessAtLeast('delay', command.byMs, 0);
+      return checkIsInFlight(state, command.message) ?? checkAtLeast('delay', command.byMs, 0);
     case 'network':
-      return (command.link === null ? null : unlessLinks(state, [command.link])) ?? unlessSettings(command.settings);
+      return (command.link === null ? null : checkLinks(state, [command.link])) ?? checkLinkSettings(command.settings);
     case 'disk':
-      return unlessRange('fsync', command.settings.fsyncMs);
+      return checkRange('fsync', command.settings.fsyncMs);
     case 'slow':
-      return unlessTimed(state) ?? unlessKnown(state, command.node) ?? unlessSlowness(command.settings);
+      return checkTimedMode(state) ?? checkNodeExists(state, command.node) ?? checkSlowness(command.settings);
     case 'code':
-      return state.setup.cluster.code ? unlessAllKnown(state, command.nodes ?? []) : { kind: 'noCode' };
+      return state.setup.cluster.code ? checkNodesExist(state, command.nodes ?? []) : { kind: 'noCode' };
     case 'clockRate':
-      return unlessKnown(state, command.node) ?? unlessAtLeast('clockRate', command.rate, 0.01);
+      return checkNodeExists(state, command.node) ?? checkAtLeast('clockRate', command.rate, 0.01);
     case 'advance':
-      return (command.node === null ? null : unlessKnown(state, command.node)) ?? unlessAtLeast('advance', command.byMs, 0);
+      return (command.node === null ? null : checkNodeExists(state, command.node)) ?? checkAtLeast('advance', command.byMs, 0);
     default:
       return unreachable(command);
   }
 }
 
-function unlessKnown(state: SimulationState, id: NodeId): CommandRefusal | null {
+function checkNodeExists(state: SimulationState, id: NodeId): CommandRefusal | null {
   if (state.slots.some((slot) => slot.id === id)) return null;
   return { kind: 'unknownNode', node: id, known: state.slots.map((slot) => slot.id) };
 }
 
-function unlessAllKnown(state: SimulationState, ids: readonly NodeId[]): CommandRefusal | null {
+function checkNodesExist(state: SimulationState, ids: readonly NodeId[]): CommandRefusal | null {
   for (const id of ids) {
-    const reason = unlessKnown(state, id);
+    const reason = checkNodeExists(state, id);
     if (reason !== null) return reason;
   }
   return null;
 }
 
-function unlessOnce(ids: readonly NodeId[]): CommandRefusal | null {
-  const twice = ids.find((id, i) => ids.indexOf(id) !== i);
-  return twice === undefined ? null : { kind: 'inTwoGroups', node: twice };
+function checkNoDuplicates(ids: readonly NodeId[]): CommandRefusal | null {
+  const duplicate = ids.find((id, i) => ids.indexOf(id) !== i);
+  return duplicate === undefined ? null : { kind: 'inTwoGroups', node: duplicate };
 }
 
-function unlessStatus(state: SimulationState, id: NodeId, status: 'paused' | 'down', wanted: boolean): CommandRefusal | null {
-  const is = state.slots.find((slot) => slot.id === id)?.status === status;
-  if (is === wanted) return null;
+function checkStatus(state: SimulationState, id: NodeId, status: 'paused' | 'down', wanted: boolean): CommandRefusal | null {
+  const hasStatus = state.slots.find((slot) => slot.id === id)?.status === status;
+  if (hasStatus === wanted) return null;
   return { kind: wanted ? 'isNot' : 'isAlready', node: id, status };
 }
 
-function unlessUp(state: SimulationState, id: NodeId): CommandRefusal | null {
-  const unknown = unlessKnown(state, id);
+function checkNodeIsUp(state: SimulationState, id: NodeId): CommandRefusal | null {
+  const unknown = checkNodeExists(state, id);
   if (unknown !== null) return unknown;
   const { status } = slotOf(state, id);
   return status === 'up' ? null : { kind: 'notUp', node: id, status };
 }
 
-function unlessWriting(state: SimulationState, id: NodeId): CommandRefusal | null {
+function checkHasPendingWrite(state: SimulationState, id: NodeId): CommandRefusal | null {
   return slotOf(state, id).writes.length > 0 ? null : { kind: 'writesNothing', node: id };
 }
 
-function unlessWaiting(state: SimulationState, id: NodeId, nth: number): CommandRefusal | null {
+function checkInboxHas(state: SimulationState, id: NodeId, nth: number): CommandRefusal | null {
   const { length } = slotOf(state, id).inbox;
   return nth <= length ? null : { kind: 'nothingWaits', node: id, length, nth };
 }
 
 /** A snapshot may cover only applied entries, and must reach beyond the previous one (paper §7). */
-function unlessApplied(state: SimulationState, id: NodeId, upTo: LogIndex | null): CommandRefusal | null {
+function checkCanCompact(state: SimulationState, id: NodeId, upTo: LogIndex | null): CommandRefusal | null {
   const node = state.slots.find((slot) => slot.id === id)?.node ?? null;
   if (node === null) return null;
   const { lastApplied } = node;
@@ -159,83 +159,83 @@ function unlessApplied(state: SimulationState, id: NodeId, upTo: LogIndex | null
   return index > snapshotIndex ? null : { kind: 'nothingToCompact', node: id, snapshotIndex, index };
 }
 
-function unlessNew(state: SimulationState, id: NodeId): CommandRefusal | null {
+function checkCanAddNode(state: SimulationState, id: NodeId): CommandRefusal | null {
   if (state.slots.some((slot) => slot.id === id)) return { kind: 'nodeExists', node: id };
   if (state.slots.length >= NODES_MAX) return { kind: 'clusterFull', most: NODES_MAX };
-  return unlessNamed('node', id);
+  return checkNameLength('node', id);
 }
 
-function unlessNamed(of: 'node' | 'client', { length }: string): CommandRefusal | null {
+function checkNameLength(of: 'node' | 'client', { length }: string): CommandRefusal | null {
   return length > 0 && length <= NODE_ID_MAX ? null : { kind: 'nameLength', of, most: NODE_ID_MAX, length };
 }
 
-function unlessTimed(state: SimulationState): CommandRefusal | null {
+function checkTimedMode(state: SimulationState): CommandRefusal | null {
   return state.setup.network.mode === 'timed' ? null : { kind: 'manualMode' };
 }
 
-function unlessRoomForClient({ clients }: SimulationState, id: ClientId): CommandRefusal | null {
-  if (clients.length < CLIENTS_MAX || clients.some((one) => one.id === id)) return null;
+function checkClientLimit({ clients }: SimulationState, id: ClientId): CommandRefusal | null {
+  if (clients.length < CLIENTS_MAX || clients.some((each) => each.id === id)) return null;
   return { kind: 'clientsFull', most: CLIENTS_MAX };
 }
 
-function unlessActing(state: SimulationState, id: ClientId): CommandRefusal | null {
-  const client = state.clients.find((one) => one.id === id);
+function checkClientRunning(state: SimulationState, id: ClientId): CommandRefusal | null {
+  const client = state.clients.find((each) => each.id === id);
   if (client === undefined) return { kind: 'unknownClient', client: id };
   return client.phase === 'stopped' ? { kind: 'clientStopped', client: id } : null;
 }
 
-function unlessClientSettings({ thinkMs, latencyMs, loss, timeoutMs, key }: ClientSettings): CommandRefusal | null {
+function checkClientSettings({ thinkMs, latencyMs, loss, timeoutMs, key }: ClientSettings): CommandRefusal | null {
   return (
-    unlessRange('clientRest', thinkMs) ??
-    unlessRange('clientLatency', latencyMs) ??
-    unlessAtLeast('clientTimeout', timeoutMs, 1) ??
-    (timePasses({ thinkMs, latencyMs }) ? null : { kind: 'clientWithoutTime' }) ??
-    unlessProbability('clientLoss', loss) ??
+    checkRange('clientRest', thinkMs) ??
+    checkRange('clientLatency', latencyMs) ??
+    checkAtLeast('clientTimeout', timeoutMs, 1) ??
+    (clientTakesTime({ thinkMs, latencyMs }) ? null : { kind: 'clientWithoutTime' }) ??
+    checkProbability('clientLoss', loss) ??
     validateCommand({ set: [key, ''] })
   );
 }
 
-function unlessLinks(state: SimulationState, links: readonly LinkEnd[]): CommandRefusal | null {
+function checkLinks(state: SimulationState, links: readonly LinkEnd[]): CommandRefusal | null {
   for (const { from, to } of links) {
-    const reason = unlessAllKnown(state, [from, to]);
+    const reason = checkNodesExist(state, [from, to]);
     if (reason !== null) return reason;
     if (from === to) return { kind: 'linkToItself', node: from };
   }
   return null;
 }
 
-function unlessInFlight(state: SimulationState, id: MessageId): CommandRefusal | null {
+function checkIsInFlight(state: SimulationState, id: MessageId): CommandRefusal | null {
   return findInFlight(state, id) === null ? { kind: 'notInFlight', message: id } : null;
 }
 
-function unlessAtLeast(setting: Setting, value: number, least: number): CommandRefusal | null {
+function checkAtLeast(setting: Setting, value: number, least: number): CommandRefusal | null {
   return Number.isFinite(value) && value >= least ? null : { kind: 'belowLeast', setting, value, least };
 }
 
-function unlessRange(setting: Setting, [low, high]: readonly [number, number]): CommandRefusal | null {
+function checkRange(setting: Setting, [low, high]: readonly [number, number]): CommandRefusal | null {
   return Number.isFinite(high) && low >= 0 && low <= high ? null : { kind: 'noRange', setting, low, high };
 }
 
-function unlessProbability(setting: Setting, value: number): CommandRefusal | null {
+function checkProbability(setting: Setting, value: number): CommandRefusal | null {
   return value >= 0 && value <= 1 ? null : { kind: 'noProbability', setting, value };
 }
 
-function unlessSettings(settings: LinkSettings): CommandRefusal | null {
+function checkLinkSettings(settings: LinkSettings): CommandRefusal | null {
   const { latencyMs, loss, duplicate } = settings;
   return (
-    (latencyMs === undefined ? null : unlessRange('latency', latencyMs)) ??
-    (loss === undefined ? null : unlessProbability('loss', loss)) ??
-    (duplicate === undefined ? null : unlessProbability('duplicate', duplicate))
+    (latencyMs === undefined ? null : checkRange('latency', latencyMs)) ??
+    (loss === undefined ? null : checkProbability('loss', loss)) ??
+    (duplicate === undefined ? null : checkProbability('duplicate', duplicate))
   );
 }
 
-function unlessSlowness({ fsyncMs = [0, 0], pauses, busy = 0 }: Slowness): CommandRefusal | null {
+function checkSlowness({ fsyncMs = [0, 0], pauses, busy = 0 }: Slowness): CommandRefusal | null {
   const { everyMs, forMs } = pauses ?? { everyMs: [1, 1], forMs: [0, 0] };
   return (
-    unlessRange('fsync', fsyncMs) ??
-    unlessRange('pauses', everyMs) ??
-    unlessRange('pauses', forMs) ??
-    unlessAtLeast('pauses', everyMs[0], 1) ??
-    unlessProbability('busy', busy)
+    checkRange('fsync', fsyncMs) ??
+    checkRange('pauses', everyMs) ??
+    checkRange('pauses', forMs) ??
+    checkAtLeast('pauses', everyMs[0], 1) ??
+    checkProbability('busy', busy)
   );
 }

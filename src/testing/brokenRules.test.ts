@@ -24,7 +24,7 @@ import {
 import type { Outcome } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/state.ts';
-import { Driver, setupOf } from '../simulation/driver.testkit.ts';
+import { SimulationDriver, testRunSetup } from '../simulation/driver.testkit.ts';
 import { brokenVariants } from './brokenVariants.ts';
 import { type FeatureScenario, featureScenarios } from './featureScenarios.ts';
 
@@ -141,14 +141,14 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
   hardStateWrites: (rules) => {
     // S2 votes for S1, crashes after each of its writes in turn, starts again, and is asked by S3.
     const survives = [1, 2].map((writes) => {
-      const driver = new Driver(setupOf({ network: { latencyMs: [1, 1] } }), [], rules);
-      driver.do({ type: 'campaign', node: 'S1' });
+      const driver = new SimulationDriver(testRunSetup({ network: { latencyMs: [1, 1] } }), [], rules);
+      driver.apply({ type: 'campaign', node: 'S1' });
       for (let left = writes; left > 0;) {
         const from = driver.events.length;
-        if (!driver.one(50)) break;
+        if (!driver.step(50)) break;
         if (driver.events[from]?.kind === 'disk' && driver.events[from]?.node === 'S2') left -= 1;
       }
-      driver.do({ type: 'crash', node: 'S2' });
+      driver.apply({ type: 'crash', node: 'S2' });
       const { currentTerm, votedFor } = driver.observed('S2').disk;
       return [currentTerm, votedFor];
     });

@@ -28,7 +28,7 @@ class Bench {
   }
 
   do(command: RunCommand): void {
-    expect(this.simulation.whyNot(command)).toBeNull();
+    expect(this.simulation.checkCommand(command)).toBeNull();
     applyCommandNow(this.simulation, this.host, command);
   }
 
@@ -141,7 +141,7 @@ describe('a client', () => {
     const again = restoreInlineRun(checkpoint, host);
     while (runOneEvent(again, host, bench.simulation.now));
     expect(again.operations).toEqual(bench.simulation.operations);
-    const { commands, ...setup } = bench.simulation.run();
+    const { commands, ...setup } = bench.simulation.toRun();
     const { simulation: replay, host: third } = startInlineRun(setup, commands);
     while (runOneEvent(replay, third, bench.simulation.now));
     expect([replay.operations, replay.eventCount]).toEqual([bench.simulation.operations, bench.simulation.eventCount]);
@@ -178,8 +178,10 @@ describe('a client', () => {
     ['no key', { key: '' }, 'emptyKey'],
   ] as const)('is refused: %s', (_what, settings, kind) => {
     const { simulation } = new Bench();
-    expect(simulation.whyNot({ type: 'startClient', client: 'c1', settings: { ...defaultClient, ...settings } })).toMatchObject({ kind });
-    expect(simulation.whyNot({ type: 'stopClient', client: 'c1' })).toEqual({ kind: 'unknownClient', client: 'c1' });
+    expect(simulation.checkCommand({ type: 'startClient', client: 'c1', settings: { ...defaultClient, ...settings } })).toMatchObject({
+      kind,
+    });
+    expect(simulation.checkCommand({ type: 'stopClient', client: 'c1' })).toEqual({ kind: 'unknownClient', client: 'c1' });
   });
 });
 

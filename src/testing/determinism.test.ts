@@ -33,7 +33,7 @@ function record(seed: number, events = 500): Recorded {
   const hash = createTraceHash();
   const watch = (simulation: Simulation): void => simulation.onEvent((event) => hashEvent(hash, event));
   const { simulation } = runBroadFaults(seed, { events, watch });
-  return { run: simulation.run(), events: simulation.eventCount, trace: traceDigest(hash), end: simulation.checkpoint() };
+  return { run: simulation.toRun(), events: simulation.eventCount, trace: traceDigest(hash), end: simulation.checkpoint() };
 }
 
 function started(run: RunSetup, commands: Run['commands'] = []): { simulation: Simulation; host: InlineHost; digest: () => string } {
@@ -87,7 +87,7 @@ describe('a run', () => {
       applyCommandNow(simulation, host, { type: 'restart', node: 'S2' });
       applyCommandNow(simulation, host, { type: 'campaign', node: 'S2' });
       runUntil(simulation, host, 500);
-      expect(traceOfRun(simulation.run(), simulation.eventCount)).toBe(digest());
+      expect(traceOfRun(simulation.toRun(), simulation.eventCount)).toBe(digest());
     }
   });
 
@@ -141,8 +141,8 @@ describe('a run', () => {
         simulation.nextEventAt();
         simulation.inFlight();
         simulation.lookahead(simulation.now + 100);
-        simulation.run();
-        simulation.whyNot({ type: 'crash', node: 'S1' });
+        simulation.toRun();
+        simulation.checkCommand({ type: 'crash', node: 'S1' });
         for (const { id } of simulation.observed) simulation.timersOf(id);
         if (simulation.eventCount % 25 === 0) JSON.stringify([simulation.conditions, simulation.requests, simulation.observed]);
       };

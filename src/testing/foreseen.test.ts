@@ -14,7 +14,7 @@ import { dryRunStep, type StepDryRun } from '../raft/foresee.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { MessageType } from '../raft/messages.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { Supposition } from '../simulation/suppose.ts';
+import type { HypotheticalInput } from '../simulation/suppose.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { MessageId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';
@@ -34,7 +34,7 @@ class Told {
 }
 
 /** What has to be supposed so that `event` happens; null: it is none of what can be supposed. */
-function supposed(event: TraceEvent, waited: ReadonlySet<MessageId>): Supposition | null {
+function supposed(event: TraceEvent, waited: ReadonlySet<MessageId>): HypotheticalInput | null {
   const { command, message } = event;
   if (command !== null && event.error === null) {
     const { type } = command;
@@ -58,7 +58,7 @@ function compare(seed: number, bugs: readonly string[], told: Told): string | nu
         hashEvent(first, event);
       }),
   });
-  const again = new Again(before.run(), bugs, told);
+  const again = new Again(before.toRun(), bugs, told);
   for (const event of events) {
     const difference = again.next(event);
     if (difference !== null) return `seed ${seed}, event ${event.id} (${event.kind}): ${difference}`;
@@ -140,7 +140,7 @@ function placeOf(simulation: Simulation, { node }: TraceEvent): unknown {
     error: place?.error,
     node: place?.node,
     disk: place?.disk,
-    writes: node === null ? null : simulation.waitingAt(node).writes,
+    writes: node === null ? null : simulation.pendingWorkOf(node).writes,
   };
 }
 

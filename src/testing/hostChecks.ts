@@ -181,8 +181,8 @@ async function busyTrace(simulation: Simulation, to: (until: VirtualMs) => unkno
   simulation.onEvent((event) => hashEvent(hash, event));
   const prng = createPrng(5);
   const give = async (command: RunCommand): Promise<void> => {
-    if (simulation.whyNot(command) !== null) return;
-    simulation.command(command);
+    if (simulation.checkCommand(command) !== null) return;
+    simulation.recordCommand(command);
     await to(simulation.now);
   };
   await to(600);

@@ -13,7 +13,7 @@ import {
 } from '../raft/node.testkit.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry } from '../raft/types.ts';
-import { Driver, setupOf } from '../simulation/driver.testkit.ts';
+import { SimulationDriver, testRunSetup } from '../simulation/driver.testkit.ts';
 import { freshCluster } from '../trace/run.ts';
 import { variantOf } from './brokenVariants.ts';
 
@@ -56,13 +56,13 @@ describe.each([
   /** Leadership goes to S2 within 20 ms (or when the voter has nearly caught up), all up and nothing lost; how the transfer ended. */
   function handedOver(seed: number, rules: Rules): string {
     const cluster = { ...freshCluster(4, { membership }), voters };
-    const driver = new Driver(setupOf({ seed, cluster }), [], rules);
-    driver.do({ type: 'campaign', node: 'S1' });
-    driver.pass(500);
-    driver.do({ type: 'change', via: 'S1', voters: after, learners: [] });
-    driver.pass(delay + (seed % 20));
-    driver.do({ type: 'transfer', from: 'S1', to: 'S2' });
-    driver.pass(1000);
+    const driver = new SimulationDriver(testRunSetup({ seed, cluster }), [], rules);
+    driver.apply({ type: 'campaign', node: 'S1' });
+    driver.runFor(500);
+    driver.apply({ type: 'change', via: 'S1', voters: after, learners: [] });
+    driver.runFor(delay + (seed % 20));
+    driver.apply({ type: 'transfer', from: 'S1', to: 'S2' });
+    driver.runFor(1000);
     return String(driver.simulation.requests.at(-1)?.status);
   }
 

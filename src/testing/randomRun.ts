@@ -50,7 +50,7 @@ export function createRandomRun(options: RandomRunOptions): RandomRun {
 }
 
 function give(simulation: Simulation, host: InlineHost, command: RunCommand): void {
-  if (simulation.whyNot(command) === null) applyCommandNow(simulation, host, command);
+  if (simulation.checkCommand(command) === null) applyCommandNow(simulation, host, command);
 }
 
 function pick<T>(prng: Prng, from: readonly T[]): T {

@@ -62,10 +62,10 @@ describe('an exported run', () => {
 
   it.each(sweep([9], [3, 4, 9]))('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
     const { simulation } = runBroadFaults(seed, { events: 300 });
-    const { schedule, simulation: byHand } = compareSchedule(simulation.run(), simulation.eventCount);
+    const { schedule, simulation: byHand } = compareSchedule(simulation.toRun(), simulation.eventCount);
     expect(schedule.timed).toBe(true);
     const hash = createTraceHash();
-    const run = byHand.run();
+    const run = byHand.toRun();
     replayRun(run, byHand.eventCount, (event) => hashEvent(hash, event));
     const { state, reports } = replayed(exportScenario(captureRunForExport(byHand, null)));
     expect([reports, state.traceHash, state.time]).toEqual([[], traceDigest(hash), byHand.now]);
@@ -156,7 +156,7 @@ describe('an exported run', () => {
     allowUserCode(createUserCodeProgram);
     const world = createInlineWorld(decodeScenario(text).setup);
     for (const command of commands) {
-      world.simulation.command(command);
+      world.simulation.recordCommand(command);
       world.runOne(world.simulation.now);
       // The messages of a candidate leave when its vote is on disk.
       if (command.type === 'campaign' && world.simulation.inFlight().length === 0) world.runOne(Infinity);

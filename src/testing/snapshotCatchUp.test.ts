@@ -5,7 +5,7 @@ import type { ObservedMemory } from '../checking/logView.ts';
 import type { NoteKind, NoteValues } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeId, RaftOptions } from '../raft/types.ts';
-import { setupOf } from '../simulation/driver.testkit.ts';
+import { testRunSetup } from '../simulation/driver.testkit.ts';
 import { defaultClient } from '../trace/client.ts';
 import type { LinkSettings, RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -43,7 +43,7 @@ class BusyCluster {
   constructor({ options, role = 'voter', clients = 1, seed = 1, rules = paperRules }: Start = {}) {
     const fresh = freshCluster(4, { ...NARROW, ...options });
     const voters = role === 'voter' ? fresh.voters : ['S1', 'S2', 'S3'];
-    this.#run = new CheckedRun(setupOf({ seed, cluster: { ...fresh, voters, learners: role === 'learner' ? ['S4'] : [] } }), rules);
+    this.#run = new CheckedRun(testRunSetup({ seed, cluster: { ...fresh, voters, learners: role === 'learner' ? ['S4'] : [] } }), rules);
     this.#run.simulation.onEvent((event) => {
       this.events.push(event);
       this.longestLog = Math.max(this.longestLog, this.#run.simulation.observed[0]?.node?.log.entries.length ?? 0);

@@ -170,7 +170,7 @@ it.each<[RunCommand, string]>([
   [{ type: 'compact', node: 'S1', upTo: null }, 'snapshots'],
 ])('refuses what the code can’t do: %j', (command, feature) => {
   const { simulation } = new UserCodeRun({ text: WHOLE_RAFT, nodes: ['S2'] }).wait().write('1');
-  expect(simulation.whyNot(command)).toEqual({ kind: 'notInCode', node: 'S2', feature });
+  expect(simulation.checkCommand(command)).toEqual({ kind: 'notInCode', node: 'S2', feature });
 });
 
 describe('new code from now on', () => {
@@ -248,7 +248,7 @@ describe('what is said of a step', () => {
 
   it('has the lines that ran, what they compared, set and sent, and the part that decided', () => {
     const { run, asked } = behind(WHOLE_RAFT);
-    const trace = traceUserCodeAt(run.simulation.run(), asked.id);
+    const trace = traceUserCodeAt(run.simulation.toRun(), asked.id);
     const at = (words: string): CodeMark[] | undefined => trace?.marks.filter(({ line }) => line === findLineContaining(WHOLE_RAFT, words));
     expect(trace?.handlers).toEqual(['onMessage', 'onRequestVote']);
     expect(trace?.lines.map(({ line }) => line)).not.toContain(findLineContaining(WHOLE_RAFT, 'node.votedFor = from'));
@@ -266,7 +266,7 @@ describe('what is said of a step', () => {
       "  console.log('at', node.id);\n  for (let i = 0; ; i += 1) node.n = i; /*!*/",
     );
     const run = new UserCodeRun(text).wait();
-    const trace = traceUserCodeAt(run.simulation.run(), 1);
+    const trace = traceUserCodeAt(run.simulation.toRun(), 1);
     expect(trace).toMatchObject({ cut: true, slip: run.events[0]?.slip });
     expect(trace?.marks.slice(1, 4)).toMatchObject([
       { kind: 'printed', text: `at ${trace?.node}` },
@@ -290,7 +290,7 @@ describe('a program that keeps its state to itself', () => {
       cluster: freshCluster(3),
       network: defaultNetwork,
       disk: defaultDisk,
-    }).boot()[0] as NodeStartParams;
+    }).initialStarts()[0] as NodeStartParams;
     return (terms) => {
       const node = program.create(start);
       program.step(node, { kind: 'campaign', now: 0 });

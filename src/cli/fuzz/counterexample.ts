@@ -30,7 +30,7 @@ export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): R
   const small = createReproductionRun(quarry, trial.setup, finding.harm);
   playCandidate(small, trial);
   return (
-    small.finding && { run: small.simulation.run(), event: small.finding.event, detail: plainText(describeFailure(small.finding.harm)) }
+    small.finding && { run: small.simulation.toRun(), event: small.finding.event, detail: plainText(describeFailure(small.finding.harm)) }
   );
 }
 

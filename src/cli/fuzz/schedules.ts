@@ -41,7 +41,7 @@ export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: numb
     options,
   );
   const { eventCount } = simulation;
-  const run = simulation.run();
+  const run = simulation.toRun();
   const prng = createPrng(seed, 0x636f_6e65);
   const told = (which: string, { differences }: ScheduleComparison): string[] => differences.map((difference) => `${which}: ${difference}`);
   const wrong = told('the schedule', compareSchedule(run, eventCount));

@@ -177,7 +177,7 @@ export class TraceLines {
 }
 
 function processOf({ id, status, disk }: ObservedNode, simulation: Simulation): TracedProcess {
-  const { writes, inbox } = simulation.waitingAt(id);
+  const { writes, inbox } = simulation.pendingWorkOf(id);
   const { entries, snapshotIndex, snapshotTerm } = disk.log;
   return {
     status,

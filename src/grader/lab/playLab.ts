@@ -61,7 +61,7 @@ export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, Te
   const { cluster } = yield* runLabTest(labTests.Persist1, subject, subject.seed, (event) => {
     if (first.length < MAX_COMPARED_EVENTS) first.push(eventFingerprint(event));
   });
-  const run = cluster.simulation.run();
+  const run = cluster.simulation.toRun();
   const checkpoints: SimulationState[] = [];
   const every = Math.ceil(first.length / CHECKPOINTS);
   /** Runs the simulation, and returns the first event that differs from the original run. */
@@ -81,7 +81,7 @@ export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, Te
   if (first.length === 0) return null;
   const again = Simulation.create(run, run.commands);
   const host = new InlineHost(subject.program);
-  for (const start of again.boot()) again.booted(start.id, host.start(start));
+  for (const start of again.initialStarts()) again.attachNode(start.id, host.start(start));
   const differs = compare(again, host, true);
   if (differs !== undefined) return finding('again', differs);
   for (const checkpoint of checkpoints) {

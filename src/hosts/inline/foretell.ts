@@ -6,7 +6,7 @@ import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { Supposition } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import type { NodeWork } from '../../simulation/limits.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
@@ -31,12 +31,12 @@ export interface EventDryRun {
  */
 export function dryRunEvent(
   simulation: Simulation,
-  input: Supposition,
+  input: HypotheticalInput,
   at: VirtualMs,
   rules: Rules = rulesWithBugs(simulation.setup.cluster.bugs),
   useBuiltIn = false,
 ): EventDryRun {
-  const { copy, work } = simulation.suppose(input, at);
+  const { copy, work } = simulation.forkWith(input, at);
   const events: TraceEvent[] = [];
   copy.onEvent((event) => events.push(event));
   const asked = !useBuiltIn && tryRunUserCode(copy, work) ? [] : runBuiltIn(copy, work, rules);

@@ -97,7 +97,7 @@ export interface InlineRun {
 export function startInlineRun(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): InlineRun {
   const simulation = Simulation.create(setup, commands);
   const host = rules === undefined ? InlineHost.of(setup.cluster) : new InlineHost(new BuiltInRaftProgram(rules));
-  for (const start of simulation.boot()) simulation.booted(start.id, host.start(start));
+  for (const start of simulation.initialStarts()) simulation.attachNode(start.id, host.start(start));
   return { simulation, host };
 }
 
@@ -105,7 +105,7 @@ export function startInlineRun(setup: RunSetup, commands: readonly RecordedComma
 export function restoreInlineRun(checkpoint: SimulationState, host: InlineHost, commands?: readonly RecordedCommand[]): Simulation {
   const simulation = Simulation.restore(checkpoint, commands);
   for (const { id, node } of checkpoint.slots) {
-    if (node !== null) simulation.booted(id, host.adopt(node));
+    if (node !== null) simulation.attachNode(id, host.adopt(node));
   }
   return simulation;
 }
@@ -154,6 +154,6 @@ export function runToEventCount(simulation: Simulation, host: InlineHost, count:
  * @throws RangeError with a readable message if the command is impossible in the current state
  */
 export function applyCommandNow(simulation: Simulation, host: InlineHost, command: RunCommand): void {
-  simulation.command(command);
+  simulation.recordCommand(command);
   runOneEvent(simulation, host, simulation.now);
 }

@@ -5,7 +5,7 @@ import { didYouMean } from '../../base/nearest.ts';
 import { quoteList } from '../../base/quote.ts';
 import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { Configuration, NodeId, ReadMode } from '../../raft/types.ts';
-import { timePasses } from '../../simulation/clients.ts';
+import { clientTakesTime } from '../../simulation/clients.ts';
 import type { ClientSettings } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand, Slowness, TimerKind } from '../../trace/command.ts';
 import { CRASH_REASON_MAX, NODE_ID_MAX, NODES_MAX } from '../../trace/inputLimits.ts';
@@ -71,7 +71,7 @@ function readStartClient(input: DocumentValue): RunCommand {
     timeoutMs: read('timeoutMs', (at) => readNumber(at, 'a number of milliseconds', { low: 1, high: MAX_DOCUMENT_NUMBER })),
     ...(readOptional(fields.at('remembers'), false, readBoolean) && { remembers: true }),
   });
-  if (!timePasses(settings)) {
+  if (!clientTakesTime(settings)) {
     rejectValue(input, 'a client that rests, or whose messages take time, for 0.001 ms at least', 'one for whom no time would pass');
   }
   return { type: 'startClient', client, settings };

@@ -1,5 +1,5 @@
 /** Converts a recorded run to a scenario document that reproduces the same trace, and formats such documents as text. */
-import { toMicros } from '../../simulation/clock.ts';
+import { roundToMicros } from '../../simulation/clock.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import {
@@ -76,9 +76,9 @@ function pointsOf({ run, endTime, endEvents, amid }: ExportedRun): RunPoint[] {
   let time = 0;
   let events = 0;
   const point = (command: RunCommand | null, at: VirtualMs, after: EventId, index: number): RunPoint => {
-    const byMs = toMicros(at - time);
+    const byMs = roundToMicros(at - time);
     const whole = !midInstant.has(index);
-    const plain = whole && toMicros(time + byMs) === at;
+    const plain = whole && roundToMicros(time + byMs) === at;
     const made = { command, events: after - events, byMs, at, whole, plain };
     time = at;
     events = after + 1;

@@ -19,12 +19,12 @@ export interface ExportedRun {
 
 /** Captures the run of `simulation` up to its current moment, leaving out commands that haven't taken effect yet. */
 export function captureRunForExport(simulation: Simulation, title: string | null): ExportedRun {
-  const run = simulation.run();
+  const run = simulation.toRun();
   return {
     run: { ...run, commands: run.commands.slice(0, simulation.commandsDone) },
     title,
     endTime: simulation.now,
     endEvents: simulation.eventCount,
-    amid: simulation.amid,
+    amid: simulation.midInstantStops,
   };
 }

@@ -49,7 +49,7 @@ export function recordEvents(world: ScenarioWorld, last: EventId): RecordedEvent
     const before = id === null ? null : (nodes.get(id) ?? null);
     const observedNode = id === null ? undefined : observed.find((each) => each.id === id);
     const after = observedNode === undefined ? null : describeNode(observedNode, rules);
-    const left = id !== null && event.kind === 'disk' ? simulation.waitingAt(id).writes.length : 0;
+    const left = id !== null && event.kind === 'disk' ? simulation.pendingWorkOf(id).writes.length : 0;
     const writing = id === null ? 0 : (writes.get(id) ?? 0);
     const stops = before?.status !== 'down' && after?.status === 'down';
     events.push({
@@ -145,7 +145,7 @@ export function comparableStateOf(simulation: Simulation, includeClocks: boolean
   return new Map([
     ...observed.map((observedNode): [string, string] => [
       observedNode.id,
-      `${comparableNodeStateOf(simulation, observedNode, includeClocks)} ${simulation.waitingAt(observedNode.id).inbox.length} in its inbox`,
+      `${comparableNodeStateOf(simulation, observedNode, includeClocks)} ${simulation.pendingWorkOf(observedNode.id).inbox.length} in its inbox`,
     ]),
     ['requests', JSON.stringify(requests.map((request) => ({ ...request, submittedAt: null, resolvedAt: null })))],
     // Ignore the order: it is meaningless across links, and on one link a duplicate may come later.
@@ -164,7 +164,7 @@ export function comparableNodeStateOf(
   includeClocks: boolean,
   requests: readonly RequestId[] | null = null,
 ): string {
-  const { writes } = simulation.waitingAt(id);
+  const { writes } = simulation.pendingWorkOf(id);
   const memory = node === null ? null : comparableMemory(node, includeClocks);
   return JSON.stringify({ status, error, disk, writes, memory }, (key, value: unknown) =>
     key === 'request' && requests !== null && typeof value === 'number' ? requests[value - 1] : value,

@@ -4,7 +4,7 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
-import type { Supposition } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
@@ -67,7 +67,7 @@ export interface Cluster {
    * Reports what each input would do at the displayed moment, without changing the run. A result is null if its input cannot
    * happen now.
    */
-  dryRun(what: readonly Supposition[]): Promise<readonly (DryRunResult | null)[]>;
+  dryRun(what: readonly HypotheticalInput[]): Promise<readonly (DryRunResult | null)[]>;
   /** Computes how `event` would have turned out with the known bug `bug` switched on. Null if the bug makes no difference. */
   eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null>;
   /**

@@ -11,7 +11,7 @@
 // Log entries appear in many messages and logs, so `EngineUpdateCodec` sends each one only once.
 
 import type { LogIndex, NodeId, RequestId } from '../../raft/types.ts';
-import type { Supposition } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { Grain } from '../../trace/grain.ts';
@@ -81,7 +81,7 @@ export type EngineRequest =
   /** Exports the run up to the cursor as a manual-mode scenario. With `event`, only the steps that led to that event are included. */
   | { readonly op: 'schedule'; readonly event: EventId | null }
   /** Dry-runs each input against the displayed state, at virtual time `time`. */
-  | { readonly op: 'foresee'; readonly what: readonly Supposition[]; readonly time: VirtualMs }
+  | { readonly op: 'foresee'; readonly what: readonly HypotheticalInput[]; readonly time: VirtualMs }
   /** Returns the trace of the user code that ran in an event, or that created a message. */
   | { readonly op: 'handlerRun'; readonly of: HandlerRunQuery }
   /** Computes how an event would have turned out with a known bug switched on. */

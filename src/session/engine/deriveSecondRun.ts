@@ -37,14 +37,14 @@ export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: Can
     const moment = { ...currentMoment(first), commands: second.simulation.commandsDone };
     await advanceToMoment(second, moment, []);
     const translated = translateCommand(command, first.simulation.inFlight(), second.simulation.inFlight());
-    const reason = 'refused' in translated ? translated.refused : second.simulation.whyNot(translated.command);
+    const reason = 'refused' in translated ? translated.refused : second.simulation.checkCommand(translated.command);
     results.push(reason === null ? nextCommandResult(second.simulation, command) : null);
     if (reason !== null) refused.push({ index, time, command, reason });
     else if ('command' in translated) await applyCommand(second, translated.command);
-    if (first.simulation.whyNot(command) === null) await applyCommand(first, command);
+    if (first.simulation.checkCommand(command) === null) await applyCommand(first, command);
   }
   await advanceToMoment(second, { time: run.endTime, commands: second.simulation.commandsDone, events: run.endInInstant }, []);
-  return { commands: second.simulation.run().commands, results, refused, endEvents: second.simulation.eventCount };
+  return { commands: second.simulation.toRun().commands, results, refused, endEvents: second.simulation.eventCount };
 }
 
 /** Starts a run on this thread that can be advanced one event at a time, pausing whenever `work` is due to yield. */
@@ -60,6 +60,6 @@ export function createSteppableRun(setup: RunSetup, work: CancellableWork): Step
 }
 
 async function applyCommand({ simulation, runOne: one }: SteppableRun, command: RecordedCommand['command']): Promise<void> {
-  simulation.command(command);
+  simulation.recordCommand(command);
   await one(simulation.now);
 }

@@ -244,7 +244,7 @@ export class Engine {
   async branchAtCursor(time?: VirtualMs): Promise<EngineUpdate> {
     if (this.#current.simulation.eventCount < this.#run.history.endEvents) this.#run.branch(null);
     const { simulation } = await this.#nodes.resume();
-    if (time !== undefined) simulation.passTo(time);
+    if (time !== undefined) simulation.advanceManualTime(time);
     return this.#buildUpdate();
   }
 
@@ -363,7 +363,7 @@ function simulationAt(simulation: Simulation, time: VirtualMs, commands: readonl
  * it is acceptable.
  */
 async function findRefusal(simulation: Simulation, command: RunCommand): Promise<RefusalReason | null> {
-  const refused = simulation.whyNot(command);
+  const refused = simulation.checkCommand(command);
   if (refused !== null) return refused;
   const { whyNotExportable: whyUntellable } = await import('../../scenarios/tellable.ts');
   const { setup, observed } = simulation;

@@ -1,14 +1,17 @@
 /** Tests that the engine's dry runs predict what happens at the cursor, and that they leave the run unchanged. */
 import { beforeEach, expect, it } from 'vitest';
-import type { Supposition } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { TestPage } from './page.testkit.ts';
 
 let page: TestPage;
-const everything = (): Supposition[] => [
-  ...page.state.frame.inFlight.map((envelope): Supposition => ({ kind: 'message', envelope, from: 'network' })),
+const everything = (): HypotheticalInput[] => [
+  ...page.state.frame.inFlight.map((envelope): HypotheticalInput => ({ kind: 'message', envelope, from: 'network' })),
   ...page.state.frame.nodes.flatMap(({ id: node }) =>
-    (['crash', 'restart', 'campaign', 'heartbeat'] as const).map((type): Supposition => ({ kind: 'command', command: { type, node } })),
+    (['crash', 'restart', 'campaign', 'heartbeat'] as const).map((type): HypotheticalInput => ({
+      kind: 'command',
+      command: { type, node },
+    })),
   ),
 ];
 const ask = () => page.dryRun(everything(), page.state.frame.time);

@@ -18,12 +18,12 @@ import type { NoteKind } from '../../raft/notes.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
-import { localTime } from '../../simulation/clock.ts';
+import { toLocalTime } from '../../simulation/clock.ts';
 import { isCut } from '../../simulation/network.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { type SimulationState, slotOf } from '../../simulation/simulationState.ts';
-import type { Slot } from '../../simulation/slots.ts';
-import type { Supposition } from '../../simulation/suppose.ts';
+import type { NodeSlot } from '../../simulation/slots.ts';
+import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -36,14 +36,14 @@ import type { BranchHistory } from './history.ts';
  * Predicts the effect of a hypothetical message delivery or command at virtual time `time`. Null if that input is impossible in
  * the current state.
  */
-export function dryRunInput(simulation: Simulation, what: Supposition, time: VirtualMs): DryRunResult | null {
+export function dryRunInput(simulation: Simulation, what: HypotheticalInput, time: VirtualMs): DryRunResult | null {
   const id = what.kind === 'command' ? what.command.node : what.envelope.message.to;
   if (!simulation.observed.some((each) => each.id === id)) return null;
-  if (what.kind === 'command' && simulation.whyNot(what.command) !== null) return null;
+  if (what.kind === 'command' && simulation.checkCommand(what.command) !== null) return null;
   const rules = rulesWithBugs(simulation.setup.cluster.bugs);
   const first = dryRunEvent(simulation, what, time, rules);
   const waits = first.event.kind === 'inbox';
-  const effectiveInput: Supposition = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;
+  const effectiveInput: HypotheticalInput = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;
   const outcome = waits ? dryRunEvent(simulation, effectiveInput, time, rules) : first;
   const lost = what.kind === 'command' && what.command.type === 'crash' ? predictCrashLoss(simulation, id, outcome, rules) : null;
   // A user's complete Raft differs from the core in many harmless ways, so compare it with the paper only where it breaks a rule.
@@ -101,7 +101,7 @@ const refusalNoteKinds: ReadonlySet<NoteKind> = new Set([
  */
 function outcomeWithoutRefusals(
   simulation: Simulation,
-  what: Supposition,
+  what: HypotheticalInput,
   time: VirtualMs,
   rules: Rules,
   first: EventDryRun,
@@ -255,7 +255,7 @@ function simulateRepeatedElections(state: SimulationState, candidate: NodeId, at
 
 /** Holds one trial election, in which `candidate`'s election timer fires at virtual time `at`. Mutates the nodes in `state`. */
 function simulateElection({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
-  const slotOf = (id: NodeId): Slot | undefined => slots.find((slot) => slot.id === id);
+  const slotOf = (id: NodeId): NodeSlot | undefined => slots.find((slot) => slot.id === id);
   const asked = new Set<NodeId>();
   const unreached = new Set<NodeId>();
   const answers = new Map<NodeId, boolean>();
@@ -299,10 +299,10 @@ type ElectionInput = { readonly kind: 'campaign' } | { readonly kind: 'message';
  * Feeds one input to a node, completes its disk writes immediately, and returns all the messages that it sends. A node that
  * throws is marked as down.
  */
-function stepNodeInstantly(slot: Slot | undefined, input: ElectionInput, at: VirtualMs, rules: Rules): Message[] {
+function stepNodeInstantly(slot: NodeSlot | undefined, input: ElectionInput, at: VirtualMs, rules: Rules): Message[] {
   if (slot?.status !== 'up' || slot.node === null) return [];
   const { node, clock } = slot;
-  const now = localTime(clock, at);
+  const now = toLocalTime(clock, at);
   const code = slot.code ?? node.code;
   const sent: Message[] = [];
   const feed = (next: NodeInput): void => {

@@ -11,7 +11,7 @@ import type { RaftNode } from '../../raft/state.ts';
 import type { Entry, Log } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
-import type { Slot } from '../../simulation/slots.ts';
+import type { NodeSlot } from '../../simulation/slots.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -61,7 +61,8 @@ function isChunkOf<T extends object>(chunk: readonly object[], list: readonly T[
 
 /** Estimates the cost of copying `state`, as its number of log entries, dictionary keys, requests, operations and commands. */
 function countItems({ slots, requests, operations, commands }: SimulationState): number {
-  const ofSlot = ({ node, disk }: Slot): number => disk.log.entries.length + (node === null ? 0 : node.log.entries.length + node.dict.size);
+  const ofSlot = ({ node, disk }: NodeSlot): number =>
+    disk.log.entries.length + (node === null ? 0 : node.log.entries.length + node.dict.size);
   return slots.reduce((sum, slot) => sum + ofSlot(slot), requests.length + operations.length + commands.length);
 }
 
@@ -104,7 +105,7 @@ export function compactState(state: SimulationState, chunks: ChunkPool): () => S
   };
 }
 
-function shareDicts(slots: readonly Slot[]): void {
+function shareDicts(slots: readonly NodeSlot[]): void {
   const known: Dict[] = [];
   for (const { node } of slots) {
     if (node === null) continue;
@@ -197,8 +198,8 @@ export class BranchHistory {
    */
   recordCommand(simulation: Simulation, command: RunCommand): void {
     this.endTime = simulation.now;
-    simulation.command(command);
-    this.commands = simulation.run().commands;
+    simulation.recordCommand(command);
+    this.commands = simulation.toRun().commands;
   }
 
   /**

@@ -64,7 +64,7 @@ function* planStep({ simulation: shown, history }: Engine, step: InspectionTable
   const moves = runStepResumable(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
   let next = moves.next();
   for (; next.done !== true; next = moves.next()) yield simulationProgress(simulation);
-  return { commands: simulation.run().commands.slice(shown.commandsDone), endEvent: simulation.eventCount, report: next.value };
+  return { commands: simulation.toRun().commands.slice(shown.commandsDone), endEvent: simulation.eventCount, report: next.value };
 }
 
 function* checkExpectation(

@@ -13,7 +13,7 @@ it('a cut alone makes a leader an old one, and healing it makes it none again', 
     if (event.kind === 'command') told.push(`${event.command?.type}: ${changes.map(({ node, old }) => `${node} ${old}`).join()}`);
   });
   const does = (command: RunCommand, ms: number): void => {
-    simulation.command(command);
+    simulation.recordCommand(command);
     const until = simulation.now + ms;
     while (runOne(until));
   };

@@ -10,7 +10,7 @@ import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeCode, RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { Supposition } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { type ClusterSetup, defaultDisk, freshCluster, type RunSetup } from '../../trace/run.ts';
@@ -152,7 +152,7 @@ export class TestPage {
   }
 
   /** Dry-runs each input on the state at the cursor, at virtual time `time`. */
-  dryRun(what: readonly Supposition[], time: VirtualMs): (DryRunResult | null)[] {
+  dryRun(what: readonly HypotheticalInput[], time: VirtualMs): (DryRunResult | null)[] {
     return what.map((each) => dryRunInput(this.engine.simulation, each, time));
   }
 

@@ -24,8 +24,8 @@ it('each event of a run is a moment of its own, also where a client asks, is ans
   for (let i = 0; i < 400; i += 1) {
     await a.runOne(Infinity);
     if (i % 7 !== 0 && i < 380) continue;
-    const b = walker(a.simulation.run().commands);
-    await advanceToMoment(b, currentMoment(a), a.simulation.run().commands);
+    const b = walker(a.simulation.toRun().commands);
+    await advanceToMoment(b, currentMoment(a), a.simulation.toRun().commands);
     expect([b.simulation.eventCount, b.simulation.now]).toEqual([a.simulation.eventCount, a.simulation.now]);
   }
   expect(a.simulation.operations.length).toBeGreaterThan(2);

@@ -10,7 +10,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { unlessAtLimit } from '../../simulation/limits.ts';
+import { catchRunLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -76,8 +76,8 @@ async function planBranch(setup: RunSetup, { commands, partedAfter, partedAt }: 
     const among = 'message' in command ? similarMessagesInFlight(simulation, command.message) : [];
     const isForLeader = setup.network.mode === 'timed' && targetNodeOf(command) === leaderOf(simulation);
     planned.push({ time, events, command, isForLeader, among, leftOut: null });
-    if (simulation.whyNot(command) !== null) continue;
-    simulation.command(command);
+    if (simulation.checkCommand(command) !== null) continue;
+    simulation.recordCommand(command);
     await steppable.runOne(simulation.now);
   }
   return { commands: planned, parts: branchPoint ?? (await goToBranchPoint()) };
@@ -144,7 +144,7 @@ async function remakeBranch(
   };
   const goTo = async ({ time, events }: Pick<Moment, 'time' | 'events'>): Promise<number> => {
     // Code that keeps sending messages to itself reaches a simulation limit, and the run ends there.
-    await unlessAtLimit(() => advanceToMoment(steppable, { time, events, commands: simulation.commandsDone }, []));
+    await catchRunLimit(() => advanceToMoment(steppable, { time, events, commands: simulation.commandsDone }, []));
     return simulation.eventCount;
   };
   let cursor = 0;
@@ -163,7 +163,7 @@ async function remakeBranch(
     planned.push({ ...each, leftOut: 'kind' in command ? command : null });
     if ('kind' in command) continue;
     history.recordCommand(simulation, command);
-    await unlessAtLimit(async () => steppable.runOne(simulation.now));
+    await catchRunLimit(async () => steppable.runOne(simulation.now));
   }
   await passStops(planned.length);
   await goTo({ time: branch.endTime, events: targets.inLastInstant });
@@ -205,7 +205,7 @@ class CommandRetargeter {
       among,
       among.length === 0 ? [] : this.#simulation.inFlight(),
     );
-    const refused: RefusalReason | null = 'refused' in translated ? translated.refused : this.#simulation.whyNot(translated.command);
+    const refused: RefusalReason | null = 'refused' in translated ? translated.refused : this.#simulation.checkCommand(translated.command);
     return refused ?? (translated as { readonly command: RunCommand }).command;
   }
 

@@ -9,7 +9,7 @@ import { exportScenario, formatScenario } from '../../scenarios/export/export.ts
 import { runScenarioResumable, type StepReport } from '../../scenarios/runner.ts';
 import type { WorldFactory } from '../../scenarios/schedule/schedule.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
-import { toMicros } from '../../simulation/clock.ts';
+import { roundToMicros } from '../../simulation/clock.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Chapter, ChapterText, StoryMoment, ToldRun } from '../../trace/scenario.ts';
@@ -146,8 +146,8 @@ export class ChapterEndTracker {
       this.#lastEventAt = time;
       // A chapter whose end time has passed ended just before this event.
       for (const [i, { until }] of chapters.entries()) {
-        if (until !== null && 'time' in until && toMicros(until.time) < time)
-          this.#ends[i] ??= { event: id - 1, time: toMicros(until.time) };
+        if (until !== null && 'time' in until && roundToMicros(until.time) < time)
+          this.#ends[i] ??= { event: id - 1, time: roundToMicros(until.time) };
       }
     });
   }
@@ -177,7 +177,7 @@ export class ChapterEndTracker {
     let before: StoryMoment = { event: 0, time: 0 };
     return this.#chapters.map((chapter, i) => {
       const { until } = chapter;
-      const fallback = until !== null && 'time' in until ? { event: end.event, time: Math.min(end.time, toMicros(until.time)) } : end;
+      const fallback = until !== null && 'time' in until ? { event: end.event, time: Math.min(end.time, roundToMicros(until.time)) } : end;
       const found = this.#ends[i] ?? fallback;
       if (found.event > before.event || (found.event === before.event && found.time > before.time)) before = found;
       return { ...chapter, until: before };

@@ -7,7 +7,7 @@ import { runToCompletion } from '../../base/pieces.ts';
 import { driveUntil, driveOneEvent, EventLost, restoreOnHost } from '../../hosts/drive.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { unlessAtLimit } from '../../simulation/limits.ts';
+import { catchRunLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -219,7 +219,7 @@ export class LiveNodes {
    * reproducible.
    */
   replaceEventWithCrash({ loss, position }: EventLost): void {
-    const commands = assertDefined(this.#shown.live, 'a run').simulation.run().commands.slice(0, position.commands);
+    const commands = assertDefined(this.#shown.live, 'a run').simulation.toRun().commands.slice(0, position.commands);
     this.#shown.live = null;
     if (position.events >= this.#shown.history.endEvents) this.#shown.history.commands = commands;
     this.#shown.seekSync(position.events, position.time);
@@ -231,7 +231,7 @@ export class LiveNodes {
   #crash({ node, message: reason }: ProcessLost): void {
     const { simulation } = assertDefined(this.#shown.replay, 'a replay');
     const command: RunCommand = { type: 'crash', node, reason };
-    const wasUp = simulation.whyNot(command) === null;
+    const wasUp = simulation.checkCommand(command) === null;
     this.host.stop(node);
     this.lost.push({ node, reason, wasUp });
     // The process failed while starting, so the node just stays down.
@@ -252,7 +252,7 @@ export class LiveNodes {
       return null;
     }
     const { simulation } = await this.resume();
-    return unlessAtLimit<RefusalReason | null>(async () => {
+    return catchRunLimit<RefusalReason | null>(async () => {
       const happened = await driveOneEvent(simulation, this.host, Infinity);
       return happened ? null : { kind: 'atRest' };
     });
@@ -263,7 +263,7 @@ export class LiveNodes {
    * stopped the run, or null.
    */
   drive(simulation: Simulation, until: VirtualMs, shouldStop: () => boolean): Promise<RefusalReason | null> {
-    return unlessAtLimit<RefusalReason | null>(async () => {
+    return catchRunLimit<RefusalReason | null>(async () => {
       await driveUntil(simulation, this.host, until, shouldStop);
       return null;
     });

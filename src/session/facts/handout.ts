@@ -1,6 +1,6 @@
 /** Reconstructs the nodes' logs at any event of a run by replaying its disk writes, for the printable handout. */
 import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
-import { applyWrite, preparedDisk } from '../../simulation/clock.ts';
+import { applyDiskWrite, createInitialDisk } from '../../simulation/clock.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { NodeChange } from '../contract/foresight.ts';
 import { initialTermColorSlots, assignTermColor } from './colouredTerms.ts';
@@ -20,12 +20,12 @@ export function printedLogsAt(
 ): PrintedLog[] | null {
   if (events.length > 0 && events[0]?.id !== 1) return null;
   const { nodes } = setup.cluster;
-  const disks = new Map(nodes.map((node) => [node.id, preparedDisk(node)]));
+  const disks = new Map(nodes.map((node) => [node.id, createInitialDisk(node)]));
   const written = new Map<EventId, number>();
   let commit = Math.max(0, ...nodes.map(({ commitIndex }) => commitIndex));
   for (const { id, kind, node, cause, notes, command } of events.slice(0, until)) {
     if (command?.type === 'addNode')
-      disks.set(command.node, preparedDisk({ id: command.node, term: 0, votedFor: null, log: [], commitIndex: 0, up: true }));
+      disks.set(command.node, createInitialDisk({ id: command.node, term: 0, votedFor: null, log: [], commitIndex: 0, up: true }));
     for (const note of notes) if (note.what === 'commitAdvanced') commit = Math.max(commit, note.values.to);
     const disk = kind === 'disk' && node !== null ? disks.get(node) : undefined;
     if (disk === undefined || cause === null || cause > id) continue;
@@ -33,7 +33,7 @@ export function printedLogsAt(
     const at = written.get(cause) ?? 0;
     written.set(cause, at + 1);
     const write = events[cause - 1]?.persist[at];
-    if (write !== undefined) applyWrite(disk, write);
+    if (write !== undefined) applyDiskWrite(disk, write);
   }
   const stateOf = (id: NodeId): Omit<NodeChange, 'event'> =>
     changes.findLast(({ node, event }) => node === id && event <= until) ?? {

@@ -118,7 +118,7 @@ function simulateStart({ start: { run } }: HomeworkTask, seed: number): Simulate
     for (const { time, command } of isOriginalSeed ? [] : recorded) {
       playTo(time);
       // A message id has no meaning in a run with another seed.
-      if ('message' in command || simulation.whyNot(command) !== null) return null;
+      if ('message' in command || simulation.checkCommand(command) !== null) return null;
       applyCommandNow(simulation, host, command);
     }
     playTo(run.time);
@@ -132,7 +132,7 @@ function simulateStart({ start: { run } }: HomeworkTask, seed: number): Simulate
     return [status, node?.role, currentTerm, node?.commitIndex, log.snapshotIndex, log.entries.map(({ term }) => term)];
   });
   return {
-    beginning: { setup, commands: simulation.run().commands, time: run.time, events: simulation.eventCount },
+    beginning: { setup, commands: simulation.toRun().commands, time: run.time, events: simulation.eventCount },
     fingerprint: JSON.stringify(fingerprint),
   };
 }

@@ -69,7 +69,7 @@ function simulate(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: 
     events: events.slice(first),
     requests: simulation.requests,
     broken: world.violations().map(({ property }) => property),
-    commands: simulation.run().commands,
+    commands: simulation.toRun().commands,
     from: first,
     to: simulation.eventCount,
     time: simulation.now,

@@ -2,7 +2,7 @@
 // store, and sending it read-only queries.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Supposition } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -41,7 +41,7 @@ export abstract class EngineCluster implements Cluster {
   abstract command(command: RunCommand): Promise<CommandResult | null>;
   abstract seekEvent(event: EventId, time?: VirtualMs): void;
 
-  dryRun(what: readonly Supposition[]): Promise<readonly (DryRunResult | null)[]> {
+  dryRun(what: readonly HypotheticalInput[]): Promise<readonly (DryRunResult | null)[]> {
     const { store, clock } = this.page;
     const query = (): Promise<readonly (DryRunResult | null)[]> => this.engine.dryRun(what, clock.now());
     // Don't count the query as pending during playback: the page isn't idle then anyway, and every frame sends one.

@@ -64,7 +64,7 @@ function watched(simulation: Simulation): { simulation: Simulation; digest: () =
 
 function give(simulation: Simulation, command: Script['steps'][number]['command']): void {
   const chosen = chosenCommand(simulation, command);
-  if (chosen !== null) simulation.command(chosen);
+  if (chosen !== null) simulation.recordCommand(chosen);
 }
 
 /** Null when the command can't be carried out at this moment; both hosts skip it then. */
@@ -78,5 +78,5 @@ function chosenCommand(simulation: Simulation, command: Script['steps'][number][
         : command === 'set'
           ? { type: 'propose', to: leader.id, command: { set: ['x', String(simulation.now)] } }
           : { type: 'crash', node: leader.id };
-  return chosen === null || simulation.whyNot(chosen) !== null ? null : chosen;
+  return chosen === null || simulation.checkCommand(chosen) !== null ? null : chosen;
 }

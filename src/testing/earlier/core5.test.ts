@@ -25,7 +25,7 @@ it.each([
   const page = new TestPage();
   page.applyUpdate(await page.engine.reopen(run));
   const { frame, events } = page.state;
-  expect(page.engine.simulation.run().commands).toEqual(commands);
+  expect(page.engine.simulation.toRun().commands).toEqual(commands);
   expect(page.engine.simulation.commandsDone).toBe(commands.length);
   // The page compares these to say that another version of the core made the link.
   expect(made.core).toBeLessThan(RUN_VERSION);

@@ -146,7 +146,7 @@ it.each([
     );
     page.applyUpdate(await page.engine.seekEvent(Infinity));
     const came: number[] = [];
-    replayRun({ ...page.engine.simulation.run(), commands }, page.engine.simulation.eventCount, ({ kind, command, time }) => {
+    replayRun({ ...page.engine.simulation.toRun(), commands }, page.engine.simulation.eventCount, ({ kind, command, time }) => {
       if (kind === 'command' && commands.some((recorded) => recorded.command === command)) came.push(time);
     });
     expect(page.engine.simulation.commandsDone, address).toBe(commands.length);

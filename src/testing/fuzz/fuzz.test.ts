@@ -69,7 +69,7 @@ describe('the random runs', () => {
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed += 1) {
       const { simulation } = runBroadFaults(seed, { events: 800 });
-      for (const { command } of simulation.run().commands) commands.add(command.type);
+      for (const { command } of simulation.toRun().commands) commands.add(command.type);
       const { cluster, network } = simulation.setup;
       seen.add(`${cluster.nodes.length} nodes`).add(network.reorder ? 'reorder' : 'fifo');
       if (cluster.learners.length > 0) seen.add('learners');
@@ -124,7 +124,7 @@ describe('the random runs', () => {
 /** Every kind of note of the run, made again. */
 function notesOf(done: Simulation): Set<string> {
   const kinds = new Set<string>();
-  replayRun(done.run(), done.eventCount, (event) => {
+  replayRun(done.toRun(), done.eventCount, (event) => {
     for (const { what } of event.notes) kinds.add(what);
   });
   return kinds;

@@ -22,7 +22,7 @@ const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 function untimedRun(seed: number, events = 250) {
   const { simulation, advance } = createRandomRun({ seed });
   while (simulation.eventCount < events) advance();
-  return { run: simulation.run(), events: simulation.eventCount };
+  return { run: simulation.toRun(), events: simulation.eventCount };
 }
 
 const stepsOf = (seed: number): readonly StepDocument[] => {
@@ -80,14 +80,14 @@ describe('a schedule', () => {
 
   it('takes a request out of the middle of an inbox, past notices of writes (seed 2156)', () => {
     const { simulation } = runBroadFaults(2156, { events: 500 });
-    const { differences, schedule } = compareSchedule(simulation.run(), simulation.eventCount);
+    const { differences, schedule } = compareSchedule(simulation.toRun(), simulation.eventCount);
     expect(differences).toEqual([]);
     expect(schedule.document.steps).toContainEqual({ take: 'S1', nth: 5 });
   });
 
   it('has times where a snapshot waits for a follower that was silent for too long (seed 624, by hand)', () => {
     const { simulation } = runManualFaults(624, { events: 700 });
-    const { differences, schedule } = compareCone(simulation.run(), 166);
+    const { differences, schedule } = compareCone(simulation.toRun(), 166);
     expect([differences, schedule.timed]).toEqual([[], true]);
   });
 
@@ -113,7 +113,7 @@ describe('a schedule', () => {
   it('can be written anew, and of a part of a run', () => {
     const { run, events } = untimedRun(3);
     const { simulation } = compareSchedule(run, events);
-    expect(compareSchedule(simulation.run(), simulation.eventCount).differences).toEqual([]);
+    expect(compareSchedule(simulation.toRun(), simulation.eventCount).differences).toEqual([]);
     for (const part of [1, 17, 90]) expect(compareSchedule(run, part).differences).toEqual([]);
   });
 
@@ -123,7 +123,7 @@ describe('a schedule', () => {
       const found = SEEDS.map((seed) => runBroadFaults(seed, { bugs: [bug], events: 500 })).filter(({ finding }) => finding !== null);
       expect(found.length).toBeGreaterThan(0);
       for (const { simulation, finding } of found.slice(0, sweep(1, 4))) {
-        const run = simulation.run();
+        const run = simulation.toRun();
         const whole = compareSchedule(run, simulation.eventCount);
         expect(whole.differences).toEqual([]);
         expect(compareCone(run, finding?.event ?? 1).differences).toEqual([]);
@@ -133,7 +133,7 @@ describe('a schedule', () => {
 
   it.each(sweep([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
     const { simulation } = runBroadFaults(seed, { events: 400 });
-    const { document } = compareSchedule(simulation.run(), simulation.eventCount).schedule;
+    const { document } = compareSchedule(simulation.toRun(), simulation.eventCount).schedule;
     expect(checkTrace(scenarioTrace(formatScenario(document)))).toEqual([]);
   });
 

@@ -52,7 +52,7 @@ export function randomTrace({ seed, events, rules = {}, nodes }: RandomTraceOpti
   const text = [JSON.stringify(lines.start())];
   simulation.onEvent((event) => text.push(JSON.stringify(lines.of(event))));
   const attempt = (command: RunCommand): void => {
-    if (simulation.whyNot(command) === null) applyCommandNow(simulation, host, command);
+    if (simulation.checkCommand(command) === null) applyCommandNow(simulation, host, command);
   };
   const faults = pick(prng, [0.01, 0.05, 0.15]);
   const requests = pick(prng, [0.05, 0.2]);

@@ -2,13 +2,13 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { DryRunResult } from '../../session/contract/foresight.ts';
 import { LatestOnlyQueue } from '../../session/page/channel/engineClient.ts';
-import type { Supposition } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
 
 /** A question, and what tells it from another: the same one may be put in new objects. */
 export interface Supposed {
   readonly key: string;
-  readonly what: readonly Supposition[];
+  readonly what: readonly HypotheticalInput[];
 }
 
 type Foresights = readonly (DryRunResult | null)[];

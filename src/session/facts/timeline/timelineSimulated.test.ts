@@ -51,7 +51,7 @@ function wildRun(seed: number): { events: TraceEvent[]; changes: NodeChange[]; s
   for (let turn = 0; turn < 100; turn += 1) {
     while (runOneEvent(simulation, host, turn * 120));
     const command = fault(turn * 7 + seed);
-    if (simulation.whyNot(command) === null) simulation.command(command);
+    if (simulation.checkCommand(command) === null) simulation.recordCommand(command);
   }
   return { events, changes, seen };
 }

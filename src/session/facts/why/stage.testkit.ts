@@ -4,7 +4,7 @@
 import type { Message } from '../../../raft/messages.ts';
 import type { Progress } from '../../../raft/state.ts';
 import type { Command, NodeId, RaftOptions, Term } from '../../../raft/types.ts';
-import type { Supposition } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode, type PreparedNode } from '../../../trace/run.ts';
@@ -75,7 +75,7 @@ export class ManualTestCluster {
     return this.#explainDryRun({ kind: 'command', command: { type: step, node } });
   }
 
-  #explainDryRun(what: Supposition): Explanation {
+  #explainDryRun(what: HypotheticalInput): Explanation {
     const [result = null] = this.page.dryRun([what], 0);
     if (result === null) throw new Error('it can’t happen now');
     return explainWhatIf(this.page.state.frame, result);

@@ -4,7 +4,7 @@
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleBook.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { Supposition } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { leadingNote } from '../../../trace/reasonRanks.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/foresight.ts';
@@ -32,7 +32,7 @@ export function messagesInFlightTo({ inFlight }: Frame, id: NodeId): readonly En
  * Builds the dry-run input for a hypothetical step. For the step `hear`, `message` is the message to deliver, and the result is
  * null without one.
  */
-export function toHypotheticalInput(node: NodeId, step: WhatIfStep, message: Envelope | null): Supposition | null {
+export function toHypotheticalInput(node: NodeId, step: WhatIfStep, message: Envelope | null): HypotheticalInput | null {
   if (step !== 'hear') return { kind: 'command', command: { type: step, node } };
   return message === null ? null : { kind: 'message', envelope: message, from: 'network' };
 }

@@ -1,6 +1,6 @@
 /** Explains a selected message: why it is a rejection, what it will do on arrival, what it did, or how it was lost. */
 import type { Note, NoteKind } from '../../../raft/notes.ts';
-import type { Supposition } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { DryRunResult } from '../../contract/foresight.ts';
 import type { Frame } from '../../contract/frame.ts';
@@ -23,14 +23,14 @@ export interface MessageDryRuns {
  * Returns the inputs to dry-run for `explainMessage`, in the order of the fields of `MessageDryRuns`. Empty if the message has
  * already been delivered, lost or removed.
  */
-export function dryRunInputsForMessage(events: EventWindow, envelope: Envelope, status: MessageStatus): readonly Supposition[] {
+export function dryRunInputsForMessage(events: EventWindow, envelope: Envelope, status: MessageStatus): readonly HypotheticalInput[] {
   if (status.kind !== 'inFlight' && status.kind !== 'inbox' && status.kind !== 'notSent') return NO_INPUTS;
   const refused = refusalBehind(events, envelope)?.event.message ?? null;
-  const arrival: Supposition = { kind: 'message', envelope, from: status.kind === 'inbox' ? 'inbox' : 'network' };
+  const arrival: HypotheticalInput = { kind: 'message', envelope, from: status.kind === 'inbox' ? 'inbox' : 'network' };
   return refused === null ? [arrival] : [arrival, { kind: 'message', envelope: refused, from: 'process' }];
 }
 
-const NO_INPUTS: readonly Supposition[] = [];
+const NO_INPUTS: readonly HypotheticalInput[] = [];
 
 /**
  * Explains one message. For a rejection that has not arrived yet, the explanation shows the rules that led its sender to reject.

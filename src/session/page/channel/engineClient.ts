@@ -3,7 +3,7 @@
 // run on the page.
 
 import type { StoreApi } from 'zustand/vanilla';
-import type { Supposition } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { RecordedCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
@@ -105,7 +105,7 @@ export interface EngineClient {
   /** Returns the current branch, including what is recorded after the cursor. */
   playedRun(): Promise<PlayedRun>;
   /** Dry-runs each input on the state at the cursor, at virtual time `time`. An entry is null if that input is impossible there. */
-  dryRun(what: readonly Supposition[], time: VirtualMs): Promise<readonly (DryRunResult | null)[]>;
+  dryRun(what: readonly HypotheticalInput[], time: VirtualMs): Promise<readonly (DryRunResult | null)[]>;
   /** Returns what `event` would have been with the known bug `bug` switched on. Null if the bug makes no difference. */
   eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null>;
   /** Returns the lines of user code that ran in an event, or that created a message. Null if none ran. */

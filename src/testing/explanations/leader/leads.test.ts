@@ -136,13 +136,13 @@ it('a leader with three of five leads for as long as you like while the other tw
   ];
   for (const [time, command] of steps) {
     while (runOne(time));
-    simulation.command(command);
+    simulation.recordCommand(command);
   }
   while (runOne(sweep(5300, 10_300)));
   const said = new Set<string>();
   const terms = new Set<number>();
   let commit = 0;
-  for (const { frame } of momentsOf({ setup, commands: simulation.run().commands, events: simulation.eventCount }, () => true)) {
+  for (const { frame } of momentsOf({ setup, commands: simulation.toRun().commands, events: simulation.eventCount }, () => true)) {
     if (frame.time <= 300) continue;
     const { title } = buildHeadline(headlineFacts(frame, setup.cluster.options));
     said.add(plainText(title[0]?.text ?? []));

@@ -5,10 +5,10 @@ import type { NodeInput } from '../../../raft/contract.ts';
 import { step } from '../../../raft/node.ts';
 import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import { localTime } from '../../../simulation/clock.ts';
+import { toLocalTime } from '../../../simulation/clock.ts';
 import { isCut } from '../../../simulation/network.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { Slot } from '../../../simulation/slots.ts';
+import type { NodeSlot } from '../../../simulation/slots.ts';
 
 /** Heartbeats within which everything that is missing has been sent again, a snapshot in small pieces included. */
 const ROUNDS = 400;
@@ -23,7 +23,7 @@ type Timeless = NodeInput extends infer Input ? (Input extends NodeInput ? Omit<
 export function canCommit(simulation: Simulation, leader: NodeId): boolean {
   const { slots, network, setup } = simulation.checkpoint();
   const rules = rulesWithBugs(setup.cluster.bugs);
-  const slotOf = (id: NodeId): Slot | undefined => slots.find((slot) => slot.id === id);
+  const slotOf = (id: NodeId): NodeSlot | undefined => slots.find((slot) => slot.id === id);
   const memory = slotOf(leader)?.node ?? null;
   if (memory === null || slotOf(leader)?.status !== 'up') return false;
   const led = memory.currentTerm;
@@ -38,7 +38,7 @@ export function canCommit(simulation: Simulation, leader: NodeId): boolean {
     const slot = slotOf(id);
     if (slot?.status !== 'up' || slot.node === null) return;
     const { node } = slot;
-    const now = localTime(slot.clock, simulation.now);
+    const now = toLocalTime(slot.clock, simulation.now);
     const { sendNow, persist, sendAfterPersist } = step(node, { ...input, now }, rules);
     for (const message of sendNow) post(message);
     for (const { id: write } of persist) handle(id, { kind: 'persisted', write });

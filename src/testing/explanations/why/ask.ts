@@ -9,7 +9,7 @@ import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainW
 import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { Supposition } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 
 type Events = readonly TraceEvent[];
@@ -63,7 +63,7 @@ export function* askedOfMessages(frame: Frame, events: Events, simulation: Simul
     if (seen.has(envelope.id)) continue;
     seen.add(envelope.id);
     const fate = messageStatus(frame, events, envelope);
-    const told = (what: Supposition) => dryRunInput(simulation, what, frame.time);
+    const told = (what: HypotheticalInput) => dryRunInput(simulation, what, frame.time);
     const [arrival = null, again = null] = dryRunInputsForMessage(events, envelope, fate).map(told);
     yield { envelope, fate, why: explainMessage(frame, events, envelope, fate, { arrival, again }) };
   }

@@ -4,7 +4,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { RaftNode } from '../../../raft/state.ts';
 import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { Slot } from '../../../simulation/slots.ts';
+import type { NodeSlot } from '../../../simulation/slots.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { RunRecord, Commit } from './record.ts';
@@ -24,11 +24,11 @@ export class Now {
     return this.simulation.eventCount;
   }
 
-  get slots(): readonly Slot[] {
-    return this.simulation.observed as readonly Slot[];
+  get slots(): readonly NodeSlot[] {
+    return this.simulation.observed as readonly NodeSlot[];
   }
 
-  slot(id: NodeId): Slot {
+  slot(id: NodeId): NodeSlot {
     const found = this.slots.find((slot) => slot.id === id);
     if (found === undefined) throw new Error(`no node ${id}`);
     return found;

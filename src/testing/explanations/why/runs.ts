@@ -86,7 +86,7 @@ export function fuzzedRun(seed: number, bugs: readonly string[] = []): NamedRun 
       let made: Simulation | null = null;
       fuzzSeed(seed, { bugs, watch: (simulation) => (made = simulation) });
       const simulation = assertDefined<Simulation>(made, 'a run');
-      return { setup: simulation.setup, commands: simulation.run().commands, events: simulation.eventCount };
+      return { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };
     },
   };
 }

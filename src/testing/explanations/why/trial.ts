@@ -6,7 +6,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { Rules } from '../../../raft/rules.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { Slot } from '../../../simulation/slots.ts';
+import type { NodeSlot } from '../../../simulation/slots.ts';
 import type { SimulationState } from '../../../simulation/simulationState.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
@@ -55,7 +55,7 @@ export class Trial {
   /** A paused node goes on; what waits for it does so still. */
   goesOn(node: NodeId): void {
     const command = { type: 'resume', node, keepInbox: true } as const;
-    if (this.simulation.whyNot(command) === null) this.does(command);
+    if (this.simulation.checkCommand(command) === null) this.does(command);
   }
 
   /** The message comes to its receiver, over the network or out of its inbox; null: it is in neither. */
@@ -83,7 +83,7 @@ export class Trial {
     const answers = new Map<NodeId, boolean>();
     const command = { type: 'campaign', node: candidate } as const;
     const leads = (): boolean => this.#slots.some(({ id, node }) => id === candidate && node?.role === 'leader');
-    if (this.simulation.whyNot(command) !== null || leads()) return { wins: false, ...sides(answers) };
+    if (this.simulation.checkCommand(command) !== null || leads()) return { wins: false, ...sides(answers) };
     // What waits for a disk now leaves before that, and isn’t of this election.
     this.writes();
     const began = this.simulation.eventCount;
@@ -128,7 +128,7 @@ export class Trial {
         done,
       );
       this.does({ type: 'advance', node: null, byMs: this.simulation.setup.cluster.options.electionTimeoutMs[0], look: false });
-      if (this.simulation.whyNot({ type: 'heartbeat', node: leader }) === null) this.does({ type: 'heartbeat', node: leader });
+      if (this.simulation.checkCommand({ type: 'heartbeat', node: leader }) === null) this.does({ type: 'heartbeat', node: leader });
     }
     return done();
   }
@@ -143,8 +143,8 @@ export class Trial {
     }
   }
 
-  get #slots(): readonly Slot[] {
-    return this.simulation.observed as readonly Slot[];
+  get #slots(): readonly NodeSlot[] {
+    return this.simulation.observed as readonly NodeSlot[];
   }
 }
 

@@ -5,7 +5,7 @@ import { type FormEvent, useState } from 'react';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import type { ReadMode } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { timePasses } from '../../../simulation/clients.ts';
+import { clientTakesTime } from '../../../simulation/clients.ts';
 import { type ClientSettings, defaultClient } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { OnDemandWords, Words } from '../../../i18n/catalogue.ts';
@@ -282,7 +282,7 @@ export function checkClientForm(
   const latencyMs = remarks.range('latency', words.latency.label, form.latency, MS);
   const timeoutMs = remarks.number('timeout', words.timeout.label, form.timeout, { ...MS, low: 1 });
   const loss = remarks.number('loss', words.loss.label, form.loss, { low: 0, high: 100, whole: false, unit: ' %' });
-  if (!Number.isNaN(thinkMs[1] + latencyMs[1]) && !timePasses({ thinkMs, latencyMs })) {
+  if (!Number.isNaN(thinkMs[1] + latencyMs[1]) && !clientTakesTime({ thinkMs, latencyMs })) {
     remarks.errors.push({ field: 'think', text: words.standsStill });
   }
   const { errors } = remarks;
