@@ -9,7 +9,7 @@ import type { Message } from '../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { ClusterSetup } from '../trace/run.ts';
-import type { Breach, Violation } from '../trace/verdict.ts';
+import type { ViolationDetail, Violation } from '../trace/verdict.ts';
 import { GhostState } from './ghost.ts';
 import type { InvariantName } from './invariants.ts';
 import { checkCommitRule, checkLeaderCompleteness, checkEveryLeader } from './invariants/completeness.ts';
@@ -87,10 +87,10 @@ function recordVoteReply(previous: PreviousNodeState, message: Message | undefin
   else if (message?.type === 'PreVoteReply') recordPreVote(previous, message);
 }
 
-function isAlreadyReported(known: readonly Violation[], detail: Breach): boolean {
+function isAlreadyReported(known: readonly Violation[], detail: ViolationDetail): boolean {
   if (known.length === 0) return false;
   // A violation that differs only in its `past` flag is the same violation.
-  const textOf = (violationDetail: Breach): string => JSON.stringify({ ...violationDetail, past: undefined });
+  const textOf = (violationDetail: ViolationDetail): string => JSON.stringify({ ...violationDetail, past: undefined });
   const text = textOf(detail);
   return known.some((violation) => textOf(violation.detail) === text);
 }
@@ -180,7 +180,7 @@ class RunChecker implements Checker, CheckContext {
     return entry === undefined ? null : { index: entry.index, term: entry.term };
   }
 
-  report(property: InvariantName, detail: Breach, nodes: readonly NodeId[], index: LogIndex | null): void {
+  report(property: InvariantName, detail: ViolationDetail, nodes: readonly NodeId[], index: LogIndex | null): void {
     const { violations } = this;
     const known = violations.filter((v) => v.property === property);
     // A violation that persists over several events is reported once.

@@ -3,7 +3,7 @@
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import type { Breach } from '../trace/verdict.ts';
+import type { ViolationDetail } from '../trace/verdict.ts';
 import type { GhostState } from './ghost.ts';
 import type { InvariantName } from './invariants.ts';
 import {
@@ -181,5 +181,5 @@ export interface CheckContext {
   /** Compares whole logs instead of only what changed. Tests use it to validate the incremental checks. */
   readonly thorough: boolean;
   /** Reports a violation of `property`, with the nodes involved and the log index concerned, if any. */
-  report(property: InvariantName, detail: Breach, nodes: readonly NodeId[], index: LogIndex | null): void;
+  report(property: InvariantName, detail: ViolationDetail, nodes: readonly NodeId[], index: LogIndex | null): void;
 }

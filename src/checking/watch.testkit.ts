@@ -13,7 +13,7 @@ import type { Progress, RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry, Log, NodeId, RaftOptions, Snapshot, Term } from '../raft/types.ts';
 import type { Disk, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import { type ClusterSetup, freshCluster, type PreparedNode } from '../trace/run.ts';
-import { envelopeOf, traceEvent } from '../trace/event.testkit.ts';
+import { testEnvelope, traceEvent } from '../trace/event.testkit.ts';
 import type { Violation } from '../trace/verdict.ts';
 import { type Checker, createChecker } from './checker.ts';
 
@@ -172,7 +172,7 @@ export class CheckedCluster {
       ...fields,
       id: this.#events,
       node: id,
-      sent: sent.map((message) => envelopeOf(message)),
+      sent: sent.map((message) => testEnvelope(message)),
     });
     const found = this.quick.afterEvent(event, this.slots, this.requests);
     this.thorough.afterEvent(event, this.slots, this.requests);
@@ -182,7 +182,7 @@ export class CheckedCluster {
 
 /** Returns the fields that mark a trace event as the delivery of `message`. */
 export function deliveryOf(message: Message): Pick<TraceEvent, 'kind' | 'message'> {
-  return { kind: 'deliver', message: envelopeOf(message) };
+  return { kind: 'deliver', message: testEnvelope(message) };
 }
 
 /** Copies the node's term, vote, log and snapshot to `disk`. */

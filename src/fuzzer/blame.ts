@@ -7,7 +7,7 @@
  * 2. By tracing. Otherwise the blame goes to the line that made the decision in the step where the node diverged from the paper.
  *    This is only a hint.
  */
-import type { CodeMark, CodeTrace } from '../trace/code.ts';
+import type { CodeTracePoint, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
 import type { Divergence, BlamedLine, SavedCounterexample, StepAspect } from './huntFind.ts';
@@ -138,7 +138,7 @@ const fieldOfAspect: Readonly<Partial<Record<StepAspect, string>>> = {
 };
 
 /** Returns the trace point at which the user code wrote the state that `aspect` describes, during one step. Undefined if it didn't. */
-function findWriter({ marks }: CodeTrace, aspect: StepAspect): CodeMark | undefined {
+function findWriter({ marks }: CodeTrace, aspect: StepAspect): CodeTracePoint | undefined {
   if (aspect === 'timer') return marks.findLast((mark) => mark.kind === 'did' && mark.what === 'resetElectionTimer');
   if (aspect === 'acknowledges' || aspect === 'claims') return marks.find(({ kind }) => kind === 'sent');
   return marks.findLast(

@@ -23,7 +23,7 @@
 import type { Resumable } from '../base/pieces.ts';
 import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import type { EventId } from '../trace/names.ts';
-import { defaultOptions, type RunSetup } from '../trace/run.ts';
+import { defaultRaftOptions, type RunSetup } from '../trace/run.ts';
 import type { BlameContext } from './blame.ts';
 import { explainCounterexample } from './explainFind.ts';
 import { runArm, type FuzzRunOptions, branchRun } from './fuzzRun.ts';
@@ -114,7 +114,10 @@ function isBetter(one: FuzzCounterexample, other: FuzzCounterexample): boolean {
 
 /** Resets the snapshot chunk size to its default. A snapshot in many small chunks takes many steps, none of which shrinking can remove. */
 function withDefaultSnapshotChunks({ cluster, ...generated }: RunSetup): RunSetup {
-  return { ...generated, cluster: { ...cluster, options: { ...cluster.options, snapshotChunkBytes: defaultOptions.snapshotChunkBytes } } };
+  return {
+    ...generated,
+    cluster: { ...cluster, options: { ...cluster.options, snapshotChunkBytes: defaultRaftOptions.snapshotChunkBytes } },
+  };
 }
 
 class FuzzSearch {

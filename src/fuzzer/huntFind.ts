@@ -3,7 +3,7 @@
  * so they can be sent between threads.
  */
 import type { LogIndex, NodeId, RequestId } from '../raft/types.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
@@ -211,7 +211,7 @@ export interface BlamedLine {
 export type FailureKind =
   | { readonly kind: 'violated'; readonly violation: Violation }
   /** A node threw an error. For user code, `slip` holds the diagnostic. */
-  | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string; readonly slip?: CodeSlip }
+  | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string; readonly slip?: Diagnostic }
   /** The run was abandoned at its event limit. This proves nothing about user code, which may only be inefficient. */
   | { readonly kind: 'overlong'; readonly events: number }
   /** Nodes keep replying to each other without end: after the repair, this many events in a row came far faster than heartbeats explain. */

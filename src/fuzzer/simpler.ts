@@ -5,7 +5,7 @@
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
-import { defaultDisk, defaultNetwork, defaultOptions, freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
+import { defaultDisk, defaultNetwork, defaultRaftOptions, freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { playCandidate, type ShrinkCandidate, type ShrinkMove } from './shrinkTrial.ts';
 import type { CheckedRun } from './watchedRun.ts';
 
@@ -84,7 +84,9 @@ export function* resetOptionsToDefaults(candidate: ShrinkCandidate): Iterable<Sh
   const { setup } = candidate;
   const { options, code } = setup.cluster;
   const isCompleteUserRaft = code !== undefined && code.rule === undefined;
-  const plain: RaftOptions = isCompleteUserRaft ? { ...defaultOptions, noOpOnElection: false, snapshotChunkBytes: null } : defaultOptions;
+  const plain: RaftOptions = isCompleteUserRaft
+    ? { ...defaultRaftOptions, noOpOnElection: false, snapshotChunkBytes: null }
+    : defaultRaftOptions;
   const { electionTimeoutMs, heartbeatMs, ...others } = plain;
   if (!same(options.electionTimeoutMs, electionTimeoutMs) || options.heartbeatMs !== heartbeatMs) {
     const rescaled = scaleTimes(candidate, electionTimeoutMs[0] / options.electionTimeoutMs[0]);

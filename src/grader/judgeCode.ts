@@ -14,7 +14,7 @@ import { checkUserCode } from '../userCode/runCode.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import { traceUserCodeAt } from '../userCode/traceCode.ts';
-import type { CodeMark, CodeTrace } from '../trace/code.ts';
+import type { CodeTracePoint, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run, RUN_VERSION } from '../trace/run.ts';
 import { stripCommentsAndSpace } from './course/stepTexts.ts';
@@ -94,7 +94,7 @@ const fieldByMismatch: Partial<Record<TestMismatch['kind'], string>> = {
  */
 function blameLineInTrace(mismatch: TestMismatch, trace: CodeTrace | null, source: string): number | null {
   const marks = trace?.marks ?? [];
-  const madeTheChange = (mark: CodeMark): boolean =>
+  const madeTheChange = (mark: CodeTracePoint): boolean =>
     mark.kind === 'did'
       ? (mismatch.kind === 'timer' && mark.what === 'resetElectionTimer') || (mismatch.kind === 'applied' && mark.what === 'apply')
       : mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fieldByMismatch[mismatch.kind] && mark.from.text !== mark.to.text;

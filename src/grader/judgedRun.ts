@@ -15,7 +15,7 @@ import type { RunCommand } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
-import type { Breach, Violation } from '../trace/verdict.ts';
+import type { ViolationDetail, Violation } from '../trace/verdict.ts';
 import { type FindingSeverity, findingSeverities, type TestFinding, type TestMismatch } from './testVerdict.ts';
 
 /**
@@ -56,7 +56,7 @@ export function isMoreSevere(severity: FindingSeverity, than: FindingSeverity): 
  * Returns whether a violation shows that a committed command is permanently missing from a node's data. Most violations only lead
  * up to that: while one leader or one log lacks a committed entry, other nodes still have it.
  */
-function showsDataLoss(detail: Breach): boolean {
+function showsDataLoss(detail: ViolationDetail): boolean {
   if (detail.kind === 'commitsOther' || detail.kind === 'appliesOther') {
     const { entry, otherEntry } = detail;
     return otherEntry.command !== null && JSON.stringify(entry.command) !== JSON.stringify(otherEntry.command);

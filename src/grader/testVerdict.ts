@@ -1,7 +1,7 @@
 /** Defines the grader's requests and results as plain data. `i18n/en/ownTests.ts` turns them into sentences. */
 import type { FailureKind, FuzzRunCounts, SavedCounterexample } from '../fuzzer/huntFind.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
@@ -132,7 +132,7 @@ export type TestMismatch = { [K in keyof MismatchValues]: { readonly kind: K } &
 interface MismatchValues extends SpecMismatches, LabMismatches {
   property: { violation: Violation };
   /** The node's code threw an error or couldn't be loaded. */
-  stopped: { node: NodeId; error: string; slip: CodeSlip | null };
+  stopped: { node: NodeId; error: string; slip: Diagnostic | null };
   /** The nodes exchanged messages until the event limit was reached. */
   endless: { events: number };
   /** The fuzzer or a regression test found a failure. */

@@ -6,7 +6,7 @@ import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 
 /**
  * Thrown by a host when a node's code throws. The node counts as crashed from then on. Replaying the run fails at the same point
@@ -16,9 +16,9 @@ export class NodeFailure extends Error {
   override readonly name: string = 'NodeFailure';
   readonly node: NodeId;
   /** The diagnostic, if the failure was an error in user code. */
-  readonly slip: CodeSlip | undefined;
+  readonly slip: Diagnostic | undefined;
 
-  constructor(node: NodeId, reason: string, slip?: CodeSlip) {
+  constructor(node: NodeId, reason: string, slip?: Diagnostic) {
     super(reason);
     this.node = node;
     this.slip = slip;
@@ -28,7 +28,7 @@ export class NodeFailure extends Error {
 /** Wraps whatever a node's program threw in a `NodeFailure`, keeping the diagnostic of an error in user code. */
 export function toNodeFailure(node: NodeId, thrown: unknown): NodeFailure {
   if (!(thrown instanceof Error)) return new NodeFailure(node, String(thrown));
-  return new NodeFailure(node, thrown.message, (thrown as { slip?: CodeSlip }).slip);
+  return new NodeFailure(node, thrown.message, (thrown as { slip?: Diagnostic }).slip);
 }
 
 /**

@@ -6,8 +6,8 @@ import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { CommandRefusal, RunCommand, RunLimit } from '../trace/command.ts';
 import type { MessageId, VirtualMs } from '../trace/names.ts';
 import type { RunSetup } from '../trace/run.ts';
-import type { Json, StoryText } from '../trace/scenario.ts';
-import type { Breach } from '../trace/verdict.ts';
+import type { Json, ParsedStory } from '../trace/scenario.ts';
+import type { ViolationDetail } from '../trace/verdict.ts';
 
 /** An action that a scenario step can apply to messages in flight. */
 export type MessageAction = 'deliver' | 'drop' | 'duplicate' | 'hold' | 'delay';
@@ -62,7 +62,7 @@ export interface Scenario {
   /** If true, events that are due wait until a step runs them. Otherwise they run automatically after each step. */
   readonly exact: boolean;
   readonly steps: readonly ScenarioStep[];
-  readonly story: StoryText;
+  readonly story: ParsedStory;
 }
 
 // Why a step failed or had no effect, as data, and the interface that turns such reasons into text.
@@ -93,7 +93,7 @@ export type StepFailureReason =
 export interface ReasonFormatter {
   reply(reason: RequestFailureReason): string;
   idle(reason: IdleStepReason): string;
-  violation(detail: Breach): string;
+  violation(detail: ViolationDetail): string;
 }
 
 /** A `ReasonFormatter` that returns only each reason's `kind`, for callers that don't need the text. */

@@ -14,7 +14,7 @@ import type { Envelope, ObservedNode } from '../trace/event.ts';
 import { EVENTS_MAX } from '../trace/inputLimits.ts';
 import type { VirtualMs } from '../trace/names.ts';
 import { type ClusterSetup, RUN_VERSION } from '../trace/run.ts';
-import type { NodeState, ScenarioState, SessionState } from '../trace/scenario.ts';
+import type { ScenarioNodeState, ScenarioState, ScenarioSessionState } from '../trace/scenario.ts';
 import type { Violation } from '../trace/verdict.ts';
 import type { MessageFilter, StepFailureReason, ReasonFormatter } from './decodedScenario.ts';
 
@@ -140,7 +140,7 @@ export function scenarioStateOf(world: ScenarioWorld, refusals: ScenarioState['r
 }
 
 /** Returns each node's state in the scenario format, keyed by node id, in cluster order. */
-export function nodeStatesOf(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, NodeState> {
+export function nodeStatesOf(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, ScenarioNodeState> {
   const ids = observed.map(({ id }) => id);
   return Object.fromEntries(observed.map((each) => [each.id, nodeState(cluster, each, ids)]));
 }
@@ -155,7 +155,7 @@ function requestStates({ requests }: Simulation, formatter: ReasonFormatter): Sc
   }));
 }
 
-function nodeState(cluster: ClusterSetup, { node, disk }: ObservedNode, ids: readonly NodeId[]): NodeState {
+function nodeState(cluster: ClusterSetup, { node, disk }: ObservedNode, ids: readonly NodeId[]): ScenarioNodeState {
   return node === null ? diskState(cluster, disk) : memoryState(node, ids);
 }
 
@@ -169,7 +169,7 @@ function logState({ entries, snapshotIndex, snapshotTerm }: ObservedNode['disk']
   };
 }
 
-function memoryState(node: NonNullable<ObservedNode['node']>, ids: readonly NodeId[]): NodeState {
+function memoryState(node: NonNullable<ObservedNode['node']>, ids: readonly NodeId[]): ScenarioNodeState {
   const { voters, votersOutgoing, learners } = node.config;
   // A leader also replicates to nodes that aren't in its configuration yet, or no longer are. Leave those out.
   const members = [...voters, ...votersOutgoing, ...learners];
@@ -198,7 +198,7 @@ function memoryState(node: NonNullable<ObservedNode['node']>, ids: readonly Node
 }
 
 /** Returns the state of a node that is down, from its disk alone. Its commit index is its snapshot's, since it has to relearn the rest. */
-function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot }: ObservedNode['disk']): NodeState {
+function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot }: ObservedNode['disk']): ScenarioNodeState {
   const { snapshotIndex } = log;
   const boot = { voters: cluster.voters, votersOutgoing: [], learners: cluster.learners };
   const { voters, votersOutgoing, learners } = configAt(log, snapshot, boot, lastIndex(log)).config;
@@ -222,6 +222,6 @@ function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot
   };
 }
 
-function sessionStates(sessions: ReadonlyMap<ClientId, ClientSession>): Record<ClientId, SessionState> {
+function sessionStates(sessions: ReadonlyMap<ClientId, ClientSession>): Record<ClientId, ScenarioSessionState> {
   return Object.fromEntries(Array.from(sessions, ([client, { seq, result, expired }]) => [client, { seq, result, expired }]));
 }

@@ -9,7 +9,7 @@ import type { LocalMs, NodeId } from '../raft/types.ts';
 import type { RequestCommand, RunCommand, TimerKind } from '../trace/command.ts';
 import type { Disk, Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/names.ts';
-import { askedNode } from '../trace/request.ts';
+import { requestReceiver } from '../trace/request.ts';
 import { startClient, stopClient } from './clients.ts';
 import { advanceClock, toLocalTime, setClockRate, roundToMicros, type InFlightWrite } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
@@ -197,7 +197,7 @@ function completeAt(state: SimulationState, slot: NodeSlot, write: InFlightWrite
 }
 
 function submitRequest(state: SimulationState, draft: EventDraft, command: RequestCommand): NodeWork {
-  const to = askedNode(command);
+  const to = requestReceiver(command);
   const slot = slotOf(state, to);
   const id = openRequest(state, command);
   draft.slot = slot;

@@ -4,12 +4,12 @@ import type { ClientReply, NodeInput } from '../raft/contract.ts';
 import type { LostRequestReason } from '../raft/notes.ts';
 import type { LocalMs, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand } from '../trace/command.ts';
-import { askedNode, requestOf } from '../trace/request.ts';
+import { requestReceiver, toClientRequest } from '../trace/request.ts';
 import type { SimulationState } from './simulationState.ts';
 
 /** Converts a request command to the input that the node's `step` takes. */
 export function toNodeInput(command: RequestCommand, request: RequestId, now: LocalMs): NodeInput {
-  const clientRequest = requestOf(command);
+  const clientRequest = toClientRequest(command);
   switch (clientRequest.op) {
     case 'propose':
       return { kind: 'propose', now, request, command: clientRequest.command };
@@ -29,8 +29,8 @@ export function openRequest(state: SimulationState, command: RequestCommand): Re
   const id = state.requests.length + 1;
   state.requests.push({
     id,
-    to: askedNode(command),
-    ...requestOf(command),
+    to: requestReceiver(command),
+    ...toClientRequest(command),
     submittedAt: state.now,
     status: 'pending',
     result: null,

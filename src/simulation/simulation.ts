@@ -39,7 +39,7 @@ import { cloneSimulationState, createSimulationState, type QueueItem, type Simul
 import { beginHypotheticalEvent, type HypotheticalInput } from './suppose.ts';
 import { pendingWorkOf, type PendingWork } from './waiting.ts';
 import { checkCommand } from './whyNot.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 
 /** Called after each event has taken effect, with the event and the current state of all nodes. */
 export type EventListener = (event: TraceEvent, observed: readonly ObservedNode[]) => void;
@@ -352,7 +352,7 @@ export class Simulation {
    * Finishes the current event after the node threw `error`, and marks the node as crashed. `diagnostic` describes an error in
    * user code.
    */
-  fail(error: string, diagnostic?: CodeSlip): void {
+  fail(error: string, diagnostic?: Diagnostic): void {
     const draft = assertDefined(this.#draft, 'an event under way');
     const slot = assertDefined(draft.slot, 'a node that failed');
     this.#state.eventCount = draft.event.id;

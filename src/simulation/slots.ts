@@ -13,7 +13,7 @@ import type { EventId, VirtualMs } from '../trace/names.ts';
 import { freshNode, type ClusterSetup, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { cloneDisk, toLocalTime, type NodeClock, createInitialDisk, createExactClock, type InFlightWrite } from './clock.ts';
 import { processPrng } from './streams.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 
 /** An input that arrived while a node was paused, and waits until the node resumes. */
 export type InboxItem =
@@ -41,7 +41,7 @@ export interface NodeSlot extends ObservedNode {
   readonly position: number;
   status: 'up' | 'paused' | 'down';
   error: string | null;
-  slip?: CodeSlip;
+  slip?: Diagnostic;
   /** The in-memory state of the process, or a mirror of it if the node runs in a worker. Null while the node is down. */
   node: RaftNode | null;
   disk: Disk;

@@ -5,10 +5,10 @@
 import { unreachable } from '../base/assert.ts';
 import type { ClientId, LogIndex, NodeId } from '../raft/types.ts';
 import type { ClientSettings } from '../trace/client.ts';
-import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, Setting, Slowness } from '../trace/command.ts';
+import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, SettingName, Slowness } from '../trace/command.ts';
 import type { MessageId } from '../trace/names.ts';
 import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/inputLimits.ts';
-import { validateCommand } from '../trace/request.ts';
+import { validateDictCommand } from '../trace/request.ts';
 import { clientTakesTime } from './clients.ts';
 import { checkInFlightLimit } from './limits.ts';
 import { findInFlight } from './queue.ts';
@@ -191,7 +191,7 @@ function checkClientSettings({ thinkMs, latencyMs, loss, timeoutMs, key }: Clien
     checkAtLeast('clientTimeout', timeoutMs, 1) ??
     (clientTakesTime({ thinkMs, latencyMs }) ? null : { kind: 'clientWithoutTime' }) ??
     checkProbability('clientLoss', loss) ??
-    validateCommand({ set: [key, ''] })
+    validateDictCommand({ set: [key, ''] })
   );
 }
 
@@ -208,15 +208,15 @@ function checkIsInFlight(state: SimulationState, id: MessageId): CommandRefusal 
   return findInFlight(state, id) === null ? { kind: 'notInFlight', message: id } : null;
 }
 
-function checkAtLeast(setting: Setting, value: number, least: number): CommandRefusal | null {
+function checkAtLeast(setting: SettingName, value: number, least: number): CommandRefusal | null {
   return Number.isFinite(value) && value >= least ? null : { kind: 'belowLeast', setting, value, least };
 }
 
-function checkRange(setting: Setting, [low, high]: readonly [number, number]): CommandRefusal | null {
+function checkRange(setting: SettingName, [low, high]: readonly [number, number]): CommandRefusal | null {
   return Number.isFinite(high) && low >= 0 && low <= high ? null : { kind: 'noRange', setting, low, high };
 }
 
-function checkProbability(setting: Setting, value: number): CommandRefusal | null {
+function checkProbability(setting: SettingName, value: number): CommandRefusal | null {
   return value >= 0 && value <= 1 ? null : { kind: 'noProbability', setting, value };
 }
 

@@ -12,7 +12,7 @@ import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { rulingOf } from '../trace/reasonRanks.ts';
+import { decidingRuleOf } from '../trace/reasonRanks.ts';
 import { englishWords } from '../i18n/en/en.ts';
 import { englishReasonFormatter } from '../i18n/en/steps.ts';
 import { plainText } from '../i18n/text.ts';
@@ -42,7 +42,7 @@ const told = [
 ];
 
 function line(event: TraceEvent): string {
-  const clauses = [{ text: englishWords.happened(event), rule: rulingOf(event) }, ...englishWords.followed(event)].map(
+  const clauses = [{ text: englishWords.happened(event), rule: decidingRuleOf(event) }, ...englishWords.followed(event)].map(
     ({ text, rule }) => `${plainText(text)}${rule === null ? '' : ` [${ruleDescriptions[rule].section}]`}`,
   );
   const place = `${String(event.id).padStart(4)} ${String(event.time).padStart(9)} ${(event.node ?? '–').padEnd(3)}`;

@@ -17,7 +17,7 @@ import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/names.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { defaultNetwork, defaultOptions, freshCluster, type Run } from '../trace/run.ts';
+import { defaultNetwork, defaultRaftOptions, freshCluster, type Run } from '../trace/run.ts';
 import { dataDifference } from './dataDifference.ts';
 
 /** Makes a fresh host; the check that asked for it disposes of it. */
@@ -38,7 +38,7 @@ function equal(a: unknown, b: unknown, what: string): void {
 function startOf(id: NodeId = 'S1'): NodeStartParams {
   return {
     id,
-    options: defaultOptions,
+    options: defaultRaftOptions,
     config: { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: [] },
     disk: { currentTerm: 0, votedFor: null, log: { entries: [], snapshotIndex: 0, snapshotTerm: 0 }, snapshot: null },
     commitIndex: 0,

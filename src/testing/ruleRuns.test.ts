@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type RuleId } from '../raft/ruleBook.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import { fires } from '../trace/reasonRanks.ts';
+import { ruleFiredIn } from '../trace/reasonRanks.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { ruleExamples, type RuleExample } from '../scenarios/ruleRuns.ts';
@@ -18,7 +18,7 @@ describe('the run that is named for a rule', () => {
   it.each(Object.entries(ruleExamples) as [RuleId, RuleExample][])('shows %s at work', (rule, run) => {
     const scenario = decodeScenario(textOf(run));
     let seen = false;
-    const world = createInlineWorld(scenario.setup, { listener: (event) => void (seen ||= fires(event, rule)) });
+    const world = createInlineWorld(scenario.setup, { listener: (event) => void (seen ||= ruleFiredIn(event, rule)) });
     runScenario(scenario, world, kindOnlyFormatter);
     expect(seen).toBe(true);
   });

@@ -1,30 +1,30 @@
 import { expect, it } from 'vitest';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
-import { partingOf, TraceMarker, type TraceMarks } from '../trace/traceMarks.ts';
+import { findTraceDivergence, TraceChecksummer, type TraceChecksums } from '../trace/traceMarks.ts';
 
 /** Of a run of so many events, in which a node crashes after event `crash`. */
-function marksOf(events: number, crash = Infinity): TraceMarks {
+function marksOf(events: number, crash = Infinity): TraceChecksums {
   const { simulation, host } = startInlineRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk });
-  const marker = new TraceMarker();
+  const marker = new TraceChecksummer();
   simulation.onEvent((event) => marker.add(event));
   while (simulation.eventCount < events) {
     if (simulation.eventCount === crash) applyCommandNow(simulation, host, { type: 'crash', node: 'S1' });
     else runOneEvent(simulation, host, Infinity);
   }
-  return marker.marks;
+  return marker.checksums;
 }
 
 it('a run that is made again has the same marks, few however long it is', () => {
   expect(marksOf(5000)).toEqual(marksOf(5000));
   expect(marksOf(5000).marks.length).toBeLessThanOrEqual(32);
-  expect(partingOf(marksOf(5000), marksOf(5000))).toBeNull();
+  expect(findTraceDivergence(marksOf(5000), marksOf(5000))).toBeNull();
 });
 
 it('where two runs part is known to a sixteenth of them, whatever their lengths', () => {
   for (const crash of [0, 100, 1777, 4000]) {
     for (const other of [5000, 9000]) {
-      const { after, by } = partingOf(marksOf(5000), marksOf(other, crash)) ?? { after: NaN, by: NaN };
+      const { after, by } = findTraceDivergence(marksOf(5000), marksOf(other, crash)) ?? { after: NaN, by: NaN };
       expect(after).toBeLessThanOrEqual(crash);
       expect(by).toBeGreaterThan(crash);
       expect(by - after).toBeLessThanOrEqual(other / 16);

@@ -6,10 +6,10 @@ import type { Message, MessageType } from '../raft/messages.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 
 /** An error or warning about user code. `line` starts at 1, and is null if no single line is responsible. */
-export type CodeSlip = { readonly line: number | null } & (TextSlip | StepSlip | TextDoubt | ProcessSlip);
+export type Diagnostic = { readonly line: number | null } & (LoadDiagnostic | RuntimeDiagnostic | LintWarning | ProcessDiagnostic);
 
 /** An error that prevents the source from loading. */
-type TextSlip =
+type LoadDiagnostic =
   /** `column` starts at 1. Depending on `problem`, `token` is the token that was found, is missing, or is referred to. */
   | { readonly kind: 'syntax'; readonly problem: SyntaxProblem; readonly column: number; readonly token: string }
   | { readonly kind: 'tooLarge'; readonly length: number; readonly most: number }
@@ -42,7 +42,7 @@ export type SyntaxProblem =
   | 'misplaced';
 
 /** A runtime error, which crashes the node. Values are formatted as they would appear in source code. */
-type StepSlip =
+type RuntimeDiagnostic =
   | { readonly kind: 'threw'; readonly says: string }
   /** The expression `text` is undefined or null, and the code accesses `field` on it. */
   | { readonly kind: 'noValue'; readonly text: string; readonly value: string; readonly field: string | null }
@@ -62,7 +62,7 @@ type StepSlip =
   | { readonly kind: 'changedEntry'; readonly text: string }
   /** The value at `path`, such as a function, can't be copied or saved. */
   | { readonly kind: 'notData'; readonly path: string }
-  | { readonly kind: 'badField'; readonly field: string; readonly value: string; readonly wanted: WantedValue }
+  | { readonly kind: 'badField'; readonly field: string; readonly value: string; readonly wanted: ExpectedValueKind }
   | { readonly kind: 'badRole'; readonly value: string; readonly near: string | null }
   | { readonly kind: 'badEntry'; readonly index: number; readonly value: string }
   | { readonly kind: 'unknownReceiver'; readonly value: string; readonly self: boolean }
@@ -72,19 +72,19 @@ type StepSlip =
       readonly type: MessageType;
       readonly field: string;
       readonly value: string;
-      readonly wanted: WantedValue;
+      readonly wanted: ExpectedValueKind;
     }
   /** `call` is `apply` or `restore`. */
-  | { readonly kind: 'badArgument'; readonly call: string; readonly value: string; readonly wanted: WantedValue }
-  | { readonly kind: 'badAnswer'; readonly rule: string; readonly value: string; readonly wanted: WantedValue }
+  | { readonly kind: 'badArgument'; readonly call: string; readonly value: string; readonly wanted: ExpectedValueKind }
+  | { readonly kind: 'badAnswer'; readonly rule: string; readonly value: string; readonly wanted: ExpectedValueKind }
   /** The node has or receives a snapshot, but the code doesn't support snapshots. */
   | { readonly kind: 'noSnapshots' };
 
 /** The kind of value that was expected where user code supplied an invalid one. */
-export type WantedValue = 'whole' | 'boolean' | 'node' | 'list' | 'entries' | 'command' | 'snapshot' | 'index' | 'writes' | 'number';
+export type ExpectedValueKind = 'whole' | 'boolean' | 'node' | 'list' | 'entries' | 'command' | 'snapshot' | 'index' | 'writes' | 'number';
 
 /** A warning: the code runs, but probably doesn't do what its author intends. */
-type TextDoubt =
+type LintWarning =
   | { readonly kind: 'missingHandler'; readonly name: string; readonly near: string | null }
   /** If `read` is true, the field is read but never set. Otherwise it is set but never read. */
   | { readonly kind: 'misspeltField'; readonly field: string; readonly near: string; readonly read: boolean }
@@ -93,7 +93,7 @@ type TextDoubt =
   | { readonly kind: 'changedMessage'; readonly text: string; readonly sent: boolean };
 
 /** An error of an external program that implements a node. `says` is the end of its standard error output. */
-type ProcessSlip =
+type ProcessDiagnostic =
   | { readonly kind: 'exited'; readonly status: string; readonly says: string }
   | { readonly kind: 'silent'; readonly input: string; readonly seconds: number; readonly says: string }
   | { readonly kind: 'garbage'; readonly text: string }
@@ -101,10 +101,10 @@ type ProcessSlip =
   | { readonly kind: 'differs'; readonly input: string };
 
 /** The result of checking user source code, before any node runs it. */
-export interface CodeCheck {
+export interface SourceCheckResult {
   /** If false, the source can't be loaded and `slips` holds the one error. If true, `slips` holds warnings, ordered by line. */
   readonly runs: boolean;
-  readonly slips: readonly CodeSlip[];
+  readonly slips: readonly Diagnostic[];
   /** True if the code defines onSnapshot, and so takes snapshots. */
   readonly snapshots: boolean;
   /** True if the code writes to disk only when it calls `save()`. */
@@ -112,7 +112,7 @@ export interface CodeCheck {
 }
 
 /** A value from user code, formatted for display: short, and with node names unquoted. */
-export interface CodeValue {
+export interface TracedValue {
   readonly text: string;
   /** Set if the value is a term number. */
   readonly term?: Term;
@@ -122,34 +122,34 @@ export interface CodeValue {
  * One recorded action of a line of user code, such as a call, a comparison or an assignment. `round` says which execution of the
  * line it was, starting at 1.
  */
-export type CodeMark = { readonly line: number; readonly round: number } & (
+export type CodeTracePoint = { readonly line: number; readonly round: number } & (
   | /** A handler was entered. `values` are the values that it takes from its arguments, except `node`. */
-    { readonly kind: 'called'; readonly name: string; readonly values: readonly (CodeValue & { readonly name: string })[] }
+    { readonly kind: 'called'; readonly name: string; readonly values: readonly (TracedValue & { readonly name: string })[] }
   /** A comparison within a condition. `text` is its source. */
   | {
       readonly kind: 'compared';
       readonly text: string;
-      readonly left: CodeValue;
+      readonly left: TracedValue;
       readonly operator: string;
-      readonly right: CodeValue;
+      readonly right: TracedValue;
       readonly result: boolean;
     }
   /** A part of a condition that isn't a comparison, such as `isFree`. `result` is its truth value. */
-  | { readonly kind: 'tested'; readonly text: string; readonly value: CodeValue; readonly result: boolean }
+  | { readonly kind: 'tested'; readonly text: string; readonly value: TracedValue; readonly result: boolean }
   /** The result of the whole condition of an `if`, a loop or `? :`, recorded on the line of the part that decided it. */
   | { readonly kind: 'branched'; readonly result: boolean }
   /** An assignment to a field of the node, such as `votedFor`, `nextIndex.S2` or `log`. */
-  | { readonly kind: 'set'; readonly field: string; readonly from: CodeValue; readonly to: CodeValue }
+  | { readonly kind: 'set'; readonly field: string; readonly from: TracedValue; readonly to: TracedValue }
   | { readonly kind: 'sent'; readonly message: Message }
   | {
       readonly kind: 'did';
       readonly what: 'resetElectionTimer' | 'apply' | 'save' | 'restore' | 'random';
-      readonly value: CodeValue | null;
+      readonly value: TracedValue | null;
     }
   /** Output from console.log. */
   | { readonly kind: 'printed'; readonly text: string }
   /** The return value of a rule. */
-  | { readonly kind: 'returned'; readonly value: CodeValue }
+  | { readonly kind: 'returned'; readonly value: TracedValue }
 );
 
 /** The line-by-line trace of one step of user code, obtained by running the step again with instrumentation. */
@@ -162,24 +162,24 @@ export interface CodeTrace {
   /** The lines that ran, in the order of their first execution, each with its number of executions. */
   readonly lines: readonly { readonly line: number; readonly rounds: number }[];
   /** The trace points, in execution order. */
-  readonly marks: readonly CodeMark[];
+  readonly marks: readonly CodeTracePoint[];
   /** The index in `marks` of the part of a condition that decided the step. Null if there was no decision. */
   readonly decided: number | null;
   /** True if there were too many trace points and the later ones were dropped. */
   readonly cut: boolean;
   /** The error that ended the step, or null. */
-  readonly slip: CodeSlip | null;
+  readonly slip: Diagnostic | null;
 }
 
 /**
  * Returns the first and last line of `source` that differ from `before`, counted from 1. If lines were only removed, both are the
  * line after the removal.
  */
-export function changedLines(before: string, text: string): [first: number, last: number] {
-  const [old, now] = [before.split('\n'), text.split('\n')];
+export function changedLineRange(before: string, source: string): [first: number, last: number] {
+  const [old, current] = [before.split('\n'), source.split('\n')];
   let first = 0;
-  while (first < now.length - 1 && old[first] === now[first]) first += 1;
+  while (first < current.length - 1 && old[first] === current[first]) first += 1;
   let same = 0;
-  while (now.length - same - 1 > first && old.length - same > first && old.at(-1 - same) === now.at(-1 - same)) same += 1;
-  return [first + 1, now.length - same];
+  while (current.length - same - 1 > first && old.length - same > first && old.at(-1 - same) === current.at(-1 - same)) same += 1;
+  return [first + 1, current.length - same];
 }

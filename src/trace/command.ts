@@ -180,12 +180,12 @@ export type NetworkRefusal =
 
 /** A refusal because a numeric setting is below its minimum, or isn't a valid range or probability. */
 export type SettingRefusal =
-  | { readonly kind: 'belowLeast'; readonly setting: Setting; readonly value: number; readonly least: number }
-  | { readonly kind: 'noRange'; readonly setting: Setting; readonly low: number; readonly high: number }
-  | { readonly kind: 'noProbability'; readonly setting: Setting; readonly value: number };
+  | { readonly kind: 'belowLeast'; readonly setting: SettingName; readonly value: number; readonly least: number }
+  | { readonly kind: 'noRange'; readonly setting: SettingName; readonly low: number; readonly high: number }
+  | { readonly kind: 'noProbability'; readonly setting: SettingName; readonly value: number };
 
 /** The name of the numeric setting that a `SettingRefusal` is about. */
-export type Setting =
+export type SettingName =
   | 'delay'
   | 'pauses'
   | 'busy'

@@ -7,7 +7,7 @@ import type { Note } from '../raft/notes.ts';
 import type { PackedValue, RaftNode } from '../raft/state.ts';
 import type { ClientRequest, Log, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import type { ClientStep } from './client.ts';
-import type { CodeSlip } from './code.ts';
+import type { Diagnostic } from './code.ts';
 import type { CommandRefusal, RunCommand, Slowness, Stall } from './command.ts';
 import type { EventId, MessageId, VirtualMs } from './names.ts';
 
@@ -71,16 +71,16 @@ export interface TraceEvent {
   /** The error message if the node threw, which crashes it. Otherwise null. */
   readonly error: string | null;
   /** The diagnostic for `error`, if user code caused it. */
-  readonly slip?: CodeSlip;
+  readonly slip?: Diagnostic;
   /** The reason why the recorded `command` couldn't be executed. Absent if it was. */
   readonly refused?: CommandRefusal;
 }
 
 /** A client request together with its status and result. */
-export type RequestRecord = RequestFate & ClientRequest;
+export type RequestRecord = RequestState & ClientRequest;
 
 /** The fields common to all client requests: id, receiver, timing, status and result. */
-export interface RequestFate {
+export interface RequestState {
   readonly id: RequestId;
   readonly to: NodeId;
   readonly submittedAt: VirtualMs;
@@ -120,7 +120,7 @@ export interface ObservedNode {
   /** The reason why the node went down unexpectedly, or null if it didn't. */
   readonly error: string | null;
   /** The diagnostic for `error`, if user code caused it. */
-  readonly slip?: CodeSlip;
+  readonly slip?: Diagnostic;
   readonly node: DeepReadonly<RaftNode> | null;
   readonly disk: DeepReadonly<Disk>;
   /** The speed of the node's clock relative to virtual time. */

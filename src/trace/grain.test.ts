@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Note, note } from '../raft/notes.ts';
 import type { TraceEvent } from './event.ts';
-import { type Grain, grains, interestOf, stopsAt } from './grain.ts';
-import { appendEntries, appendEntriesReply, envelopeOf, noOps, traceEvent } from './event.testkit.ts';
+import { type StepUnit, stepUnits, significanceOf, stepStopsAt } from './grain.ts';
+import { appendEntries, appendEntriesReply, testEnvelope, noOpEntries, traceEvent } from './event.testkit.ts';
 
 const event = (...notes: Pick<Note, 'what' | 'values'>[]): TraceEvent =>
   ({
@@ -15,8 +15,8 @@ const event = (...notes: Pick<Note, 'what' | 'values'>[]): TraceEvent =>
   }) as unknown as TraceEvent;
 
 /** The grains whose steps stop there. */
-const stopping = (of: TraceEvent, highestTerm = 1, breaks = false): Grain[] =>
-  grains.filter((grain) => grain !== 'auto' && stopsAt(grain, of, { highestTerm, breaks }));
+const stopping = (of: TraceEvent, highestTerm = 1, breaks = false): StepUnit[] =>
+  stepUnits.filter((grain) => grain !== 'auto' && stepStopsAt(grain, of, { highestTerm, breaksInvariant: breaks }));
 
 const campaigns = event({ what: 'electionStarted', values: { term: 2, timeoutMs: 150 } });
 const commits = (copies: number | null) =>
@@ -40,34 +40,34 @@ it('a term begins with its first candidate, not with the second', () => {
 
 const beat = note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 1 });
 const accepted = note('heartbeatAccepted', 'resetsElectionTimer', { leader: 'S3', term: 4 });
-const full = envelopeOf(appendEntries({ entries: noOps(1, 1, 2) }));
+const full = testEnvelope(appendEntries({ entries: noOpEntries(1, 1, 2) }));
 
 describe('what a reader can pass over', () => {
   it('is the rhythm of an idle leader, on both sides, lost or not', () => {
-    const heartbeat = envelopeOf(appendEntries());
-    const acknowledged = envelopeOf(appendEntriesReply({ success: true }));
-    expect(interestOf(traceEvent({ kind: 'timer', notes: [beat], sent: [heartbeat] }))).toBe('heartbeat');
-    expect(interestOf(traceEvent({ message: heartbeat, notes: [accepted] }))).toBe('heartbeat');
-    expect(interestOf(traceEvent({ message: acknowledged }))).toBe('heartbeat');
-    expect(interestOf(traceEvent({ kind: 'lost', message: heartbeat }))).toBe('heartbeat');
+    const heartbeat = testEnvelope(appendEntries());
+    const acknowledged = testEnvelope(appendEntriesReply({ success: true }));
+    expect(significanceOf(traceEvent({ kind: 'timer', notes: [beat], sent: [heartbeat] }))).toBe('heartbeat');
+    expect(significanceOf(traceEvent({ message: heartbeat, notes: [accepted] }))).toBe('heartbeat');
+    expect(significanceOf(traceEvent({ message: acknowledged }))).toBe('heartbeat');
+    expect(significanceOf(traceEvent({ kind: 'lost', message: heartbeat }))).toBe('heartbeat');
   });
 
   it('is no longer a heartbeat once entries or news travel with it', () => {
-    expect(interestOf(traceEvent({ kind: 'timer', notes: [beat], sent: [full] }))).toBe('step');
-    expect(interestOf(traceEvent({ kind: 'lost', message: full }))).toBe('step');
+    expect(significanceOf(traceEvent({ kind: 'timer', notes: [beat], sent: [full] }))).toBe('step');
+    expect(significanceOf(traceEvent({ kind: 'lost', message: full }))).toBe('step');
     const news = note('leaderKnown', 'recognisesLeader', { leader: 'S3', term: 4 });
-    expect(interestOf(traceEvent({ message: envelopeOf(appendEntries()), notes: [news, accepted] }))).toBe('step');
+    expect(significanceOf(traceEvent({ message: testEnvelope(appendEntries()), notes: [news, accepted] }))).toBe('step');
   });
 
   it('is never a decision, a command or a failure', () => {
     const down = note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 });
     const counted = note('commitAdvanced', 'mayCommit', { from: 0, to: 1, copies: 2, needed: 2, leaderCommit: null, proven: null });
     const toldSo = note('commitAdvanced', 'followerCommit', { from: 0, to: 1, copies: null, needed: null, leaderCommit: 1, proven: 1 });
-    expect(interestOf(traceEvent({ notes: [down] }))).toBe('decision');
-    expect(interestOf(traceEvent({ notes: [counted] }))).toBe('decision');
-    expect(interestOf(traceEvent({ notes: [toldSo] }))).toBe('step');
-    expect(interestOf(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1' } }))).toBe('decision');
-    expect(interestOf(traceEvent({ kind: 'timer', notes: [beat], error: 'missing: entry 3' }))).toBe('decision');
+    expect(significanceOf(traceEvent({ notes: [down] }))).toBe('decision');
+    expect(significanceOf(traceEvent({ notes: [counted] }))).toBe('decision');
+    expect(significanceOf(traceEvent({ notes: [toldSo] }))).toBe('step');
+    expect(significanceOf(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1' } }))).toBe('decision');
+    expect(significanceOf(traceEvent({ kind: 'timer', notes: [beat], error: 'missing: entry 3' }))).toBe('decision');
   });
 });
 
@@ -75,7 +75,7 @@ describe('a snapshot on its way', () => {
   it('is news when it begins, and then a step at a time', () => {
     const sent = (offset: number) =>
       note('snapshotSent', 'sendsSnapshot', { peer: 'S4', lastIncludedIndex: 12, nextIndex: 1, offset, bytes: 40, total: 84 });
-    expect(interestOf(traceEvent({ kind: 'timer', notes: [sent(0), beat] }))).toBe('decision');
-    expect(interestOf(traceEvent({ kind: 'timer', notes: [sent(40), beat] }))).toBe('step');
+    expect(significanceOf(traceEvent({ kind: 'timer', notes: [sent(0), beat] }))).toBe('decision');
+    expect(significanceOf(traceEvent({ kind: 'timer', notes: [sent(40), beat] }))).toBe('step');
   });
 });

@@ -16,48 +16,48 @@ import type { TraceEvent } from './event.ts';
  * - `term`: a node starts a term higher than any before.
  * - `violation`: an invariant is violated for the first time.
  */
-export const grains = ['auto', 'event', 'decision', 'commit', 'election', 'term', 'violation'] as const;
-export type Grain = (typeof grains)[number];
+export const stepUnits = ['auto', 'event', 'decision', 'commit', 'election', 'term', 'violation'] as const;
+export type StepUnit = (typeof stepUnits)[number];
 
 /** The facts about earlier events that `stepStopsAt` needs in addition to the event itself. */
-export interface BeforeEvent {
+export interface StepStopFacts {
   /** The highest term of any node before the event. */
   readonly highestTerm: Term;
   /** True if the event violates an invariant that held until then. */
-  readonly breaks: boolean;
+  readonly breaksInvariant: boolean;
 }
 
 /** Returns true if stepping by `unit` should stop at `event`. */
-export function stopsAt(grain: Exclude<Grain, 'auto'>, event: TraceEvent, { highestTerm, breaks }: BeforeEvent): boolean {
-  switch (grain) {
+export function stepStopsAt(unit: Exclude<StepUnit, 'auto'>, event: TraceEvent, { highestTerm, breaksInvariant }: StepStopFacts): boolean {
+  switch (unit) {
     case 'event':
       return true;
     case 'decision':
-      return interestOf(event) === 'decision';
+      return significanceOf(event) === 'decision';
     case 'commit':
       return event.notes.some((note) => note.what === 'commitAdvanced' && note.values.copies !== null);
     case 'election':
       return event.notes.some(({ what }) => what === 'becameLeader');
     case 'term':
-      return termBegun(event) > highestTerm;
+      return startedElectionTerm(event) > highestTerm;
     case 'violation':
-      return breaks;
+      return breaksInvariant;
   }
 }
 
 /** The distance, in heartbeat intervals, within which an `auto` step looks for a decision. */
-export const NEAR_HEARTBEATS = 2;
+export const AUTO_STEP_RANGE_HEARTBEATS = 2;
 
 /**
  * Picks the event at which an `auto` step stops: the first decision in `near`, otherwise the first delivery, otherwise the first
  * event. `near` is ordered in the direction of the step.
  */
-export function autoStop(near: readonly TraceEvent[]): TraceEvent | undefined {
-  return near.find((event) => interestOf(event) === 'decision') ?? near.find(({ kind }) => kind === 'deliver') ?? near[0];
+export function pickAutoStepStop(near: readonly TraceEvent[]): TraceEvent | undefined {
+  return near.find((event) => significanceOf(event) === 'decision') ?? near.find(({ kind }) => kind === 'deliver') ?? near[0];
 }
 
 /** Returns the term of the election that `event` starts, or 0 if it starts none. */
-export function termBegun({ notes }: TraceEvent): Term {
+export function startedElectionTerm({ notes }: TraceEvent): Term {
   return Math.max(0, ...notes.map((note) => (note.what === 'electionStarted' ? note.values.term : 0)));
 }
 
@@ -65,13 +65,13 @@ export function termBegun({ notes }: TraceEvent): Term {
  * How significant an event is to a user. `heartbeat`: routine traffic of an idle leader or its followers. `decision`: a command,
  * a failure, or a rule that could have decided otherwise. `step`: a consequence of earlier decisions.
  */
-export type Interest = 'heartbeat' | 'step' | 'decision';
+export type EventSignificance = 'heartbeat' | 'step' | 'decision';
 
 /** Classifies `event` as a routine heartbeat, an ordinary step or a decision. */
-export function interestOf(event: TraceEvent): Interest {
+export function significanceOf(event: TraceEvent): EventSignificance {
   if (event.stall !== undefined) return 'step';
   if (event.kind === 'command' || event.error !== null) return 'decision';
-  if (event.notes.some(decides)) return 'decision';
+  if (event.notes.some(isDecisionNote)) return 'decision';
   return isHeartbeat(event) ? 'heartbeat' : 'step';
 }
 
@@ -101,7 +101,7 @@ function isIdleNote(note: Note): boolean {
 }
 
 /** The kinds of notes that don't indicate a decision. */
-const minor: ReadonlySet<NoteKind> = new Set([
+const minorNoteKinds: ReadonlySet<NoteKind> = new Set([
   'voteVoid',
   'leaderKnown',
   'voteCounted',
@@ -126,10 +126,10 @@ const minor: ReadonlySet<NoteKind> = new Set([
   'sessionOpened',
 ]);
 
-function decides(note: Note): boolean {
+function isDecisionNote(note: Note): boolean {
   if (note.what === 'snapshotSent') return note.values.offset === 0;
   if (note.what === 'commitAdvanced') return note.values.copies !== null;
-  return !minor.has(note.what);
+  return !minorNoteKinds.has(note.what);
 }
 
 /** Returns the term that the sender was in. That is the message's term, except for a PreVote, which carries the next term (thesis §9.6). */

@@ -2,39 +2,39 @@ import { expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import type { Entry } from '../raft/types.ts';
 import { sweep } from '../testing/sweep.ts';
-import { KnownEntries, type ToldEntries } from './knownEntries.ts';
+import { EntryCodec, type EncodedEntries } from './knownEntries.ts';
 
 const entry = (index: number, term = 1): Entry => ({ index, term, command: { set: ['x', `${index} of ${term}`] } });
 const log = (length: number): Entry[] => Array.from({ length }, (_, i) => entry(i + 1));
 
 /** As it comes from another thread. */
-const sent = (told: ToldEntries): ToldEntries => JSON.parse(JSON.stringify(told)) as ToldEntries;
+const sent = (told: EncodedEntries): EncodedEntries => JSON.parse(JSON.stringify(told)) as EncodedEntries;
 
 it('an entry travels once, and is the same object ever after', () => {
-  const [here, there] = [new KnownEntries(), new KnownEntries()];
+  const [here, there] = [new EntryCodec(), new EntryCodec()];
   const entries = log(1000);
-  const first = there.hear(sent(here.tell(entries)));
+  const first = there.decode(sent(here.encode(entries)));
   expect(first).toEqual(entries);
-  const again = here.tell(entries.slice(5));
+  const again = here.encode(entries.slice(5));
   expect(again).toEqual([[6, 1000]]);
-  expect(there.hear(sent(again))[0]).toBe(first[5]);
-  expect(here.tell([...entries.slice(998), entry(1001)])).toEqual([[999, 1000], entry(1001)]);
+  expect(there.decode(sent(again))[0]).toBe(first[5]);
+  expect(here.encode([...entries.slice(998), entry(1001)])).toEqual([[999, 1000], entry(1001)]);
 });
 
 it('whatever is told is heard: logs that part, gaps, entries that were forgotten, in both directions (5,000 lists)', () => {
   const prng = createPrng(9);
-  const ends = [new KnownEntries(), new KnownEntries()] as const;
+  const ends = [new EntryCodec(), new EntryCodec()] as const;
   const logs = [log(40), log(3), [entry(900), entry(901)]];
-  ends.forEach((end) => end.begin(log(2)));
+  ends.forEach((end) => end.reset(log(2)));
   for (let i = 0; i < sweep(1000, 5000); i += 1) {
     const from = nextIntBelow(prng, 2);
     const which = nextIntBelow(prng, logs.length);
     const entries = logs[which] ?? [];
     const start = nextIntBelow(prng, entries.length + 1);
     const list = entries.slice(start, start + nextIntBelow(prng, 20));
-    expect(ends[1 - from]?.hear(sent(ends[from]?.tell(list) ?? []))).toEqual(list);
+    expect(ends[1 - from]?.decode(sent(ends[from]?.encode(list) ?? []))).toEqual(list);
     if (nextIntBelow(prng, 20) === 0) entries.splice(1 + nextIntBelow(prng, entries.length));
     entries.push(entry((entries.at(-1)?.index ?? 0) + 1, i));
-    if (nextIntBelow(prng, 50) === 0) ends.forEach((end) => end.forget(start));
+    if (nextIntBelow(prng, 50) === 0) ends.forEach((end) => end.dropThrough(start));
   }
 });

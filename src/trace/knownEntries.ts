@@ -14,87 +14,87 @@ import type { AppendEntries, Message } from '../raft/messages.ts';
 import type { Entry, LogIndex } from '../raft/types.ts';
 
 /** An encoded list of log entries: full entries where they are new to the receiver, and inclusive index ranges where it has them cached. */
-export type ToldEntries = readonly (Entry | readonly [from: LogIndex, to: LogIndex])[];
+export type EncodedEntries = readonly (Entry | readonly [from: LogIndex, to: LogIndex])[];
 
-export type ToldMessage = Exclude<Message, AppendEntries> | (Omit<AppendEntries, 'entries'> & { readonly entries: ToldEntries });
-export type ToldWrite = Omit<DiskWrite, 'append'> & { readonly append: ToldEntries };
+export type EncodedMessage = Exclude<Message, AppendEntries> | (Omit<AppendEntries, 'entries'> & { readonly entries: EncodedEntries });
+export type EncodedWrite = Omit<DiskWrite, 'append'> & { readonly append: EncodedEntries };
 
 /** One end of a channel that encodes log entries by index once both ends have seen them. */
-export class KnownEntries {
+export class EntryCodec {
   /** The entry most recently sent at each index, contiguous from index `#first`. */
   #entries: Entry[] = [];
   #first: LogIndex = 1;
 
   /** Encodes `list` for the other end's `decode`, and caches its new entries. */
-  tell(list: readonly Entry[]): ToldEntries {
-    const told: (Entry | [from: LogIndex, to: LogIndex])[] = [];
-    let known: [from: LogIndex, to: LogIndex] | null = null;
+  encode(list: readonly Entry[]): EncodedEntries {
+    const encoded: (Entry | [from: LogIndex, to: LogIndex])[] = [];
+    let range: [from: LogIndex, to: LogIndex] | null = null;
     for (const entry of list) {
       const { index } = entry;
       if (index < this.#first || this.#entries[index - this.#first] !== entry) {
-        known = null;
-        told.push(entry);
-        this.#learn(entry);
-      } else if (known?.[1] === index - 1) known[1] = index;
-      else told.push((known = [index, index]));
+        range = null;
+        encoded.push(entry);
+        this.#cache(entry);
+      } else if (range?.[1] === index - 1) range[1] = index;
+      else encoded.push((range = [index, index]));
     }
-    return told;
+    return encoded;
   }
 
   /** Decodes a list from the other end's `encode`. An entry that was sent before is returned as the same object. */
-  hear(told: ToldEntries): readonly Entry[] {
-    const [only] = told;
-    if (told.length === 1 && only !== undefined && !('index' in only)) return this.#stretch(only);
+  decode(encoded: EncodedEntries): readonly Entry[] {
+    const [only] = encoded;
+    if (encoded.length === 1 && only !== undefined && !('index' in only)) return this.#cachedRange(only);
     const list: Entry[] = [];
-    for (const part of told) {
+    for (const part of encoded) {
       if ('index' in part) {
         list.push(part);
-        this.#learn(part);
-      } else for (const entry of this.#stretch(part)) list.push(entry);
+        this.#cache(part);
+      } else for (const entry of this.#cachedRange(part)) list.push(entry);
     }
     return list;
   }
 
-  tellMessage(message: Message): ToldMessage {
-    return message.type === 'AppendEntries' && message.entries.length > 0 ? { ...message, entries: this.tell(message.entries) } : message;
+  encodeMessage(message: Message): EncodedMessage {
+    return message.type === 'AppendEntries' && message.entries.length > 0 ? { ...message, entries: this.encode(message.entries) } : message;
   }
 
-  hearMessage(told: ToldMessage): Message {
-    return told.type === 'AppendEntries' ? { ...told, entries: this.hear(told.entries) } : told;
+  decodeMessage(encoded: EncodedMessage): Message {
+    return encoded.type === 'AppendEntries' ? { ...encoded, entries: this.decode(encoded.entries) } : encoded;
   }
 
-  tellWrite(write: DiskWrite): ToldWrite {
-    return write.append.length > 0 ? { ...write, append: this.tell(write.append) } : write;
+  encodeWrite(write: DiskWrite): EncodedWrite {
+    return write.append.length > 0 ? { ...write, append: this.encode(write.append) } : write;
   }
 
-  hearWrite(told: ToldWrite): DiskWrite {
-    return { ...told, append: this.hear(told.append) };
+  decodeWrite(encoded: EncodedWrite): DiskWrite {
+    return { ...encoded, append: this.decode(encoded.append) };
   }
 
   /** Resets the cache to entries that both ends already have, such as the log of a node that has just started. */
-  begin(log: readonly Entry[]): void {
+  reset(log: readonly Entry[]): void {
     this.#entries = log.slice();
     this.#first = log[0]?.index ?? 1;
   }
 
   /** Drops the cached entries up to and including `index`. If they are needed again, they are sent in full. */
-  forget(index: LogIndex): void {
-    const gone = index + 1 - this.#first;
-    if (gone <= 0) return;
-    this.#entries = this.#entries.slice(gone);
+  dropThrough(index: LogIndex): void {
+    const dropCount = index + 1 - this.#first;
+    if (dropCount <= 0) return;
+    this.#entries = this.#entries.slice(dropCount);
     this.#first = index + 1;
   }
 
-  #stretch([from, to]: readonly [from: LogIndex, to: LogIndex]): Entry[] {
+  #cachedRange([from, to]: readonly [from: LogIndex, to: LogIndex]): Entry[] {
     return this.#entries.slice(from - this.#first, to + 1 - this.#first);
   }
 
-  #learn(entry: Entry): void {
-    const place = entry.index - this.#first;
+  #cache(entry: Entry): void {
+    const offset = entry.index - this.#first;
     // An entry before the cached range, or after a gap, starts a new range.
-    if (place < 0 || place > this.#entries.length) {
+    if (offset < 0 || offset > this.#entries.length) {
       this.#entries = [entry];
       this.#first = entry.index;
-    } else this.#entries[place] = entry;
+    } else this.#entries[offset] = entry;
   }
 }

@@ -8,16 +8,16 @@ import type { TraceEvent } from './event.ts';
 import type { EventId, VirtualMs } from './names.ts';
 
 /** Returns the note that best summarises `event`. Null if its kind, message or command describes it better than any note. */
-export function noteOnTop({ kind, error, refused, command, notes }: TraceEvent): Note | null {
+export function mainNoteOf({ kind, error, refused, command, notes }: TraceEvent): Note | null {
   if (error !== null || refused !== undefined || kind === 'lost' || kind === 'inbox' || kind === 'client') return null;
-  if (kind !== 'command') return leadingNote(notes);
+  if (kind !== 'command') return mostImportantNote(notes);
   if (command === null) return null;
-  return isRequest(command) ? leadingNote(notes.filter(({ what }) => answers.has(what))) : leadingNote(notes);
+  return isRequest(command) ? mostImportantNote(notes.filter(({ what }) => responseNoteKinds.has(what))) : mostImportantNote(notes);
 }
 
 /** Returns the rule behind the event's main note, or null if there is none. */
-export function rulingOf(event: TraceEvent): RuleId | null {
-  const note = noteOnTop(event);
+export function decidingRuleOf(event: TraceEvent): RuleId | null {
+  const note = mainNoteOf(event);
   // A completed write matters because of the messages that waited for it.
   return event.kind === 'disk' && event.error === null && note === null ? 'persistsFirst' : (note?.rule ?? null);
 }
@@ -28,7 +28,7 @@ export function isRequest({ type }: RunCommand): boolean {
 }
 
 /** Returns the note of most interest to a user, or null if there are none. Ties go to the earlier note. */
-export function leadingNote(notes: readonly Note[]): Note | null {
+export function mostImportantNote(notes: readonly Note[]): Note | null {
   let best: Note | null = null;
   for (const note of notes) {
     if (best === null || weight(note) > weight(best)) best = note;
@@ -37,7 +37,7 @@ export function leadingNote(notes: readonly Note[]): Note | null {
 }
 
 /** The kinds of notes that record a node's immediate response to a request. */
-const answers: ReadonlySet<NoteKind> = new Set([
+const responseNoteKinds: ReadonlySet<NoteKind> = new Set([
   'proposed',
   'proposalRefused',
   'requestRefused',
@@ -138,7 +138,7 @@ const weights: Record<Exclude<NoteKind, 'steppedDown' | 'commitAdvanced' | 'appe
 // A rule has *fired* in an event if it decided the result. Merely being called doesn't count.
 
 /** How often a rule has decided something up to a given moment, with the event and time at which it last did. */
-export interface Firing {
+export interface RuleFiring {
   /** The number of events in which the rule fired. */
   readonly times: number;
   readonly event: EventId;
@@ -146,15 +146,15 @@ export interface Firing {
 }
 
 /** The firing statistics of each rule that has decided something at least once. */
-export type Firings = Readonly<Partial<Record<RuleId, Firing>>>;
+export type RuleFirings = Readonly<Partial<Record<RuleId, RuleFiring>>>;
 
 /** Returns the rule that decided what `note` reports. Null if the note cites a rule that had no effect. */
-export function firedBy({ what, rule }: Note): RuleId | null {
+export function firedRuleOf({ what, rule }: Note): RuleId | null {
   // A new session repeats nothing, user code didn't follow the cited rule, and a stale refusal causes no backtracking.
   return what === 'sessionOpened' || what === 'unlikePaper' || (what === 'ackStale' && rule === 'backtrack') ? null : rule;
 }
 
 /** Returns true if `rule` decided something in `event`. */
-export function fires(event: TraceEvent, rule: RuleId): boolean {
-  return event.notes.some((note) => firedBy(note) === rule);
+export function ruleFiredIn(event: TraceEvent, rule: RuleId): boolean {
+  return event.notes.some((note) => firedRuleOf(note) === rule);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestRecord } from './event.ts';
 import { KEY_MAX, VALUE_MAX } from './inputLimits.ts';
-import { askedBy, askedNode, commandOf, isRequest, requestOf, validateCommand } from './request.ts';
+import { requestFromRecord, requestReceiver, toRequestCommand, isRequestCommand, toClientRequest, validateDictCommand } from './request.ts';
 
 const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reason: null, leader: null, resolvedAt: 0 } as const;
 const requests: RequestRecord[] = [
@@ -12,7 +12,7 @@ const requests: RequestRecord[] = [
 ];
 
 it('asks another node for the very same, the client’s number with it', () => {
-  expect(requests.map((request) => commandOf(askedBy(request), 'S3'))).toEqual([
+  expect(requests.map((request) => toRequestCommand(requestFromRecord(request), 'S3'))).toEqual([
     { type: 'propose', to: 'S3', command: { set: ['x', '1'], client: 'alice', seq: 2 } },
     { type: 'read', to: 'S3', key: 'x', mode: 'lease' },
     { type: 'change', via: 'S3', voters: ['S1'], learners: ['S2'] },
@@ -22,10 +22,14 @@ it('asks another node for the very same, the client’s number with it', () => {
 
 it('reads from a command who is asked for what', () => {
   for (const request of requests) {
-    const command = commandOf(askedBy(request), 'S3');
-    expect([isRequest(command), askedNode(command), requestOf(command)]).toEqual([true, 'S3', askedBy(request)]);
+    const command = toRequestCommand(requestFromRecord(request), 'S3');
+    expect([isRequestCommand(command), requestReceiver(command), toClientRequest(command)]).toEqual([
+      true,
+      'S3',
+      requestFromRecord(request),
+    ]);
   }
-  expect(isRequest({ type: 'crash', node: 'S1' })).toBe(false);
+  expect(isRequestCommand({ type: 'crash', node: 'S1' })).toBe(false);
 });
 
 const longestKey = 'k'.repeat(KEY_MAX);
@@ -33,34 +37,39 @@ const longestValue = 'v'.repeat(VALUE_MAX);
 
 describe('validateCommand', () => {
   it('takes everything up to the limits, and the empty value', () => {
-    expect(validateCommand({ set: [longestKey, longestValue] })).toBeNull();
-    expect(validateCommand({ set: ['x', ''] })).toBeNull();
-    expect(validateCommand({ delete: 'x' })).toBeNull();
-    expect(validateCommand({ cas: ['x', null, longestValue] })).toBeNull();
-    expect(validateCommand({ append: ['x', longestValue] })).toBeNull();
-    expect(validateCommand(null)).toBeNull();
+    expect(validateDictCommand({ set: [longestKey, longestValue] })).toBeNull();
+    expect(validateDictCommand({ set: ['x', ''] })).toBeNull();
+    expect(validateDictCommand({ delete: 'x' })).toBeNull();
+    expect(validateDictCommand({ cas: ['x', null, longestValue] })).toBeNull();
+    expect(validateDictCommand({ append: ['x', longestValue] })).toBeNull();
+    expect(validateDictCommand(null)).toBeNull();
   });
 
   it('takes markup and anything else that is text', () => {
-    expect(validateCommand({ set: ['<img src=x onerror=alert(1)>', '💥\u0000'] })).toBeNull();
+    expect(validateDictCommand({ set: ['<img src=x onerror=alert(1)>', '💥\u0000'] })).toBeNull();
   });
 
   it('wants a key, whatever the operation', () => {
     const problem = { kind: 'emptyKey' };
-    expect(validateCommand({ set: ['', '1'] })).toEqual(problem);
-    expect(validateCommand({ delete: '' })).toEqual(problem);
-    expect(validateCommand({ cas: ['', null, '1'] })).toEqual(problem);
-    expect(validateCommand({ append: ['', '1'] })).toEqual(problem);
+    expect(validateDictCommand({ set: ['', '1'] })).toEqual(problem);
+    expect(validateDictCommand({ delete: '' })).toEqual(problem);
+    expect(validateDictCommand({ cas: ['', null, '1'] })).toEqual(problem);
+    expect(validateDictCommand({ append: ['', '1'] })).toEqual(problem);
   });
 
   it('says how long it is and how long it may be', () => {
-    expect(validateCommand({ delete: `${longestKey}k` })).toEqual({ kind: 'tooLong', part: 'key', length: 257, most: 256 });
-    expect(validateCommand({ set: ['x', 'v'.repeat(10_240)] })).toEqual({ kind: 'tooLong', part: 'value', length: 10_240, most: 8_192 });
-    expect(validateCommand({ append: ['x', `${longestValue}v`] })).toMatchObject({ part: 'value', length: 8_193 });
+    expect(validateDictCommand({ delete: `${longestKey}k` })).toEqual({ kind: 'tooLong', part: 'key', length: 257, most: 256 });
+    expect(validateDictCommand({ set: ['x', 'v'.repeat(10_240)] })).toEqual({
+      kind: 'tooLong',
+      part: 'value',
+      length: 10_240,
+      most: 8_192,
+    });
+    expect(validateDictCommand({ append: ['x', `${longestValue}v`] })).toMatchObject({ part: 'value', length: 8_193 });
   });
 
   it('names which value of a compare-and-set is too long', () => {
-    expect(validateCommand({ cas: ['x', `${longestValue}v`, '1'] })).toMatchObject({ part: 'expectedValue' });
-    expect(validateCommand({ cas: ['x', '1', `${longestValue}v`] })).toMatchObject({ part: 'newValue' });
+    expect(validateDictCommand({ cas: ['x', `${longestValue}v`, '1'] })).toMatchObject({ part: 'expectedValue' });
+    expect(validateDictCommand({ cas: ['x', '1', `${longestValue}v`] })).toMatchObject({ part: 'newValue' });
   });
 });

@@ -7,12 +7,12 @@ import type { RequestRecord } from './event.ts';
 import { KEY_MAX, VALUE_MAX } from './inputLimits.ts';
 
 /** Returns true if `command` sends a client request: a proposal, read, membership change or transfer. */
-export function isRequest(command: RunCommand): command is RequestCommand {
+export function isRequestCommand(command: RunCommand): command is RequestCommand {
   return command.type === 'propose' || command.type === 'read' || command.type === 'change' || command.type === 'transfer';
 }
 
 /** Returns the node to which the request is sent. */
-export function askedNode(command: RequestCommand): NodeId {
+export function requestReceiver(command: RequestCommand): NodeId {
   switch (command.type) {
     case 'propose':
     case 'read':
@@ -27,7 +27,7 @@ export function askedNode(command: RequestCommand): NodeId {
 }
 
 /** Extracts the client request from a request command, without its receiver. */
-export function requestOf(command: RequestCommand): ClientRequest {
+export function toClientRequest(command: RequestCommand): ClientRequest {
   switch (command.type) {
     case 'propose':
       return { op: 'propose', command: command.command };
@@ -43,23 +43,23 @@ export function requestOf(command: RequestCommand): ClientRequest {
 }
 
 /** Builds the command that sends `request` to node `to`. */
-export function commandOf(asked: ClientRequest, to: NodeId): RequestCommand {
-  switch (asked.op) {
+export function toRequestCommand(request: ClientRequest, to: NodeId): RequestCommand {
+  switch (request.op) {
     case 'propose':
-      return { type: 'propose', to, command: asked.command };
+      return { type: 'propose', to, command: request.command };
     case 'read':
-      return { type: 'read', to, key: asked.key, mode: asked.mode };
+      return { type: 'read', to, key: request.key, mode: request.mode };
     case 'change':
-      return { type: 'change', via: to, voters: asked.voters, learners: asked.learners };
+      return { type: 'change', via: to, voters: request.voters, learners: request.learners };
     case 'transfer':
-      return { type: 'transfer', from: to, to: asked.target };
+      return { type: 'transfer', from: to, to: request.target };
     default:
-      return unreachable(asked);
+      return unreachable(request);
   }
 }
 
 /** Extracts the original request from a record, for a retry. Keeps its client name and sequence number. */
-export function askedBy(request: RequestRecord): ClientRequest {
+export function requestFromRecord(request: RequestRecord): ClientRequest {
   switch (request.op) {
     case 'propose':
       return { op: 'propose', command: request.command };
@@ -75,7 +75,7 @@ export function askedBy(request: RequestRecord): ClientRequest {
 }
 
 /** Checks that a write has a non-empty key, and that its key and values are within the length limits. Returns the problem, or null. */
-export function validateCommand(command: DictCommand | null): DictRefusal | null {
+export function validateDictCommand(command: DictCommand | null): DictRefusal | null {
   if (command === null) return null;
   if ('set' in command) return keyProblem(command.set[0]) ?? valueProblem('value', command.set[1]);
   if ('delete' in command) return keyProblem(command.delete);

@@ -50,7 +50,7 @@ export interface Run extends RunSetup {
   readonly commands: readonly RecordedCommand[];
 }
 
-export const defaultOptions: RaftOptions = {
+export const defaultRaftOptions: RaftOptions = {
   electionTimeoutMs: [150, 300],
   heartbeatMs: 50,
   noOpOnElection: true,
@@ -90,7 +90,7 @@ export function freshCluster(size: number, options: Partial<RaftOptions> = {}): 
     nodes: ids.map(freshNode),
     voters: ids,
     learners: [],
-    options: { ...defaultOptions, ...options },
+    options: { ...defaultRaftOptions, ...options },
     bugs: [],
   };
 }

@@ -268,16 +268,16 @@ export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } &
 /** The one required key of a step type, which names its action. */
 type RequiredKey<Step> = { [K in keyof Step]-?: object extends Pick<Step, K> ? never : K }[keyof Step];
 /** The name of a step's action, such as `crash` or `deliver`. */
-export type ActionName = StepDocument extends infer Step ? (Step extends unknown ? RequiredKey<Step> : never) : never;
+export type StepActionName = StepDocument extends infer Step ? (Step extends unknown ? RequiredKey<Step> : never) : never;
 
 /** The optional keys that a step with this action may have, other than the `note` and `at` that any step may have. */
-export type Companion<Action extends ActionName> = Exclude<
+export type StepOptionKey<Action extends StepActionName> = Exclude<
   keyof Extract<StepDocument, Readonly<Record<Action, unknown>>>,
   Action | 'note' | 'at'
 >;
 
 /** One node in the final state of a scenario. For a crashed node, the values come from its disk. */
-export interface NodeState {
+export interface ScenarioNodeState {
   readonly up: boolean;
   readonly role: Role;
   readonly term: Term;
@@ -294,7 +294,7 @@ export interface NodeState {
   readonly config: Configuration;
   readonly state: Readonly<Record<string, DictValue>>;
   /** The sequence number and result of each client's latest command (thesis §6.3). */
-  readonly sessions: Readonly<Record<ClientId, SessionState>>;
+  readonly sessions: Readonly<Record<ClientId, ScenarioSessionState>>;
   /**
    * On a candidate or pre-candidate, the nodes that have granted their vote so far. On a leader, those that elected it. Otherwise
    * empty.
@@ -305,7 +305,7 @@ export interface NodeState {
   readonly matchIndex: Readonly<Record<NodeId, LogIndex>>;
 }
 
-export interface SessionState {
+export interface ScenarioSessionState {
   readonly seq: number;
   readonly result: ClientReply['result'];
   readonly expired: boolean;
@@ -314,7 +314,7 @@ export interface SessionState {
 /** The state of a scenario's run, as the command line prints it at the end and as `expect` steps compare it. */
 export interface ScenarioState {
   readonly time: VirtualMs;
-  readonly nodes: Readonly<Record<NodeId, NodeState>>;
+  readonly nodes: Readonly<Record<NodeId, ScenarioNodeState>>;
   /** The messages in flight, in the order in which they were sent. */
   readonly inFlight: readonly {
     readonly id: MessageId;
@@ -374,7 +374,7 @@ export type NextRun = { readonly text: string } & (
 );
 
 /** A chapter as parsed from a scenario file, before its end is resolved to a moment of the run. */
-export interface ChapterText {
+export interface ParsedChapter {
   readonly name: string;
   /** Null if the chapter lasts until the end of the run. */
   readonly until: Until | null;
@@ -390,24 +390,24 @@ export interface StoryMoment {
 }
 
 /** A chapter whose end has been resolved to a moment by running the scenario. */
-export interface Chapter extends Omit<ChapterText, 'until'> {
+export interface Chapter extends Omit<ParsedChapter, 'until'> {
   /** The moment at which the chapter ends and playback stops. It starts where the previous chapter ends. */
   readonly until: StoryMoment;
 }
 
 /** A story as parsed from a scenario file, with defaults filled in. */
-export interface StoryText {
+export interface ParsedStory {
   /** The sources, such as `P5.4.2` (paper), `T6.4` (thesis) or `Figure 8`. */
   readonly cites: readonly string[];
   readonly level: StoryLevel | null;
   /** The suggested playback speed, in virtual seconds per real second. */
   readonly speed: number | null;
-  readonly chapters: readonly ChapterText[];
+  readonly chapters: readonly ParsedChapter[];
   readonly ending: { readonly saw: string | null; readonly try: readonly NextRun[] } | null;
 }
 
 /** A story whose chapters have been resolved to moments by running the scenario. */
-export interface ToldRun extends Omit<StoryText, 'chapters'> {
+export interface ResolvedStory extends Omit<ParsedStory, 'chapters'> {
   readonly description: string | null;
   readonly chapters: readonly Chapter[];
 }

@@ -10,7 +10,7 @@ export interface Violation {
   readonly time: VirtualMs;
   readonly event: EventId;
   /** The kind of violation, with the values that were compared. */
-  readonly detail: Breach;
+  readonly detail: ViolationDetail;
   readonly nodes: readonly NodeId[];
   readonly index: LogIndex | null;
 }
@@ -30,35 +30,41 @@ export interface Invariant {
 // sentences are built in `i18n/en/violations.ts`.
 
 /** Maps each kind of violation to its values. */
-interface BreachValues
-  extends ElectionBreaches, LogBreaches, CommitBreaches, DiskBreaches, SnapshotBreaches, MemberBreaches, ClientBreaches {}
+interface ViolationValues
+  extends ElectionViolations, LogViolations, CommitViolations, DiskViolations, SnapshotViolations, MembershipViolations, ClientViolations {}
 
 /** The evidence for a violation: its kind, and the values that were compared. */
-export type Breach = { [K in keyof BreachValues]: { readonly kind: K } & BreachValues[K] }[keyof BreachValues];
+export type ViolationDetail = { [K in keyof ViolationValues]: { readonly kind: K } & ViolationValues[K] }[keyof ViolationValues];
 
 /** Violations that concern terms, votes and leaders (paper §5.2, thesis §9.6). */
-interface ElectionBreaches {
+interface ElectionViolations {
   leadsWithoutOwnVote: { readonly node: NodeId; readonly term: Term; readonly votedFor: NodeId | null };
   electedWithoutQuorum: { readonly node: NodeId; readonly term: Term; readonly voters: readonly NodeId[]; readonly config: Configuration };
   secondLeader: { readonly node: NodeId; readonly term: Term; readonly first: NodeId };
   wonAndDoesNotLead: { readonly node: NodeId; readonly term: Term; readonly voters: readonly NodeId[]; readonly config: Configuration };
   voteTakenBack: { readonly node: NodeId; readonly term: Term; readonly votedFor: NodeId };
-  secondVote: { readonly node: NodeId; readonly term: Term; readonly first: NodeId; readonly second: NodeId; readonly shown: VoteShown };
+  secondVote: {
+    readonly node: NodeId;
+    readonly term: Term;
+    readonly first: NodeId;
+    readonly second: NodeId;
+    readonly shown: VoteEvidenceSource;
+  };
   campaignsUnasked: { readonly node: NodeId; readonly term: Term; readonly voters: readonly NodeId[] };
   /** Handling a pre-vote message changed the node's term or vote. */
-  preVoteBinds: { readonly node: NodeId; readonly did: 'answers' | 'hears'; readonly before: Ballot; readonly after: Ballot };
+  preVoteBinds: { readonly node: NodeId; readonly did: 'answers' | 'hears'; readonly before: TermAndVote; readonly after: TermAndVote };
 }
 
 /** The place where a node's vote was observed: in its memory, on its disk, or in a reply or request that it sent. */
-export type VoteShown = 'memory' | 'disk' | 'reply' | 'request';
+export type VoteEvidenceSource = 'memory' | 'disk' | 'reply' | 'request';
 
-export interface Ballot {
+export interface TermAndVote {
   readonly term: Term;
   readonly votedFor: NodeId | null;
 }
 
 /** Violations within one log or between two. `other` is the node with the second log (paper §5.3). */
-interface LogBreaches {
+interface LogViolations {
   entriesDiffer: TwoEntries;
   entriesBeforeDiffer: {
     readonly node: NodeId;
@@ -71,9 +77,9 @@ interface LogBreaches {
   entryMisplaced: { readonly node: NodeId; readonly index: LogIndex; readonly itsIndex: LogIndex };
   termFallsInLog: { readonly node: NodeId; readonly index: LogIndex; readonly term: Term; readonly prevTerm: Term };
   leaderOverwrites: { readonly node: NodeId; readonly term: Term; readonly index: LogIndex; readonly lastIndex: LogIndex };
-  cutIntoSnapshot: Cut & { readonly snapshotIndex: LogIndex };
-  cutCommitted: Cut & { readonly term: Term; readonly other: NodeId; readonly commitTerm: Term };
-  cutBelowCommitIndex: Cut & { readonly commitIndex: LogIndex };
+  cutIntoSnapshot: Truncation & { readonly snapshotIndex: LogIndex };
+  cutCommitted: Truncation & { readonly term: Term; readonly other: NodeId; readonly commitTerm: Term };
+  cutBelowCommitIndex: Truncation & { readonly commitIndex: LogIndex };
   nextNotAfterMatch: { readonly node: NodeId; readonly peer: NodeId; readonly nextIndex: LogIndex; readonly matchIndex: LogIndex };
   matchBeyondDisk: {
     readonly node: NodeId;
@@ -94,13 +100,13 @@ interface LogBreaches {
 
 interface TwoEntries {
   readonly node: NodeId;
-  readonly entry: BreachEntry;
+  readonly entry: ViolationEntry;
   readonly other: NodeId;
-  readonly otherEntry: BreachEntry;
+  readonly otherEntry: ViolationEntry;
 }
 
 /** The entries from `index` on were removed from a log that ended at `lastIndex`. */
-interface Cut {
+interface Truncation {
   readonly node: NodeId;
   readonly where: 'log' | 'disk';
   readonly index: LogIndex;
@@ -108,7 +114,7 @@ interface Cut {
 }
 
 /** Violations that concern committed and applied entries (paper §5.4). */
-interface CommitBreaches {
+interface CommitViolations {
   commitsOfOldTerm: {
     readonly node: NodeId;
     readonly currentTerm: Term;
@@ -157,17 +163,17 @@ interface CommitBreaches {
     readonly index: LogIndex;
     readonly key: string;
     readonly has: DictValue | null;
-    readonly wanted: ValueMark | null;
+    readonly wanted: ValueSummary | null;
   };
   effectTwice: { readonly node: NodeId; readonly index: LogIndex; readonly key: string; readonly has: DictValue | null };
 }
 
 /** A summary of a stored value that suffices to show a duplicated or missing write: the string itself, or a list's length and last item. */
-export type ValueMark = string | { readonly length: number; readonly last: string | undefined };
+export type ValueSummary = string | { readonly length: number; readonly last: string | undefined };
 
 /** Violations that concern a node's memory, its disk, and what it has promised in messages (Figure 2). */
-interface DiskBreaches {
-  fell: { readonly node: NodeId; readonly what: Rising; readonly from: number; readonly to: number };
+interface DiskViolations {
+  fell: { readonly node: NodeId; readonly what: MonotonicField; readonly from: number; readonly to: number };
   matchFell: { readonly node: NodeId; readonly peer: NodeId; readonly from: LogIndex; readonly to: LogIndex; readonly term: Term };
   memoryBehindDisk: { readonly node: NodeId; readonly term: Term; readonly diskTerm: Term };
   indexesOutOfOrder: {
@@ -183,19 +189,19 @@ interface DiskBreaches {
     readonly did: 'grants' | 'asks';
     readonly peer: NodeId;
     readonly term: Term;
-    readonly disk: Ballot;
+    readonly disk: TermAndVote;
     /**
      * Set if a candidate running user code sent its requests in the same step in which it began to save its vote, with its log
      * already on disk.
      */
     readonly isSaving?: true;
   };
-  installedNotDurable: { readonly node: NodeId; readonly term: Term; readonly index: LogIndex; readonly disk: DiskLack };
+  installedNotDurable: { readonly node: NodeId; readonly term: Term; readonly index: LogIndex; readonly disk: DiskShortfall };
   acknowledgedNotDurable: {
     readonly node: NodeId;
     readonly term: Term;
     readonly index: LogIndex;
-    readonly disk: Exclude<DiskLack, { is: 'other' }>;
+    readonly disk: Exclude<DiskShortfall, { is: 'other' }>;
   };
   /** `term` is that of the acknowledged entry, and `diskTerm` that of the entry on the node's disk. */
   acknowledgedOther: { readonly node: NodeId; readonly index: LogIndex; readonly term: Term | null; readonly diskTerm: Term | null };
@@ -210,16 +216,22 @@ interface DiskBreaches {
 }
 
 /** The fields of a node that must never decrease. Those marked `durable` are the values on disk. */
-export type Rising = 'currentTerm' | 'commitIndex' | 'lastApplied' | 'snapshotIndex' | 'durable currentTerm' | 'durable snapshotIndex';
+export type MonotonicField =
+  | 'currentTerm'
+  | 'commitIndex'
+  | 'lastApplied'
+  | 'snapshotIndex'
+  | 'durable currentTerm'
+  | 'durable snapshotIndex';
 
 /** The way in which a node's disk falls short of what the node has acknowledged: an earlier term, a shorter log, or a different entry. */
-export type DiskLack =
+export type DiskShortfall =
   | { readonly is: 'earlier'; readonly term: Term }
   | { readonly is: 'shorter'; readonly lastIndex: LogIndex }
   | { readonly is: 'other'; readonly term: Term; readonly committedTerm: Term };
 
 /** Violations that concern snapshots (paper §7). */
-interface SnapshotBreaches {
+interface SnapshotViolations {
   /** `has` is the end of the snapshot that the node does have, or null if it has none. */
   snapshotMissing: {
     readonly node: NodeId;
@@ -253,7 +265,7 @@ interface SnapshotBreaches {
 }
 
 /** Violations that concern membership changes (paper §6, thesis §4). */
-interface MemberBreaches {
+interface MembershipViolations {
   twoChanges: {
     readonly node: NodeId;
     readonly index: LogIndex;
@@ -286,32 +298,32 @@ interface ConfigurationSource {
 }
 
 /** Violations that concern the replies to clients (paper §8, thesis §6.3). */
-interface ClientBreaches {
-  noOrder: NoOrder;
-  answeredTwoWays: { readonly client: ClientId; readonly seq: number; readonly first: Returned; readonly then: Returned };
+interface ClientViolations {
+  noOrder: LinearizabilityEvidence;
+  answeredTwoWays: { readonly client: ClientId; readonly seq: number; readonly first: WriteReturnValue; readonly then: WriteReturnValue };
 }
 
-export type Returned = string | number | boolean | null;
+export type WriteReturnValue = string | number | boolean | null;
 
 /** The evidence for a linearizability violation: no order of the operations on `key` explains all the replies that clients received. */
-export interface NoOrder {
+export interface LinearizabilityEvidence {
   readonly key: string;
-  readonly operation: AskedOperation;
+  readonly operation: OperationWithOrigin;
   /**
    * The reply that can't be explained: the value that a read found, or that a write returned. Null if the operation was refused,
    * but must have taken effect.
    */
-  readonly answer: { readonly found: KeyState } | { readonly returned: Returned } | null;
+  readonly answer: { readonly found: KeyState } | { readonly returned: WriteReturnValue } | null;
   /** The number of operations on the key that had started by then. */
   readonly operations: number;
   /** The values that the key could have held before the reply. */
   readonly states: readonly KeyState[];
   /** The other open operations, which may have taken effect in between. */
-  readonly open: readonly AskedOperation[];
+  readonly open: readonly OperationWithOrigin[];
 }
 
 /** One operation on a key, with its origin: a client request in the run, or an entry of the initial log. */
-export interface AskedOperation {
+export interface OperationWithOrigin {
   readonly call: DictCommand | { readonly read: string };
   readonly by: { readonly request: RequestId; readonly to: NodeId } | { readonly entry: LogIndex; readonly term: Term };
 }
@@ -319,4 +331,4 @@ export interface AskedOperation {
 /** A summary of a key's value: absent, a string, or a list with this many items. */
 export type KeyState = { readonly absent: true } | { readonly text: string } | { readonly items: number };
 
-type BreachEntry = Pick<Entry, 'index' | 'term' | 'command'>;
+type ViolationEntry = Pick<Entry, 'index' | 'term' | 'command'>;

@@ -4,7 +4,7 @@
  */
 import type { Node } from '@babel/types';
 import { closestWord } from '../base/nearest.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 import { findDeclarationLines, type LoadedUserCode, type UserObject, type UserRaftModule } from './loadCode.ts';
 import { unpackValue } from './packedValue.ts';
 import { identifierNameOf, rootVariableOf } from './rewrite.ts';
@@ -12,15 +12,15 @@ import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf } from './s
 import { NODE_HANDLERS, MESSAGE_FIELDS, NODE_API_MEMBERS } from './texts/nodeInterface.ts';
 
 /** Returns warnings about code that runs but probably doesn't do what its author meant. A warning never stops a node. */
-export function findLintWarnings(loaded: LoadedUserCode, module: UserRaftModule): CodeSlip[] {
+export function findLintWarnings(loaded: LoadedUserCode, module: UserRaftModule): Diagnostic[] {
   const uses = collectFieldUses(loaded.tree);
   return [...findMissingHandlers(loaded, module), ...findMisspeltFields(uses, module), ...uses.changedMessages];
 }
 
-function findMissingHandlers({ topLevel, tree }: LoadedUserCode, { handlers, snapshots }: UserRaftModule): CodeSlip[] {
+function findMissingHandlers({ topLevel, tree }: LoadedUserCode, { handlers, snapshots }: UserRaftModule): Diagnostic[] {
   const lines = findDeclarationLines(tree);
   const others = Object.keys(topLevel).filter((name) => typeof topLevel[name] === 'function' && !(name in handlers));
-  return NODE_HANDLERS.flatMap(({ name }): CodeSlip[] => {
+  return NODE_HANDLERS.flatMap(({ name }): Diagnostic[] => {
     if (name in handlers) return [];
     const handlerLikeNames = others.filter((other) => /^(on|handle)/i.test(other));
     const near =
@@ -43,7 +43,7 @@ interface FieldUses {
   readonly keys: Set<string>;
   /** Names that are destructured from any object, or read from an object other than the node. */
   readonly mentioned: Set<string>;
-  readonly changedMessages: CodeSlip[];
+  readonly changedMessages: Diagnostic[];
 }
 
 const MESSAGE_HANDLER = /^on(Message|RequestVote|AppendEntries|InstallSnapshot)(Reply)?$/;
@@ -62,7 +62,7 @@ function collectFieldUses(tree: Node): FieldUses {
    * Collects the uses in one subtree. `message` is the name of the enclosing handler's message parameter. `sent` maps each
    * variable that the enclosing function has passed to `send()` to the warning about a later change, if any.
    */
-  const visit = (node: Node, parent: Node, message: string | null, sent: Map<string, CodeSlip | null>): void => {
+  const visit = (node: Node, parent: Node, message: string | null, sent: Map<string, Diagnostic | null>): void => {
     if (isFunctionNode(node) && 'params' in node) {
       const name =
         'id' in node && node.id ? identifierNameOf(node.id) : parent.type === 'VariableDeclarator' ? identifierNameOf(parent.id) : '';
@@ -70,7 +70,7 @@ function collectFieldUses(tree: Node): FieldUses {
       if (/^on[A-Z]/.test(name) && first?.type === 'Identifier') self = first.name;
       const isHandler = MESSAGE_HANDLER.test(name);
       if (isHandler) addAll(readOfMessage, second);
-      const sentInFunction = new Map<string, CodeSlip | null>();
+      const sentInFunction = new Map<string, Diagnostic | null>();
       for (const child of childNodesOf(node))
         visit(child, node, isHandler && second !== undefined ? identifierNameOf(second) : message, sentInFunction);
       for (const warning of sentInFunction.values()) if (warning !== null) uses.changedMessages.push(warning);
@@ -104,7 +104,7 @@ function collectFieldUses(tree: Node): FieldUses {
 function findMisspeltFields(
   { read, assigned, readOfMessage, keys, mentioned }: FieldUses,
   { initialState, constants }: UserRaftModule,
-): CodeSlip[] {
+): Diagnostic[] {
   const known = [...Object.keys(unpackValue(initialState, constants) as UserObject), ...NODE_API_MEMBERS.map(({ name }) => name)];
   const ofMessages = ['type', 'from', 'term', ...Object.values(MESSAGE_FIELDS).flat()];
   const warningsFor = (
@@ -112,8 +112,8 @@ function findMisspeltFields(
     isRead: boolean,
     names: readonly string[],
     isUsed: (field: string) => boolean,
-  ): CodeSlip[] =>
-    [...uses].flatMap(([field, line]): CodeSlip[] => {
+  ): Diagnostic[] =>
+    [...uses].flatMap(([field, line]): Diagnostic[] => {
       const near = names.includes(field) || isUsed(field) ? null : closestWord(field, names);
       return near === null ? [] : [{ kind: 'misspeltField', field, near, read: isRead, line }];
     });

@@ -13,7 +13,7 @@ import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { UserCodeState, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
 import { truncateText, describeValue, UserCodeError, type DiagnosticWithoutLine } from './guards.ts';
@@ -141,7 +141,7 @@ function applyReply(node: HandlerNode, answer: UserObject): void {
 export class ExecRunner {
   readonly takesSnapshots: boolean;
   /** The error after which further tests are pointless, such as a program that hangs or keeps exiting. Null while the program is usable. */
-  fatalError: CodeSlip | null = null;
+  fatalError: Diagnostic | null = null;
   readonly #transport: ExecTransport;
   readonly #module: UserRaftModule;
   /** The latest exchange of each node state. The key is `RaftNode.own`, which copies of a node share. */

@@ -6,16 +6,16 @@
  * trace. The same mistake therefore gives the same diagnostic on the same line in every JavaScript engine and every replay.
  */
 import { closestWord } from '../base/nearest.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 import { chargeArrayCopy, chargeAllocation, MEMORY_LIMIT_MB, resetAllocation } from './allocation.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 
 /** An error in user code. Its `slip` field holds the diagnostic, which hosts copy into the trace event. */
 export class UserCodeError extends Error {
   override readonly name = 'Slipped';
-  readonly slip: CodeSlip;
+  readonly slip: Diagnostic;
 
-  constructor(slip: CodeSlip) {
+  constructor(slip: Diagnostic) {
     super(slip.line === null ? 'a mistake in its code' : `a mistake in line ${slip.line} of its code`);
     this.slip = slip;
   }
@@ -23,7 +23,7 @@ export class UserCodeError extends Error {
 
 type WithoutLine<Slip> = Slip extends unknown ? Omit<Slip, 'line'> : never;
 /** A diagnostic whose line number is yet to be added. */
-export type DiagnosticWithoutLine = WithoutLine<CodeSlip>;
+export type DiagnosticWithoutLine = WithoutLine<Diagnostic>;
 
 /** A place in the user's source at which the instrumenter inserted a runtime check. */
 export interface RuntimeCheckSite {
@@ -35,7 +35,7 @@ export interface RuntimeCheckSite {
   /** The field of the node that this code modifies, as far as the syntax shows. */
   readonly modifiedField: string | null;
   /** The diagnostic to throw whenever execution reaches this site, such as for an undefined variable. */
-  readonly slip: CodeSlip | null;
+  readonly slip: Diagnostic | null;
   /** For a loop, the value of `runtimeState.clock` when it was last entered. */
   beganAt: number;
   /** The value of `runtimeState.clock` at the loop's latest iteration, or at the latest modification made here. */
@@ -273,7 +273,7 @@ export const runtimeChecks = {
   },
   /** Throws the diagnostic that the instrumenter prepared for this site. */
   fail(site: RuntimeCheckSite): never {
-    return throwDiagnostic(site.slip as CodeSlip, site.line);
+    return throwDiagnostic(site.slip as Diagnostic, site.line);
   },
 };
 

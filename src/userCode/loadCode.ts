@@ -7,7 +7,7 @@
 import type { Program } from '@babel/types';
 import { closestWord } from '../base/nearest.ts';
 import type { PackedValue } from '../raft/state.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 import {
   resetRuntimeChecks,
@@ -38,7 +38,7 @@ export interface LoadedUserCode {
   readonly topLevel: Readonly<UserObject>;
   readonly sites: readonly RuntimeCheckSite[];
   /** Mistakes found during instrumentation that don't prevent loading. Most of them throw only if execution reaches them. */
-  readonly diagnostics: readonly CodeSlip[];
+  readonly diagnostics: readonly Diagnostic[];
   readonly constants: TopLevelConstants;
 }
 

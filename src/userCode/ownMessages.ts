@@ -15,7 +15,7 @@ import { entryAt, firstIndexOfTerm, lastIndex, lastTerm, termAt } from '../raft/
 import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { WantedValue } from '../trace/code.ts';
+import type { ExpectedValueKind } from '../trace/code.ts';
 import { describeValue, throwDiagnostic } from './guards.ts';
 import type { UserObject } from './loadCode.ts';
 import {
@@ -257,7 +257,7 @@ export function messageFromUserCode({ process, inbound }: UserStep, to: NodeId, 
   return message as unknown as Message;
 }
 
-function badMessage({ message }: SendContext, name: string, value: unknown, wanted: WantedValue): never {
+function badMessage({ message }: SendContext, name: string, value: unknown, wanted: ExpectedValueKind): never {
   return throwDiagnostic({ kind: 'badMessage', type: message['type'] as MessageType, field: name, value: describeValue(value), wanted });
 }
 

@@ -4,7 +4,7 @@ import { cloneNode } from '../raft/clone.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import { changedLines, type CodeMark } from '../trace/code.ts';
+import { changedLineRange, type CodeTracePoint } from '../trace/code.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
@@ -211,7 +211,7 @@ describe('new code from now on', () => {
     ['a\nc', 'a\nb\nb\nc', [2, 3]],
     ['a\nb', 'a', [1, 1]],
   ])('names the lines between %j and %j', (before, text, lines) => {
-    expect(changedLines(before, text)).toEqual(lines);
+    expect(changedLineRange(before, text)).toEqual(lines);
   });
 });
 
@@ -249,7 +249,8 @@ describe('what is said of a step', () => {
   it('has the lines that ran, what they compared, set and sent, and the part that decided', () => {
     const { run, asked } = behind(WHOLE_RAFT);
     const trace = traceUserCodeAt(run.simulation.toRun(), asked.id);
-    const at = (words: string): CodeMark[] | undefined => trace?.marks.filter(({ line }) => line === findLineContaining(WHOLE_RAFT, words));
+    const at = (words: string): CodeTracePoint[] | undefined =>
+      trace?.marks.filter(({ line }) => line === findLineContaining(WHOLE_RAFT, words));
     expect(trace?.handlers).toEqual(['onMessage', 'onRequestVote']);
     expect(trace?.lines.map(({ line }) => line)).not.toContain(findLineContaining(WHOLE_RAFT, 'node.votedFor = from'));
     expect(at('node.currentTerm = term')).toMatchObject([{ kind: 'set', field: 'currentTerm', from: { term: 1 }, to: { term: 2 } }]);

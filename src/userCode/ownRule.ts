@@ -3,7 +3,7 @@
  * receives values that it can work with.
  */
 import { paperRules, type Rules } from '../raft/rules.ts';
-import type { WantedValue } from '../trace/code.ts';
+import type { ExpectedValueKind } from '../trace/code.ts';
 import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, UserCodeError } from './guards.ts';
 import { OPERATION_BUDGET, findDeclarationLines, type UserFunction, type LoadedUserCode } from './loadCode.ts';
 import { isRecord, isWholeNumber } from './ownEntries.ts';
@@ -13,7 +13,7 @@ import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
 export type UserRuleFunction = (...args: unknown[]) => unknown;
 
 /** The result type of each rule that doesn't return a boolean. */
-const RESULT_TYPES: Readonly<Partial<Record<keyof Rules, WantedValue>>> = {
+const RESULT_TYPES: Readonly<Partial<Record<keyof Rules, ExpectedValueKind>>> = {
   voteAfterTermChange: 'node',
   quorumSize: 'whole',
   hardStateWrites: 'writes',
@@ -28,7 +28,7 @@ const RESULT_TYPES: Readonly<Partial<Record<keyof Rules, WantedValue>>> = {
 const isVote = (value: unknown): boolean => value === null || typeof value === 'string';
 
 /** Converts a rule's result to the type that the core expects. Returns undefined if the result is invalid. */
-function coerceResult(value: unknown, wanted: WantedValue): unknown {
+function coerceResult(value: unknown, wanted: ExpectedValueKind): unknown {
   switch (wanted) {
     case 'boolean':
       // Primitives are coerced as in an `if`, because an expression like `votedFor && votedFor !== candidate` may give null.

@@ -4,7 +4,7 @@
  */
 import { parse, type ParseError } from '@babel/parser';
 import type { Program } from '@babel/types';
-import type { CodeSlip, SyntaxProblem } from '../trace/code.ts';
+import type { Diagnostic, SyntaxProblem } from '../trace/code.ts';
 import { CODE_MAX } from '../trace/inputLimits.ts';
 import { UserCodeError } from './guards.ts';
 
@@ -57,10 +57,10 @@ const PROBLEM_BY_REASON_CODE: Readonly<Record<string, SyntaxProblem>> = {
   UnexpectedImportExport: 'misplaced',
 };
 
-function syntaxDiagnostic(source: string, error: ParseError): CodeSlip {
+function syntaxDiagnostic(source: string, error: ParseError): Diagnostic {
   const { pos } = error;
   const reason: string = error.reasonCode;
-  const at = (place: number, problem: SyntaxProblem, token: string): CodeSlip => {
+  const at = (place: number, problem: SyntaxProblem, token: string): Diagnostic => {
     const lines = source.slice(0, place).split('\n');
     return { kind: 'syntax', problem, token, line: lines.length, column: (lines.at(-1) ?? '').length + 1 };
   };

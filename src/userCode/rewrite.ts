@@ -39,7 +39,7 @@ import type {
   Program,
 } from '@babel/types';
 import { closestWord } from '../base/nearest.ts';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 import { truncateText, UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './guards.ts';
 import {
   unwrapExpression,
@@ -68,7 +68,7 @@ export class Instrumenter {
   /** The sites of all inserted checks. Generated code refers to them as `$$sites[i]`. */
   readonly sites: RuntimeCheckSite[] = [];
   /** Mistakes that don't prevent loading. Most of them throw only if execution reaches them. */
-  readonly diagnostics: CodeSlip[] = [];
+  readonly diagnostics: Diagnostic[] = [];
   protected readonly source: string;
   readonly #scopes: LexicalScope[] = [];
   /** For the top level and each enclosing function, whether an inner function assigns to one of its variables. */

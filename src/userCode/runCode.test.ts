@@ -1,6 +1,6 @@
 /** Tests that each kind of mistake in user code is reported with the right diagnostic and line, and stops at most one node. */
 import { describe, expect, it } from 'vitest';
-import type { CodeSlip } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/code.ts';
 import { checkUserCode, loadUserRule } from './runCode.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft } from './code.testkit.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './texts/variants.ts';
@@ -10,7 +10,7 @@ import { WHOLE_RAFT } from './texts/wholeRaft.ts';
 const electing = (code: string, top = ''): string =>
   editReferenceRaft('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`) + top;
 const elected = (code: string): string => editReferenceRaft('  becomeLeaderIfElected(node); //', `  ${code}\n  //`);
-type Case = readonly [name: string, text: string, slip: Partial<CodeSlip>];
+type Case = readonly [name: string, text: string, slip: Partial<Diagnostic>];
 
 it.each([WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE])('finds nothing to say about our own texts', (text) => {
   expect(checkUserCode(text)).toMatchObject({ runs: true, slips: [] });

@@ -7,7 +7,7 @@ import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { createNode, step, type NodeStartParams } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeCode, RaftNode } from '../raft/state.ts';
-import type { CodeCheck, CodeSlip } from '../trace/code.ts';
+import type { SourceCheckResult, Diagnostic } from '../trace/code.ts';
 import type { ClusterCode } from '../trace/run.ts';
 import { findLintWarnings } from './doubts.ts';
 import { UserCodeError } from './guards.ts';
@@ -92,7 +92,7 @@ export function createUserCodeProgram(code: ClusterCode, rules: Rules): NodeProg
  * Checks user source without running any node, and returns its load error or its warnings. The source is a complete Raft unless
  * `rule` is given. This executes the top level of the source.
  */
-export function checkUserCode(source: string, rule?: string): CodeCheck {
+export function checkUserCode(source: string, rule?: string): SourceCheckResult {
   try {
     const loaded = loadSourceCached(source);
     if (rule !== undefined) extractUserRule(loaded, rule);
@@ -111,7 +111,7 @@ export function checkUserCode(source: string, rule?: string): CodeCheck {
 }
 
 /** Removes duplicate diagnostics, sorts the rest by line, and keeps the first 50. */
-function sortDiagnostics(diagnostics: readonly CodeSlip[]): CodeSlip[] {
+function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const once = new Map(diagnostics.map((diagnostic) => [JSON.stringify(diagnostic), diagnostic]));
   return [...once.values()].sort((a, b) => (a.line ?? Number.MAX_VALUE) - (b.line ?? Number.MAX_VALUE)).slice(0, 50);
 }

@@ -16,7 +16,7 @@ import type { Progress, RaftNode } from '../raft/state.ts';
 import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
 import { closestWord } from '../base/nearest.ts';
-import type { WantedValue } from '../trace/code.ts';
+import type { ExpectedValueKind } from '../trace/code.ts';
 import { describeValue, throwDiagnostic } from './guards.ts';
 import {
   entryFromUserCode,
@@ -34,7 +34,7 @@ const ROLES = ['follower', 'candidate', 'leader', 'preCandidate'];
 /** The fields that a disk write stores in dedicated slots. All other persistent fields are packed together. */
 const STANDARD_DISK_FIELDS = ['currentTerm', 'votedFor', 'log', 'snapshot'];
 
-function badField(process: UserProcess, field: string, wanted: WantedValue): never {
+function badField(process: UserProcess, field: string, wanted: ExpectedValueKind): never {
   return throwDiagnostic({ kind: 'badField', field, value: describeValue(process.node[field]), wanted }, lineThatSetField(process, field));
 }
 

@@ -10,7 +10,7 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { rulesWithBugs } from '../bugs/registry.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import type { CodeMark, CodeSlip, CodeTrace, CodeValue } from '../trace/code.ts';
+import type { CodeTracePoint, Diagnostic, CodeTrace, TracedValue } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';
 import { truncateText, describeValue, runtimeState, runtimeChecks, UserCodeError } from './guards.ts';
@@ -28,7 +28,7 @@ const MAX_MARKS = 2000;
 const MAX_STATEMENTS = 5000;
 
 /** Formats a value for display beside the code. */
-function toCodeValue(value: unknown, isTerm = false): CodeValue {
+function toCodeValue(value: unknown, isTerm = false): TracedValue {
   if (isTerm && isWholeNumber(value)) return { text: String(value), term: value };
   return { text: truncateText(formatBriefly(value), 60) };
 }
@@ -44,8 +44,8 @@ function formatBriefly(value: unknown): string {
 }
 
 /** Formats the node's fields, flattened by one level, as in `nextIndex.S2`. The log is compared separately. */
-function formatFields(node: UserObject): Map<string, CodeValue> {
-  const fields = new Map<string, CodeValue>();
+function formatFields(node: UserObject): Map<string, TracedValue> {
+  const fields = new Map<string, TracedValue>();
   for (const [name, value] of Object.entries(node)) {
     const isTable = value instanceof Map || (isRecord(value) && Object.getPrototypeOf(value) === Object.prototype);
     if (name === 'log' && Array.isArray(value)) continue;
@@ -69,7 +69,7 @@ interface Branch {
 /** Collects the marks of one traced step, and works out which condition decided its result. */
 class TraceRecorder implements UserStepObserver {
   readonly handlers: string[] = [];
-  readonly marks: CodeMark[] = [];
+  readonly marks: CodeTracePoint[] = [];
   readonly rounds = new Map<number, number>();
   isTruncated = false;
   #statements = 0;
@@ -77,7 +77,7 @@ class TraceRecorder implements UserStepObserver {
   #line = 0;
   readonly #runs = new Map<TracePoint, number>();
   #node: UserObject = {};
-  #fields = new Map<string, CodeValue>();
+  #fields = new Map<string, TracedValue>();
   #log: unknown[] = [];
   /** The name of the handler that is about to be entered. */
   #calling: string | null = null;
@@ -108,11 +108,11 @@ class TraceRecorder implements UserStepObserver {
     this.add({ kind: 'sent', message });
   }
 
-  onAction(what: Extract<CodeMark, { kind: 'did' }>['what'], value?: unknown): void {
+  onAction(what: Extract<CodeTracePoint, { kind: 'did' }>['what'], value?: unknown): void {
     this.add({ kind: 'did', what, value: value === undefined ? null : toCodeValue(value) });
   }
 
-  add(mark: WithoutPosition<CodeMark>, line = runtimeState.line): number | null {
+  add(mark: WithoutPosition<CodeTracePoint>, line = runtimeState.line): number | null {
     this.isTruncated ||= this.marks.length >= MAX_MARKS;
     return this.isTruncated ? null : this.marks.push({ line, round: this.rounds.get(line) ?? 1, ...mark }) - 1;
   }
@@ -189,7 +189,7 @@ class TraceRecorder implements UserStepObserver {
     this.#line = from;
   }
 
-  addOperand(mark: WithoutPosition<CodeMark>, line: number, origin: number | undefined): void {
+  addOperand(mark: WithoutPosition<CodeTracePoint>, line: number, origin: number | undefined): void {
     const at = this.add(mark, line);
     if (at === null) return;
     if (origin !== undefined) this.#originOfOperand.set(at, origin);
@@ -235,7 +235,7 @@ class TraceRecorder implements UserStepObserver {
   }
 }
 
-function formatLogEnd(log: readonly unknown[], byTerm: boolean): CodeValue {
+function formatLogEnd(log: readonly unknown[], byTerm: boolean): TracedValue {
   const last = log.at(-1);
   return byTerm && isRecord(last) ? toCodeValue(last['term'], true) : toCodeValue(log.length);
 }
@@ -329,7 +329,7 @@ export function traceUserStep(node: Readonly<RaftNode>, input: NodeInput, rules:
   const code = input.code ?? node.code;
   if (code === undefined) return null;
   const recorder = new TraceRecorder();
-  let diagnostic: CodeSlip | null = null;
+  let diagnostic: Diagnostic | null = null;
   activeRecorder = stepObserver.current = recorder;
   consoleOutput.listener = (values) =>
     recorder.add({

@@ -3,7 +3,7 @@
 import type { PreVoteReply, RequestVoteReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { VoteShown } from '../../trace/verdict.ts';
+import type { VoteEvidenceSource } from '../../trace/verdict.ts';
 import { hasQuorum, lastEntryOf, lastIndexOf, type ObservedMemory } from '../logView.ts';
 import type { CheckContext, PreviousNodeState } from '../shadow.ts';
 
@@ -139,7 +139,7 @@ export function recordBindingVote(
   at: number,
   term: Term,
   candidate: NodeId,
-  shown: Exclude<VoteShown, 'memory'>,
+  shown: Exclude<VoteEvidenceSource, 'memory'>,
 ): void {
   const votes = context.ghost.votes[at];
   if (votes === undefined) return;
@@ -152,7 +152,14 @@ export function recordBindingVote(
   votes.set(term, candidate);
 }
 
-function reportSecondVote(context: CheckContext, voter: NodeId, term: Term, first: NodeId, second: NodeId, shown: VoteShown): void {
+function reportSecondVote(
+  context: CheckContext,
+  voter: NodeId,
+  term: Term,
+  first: NodeId,
+  second: NodeId,
+  shown: VoteEvidenceSource,
+): void {
   const nodes = [...new Set([voter, first, second])];
   context.report('One Vote', { kind: 'secondVote', node: voter, term, first, second, shown }, nodes, null);
 }

@@ -1,7 +1,7 @@
 // Checks the invariants about a node's term and indexes: Monotone State (7), State Order (8) and a leader's Match Index (10).
 
 import type { LogIndex, NodeId } from '../../raft/types.ts';
-import type { Rising } from '../../trace/verdict.ts';
+import type { MonotonicField } from '../../trace/verdict.ts';
 import { lastEntryOf, lastIndexOf, type ObservedDisk, type ObservedMemory, termAt } from '../logView.ts';
 import type { CheckContext, PreviousNodeState } from '../shadow.ts';
 
@@ -49,7 +49,7 @@ function reportMatchDecrease(context: CheckContext, node: ObservedMemory, peer: 
   context.report('Monotone State', { kind: 'matchFell', node: node.id, peer, from, to, term: node.currentTerm }, [node.id, peer], to);
 }
 
-function reportDecrease(context: CheckContext, id: NodeId, what: Rising, from: number, to: number, index: LogIndex | null): void {
+function reportDecrease(context: CheckContext, id: NodeId, what: MonotonicField, from: number, to: number, index: LogIndex | null): void {
   context.report('Monotone State', { kind: 'fell', node: id, what, from, to }, [id], index);
 }
 

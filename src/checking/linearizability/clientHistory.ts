@@ -8,7 +8,7 @@ import type { ClientId, Command, DictCommand, DictValue, Entry, LogIndex, NodeId
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
-import type { AskedOperation, Breach } from '../../trace/verdict.ts';
+import type { OperationWithOrigin, ViolationDetail } from '../../trace/verdict.ts';
 import { CopyOnWriteMap, CopyOnWriteIntMap } from '../cow.ts';
 import { matchesSummary, summarizeValue, ReferenceState } from '../replica.ts';
 import {
@@ -23,7 +23,7 @@ import { type CallAnswer, type DictCall, dictModel, keyOfCall, decodeKeyState, e
 /** A reply to a client that violates linearizability. */
 export interface ClientViolation {
   /** The details of the violation. */
-  readonly breach: Breach;
+  readonly breach: ViolationDetail;
   /** The node that sent the reply. */
   readonly nodes: readonly NodeId[];
 }
@@ -124,8 +124,8 @@ export class ClientHistory {
   #toViolationDetail(
     { key, operation, answer, prefix, states, open }: UnexplainedAnswer<DictCall>,
     requests: readonly RequestRecord[],
-  ): Breach {
-    const describeOperation = ({ id, call }: CallRecord<DictCall>): AskedOperation => ({ call, by: this.#originOf(id, requests) });
+  ): ViolationDetail {
+    const describeOperation = ({ id, call }: CallRecord<DictCall>): OperationWithOrigin => ({ call, by: this.#originOf(id, requests) });
     const reads = 'read' in operation.call;
     return {
       kind: 'noOrder',
@@ -138,7 +138,7 @@ export class ClientHistory {
     };
   }
 
-  #originOf(id: number, requests: readonly RequestRecord[]): AskedOperation['by'] {
+  #originOf(id: number, requests: readonly RequestRecord[]): OperationWithOrigin['by'] {
     if (id > 0) return { request: id, to: assertDefined(requests[id - 1], 'a request').to };
     const { index, term } = assertDefined(this.#entries[-1 - id], 'an entry');
     return { entry: index, term };
@@ -195,7 +195,7 @@ function answerOf(call: DictCall, result: ClientReply['result']): CallAnswer {
 // may have had one.
 
 /** A violation revealed by a reply: either no order of the operations explains it, or the same command got a different answer before. */
-export type ReplyViolation = UnexplainedAnswer<DictCall> | Extract<Breach, { kind: 'answeredTwoWays' }>;
+export type ReplyViolation = UnexplainedAnswer<DictCall> | Extract<ViolationDetail, { kind: 'answeredTwoWays' }>;
 
 /** A client request that is one attempt at a command in a session. */
 export interface SessionRequest {

@@ -8,7 +8,7 @@ import { createNode, step } from '../../raft/node.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { defaultOptions } from '../../trace/run.ts';
+import { defaultRaftOptions } from '../../trace/run.ts';
 
 export interface CoreFigures {
   readonly entries: number;
@@ -30,7 +30,7 @@ class Trio {
       createNode(
         {
           id,
-          options: { ...defaultOptions, maxInflightAppends },
+          options: { ...defaultRaftOptions, maxInflightAppends },
           config: { voters, votersOutgoing: [], learners: [] },
           disk: { currentTerm: 0, votedFor: null, log: emptyLog(), snapshot: null },
           restarted: false,

@@ -8,7 +8,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/names.ts';
 import { RUN_VERSION, type RunSetup } from '../../trace/run.ts';
-import type { NodeState } from '../../trace/scenario.ts';
+import type { ScenarioNodeState } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 
 export interface TraceFile {
@@ -97,7 +97,7 @@ export interface TraceLine extends Omit<TraceEvent, 'kind'> {
   /** Client requests that this event opened or answered, as they stand after it. */
   readonly requests: readonly RequestRecord[];
   /** As in the final state that the command prints. */
-  readonly nodes: Readonly<Record<NodeId, NodeState>>;
+  readonly nodes: Readonly<Record<NodeId, ScenarioNodeState>>;
   readonly processes: Readonly<Record<NodeId, TracedProcess>>;
   readonly inFlight: readonly FlatMessage[];
 }

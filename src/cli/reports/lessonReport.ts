@@ -7,7 +7,7 @@ import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptio
 import { simulateLessonActions, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../session/lessons/practice.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { interestOf } from '../../trace/grain.ts';
+import { significanceOf } from '../../trace/grain.ts';
 
 export function lessonLines({ number, name, steps }: Lesson): string[] {
   return [`${number} ${name}`, ...steps.flatMap((step, i) => ['', `${i + 1} ${step.kind}, ${whenOf(step)}`, ...linesOf(step)])];
@@ -78,7 +78,7 @@ function marked(options: readonly AnswerOption[], seen: ConditionContext): strin
 
 function eventsOf({ events }: { readonly events: readonly TraceEvent[] }): string[] {
   return events
-    .filter((event) => interestOf(event) === 'decision')
+    .filter((event) => significanceOf(event) === 'decision')
     .map(
       (event) =>
         `  ${event.time.toFixed(1).padStart(8)}  ${plainText(describeEvent(event))} [${event.notes.map(({ what }) => what).join(' ')}]`,

@@ -5,7 +5,7 @@ import { gradeUserCode } from '../../grader/judgeCode.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
-import type { CodeSlip } from '../../trace/code.ts';
+import type { Diagnostic } from '../../trace/code.ts';
 import { formatDiagnostic } from '../../i18n/en/slips.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import {
@@ -44,7 +44,7 @@ export function problemText(file: SourceFile, { line, says }: CodeProblem): stri
   return `${line === null ? '' : `${placeIn(file, line)}\n`}${escapeAndTruncate(says, 1000)}\n`;
 }
 
-const problemOf = (slip: CodeSlip): CodeProblem => ({ line: slip.line, says: formatDiagnostic(slip) });
+const problemOf = (slip: Diagnostic): CodeProblem => ({ line: slip.line, says: formatDiagnostic(slip) });
 
 /** After this long the event loop turns, so that messages leave. */
 const SLICE_MS = 50;
@@ -92,8 +92,8 @@ export async function testFile(
 }
 
 /** Lets this thread run code, and notes when that first uses too much memory: to fill it again in each further test would take minutes. */
-function watchMemory(): { readonly slip: CodeSlip | null } {
-  const seen = { slip: null as CodeSlip | null };
+function watchMemory(): { readonly slip: Diagnostic | null } {
+  const seen = { slip: null as Diagnostic | null };
   allowUserCode((code, rules) => {
     const program = createUserCodeProgram(code, rules);
     return {

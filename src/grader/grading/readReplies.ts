@@ -11,7 +11,7 @@ import { standardFieldNamesOf } from '../../userCode/ownMessages.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';
-import type { CodeSlip } from '../../trace/code.ts';
+import type { Diagnostic } from '../../trace/code.ts';
 import type { SubmissionTraits } from './gradingProtocol.ts';
 
 /** Thrown when the submission thread sends a line that no real node could have produced. */
@@ -21,7 +21,7 @@ export class BadReplyError extends Error {
 
 /** A user node's validated reply to one input: either an error, or its state changes and outcome. */
 export type UserNodeReply =
-  | { readonly error: string; readonly slip: CodeSlip | undefined }
+  | { readonly error: string; readonly slip: Diagnostic | undefined }
   /** `runs` is true if the user code has loaded. `outcome` is null for the reply to a start. */
   | { readonly runs: boolean; readonly patch: MemoryPatch; readonly outcome: Outcome | null };
 
@@ -169,7 +169,7 @@ export class ReplyReader {
   readReply(node: RaftNode, label: string): UserNodeReply {
     const { to, error, slip, runs, patch, outcome } = this.#readLine();
     requireValid(to === label, 'a reply to another input');
-    if (typeof error === 'string') return { error, slip: isRecord(slip) && isString(slip['kind']) ? (slip as CodeSlip) : undefined };
+    if (typeof error === 'string') return { error, slip: isRecord(slip) && isString(slip['kind']) ? (slip as Diagnostic) : undefined };
     requireValid(isRecord(patch), 'a reply without the node’s state');
     return {
       runs: runs === true,

@@ -9,7 +9,7 @@ import { type FailureKind, isConclusive } from '../../fuzzer/huntFind.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
 import { checkUserCode, loadUserRule } from '../../userCode/runCode.ts';
 import { paperRules } from '../../raft/rules.ts';
-import type { CodeSlip } from '../../trace/code.ts';
+import type { Diagnostic } from '../../trace/code.ts';
 import type { EventId } from '../../trace/names.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run } from '../../trace/run.ts';
 import { stripCommentsAndSpace } from '../course/stepTexts.ts';
@@ -44,7 +44,7 @@ export type RuleVerdict =
   /** The source can't be loaded. */
   | { readonly is: 'broken' }
   /** The function throws an error for one of the cases. */
-  | { readonly is: 'slip'; readonly slip: CodeSlip }
+  | { readonly is: 'slip'; readonly slip: Diagnostic }
   /** The function has no `return` yet. The run uses the reference rule, and stops just before a node needs it. */
   | { readonly is: 'unwritten'; readonly scene: RuleExampleRun }
   | { readonly is: 'right'; readonly table: RuleCaseSummary; readonly scene: RuleExampleRun }

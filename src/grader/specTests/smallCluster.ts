@@ -16,7 +16,7 @@ import { assertDefined } from '../../base/assert.ts';
 import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/names.ts';
-import { defaultOptions } from '../../trace/run.ts';
+import { defaultRaftOptions } from '../../trace/run.ts';
 import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../judgedRun.ts';
 import type { FindingSeverity, TestFinding, TestMismatch, TestSkipReason } from '../testVerdict.ts';
 import { preparedCommandsOf, SPEC_TEST_LATENCY_MS, buildRunSetup, type SpecTestSetup } from './smallStart.ts';
@@ -409,9 +409,9 @@ export class SpecTestCluster extends GraderTestRun {
   override createFinding(...given: Parameters<GraderTestRun['createFinding']>): TestFinding {
     const finding = super.createFinding(...given);
     const { run } = finding;
-    const heartbeatMs = Math.max(defaultOptions.heartbeatMs, this.now + SPEC_TEST_LATENCY_MS);
+    const heartbeatMs = Math.max(defaultRaftOptions.heartbeatMs, this.now + SPEC_TEST_LATENCY_MS);
     if (heartbeatMs >= run.cluster.options.heartbeatMs) return finding;
-    const low = Math.max(defaultOptions.electionTimeoutMs[0], heartbeatMs + defaultOptions.heartbeatMs);
+    const low = Math.max(defaultRaftOptions.electionTimeoutMs[0], heartbeatMs + defaultRaftOptions.heartbeatMs);
     const options = { ...run.cluster.options, heartbeatMs, electionTimeoutMs: [low, 2 * low] as const };
     return { ...finding, run: { ...run, cluster: { ...run.cluster, options } } };
   }

@@ -4,7 +4,7 @@
  */
 import type { NodeInput } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import { KnownEntries } from '../../trace/knownEntries.ts';
+import { EntryCodec } from '../../trace/knownEntries.ts';
 import { toNodeFailure, canBatchNextStep } from '../host.ts';
 import { type NodeProgram, createNodeProgram } from '../nodeProgram.ts';
 import { createPatchBaseline, computePatch, type PatchBaseline } from './memoryPatch.ts';
@@ -23,7 +23,7 @@ interface RunningNode {
  */
 export function createNodeProcess(): (request: NodeWorkerRequest) => NodeWorkerResponse {
   let running: RunningNode | null = null;
-  const known = new KnownEntries();
+  const known = new EntryCodec();
   let failure = toNodeFailure('', 'this process has not started');
   const fail = (thrown: unknown): void => {
     running = null;
@@ -41,7 +41,7 @@ export function createNodeProcess(): (request: NodeWorkerRequest) => NodeWorkerR
       const program = createNodeProgram({ bugs, ...(code && { code }) });
       const node = request.op === 'start' ? program.create(request.start) : request.memory;
       running = { node, bugs, program, shadow: createPatchBaseline(node) };
-      known.begin(node.log.entries);
+      known.reset(node.log.entries);
       return { is: 'up', memory: node };
     } catch (thrown) {
       fail(thrown);

@@ -2,9 +2,9 @@
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import type { KnownEntries, ToldMessage, ToldWrite } from '../../trace/knownEntries.ts';
+import type { EntryCodec, EncodedMessage, EncodedWrite } from '../../trace/knownEntries.ts';
 import type { MemoryPatch } from './memoryPatch.ts';
-import type { CodeSlip } from '../../trace/code.ts';
+import type { Diagnostic } from '../../trace/code.ts';
 
 /** The first message to a node's worker, posted to the worker itself. It hands over the port used for all later messages. */
 export interface PortHandover {
@@ -24,7 +24,7 @@ export type NodeWorkerRequest =
 /** A worker's response to a `NodeWorkerRequest`. There is one per request, in order. After `failed`, the node runs no more steps. */
 export type NodeWorkerResponse =
   | { readonly is: 'up'; readonly memory: RaftNode }
-  | { readonly is: 'failed'; readonly error: string; readonly slip?: CodeSlip }
+  | { readonly is: 'failed'; readonly error: string; readonly slip?: Diagnostic }
   /** One `NodeStepResult` per input that was handled, encoded by `encodeStepResults`. */
   | string;
 
@@ -35,14 +35,14 @@ export interface NodeStepResult {
 }
 
 type MessageInput = Extract<NodeInput, { kind: 'message' }>;
-type EncodedInput = Exclude<NodeInput, MessageInput> | (Omit<MessageInput, 'message'> & { readonly message: ToldMessage });
+type EncodedInput = Exclude<NodeInput, MessageInput> | (Omit<MessageInput, 'message'> & { readonly message: EncodedMessage });
 
 /** A `NodeStepResult` as it is sent: log entries that the receiver already has are replaced with index ranges. */
 interface EncodedStepResult {
   readonly outcome: Omit<Outcome, 'sendNow' | 'persist' | 'sendAfterPersist'> & {
-    readonly sendNow: readonly ToldMessage[];
-    readonly persist: readonly ToldWrite[];
-    readonly sendAfterPersist: readonly ToldMessage[];
+    readonly sendNow: readonly EncodedMessage[];
+    readonly persist: readonly EncodedWrite[];
+    readonly sendAfterPersist: readonly EncodedMessage[];
   };
   readonly patch: MemoryPatch;
 }
@@ -51,25 +51,25 @@ interface EncodedStepResult {
  * Encodes a batch of inputs as JSON for a node's worker. Log entries that have crossed this port before, as tracked by `known`,
  * are sent as index ranges.
  */
-export function encodeInputs(inputs: readonly NodeInput[], known: KnownEntries): string {
+export function encodeInputs(inputs: readonly NodeInput[], known: EntryCodec): string {
   const encoded = inputs.map((input): EncodedInput =>
-    input.kind === 'message' ? { ...input, message: known.tellMessage(input.message) } : input,
+    input.kind === 'message' ? { ...input, message: known.encodeMessage(input.message) } : input,
   );
   return JSON.stringify(encoded);
 }
 
 /** Reverses `encodeInputs`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
-export function decodeInputs(text: string, known: KnownEntries): readonly NodeInput[] {
+export function decodeInputs(text: string, known: EntryCodec): readonly NodeInput[] {
   const encoded = JSON.parse(text) as EncodedInput[];
-  return encoded.map((input) => (input.kind === 'message' ? { ...input, message: known.hearMessage(input.message) } : input));
+  return encoded.map((input) => (input.kind === 'message' ? { ...input, message: known.decodeMessage(input.message) } : input));
 }
 
 /** Encodes the results of a batch of steps as JSON, abbreviating log entries as `encodeInputs` does. */
-export function encodeStepResults(results: readonly NodeStepResult[], known: KnownEntries): string {
+export function encodeStepResults(results: readonly NodeStepResult[], known: EntryCodec): string {
   const encoded = results.map(({ outcome, patch }): EncodedStepResult => {
-    const persist = outcome.persist.map((write) => known.tellWrite(write));
-    const sendNow = outcome.sendNow.map((message) => known.tellMessage(message));
-    const sendAfterPersist = outcome.sendAfterPersist.map((message) => known.tellMessage(message));
+    const persist = outcome.persist.map((write) => known.encodeWrite(write));
+    const sendNow = outcome.sendNow.map((message) => known.encodeMessage(message));
+    const sendAfterPersist = outcome.sendAfterPersist.map((message) => known.encodeMessage(message));
     forgetCompacted(persist, known);
     return { outcome: { ...outcome, persist, sendNow, sendAfterPersist }, patch };
   });
@@ -77,18 +77,18 @@ export function encodeStepResults(results: readonly NodeStepResult[], known: Kno
 }
 
 /** Reverses `encodeStepResults`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
-export function decodeStepResults(text: string, known: KnownEntries): readonly NodeStepResult[] {
+export function decodeStepResults(text: string, known: EntryCodec): readonly NodeStepResult[] {
   const encoded = JSON.parse(text) as EncodedStepResult[];
   return encoded.map(({ outcome, patch }): NodeStepResult => {
-    const persist = outcome.persist.map((write) => known.hearWrite(write));
-    const sendNow = outcome.sendNow.map((message) => known.hearMessage(message));
-    const sendAfterPersist = outcome.sendAfterPersist.map((message) => known.hearMessage(message));
+    const persist = outcome.persist.map((write) => known.decodeWrite(write));
+    const sendNow = outcome.sendNow.map((message) => known.decodeMessage(message));
+    const sendAfterPersist = outcome.sendAfterPersist.map((message) => known.decodeMessage(message));
     forgetCompacted(persist, known);
     return { outcome: { ...outcome, persist, sendNow, sendAfterPersist }, patch };
   });
 }
 
 /** Drops the entries covered by a new snapshot from `known`, since messages will soon stop carrying them. */
-function forgetCompacted(writes: readonly Pick<ToldWrite, 'snapshot'>[], known: KnownEntries): void {
-  for (const { snapshot } of writes) if (snapshot !== null) known.forget(snapshot.lastIncludedIndex);
+function forgetCompacted(writes: readonly Pick<EncodedWrite, 'snapshot'>[], known: EntryCodec): void {
+  for (const { snapshot } of writes) if (snapshot !== null) known.dropThrough(snapshot.lastIncludedIndex);
 }

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
-import { defaultOptions } from '../../trace/run.ts';
+import { defaultRaftOptions } from '../../trace/run.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { ProcessLost } from '../host.ts';
 import { createNodeProcess } from './nodeProcess.ts';
@@ -39,7 +39,7 @@ class StandIn {
 
 const start = (id: string): NodeStartParams => ({
   id,
-  options: defaultOptions,
+  options: defaultRaftOptions,
   config: { voters: ['S1'], votersOutgoing: [], learners: [] },
   disk: { currentTerm: 0, votedFor: null, log: { entries: [], snapshotIndex: 0, snapshotTerm: 0 }, snapshot: null },
   commitIndex: 0,

@@ -9,7 +9,7 @@ import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { KnownEntries } from '../../trace/knownEntries.ts';
+import { EntryCodec } from '../../trace/knownEntries.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from '../host.ts';
 import { applyPatch } from './memoryPatch.ts';
@@ -32,7 +32,7 @@ interface WorkerProcess {
   readonly worker: Worker;
   readonly port: MessagePort;
   /** The log entries that have already crossed the port. */
-  readonly known: KnownEntries;
+  readonly known: EntryCodec;
   /** The call that is waiting for a response, or null. */
   waiting: { resolve: (response: NodeWorkerResponse) => void; reject: (failure: NodeFailure) => void } | null;
   mirror: RaftNode | null;
@@ -144,7 +144,7 @@ export class WorkerHost implements NodeHost {
     const response = await this.#send(id, process, request);
     assert(typeof response !== 'string', `${id} was asked to come up and says something else`);
     process.mirror = response.memory;
-    process.known.begin(response.memory.log.entries);
+    process.known.reset(response.memory.log.entries);
     return response.memory;
   }
 
@@ -154,7 +154,7 @@ export class WorkerHost implements NodeHost {
     const process: WorkerProcess = {
       worker,
       port,
-      known: new KnownEntries(),
+      known: new EntryCodec(),
       waiting: null,
       mirror: null,
       pending: [],

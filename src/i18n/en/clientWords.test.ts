@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientRequest } from '../../raft/types.ts';
-import type { RequestFate, RequestRecord } from '../../trace/event.ts';
+import type { RequestState, RequestRecord } from '../../trace/event.ts';
 import { clientWords } from './clientWords.ts';
 
-function request(is: Partial<RequestFate> = {}, asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } }): RequestRecord {
+function request(is: Partial<RequestState> = {}, asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } }): RequestRecord {
   return {
     ...asks,
     id: 7,

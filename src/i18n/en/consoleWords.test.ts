@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { envelopeOf, preVoteReply, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
+import { testEnvelope, preVoteReply, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
 import {
   MAX_CONSOLE_LINES,
   type ConsoleLine,
@@ -88,8 +88,8 @@ describe('a console of the whole of Raft', () => {
     expect(line([note('preVoteStarted', 'preVote', { term: 4, proposedTerm: 5, timeoutMs: 200 })])).toEqual([
       'Election timeout: pre-vote for term 5, still in term 4',
     ]);
-    expect(line([started], { message: envelopeOf(preVoteReply({ to: 'S2' })) })).toEqual(['Pre-vote won: candidate for term 5']);
-    expect(line([started], { message: envelopeOf(timeoutNow()) })).toEqual(['Told to take over: candidate for term 5']);
+    expect(line([started], { message: testEnvelope(preVoteReply({ to: 'S2' })) })).toEqual(['Pre-vote won: candidate for term 5']);
+    expect(line([started], { message: testEnvelope(timeoutNow()) })).toEqual(['Told to take over: candidate for term 5']);
   });
 
   it('says that nobody leads any more when a leader heard no majority, or was removed', () => {

@@ -16,7 +16,7 @@ import {
   type NodeStatePart,
   type StepAspect,
 } from '../../fuzzer/huntFind.ts';
-import { noteOnTop } from '../../trace/reasonRanks.ts';
+import { mainNoteOf } from '../../trace/reasonRanks.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { plainText, say, type TextArgument, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { describeEventBriefly, describeNote } from './happened/happened.ts';
@@ -163,7 +163,7 @@ function moment(
   { event, divergence }: KeyMoment,
 ): { readonly title: RichText; readonly detail: RichText } {
   // For a manually triggered step, describe what the node did instead of the command that triggered it.
-  const note = event.kind === 'command' ? noteOnTop(event) : null;
+  const note = event.kind === 'command' ? mainNoteOf(event) : null;
   const title = say`${note === null ? describeEventBriefly(event) : describeNote(event, note).brief}.`;
   if (divergence !== null) return { title, detail: divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence) };
   return { title, detail: event.id === last ? describeFailure(harm) : [] };

@@ -5,7 +5,7 @@ import {
   appendEntriesReply,
   installSnapshot,
   installSnapshotReply,
-  noOps,
+  noOpEntries,
   preVote,
   preVoteReply,
   requestVote,
@@ -17,13 +17,13 @@ const values = (message: Parameters<typeof messageFields>[0]) => messageFields(m
 
 describe('a message', () => {
   it('has a heading and a noun', () => {
-    const entries = appendEntries({ entries: noOps(16, 18, 2) });
+    const entries = appendEntries({ entries: noOpEntries(16, 18, 2) });
     const cases = [
       [requestVote(), 'RequestVote', 'vote request'],
       [requestVoteReply(), 'RequestVote reply: granted', 'vote'],
       [requestVoteReply({ voteGranted: false }), 'RequestVote reply: refused', 'refusal of a vote'],
       [appendEntries(), 'AppendEntries: heartbeat', 'heartbeat'],
-      [appendEntries({ entries: noOps(16, 16, 2) }), 'AppendEntries: 1 entry', 'AppendEntries 16'],
+      [appendEntries({ entries: noOpEntries(16, 16, 2) }), 'AppendEntries: 1 entry', 'AppendEntries 16'],
       [entries, 'AppendEntries: 3 entries', 'AppendEntries 16–18'],
       [appendEntriesReply(), 'AppendEntries reply: refused', 'refusal'],
       [appendEntriesReply({ success: true }), 'AppendEntries reply: accepted', 'acknowledgement'],

@@ -4,12 +4,12 @@ import { formatWithCommas } from '../../base/numberText.ts';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refused.ts';
-import type { Setting } from '../../trace/command.ts';
-import type { Grain } from '../../trace/grain.ts';
+import type { SettingName } from '../../trace/command.ts';
+import type { StepUnit } from '../../trace/grain.ts';
 import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { capitalize, entry, node, formatTimelinePosition, nodeCommaList, term } from './nouns.ts';
 
-const settings: Record<Setting, string> = {
+const settings: Record<SettingName, string> = {
   delay: 'a delay',
   pauses: 'the time of pauses',
   busy: 'the share of other programs',
@@ -35,7 +35,7 @@ const features = {
 const parts = { key: 'key', value: 'value', expectedValue: 'expected value', newValue: 'new value' };
 
 /** The start of the message for a step forward that found nothing, for each step unit. */
-const noneAhead: Record<Grain, string> = {
+const noneAhead: Record<StepUnit, string> = {
   auto: 'Nothing happens',
   event: 'Nothing happens',
   decision: 'Nothing is decided',

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import { clusterOptionTable } from '../../session/facts/optionBook.ts';
-import { defaultOptions } from '../../trace/run.ts';
+import { defaultRaftOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { memberWords, optionWords } from './runWords.ts';
 
@@ -42,7 +42,7 @@ test('each option is told in a sentence or two', () => {
 });
 
 test('values are told as a reader says them', () => {
-  const changed = { ...defaultOptions, membership: 'single', maxInflightAppends: 4 } as const;
+  const changed = { ...defaultRaftOptions, membership: 'single', maxInflightAppends: 4 } as const;
   const told = Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, optionWords.value(entry, changed)]));
   expect(told).toMatchObject({
     preVote: 'off',
@@ -54,6 +54,6 @@ test('values are told as a reader says them', () => {
     hashicorpTimers: 'off',
   });
   const threshold = clusterOptionTable.find(({ key }) => key === 'snapshotThreshold');
-  const every = (entries: number) => threshold && optionWords.value(threshold, { ...defaultOptions, snapshotThreshold: entries });
+  const every = (entries: number) => threshold && optionWords.value(threshold, { ...defaultRaftOptions, snapshotThreshold: entries });
   expect([every(8), every(1)]).toEqual(['8 entries', '1 entry']);
 });

@@ -6,7 +6,7 @@ import { explainEntry } from '../../session/facts/why/whyEntry.ts';
 import { questionKeyOf, explainNode } from '../../session/facts/why/whyNode.ts';
 import { suggestQuestion, suggestActions } from '../../session/facts/yourTurn.ts';
 import { sweep } from '../../testing/sweep.ts';
-import { defaultDisk, defaultNetwork, defaultOptions, freshCluster } from '../../trace/run.ts';
+import { defaultDisk, defaultNetwork, defaultRaftOptions, freshCluster } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { buildHeadline } from './headline.ts';
 import { dictWords, suggestionWords } from './sideWords.ts';
@@ -61,7 +61,7 @@ class Reader {
 
   get words(): string {
     const { frame } = this.page.state;
-    const { title, detail } = buildHeadline(headlineFacts(frame, defaultOptions), null, false, lastWriteStatus(frame));
+    const { title, detail } = buildHeadline(headlineFacts(frame, defaultRaftOptions), null, false, lastWriteStatus(frame));
     const question = suggestQuestion(frame);
     return spaced(
       [...title.map(({ text }) => plainText(text)), plainText(detail), question === null ? '' : suggestionWords.question(question)].join(

@@ -1,6 +1,6 @@
 /** Defines the error and warning messages for user code. Each message says what happened, and then how to fix it. */
 import { formatWithCommas } from '../../base/numberText.ts';
-import type { CodeSlip, SyntaxProblem, WantedValue } from '../../trace/code.ts';
+import type { Diagnostic, SyntaxProblem, ExpectedValueKind } from '../../trace/code.ts';
 
 const didYouMean = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);
 const stderrSuffix = (says: string): string => (says === '' ? '' : ` On standard error it said:\n${says}`);
@@ -25,7 +25,7 @@ const syntax: Readonly<Record<SyntaxProblem, (token: string) => string>> = {
   misplaced: (token) => `This ${token} can’t stand here. Check the braces above it.`,
 };
 
-const wanted: Readonly<Record<WantedValue, string>> = {
+const wanted: Readonly<Record<ExpectedValueKind, string>> = {
   whole: 'a whole number, 0 or more',
   boolean: 'true or false',
   node: 'a node’s name, or null',
@@ -53,7 +53,7 @@ const fieldExamples: Readonly<Record<string, string>> = {
   snapshot: 'snapshot: null',
 };
 
-const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { readonly kind: Kind }) => string } = {
+const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { readonly kind: Kind }) => string } = {
   syntax: ({ problem, token }) => syntax[problem](token),
   tooLarge: ({ length, most }) =>
     `This text has ${formatWithCommas(length)} characters, and at most ${formatWithCommas(most)} can run. A whole Raft needs about 7,000. Is it the right file?`,
@@ -145,6 +145,6 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
 };
 
 /** Returns the message for a diagnostic. It has no line number, because the caller decides where to show that. */
-export function formatDiagnostic(slip: CodeSlip): string {
-  return (sentences[slip.kind] as (slip: CodeSlip) => string)(slip);
+export function formatDiagnostic(slip: Diagnostic): string {
+  return (sentences[slip.kind] as (slip: Diagnostic) => string)(slip);
 }

@@ -7,7 +7,7 @@ import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from '../../se
 import type { RequestRecord } from '../../trace/event.ts';
 import {
   appendEntries,
-  envelopeOf,
+  testEnvelope,
   installSnapshot,
   installSnapshotReply,
   preVote,
@@ -126,11 +126,11 @@ describe('a message', () => {
 
   it('is said aloud', () => {
     const one = appendEntries({ entries: entries.slice(1), from: 'S5', to: 'S1' });
-    expect(stageWords.message.spoken(envelopeOf(one, { deliverAt: 24 }), 10)).toBe('AppendEntries S5 to S1, 1 entry, arrives in 14 ms');
-    expect(stageWords.message.spoken(envelopeOf(refusal, { deliverAt: null }), 10)).toBe(
+    expect(stageWords.message.spoken(testEnvelope(one, { deliverAt: 24 }), 10)).toBe('AppendEntries S5 to S1, 1 entry, arrives in 14 ms');
+    expect(stageWords.message.spoken(testEnvelope(refusal, { deliverAt: null }), 10)).toBe(
       'AppendEntries reply S2 to S3, refused, waits to be delivered',
     );
-    const spoken = (message: Message) => stageWords.message.spoken(envelopeOf(message), null);
+    const spoken = (message: Message) => stageWords.message.spoken(testEnvelope(message), null);
     expect(spoken(one)).toBe('AppendEntries S5 to S1, 1 entry');
     expect(spoken(preVoteReply({ voteGranted: false }))).toBe('PreVote reply S2 to S5, would not vote');
     expect(spoken(installSnapshot())).toBe('InstallSnapshot S3 to S2, through 12, characters 1–8, the last');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { envelopeOf, requestVote, traceEvent } from '../../trace/event.testkit.ts';
+import { testEnvelope, requestVote, traceEvent } from '../../trace/event.testkit.ts';
 import type { NodeChange } from '../../session/contract/foresight.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
@@ -11,8 +11,8 @@ import type { CommandMark, Timeline } from '../../session/facts/timeline/timelin
 import { summarizeTimeline, tooltipFacts } from '../../session/facts/timeline/timelineCauses.ts';
 import { timelineWords as words } from './timelineWords.ts';
 
-const cut = envelopeOf(requestVote(), { id: 4, sentAt: 120, deliverAt: 140, lost: 'cut' });
-const late = envelopeOf(requestVote(), { id: 5, sentAt: 120, deliverAt: 140 });
+const cut = testEnvelope(requestVote(), { id: 4, sentAt: 120, deliverAt: 140, lost: 'cut' });
+const late = testEnvelope(requestVote(), { id: 5, sentAt: 120, deliverAt: 140 });
 const events: readonly TraceEvent[] = [
   traceEvent({
     id: 1,

@@ -2,12 +2,12 @@
 import { formatMsAsSeconds, roundToSignificantDigits } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
-import type { Grain } from '../../trace/grain.ts';
+import type { StepUnit } from '../../trace/grain.ts';
 import { describeRunCommand } from './commandWords.ts';
 
 export const playbackWords = {
-  previous: (unit: Grain) => (unit === 'auto' ? 'Step back' : `Previous ${unit}`),
-  next: (unit: Grain) => (unit === 'auto' ? 'Step forward' : `Next ${unit}`),
+  previous: (unit: StepUnit) => (unit === 'auto' ? 'Step back' : `Previous ${unit}`),
+  next: (unit: StepUnit) => (unit === 'auto' ? 'Step forward' : `Next ${unit}`),
   atStart: 'This is the beginning of the run',
   play: 'Play',
   pause: 'Pause',
@@ -25,7 +25,7 @@ export const playbackWords = {
   grain: {
     label: 'step by',
     title: 'How far a step goes (, finer . coarser)',
-    by: (unit: Grain) => (unit === 'auto' ? 'auto step' : `by ${unit}`),
+    by: (unit: StepUnit) => (unit === 'auto' ? 'auto step' : `by ${unit}`),
     names: {
       auto: 'auto',
       event: 'event',
@@ -34,7 +34,7 @@ export const playbackWords = {
       election: 'election',
       term: 'term',
       violation: 'violation',
-    } satisfies Record<Grain, string>,
+    } satisfies Record<StepUnit, string>,
     titles: {
       auto: 'A step goes to the next decision if it comes soon, or else to the next message that arrives',
       event: 'A step goes to the next event, whatever it is',
@@ -43,9 +43,9 @@ export const playbackWords = {
       election: 'A step goes to the next election that a node wins',
       term: 'A step goes to where the next term begins',
       violation: 'A step goes to the next property that breaks',
-    } satisfies Record<Grain, string>,
+    } satisfies Record<StepUnit, string>,
     /** Shown when a step finds no such event ahead, because the cluster is healthy. */
-    noneAhead: (unit: Grain, leader: NodeId) =>
+    noneAhead: (unit: StepUnit, leader: NodeId) =>
       unit === 'commit'
         ? `No commit ahead: ${leader} is waiting for the next write.`
         : `No ${unit === 'term' ? 'new term' : unit} ahead: ${leader} leads, and everyone hears it.`,

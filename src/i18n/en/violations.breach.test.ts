@@ -5,13 +5,13 @@ import { runScenarioResumable } from '../../scenarios/runner.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import type { Breach } from '../../trace/verdict.ts';
+import type { ViolationDetail } from '../../trace/verdict.ts';
 import { plainText } from '../text.ts';
 import { explainViolation } from './violations.ts';
 
 const set = (index: number, term: number, value: string) => ({ index, term, command: { set: ['x', value] } }) as const;
 
-test.each<[Breach, string]>([
+test.each<[ViolationDetail, string]>([
   [
     { kind: 'commitsOther', node: 'S1', entry: set(1, 1, '1'), other: 'S3', otherEntry: set(1, 2, '2'), commitTerm: 2 },
     'Entry 1 is x=1 on S1 and x=2 on S3, and both have committed it.',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Breach } from '../../trace/verdict.ts';
+import type { ViolationDetail } from '../../trace/verdict.ts';
 import { plainText } from '../text.ts';
 import { describeViolation } from './violations.ts';
 
-test.each<[Breach, string]>([
+test.each<[ViolationDetail, string]>([
   [
     { kind: 'voteNotDurable', node: 'S2', did: 'grants', peer: 'S5', term: 4, disk: { term: 0, votedFor: null } },
     'S2 granted S5 its vote in term 4, but its disk holds term 0 and no vote.',

@@ -6,12 +6,21 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Command, Configuration, DictCommand, DictValue, Entry, NodeId } from '../../raft/types.ts';
-import type { AskedOperation, Ballot, Breach, DiskLack, KeyState, NoOrder, ValueMark, VoteShown } from '../../trace/verdict.ts';
+import type {
+  OperationWithOrigin,
+  TermAndVote,
+  ViolationDetail,
+  DiskShortfall,
+  KeyState,
+  LinearizabilityEvidence,
+  ValueSummary,
+  VoteEvidenceSource,
+} from '../../trace/verdict.ts';
 import { joinTexts, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
 import { entry, node, nodes, nodeCommaList, term } from './nouns.ts';
 
-const sentences: SentenceTable<Breach> = {
+const sentences: SentenceTable<ViolationDetail> = {
   leadsWithoutOwnVote: (of) =>
     say`${node(of.node)} leads ${term(of.term)}, but its vote in that term is for ${of.votedFor === null ? 'nobody' : node(of.votedFor)}, not for ${node(of.node)}.`,
   electedWithoutQuorum: (of) =>
@@ -119,11 +128,16 @@ const sentences: SentenceTable<Breach> = {
 };
 
 /** Describes a violation exactly, with entries and data as JSON. Scenario files can compare this text in `expect`. */
-export function describeViolation(of: Breach): RichText {
+export function describeViolation(of: ViolationDetail): RichText {
   return sentenceFor(sentences, of);
 }
 
-const shown: Record<VoteShown, string> = { memory: 'in memory', disk: 'on its disk', reply: 'in its reply', request: 'in its request' };
+const shown: Record<VoteEvidenceSource, string> = {
+  memory: 'in memory',
+  disk: 'on its disk',
+  reply: 'in its reply',
+  request: 'in its request',
+};
 
 /** Says where an entry was first seen: `in S2’s` log, or `there before` if it was in the same log. */
 function elsewhere(of: { readonly node: NodeId; readonly other: NodeId }): RichText {
@@ -141,7 +155,7 @@ function members({ voters, votersOutgoing }: Pick<Configuration, 'voters' | 'vot
 }
 
 /** Formats a term and a vote: `term 3 and a vote for S1`. */
-function ballot({ term: its, votedFor }: Ballot): RichText {
+function ballot({ term: its, votedFor }: TermAndVote): RichText {
   return say`${term(its)} and ${votedFor === null ? 'no vote' : say`a vote for ${node(votedFor)}`}`;
 }
 
@@ -172,7 +186,7 @@ function shortfall(voters: readonly NodeId[], called: string, holders: readonly 
   return say`of ${voters.length} ${called} ${only}${held.length} (${held.length === 0 ? 'none' : nodeCommaList(held)}) hold it on disk and ${needed} are needed`;
 }
 
-function describeDiskLack(disk: DiskLack, entries: 'entries' | 'them'): RichText {
+function describeDiskLack(disk: DiskShortfall, entries: 'entries' | 'them'): RichText {
   switch (disk.is) {
     case 'earlier':
       return say`its disk is still in ${term(disk.term)}`;
@@ -189,7 +203,7 @@ function json(value: DictValue | null): string {
   return JSON.stringify(value);
 }
 
-function formatValueMark(value: ValueMark | null): string {
+function formatValueMark(value: ValueSummary | null): string {
   if (value === null || typeof value === 'string') return json(value);
   return `a list of ${value.length} that ends with ${JSON.stringify(value.last)}`;
 }
@@ -198,7 +212,7 @@ function formatValueMark(value: ValueMark | null): string {
  * Describes a linearizability violation: the result that no order explains, the values that the key could have had, and the
  * concurrent operations.
  */
-function describeNonLinearizable({ key, operation, answer, operations, states, open }: NoOrder): RichText {
+function describeNonLinearizable({ key, operation, answer, operations, states, open }: LinearizabilityEvidence): RichText {
   const prefix = operations === 1 ? `the only operation on ${key}` : `the first ${operations} operations on ${key}`;
   const meanwhile = open.length === 0 ? '' : say`, even with ${listFew(open.map(describeOperation), 'and')} still open`;
   if (answer === null) {
@@ -210,12 +224,12 @@ function describeNonLinearizable({ key, operation, answer, operations, states, o
 }
 
 /** Formats an operation and its origin: `set “7” (request 3 to S1)`. */
-function describeOperation({ call, by }: AskedOperation): RichText {
+function describeOperation({ call, by }: OperationWithOrigin): RichText {
   const who = 'request' in by ? say`request ${by.request} to ${node(by.to)}` : say`${entry(by.entry)} of ${term(by.term)}`;
   return say`${formatCall(call)} (${who})`;
 }
 
-function formatCall(call: AskedOperation['call']): string {
+function formatCall(call: OperationWithOrigin['call']): string {
   if ('read' in call) return 'read';
   if ('set' in call) return `set ${quoted(call.set[1])}`;
   if ('delete' in call) return 'delete';
@@ -253,7 +267,7 @@ function quoted(text: string): string {
 // Explains a violation in plain words for the page, showing entries and data as `x=1` instead of JSON. Falls back to
 // `describeViolation` for the kinds that have no plainer wording.
 
-export function explainViolation(of: Breach): RichText {
+export function explainViolation(of: ViolationDetail): RichText {
   switch (of.kind) {
     case 'commitsOther':
     case 'appliesOther':
@@ -304,7 +318,7 @@ function held(value: DictValue | null | undefined): string {
   return typeof value === 'string' ? value : `the list ${value.join(', ')}`;
 }
 
-function wanted(mark: Extract<Breach, { kind: 'otherEffect' }>['wanted']): string {
+function wanted(mark: Extract<ViolationDetail, { kind: 'otherEffect' }>['wanted']): string {
   if (mark === null || typeof mark === 'string') return held(mark);
   return `a list of ${mark.length} that ends with ${mark.last ?? 'nothing'}`;
 }

@@ -5,13 +5,13 @@ import { bugNames } from '../../bugs/registry.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import { CLIENTS_MAX } from '../../trace/inputLimits.ts';
 import {
-  type ChapterText,
+  type ParsedChapter,
   type NextRun,
   SCENARIO_VERSION,
   type StoryDocument,
   type StoryLevel,
   type StoryPointer,
-  type StoryText,
+  type ParsedStory,
   type Until,
 } from '../../trace/scenario.ts';
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
@@ -129,14 +129,14 @@ const CHAPTERS_MAX = 26;
 /** The same range of playback speeds as on the page. */
 const SPEED = { low: 0.001, high: 100 };
 
-function readStory(fields: DocumentFields, context: StoryContext): StoryText {
+function readStory(fields: DocumentFields, context: StoryContext): ParsedStory {
   const chapters = readOptional(fields.at('chapters'), [], (at) => readList(at, 'a list of chapters', CHAPTERS_MAX));
   return {
     cites: readOptional(fields.at('cites'), [], (at) => readList(at, 'a list of sections')).map(readCitation),
     level: readOptional<StoryLevel | null>(fields.at('level'), null, readLevel),
     speed: readOptional<number | null>(fields.at('speed'), null, (at) => readNumber(at, 'virtual seconds a second', SPEED)),
     chapters: readChapters(chapters, context),
-    ending: readOptional<StoryText['ending']>(fields.at('ending'), null, (at) => readEnding(at, context)),
+    ending: readOptional<ParsedStory['ending']>(fields.at('ending'), null, (at) => readEnding(at, context)),
   };
 }
 
@@ -155,8 +155,8 @@ function readLevel(input: DocumentValue): StoryLevel {
   return readInteger(input, 'a level', { low: 1, high: 3 }) as StoryLevel;
 }
 
-function readChapters(inputs: readonly DocumentValue[], context: StoryContext): ChapterText[] {
-  const chapters: ChapterText[] = [];
+function readChapters(inputs: readonly DocumentValue[], context: StoryContext): ParsedChapter[] {
+  const chapters: ParsedChapter[] = [];
   for (const [i, input] of inputs.entries()) {
     const fields = readFields(input, ['name', 'until', 'text', 'look'], 'a chapter (an object)');
     const until = readUntil(fields.at('until'), context, i === inputs.length - 1);
@@ -181,7 +181,7 @@ function readUntil(input: DocumentValue, { steps }: StoryContext, last: boolean)
 }
 
 /** Checks that a chapter ends after all earlier ones. An end given as a step can't be compared with one given as a time. */
-function checkOrder(input: DocumentValue, until: Until | null, before: readonly ChapterText[]): void {
+function checkOrder(input: DocumentValue, until: Until | null, before: readonly ParsedChapter[]): void {
   for (const { until: earlier } of before) {
     if (until === null || earlier === null) continue;
     if ('step' in until && 'step' in earlier && until.step <= earlier.step)
@@ -216,7 +216,7 @@ export function readStoryPointer(input: DocumentValue, { ids }: Pick<StoryContex
   return link[0] === link[1] ? rejectValue(to, 'another node than the first') : { text, link };
 }
 
-function readEnding(input: DocumentValue, { bugs }: StoryContext): StoryText['ending'] {
+function readEnding(input: DocumentValue, { bugs }: StoryContext): ParsedStory['ending'] {
   const fields = readFields(input, ['saw', 'try'], 'an ending (an object)');
   return {
     saw: readOptional<string | null>(fields.at('saw'), null, (at) => readNonBlankText(at, 'a sentence', SENTENCE_MAX)),

@@ -10,7 +10,7 @@ import type { ClientSettings } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand, Slowness, TimerKind } from '../../trace/command.ts';
 import { CRASH_REASON_MAX, NODE_ID_MAX, NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import type { ActionName, Companion, Json, NodeState, ScenarioState } from '../../trace/scenario.ts';
+import type { StepActionName, StepOptionKey, Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
 import type { MessageAction, ScenarioAction, ScenarioStep } from '../decodedScenario.ts';
 import { defaultClientV1 } from '../defaults1.ts';
 import { readSourceCode } from './readSetup.ts';
@@ -95,7 +95,7 @@ const STATE_KEYS = listUnionMembers<keyof ScenarioState>({
   core: true,
   traceHash: true,
 });
-const NODE_KEYS = listUnionMembers<keyof NodeState>({
+const NODE_KEYS = listUnionMembers<keyof ScenarioNodeState>({
   up: true,
   role: true,
   term: true,
@@ -315,7 +315,7 @@ const onMessages =
   };
 
 /** The decoder for each action in the scenario format. */
-const ACTIONS: Readonly<Record<ActionName, Decoder>> = {
+const ACTIONS: Readonly<Record<StepActionName, Decoder>> = {
   campaign: onNode('campaign'),
   heartbeat: onNode('heartbeat'),
   crash: (input, { ids }) => command(readCrash(input, ids)),
@@ -360,17 +360,17 @@ const ACTIONS: Readonly<Record<ActionName, Decoder>> = {
 };
 
 const ACTION_NAMES = Object.keys(ACTIONS);
-const isAction = (key: string): key is ActionName => ACTION_NAMES.includes(key);
+const isAction = (key: string): key is StepActionName => ACTION_NAMES.includes(key);
 
 /** The extra keys that a step may have next to its action, such as `until` next to `runEvents`. */
 const COMPANION_KEYS: {
-  readonly [Action in ActionName as [Companion<Action>] extends [never] ? never : Action]: readonly Companion<Action>[];
+  readonly [Action in StepActionName as [StepOptionKey<Action>] extends [never] ? never : Action]: readonly StepOptionKey<Action>[];
 } = {
-  advance: listUnionMembers<Companion<'advance'>>({ node: true, look: true }),
-  resume: listUnionMembers<Companion<'resume'>>({ inbox: true }),
-  runEvents: listUnionMembers<Companion<'runEvents'>>({ until: true }),
-  take: listUnionMembers<Companion<'take'>>({ nth: true }),
-  timer: listUnionMembers<Companion<'timer'>>({ which: true }),
+  advance: listUnionMembers<StepOptionKey<'advance'>>({ node: true, look: true }),
+  resume: listUnionMembers<StepOptionKey<'resume'>>({ inbox: true }),
+  runEvents: listUnionMembers<StepOptionKey<'runEvents'>>({ until: true }),
+  take: listUnionMembers<StepOptionKey<'take'>>({ nth: true }),
+  timer: listUnionMembers<StepOptionKey<'timer'>>({ which: true }),
 };
 
 /** Reads and validates one step of a scenario, and updates `context` for the next one. */

@@ -10,7 +10,7 @@ import {
   type StepDocument,
   type StoryDocument,
   type StoryMoment,
-  type ToldRun,
+  type ResolvedStory,
 } from '../../trace/scenario.ts';
 import type { ExportedRun } from './exportedRun.ts';
 import { setupToDocument, commandToStep } from './writeRun.ts';
@@ -32,7 +32,7 @@ interface RunPoint {
  * Returns a scenario document that reproduces a run, including its `story` if one is given. The run isn't simulated again: the
  * position of each command was recorded when it was given.
  */
-export function exportScenario(exported: ExportedRun, story: ToldRun | null = null): ScenarioDocument {
+export function exportScenario(exported: ExportedRun, story: ResolvedStory | null = null): ScenarioDocument {
   const { run, title } = exported;
   const points = pointsOf(exported);
   const exact = points.some(({ plain }) => !plain);
@@ -122,7 +122,7 @@ interface StepEnd extends StoryMoment {
   readonly step: number;
 }
 
-function storyDocument({ cites, level, speed, chapters, ending }: ToldRun, ends: readonly StepEnd[]): StoryDocument {
+function storyDocument({ cites, level, speed, chapters, ending }: ResolvedStory, ends: readonly StepEnd[]): StoryDocument {
   return {
     ...(cites.length === 0 ? {} : { cites }),
     ...(level === null ? {} : { level }),

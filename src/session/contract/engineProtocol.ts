@@ -14,12 +14,12 @@ import type { LogIndex, NodeId, RequestId } from '../../raft/types.ts';
 import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import type { Grain } from '../../trace/grain.ts';
-import { KnownEntries, type ToldEntries, type ToldMessage, type ToldWrite } from '../../trace/knownEntries.ts';
+import type { StepUnit } from '../../trace/grain.ts';
+import { EntryCodec, type EncodedEntries, type EncodedMessage, type EncodedWrite } from '../../trace/knownEntries.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { ToldRun } from '../../trace/scenario.ts';
-import type { TraceMarks } from '../../trace/traceMarks.ts';
+import type { ResolvedStory } from '../../trace/scenario.ts';
+import type { TraceChecksums } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Moment, PlayedRun, RefusedCommand } from './comparing.ts';
 import type { DryRunResult } from './foresight.ts';
@@ -42,7 +42,7 @@ export type EngineRequest =
   /** Advances by one event, or to the next event of `node`. */
   | { readonly op: 'step'; readonly node: NodeId | null }
   /** Moves to the next event that matches the step unit, or with `back` to the previous one. */
-  | { readonly op: 'stepTo'; readonly grain: Grain; readonly back: boolean }
+  | { readonly op: 'stepTo'; readonly grain: StepUnit; readonly back: boolean }
   | { readonly op: 'seekTime'; readonly time: VirtualMs }
   /**
    * Moves to just after an event (Infinity for the last one). With `time`, the clock also advances to that time, but not beyond
@@ -77,7 +77,7 @@ export type EngineRequest =
   /** Returns the whole current branch as a `PlayedRun`. */
   | { readonly op: 'played' }
   /** Exports the run up to the cursor as a scenario document, with `told` as its narration. */
-  | { readonly op: 'export'; readonly told: ToldRun | null }
+  | { readonly op: 'export'; readonly told: ResolvedStory | null }
   /** Exports the run up to the cursor as a manual-mode scenario. With `event`, only the steps that led to that event are included. */
   | { readonly op: 'schedule'; readonly event: EventId | null }
   /** Dry-runs each input against the displayed state, at virtual time `time`. */
@@ -144,7 +144,7 @@ export interface SavedRun {
 export interface SavedBranch extends BranchInfo {
   readonly commands: readonly RecordedCommand[];
   /** Hashes of the branch's events when it was saved, used to detect that a later version replays it differently. Absent if unknown. */
-  readonly marks?: TraceMarks;
+  readonly marks?: TraceChecksums;
 }
 
 /** The commands and trace hashes of each branch of a saved run. */
@@ -178,7 +178,7 @@ export interface EngineUpdate {
   /** Changes to the recorded commands of the current branch. */
   readonly commands?: CommandsDelta;
   /** Hashes of the current branch's events so far. */
-  readonly marks?: TraceMarks;
+  readonly marks?: TraceChecksums;
   /** Node processes that died for a reason outside the simulation, such as the browser closing a worker. */
   readonly lost?: readonly LostNodeProcess[];
   /** Present after a `remake` request: the plan and the resulting commands of each branch. */
@@ -191,13 +191,13 @@ export interface EngineUpdate {
  * An `Envelope` in the form in which it is sent to the page. Log entries that the page already has are not repeated; see
  * `EngineUpdateCodec`.
  */
-export type EncodedEnvelope = Omit<Envelope, 'message'> & { readonly message: ToldMessage };
+export type EncodedEnvelope = Omit<Envelope, 'message'> & { readonly message: EncodedMessage };
 export type EncodedEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
   readonly message: EncodedEnvelope | null;
   readonly sent: readonly EncodedEnvelope[];
-  readonly persist: readonly ToldWrite[];
+  readonly persist: readonly EncodedWrite[];
 };
-type EncodedLogDelta = Omit<NonNullable<NodeDelta['log']>, 'append'> & { readonly append: ToldEntries };
+type EncodedLogDelta = Omit<NonNullable<NodeDelta['log']>, 'append'> & { readonly append: EncodedEntries };
 export type EncodedNodeDelta = Omit<NodeDelta, 'log'> & { readonly log: EncodedLogDelta | null };
 
 /** An `EngineUpdate` in the form in which it is sent to the page, with known log entries left out. */
@@ -281,7 +281,7 @@ export interface EngineChannel {
  * effect, the page holds one object per entry, shared by all logs and messages.
  */
 export class EngineUpdateCodec {
-  readonly #known = new KnownEntries();
+  readonly #known = new EntryCodec();
   /** Each node's last known snapshot index, in cluster order. */
   #snapshotIndexes: LogIndex[] = [];
 
@@ -291,14 +291,14 @@ export class EngineUpdateCodec {
     const nodes = update.nodes.map((node): EncodedNodeDelta | null =>
       node === null || node.log === null
         ? (node as EncodedNodeDelta | null)
-        : { ...node, log: { ...node.log, append: known.tell(node.log.append) } },
+        : { ...node, log: { ...node.log, append: known.encode(node.log.append) } },
     );
-    const envelope = memoize((each: Envelope): EncodedEnvelope => ({ ...each, message: known.tellMessage(each.message) }));
+    const envelope = memoize((each: Envelope): EncodedEnvelope => ({ ...each, message: known.encodeMessage(each.message) }));
     const events = update.events?.events.map((event): EncodedEvent => ({
       ...event,
       message: event.message === null ? null : envelope(event.message),
       sent: event.sent.map(envelope),
-      persist: event.persist.map((write) => known.tellWrite(write)),
+      persist: event.persist.map((write) => known.encodeWrite(write)),
     }));
     const { inFlight, ...frame } = update.frame;
     const encoded = {
@@ -316,14 +316,14 @@ export class EngineUpdateCodec {
     const nodes = encoded.nodes.map((node): NodeDelta | null =>
       node === null || node.log === null
         ? (node as NodeDelta | null)
-        : { ...node, log: { ...node.log, append: known.hear(node.log.append) } },
+        : { ...node, log: { ...node.log, append: known.decode(node.log.append) } },
     );
-    const envelope = memoize((each: EncodedEnvelope): Envelope => ({ ...each, message: known.hearMessage(each.message) }));
+    const envelope = memoize((each: EncodedEnvelope): Envelope => ({ ...each, message: known.decodeMessage(each.message) }));
     const events = encoded.events?.events.map((event): TraceEvent => ({
       ...event,
       message: event.message === null ? null : envelope(event.message),
       sent: event.sent.map(envelope),
-      persist: event.persist.map((write) => known.hearWrite(write)),
+      persist: event.persist.map((write) => known.decodeWrite(write)),
     }));
     const { inFlight, ...frame } = encoded.frame;
     const update = {
@@ -339,7 +339,7 @@ export class EngineUpdateCodec {
   /** Forgets the entries that every node has compacted, because no message will carry them again. */
   #forgetCompacted({ nodes }: Pick<EngineUpdate, 'nodes'>): void {
     this.#snapshotIndexes = nodes.map((node, i) => node?.facts.snapshotIndex ?? this.#snapshotIndexes[i] ?? 0);
-    this.#known.forget(Math.min(...this.#snapshotIndexes));
+    this.#known.dropThrough(Math.min(...this.#snapshotIndexes));
   }
 }
 

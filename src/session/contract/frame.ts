@@ -7,8 +7,8 @@ import type { ClientActor } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
 import type { Envelope, ObservedNode, RequestRecord } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { Firings } from '../../trace/reasonRanks.ts';
-import type { StoryMoment, ToldRun } from '../../trace/scenario.ts';
+import type { RuleFirings } from '../../trace/reasonRanks.ts';
+import type { StoryMoment, ResolvedStory } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { RunMetrics, Moment } from './comparing.ts';
 import type { OperationsFrame } from './operations.ts';
@@ -169,7 +169,7 @@ export interface Frame {
   /** Counters from the start of the run up to the cursor. */
   readonly metrics: RunMetrics;
   /** The rules that have decided something, counted from the start of the run up to the cursor. */
-  readonly firings: Firings;
+  readonly firings: RuleFirings;
   /**
    * The highest term in which a leader has been elected up to the cursor; a leader of an earlier term has been replaced. If
    * absent, the current leaders' terms are used.
@@ -229,7 +229,7 @@ export interface ConfigChangeFrame extends Pick<PendingChange, 'request' | 'vote
 
 // The narration of a run: the text from its scenario document, and the moments of this run that the text refers to.
 
-export interface RunStory extends ToldRun {
+export interface RunStory extends ResolvedStory {
   readonly name: string | null;
   /** The first violation of each property that the run violates. */
   readonly violations: readonly Violation[];

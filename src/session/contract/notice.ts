@@ -5,7 +5,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { Parting } from '../../trace/traceMarks.ts';
+import type { TraceDivergence } from '../../trace/traceMarks.ts';
 import type { BranchInfo } from './frame.ts';
 import type { FailureReason, MemberActionBlocker, RefusalReason, RequestRefusal } from './refused.ts';
 
@@ -78,7 +78,7 @@ export type StorageNoticeFact =
   | { readonly kind: 'backIn'; readonly title: string | null }
   | { readonly kind: 'keptNotOpened'; readonly reason: FailureReason }
   /** The saved run replays differently from how it ran in the version that saved it. */
-  | ({ readonly kind: 'playsDifferently' } & Parting)
+  | ({ readonly kind: 'playsDifferently' } & TraceDivergence)
   /** Runs cannot be saved, because browser storage is unavailable (`noPlace`) or full. */
   | { readonly kind: 'notKept'; readonly why: 'noPlace' | 'full' }
   /** These saved runs were dropped for lack of space. */

@@ -5,7 +5,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../raft/types.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import type { Grain } from '../../trace/grain.ts';
+import type { StepUnit } from '../../trace/grain.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from './engineProtocol.ts';
 import type { Cluster } from './cluster.ts';
@@ -56,11 +56,11 @@ export interface Page {
    * Pauses and moves to the next event that matches the step unit, simulating further if necessary. Resolves to false and shows a
    * notice if there is none.
    */
-  stepTo(unit: Grain): Promise<boolean>;
+  stepTo(unit: StepUnit): Promise<boolean>;
   /** Pauses and simulates up to this virtual time as fast as possible. Resolves to whether it got there. */
   playTo(time: VirtualMs): Promise<boolean>;
   /** Pauses and moves back to the previous event that matches the step unit, or to the start of the run. */
-  stepBackTo(unit: Grain): void;
+  stepBackTo(unit: StepUnit): void;
   /** Jumps to the time of the next event. Playback, if running, continues from there. */
   skipWait(): void;
   /** Moves the cursor to `time`, after all events up to that time. It does not go beyond the part that has been simulated. */

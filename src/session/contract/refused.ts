@@ -3,7 +3,7 @@ import type { Message } from '../../raft/messages.ts';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
-import type { Grain } from '../../trace/grain.ts';
+import type { StepUnit } from '../../trace/grain.ts';
 import type { CommandRefusal, RunLimit } from '../../trace/command.ts';
 
 /** Why the engine or the page refused a request. A refused request changes nothing. */
@@ -23,7 +23,7 @@ export type RefusalReason =
   /** No further event will happen without a command. */
   | { readonly kind: 'atRest' }
   /** No event matches the step unit before `until` or, if that is null, before the run has no more events. */
-  | { readonly kind: 'noneAhead'; readonly grain: Grain; readonly until: VirtualMs | null }
+  | { readonly kind: 'noneAhead'; readonly grain: StepUnit; readonly until: VirtualMs | null }
   | { readonly kind: 'unknownBranch'; readonly branch: number }
   | { readonly kind: 'notYet'; readonly event: EventId }
   /** The run has too many events to be exported as a manual-mode scenario. `most` is the limit. */

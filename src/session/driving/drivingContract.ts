@@ -4,11 +4,11 @@
  */
 import type { NodeId, ReadMode, Term } from '../../raft/types.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { NodeState, ScenarioDocument, ScenarioState, StepDocument } from '../../trace/scenario.ts';
+import type { ScenarioNodeState, ScenarioDocument, ScenarioState, StepDocument } from '../../trace/scenario.ts';
 import type { HandlerRun } from '../contract/pageCode.ts';
 
 /** A node's state as the automation API reports it, using the field names of the scenario format. */
-export interface DriverNodeState extends Omit<NodeState, 'sessions'> {
+export interface DriverNodeState extends Omit<ScenarioNodeState, 'sessions'> {
   /** True if the process is alive but handles nothing until it is resumed. */
   readonly paused: boolean;
 }

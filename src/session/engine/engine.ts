@@ -19,7 +19,7 @@ import type { NodeId } from '../../raft/types.ts';
 import { captureRunForExport, type ExportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
-import type { Grain } from '../../trace/grain.ts';
+import type { StepUnit } from '../../trace/grain.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -151,7 +151,7 @@ export class Engine {
    * Advances to the next event that matches the step unit, playing beyond the recorded events if necessary.
    * @throws RequestRefusedError if there is no such event within the search limit
    */
-  async stepTo(stepUnit: Grain): Promise<EngineUpdate> {
+  async stepTo(stepUnit: StepUnit): Promise<EngineUpdate> {
     const { simulation, checker } = this.#current;
     const { commands, endEvents } = this.#run.history;
     const last = Math.max(endEvents, simulation.eventCount + MAX_STEP_EVENTS);
@@ -167,7 +167,7 @@ export class Engine {
   }
 
   /** Goes back to the previous event that matches the step unit, or to the start if there is none. */
-  async stepBackTo(stepUnit: Grain): Promise<EngineUpdate> {
+  async stepBackTo(stepUnit: StepUnit): Promise<EngineUpdate> {
     const event = await this.work.runToEnd(findPreviousEvent(this.#run.history, stepUnit, this.#current.simulation));
     return this.seekEvent(event ?? 0);
   }

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import { type Grain, interestOf } from '../../trace/grain.ts';
+import { type StepUnit, significanceOf } from '../../trace/grain.ts';
 import { RequestRefusedError } from './longWork.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
@@ -16,12 +16,12 @@ beforeEach(async () => {
 const at = (): number => page.state.frame.eventCount;
 const notes = (): string[] => page.state.events.find(({ id }) => id === at())?.notes.map(({ what }) => what) ?? [];
 
-async function on(grain: Grain): Promise<number> {
+async function on(grain: StepUnit): Promise<number> {
   page.applyUpdate(await page.engine.stepTo(grain));
   return at();
 }
 
-async function back(grain: Grain): Promise<number> {
+async function back(grain: StepUnit): Promise<number> {
   page.applyUpdate(await page.engine.stepBackTo(grain));
   return at();
 }
@@ -68,7 +68,7 @@ it('a violation is found ahead and behind', async () => {
 it('auto goes from decision to decision through an election', async () => {
   const stops: number[] = [];
   while (!notes().includes('commitAdvanced')) stops.push(await on('auto'));
-  expect(stops).toEqual(page.state.events.filter((event) => interestOf(event) === 'decision').map(({ id }) => id));
+  expect(stops).toEqual(page.state.events.filter((event) => significanceOf(event) === 'decision').map(({ id }) => id));
   for (const stop of [0, ...stops].toReversed().slice(1)) expect(await back('auto')).toBe(stop);
 });
 

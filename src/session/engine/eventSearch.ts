@@ -10,7 +10,14 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { autoStop, type Grain, interestOf, NEAR_HEARTBEATS, stopsAt, termBegun } from '../../trace/grain.ts';
+import {
+  pickAutoStepStop,
+  type StepUnit,
+  significanceOf,
+  AUTO_STEP_RANGE_HEARTBEATS,
+  stepStopsAt,
+  startedElectionTerm,
+} from '../../trace/grain.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { BranchHistory } from './history.ts';
@@ -36,7 +43,7 @@ export interface EventSearchResult {
 export function* findNextEvent(
   from: SearchStart,
   commands: readonly RecordedCommand[],
-  stepUnit: Grain,
+  stepUnit: StepUnit,
   last: EventId,
 ): Resumable<WorkProgress, EventSearchResult> {
   if (stepUnit !== 'auto') return yield* scanEvents(from, commands, stepUnit, last, true);
@@ -46,17 +53,17 @@ export function* findNextEvent(
   let done = false;
   copy.simulation.onEvent((event) => {
     if (event.time <= horizon || near.length === 0) near.push(event);
-    done = event.time > horizon || interestOf(event) === 'decision';
+    done = event.time > horizon || significanceOf(event) === 'decision';
   });
   const until = yield* simulateUntil(copy, last, () => done);
-  return { event: autoStop(near)?.id ?? null, until };
+  return { event: pickAutoStepStop(near)?.id ?? null, until };
 }
 
 /**
  * Finds the last event before the current event of `shown` that matches the step unit, searching backwards one checkpoint at a
  * time. Null if there is none.
  */
-export function* findPreviousEvent(history: BranchHistory, stepUnit: Grain, shown: Simulation): Resumable<WorkProgress, EventId | null> {
+export function* findPreviousEvent(history: BranchHistory, stepUnit: StepUnit, shown: Simulation): Resumable<WorkProgress, EventId | null> {
   const before = shown.eventCount;
   if (stepUnit === 'auto') return yield* findPreviousAutoStop(history, before - 1, shown.now - autoStepRangeMs(shown));
   for (let end = before - 1; end > 0;) {
@@ -71,7 +78,7 @@ export function* findPreviousEvent(history: BranchHistory, stepUnit: Grain, show
 
 /** Returns how far, in virtual ms, an `auto` step looks for an interesting event. */
 function autoStepRangeMs({ setup }: Pick<Simulation, 'setup'>): VirtualMs {
-  return NEAR_HEARTBEATS * setup.cluster.options.heartbeatMs;
+  return AUTO_STEP_RANGE_HEARTBEATS * setup.cluster.options.heartbeatMs;
 }
 
 function* findPreviousAutoStop(history: BranchHistory, last: EventId, since: VirtualMs): Resumable<WorkProgress, EventId | null> {
@@ -83,14 +90,14 @@ function* findPreviousAutoStop(history: BranchHistory, last: EventId, since: Vir
     if (event.time >= since) near.push(event);
   });
   yield* simulateUntil(copy, last, () => false);
-  return autoStop(near.reverse())?.id ?? last;
+  return pickAutoStepStop(near.reverse())?.id ?? last;
 }
 
 /** Simulates up to event `last` and returns the first matching event if `stopAtFirst` is set, otherwise the last one. */
 function* scanEvents(
   { state, checker: known }: SearchStart,
   commands: readonly RecordedCommand[],
-  stepUnit: Exclude<Grain, 'auto'>,
+  stepUnit: Exclude<StepUnit, 'auto'>,
   last: EventId,
   stopAtFirst: boolean,
 ): Resumable<WorkProgress, EventSearchResult> {
@@ -103,8 +110,8 @@ function* scanEvents(
   simulation.onEvent((happened, observed) => {
     const before = countViolatedProperties();
     checker?.afterEvent(happened, observed, simulation.requests);
-    if (stopsAt(stepUnit, happened, { highestTerm, breaks: countViolatedProperties() > before })) event = happened.id;
-    highestTerm = Math.max(highestTerm, termBegun(happened));
+    if (stepStopsAt(stepUnit, happened, { highestTerm, breaksInvariant: countViolatedProperties() > before })) event = happened.id;
+    highestTerm = Math.max(highestTerm, startedElectionTerm(happened));
   });
   const until = yield* simulateUntil(copy, last, () => stopAtFirst && event !== null);
   return { event, until };

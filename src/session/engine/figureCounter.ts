@@ -10,14 +10,14 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import { firedBy, type Firing, type Firings } from '../../trace/reasonRanks.ts';
+import { firedRuleOf, type RuleFiring, type RuleFirings } from '../../trace/reasonRanks.ts';
 import type { RunMetrics } from '../contract/comparing.ts';
 import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/colouredTerms.ts';
 import { isMajority, computeLeadership, type LeadershipInput, type NodeWithRole } from '../facts/whoLeads.ts';
 
 /** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */
 export class MetricsCounter {
-  readonly #firings = new Map<RuleId, Mutable<Firing>>();
+  readonly #firings = new Map<RuleId, Mutable<RuleFiring>>();
   #elections = 0;
   #leaders = 0;
   #messages = 0;
@@ -49,7 +49,7 @@ export class MetricsCounter {
     if (disturbed) this.#disturbedAt = time;
     let mayChangeLeader = disturbed;
     for (const note of notes) {
-      this.#countFiring(firedBy(note), event);
+      this.#countFiring(firedRuleOf(note), event);
       switch (note.what) {
         case 'electionStarted':
           this.#elections += 1;
@@ -119,7 +119,7 @@ export class MetricsCounter {
   }
 
   /** For each rule that has decided something, how often it did and when it last did. */
-  get firings(): Firings {
+  get firings(): RuleFirings {
     return Object.fromEntries([...this.#firings].map(([rule, firing]) => [rule, { ...firing }]));
   }
 

@@ -7,7 +7,7 @@ import { invariants } from '../../checking/invariants.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
-import type { TraceMarks } from '../../trace/traceMarks.ts';
+import type { TraceChecksums } from '../../trace/traceMarks.ts';
 import type { CommandsDelta, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { BranchInfo, Frame, InvariantStatus, NodeFrame } from '../contract/frame.ts';
 import {
@@ -163,7 +163,7 @@ export class FrameBuilder {
   #operations: OperationsFrame = emptyOperationsFrame;
   /** The commands that the page already has. Null if it has none for this branch. */
   #commands: readonly RecordedCommand[] | null = null;
-  #marks: TraceMarks | null = null;
+  #marks: TraceChecksums | null = null;
 
   /**
    * Makes the next update a full one, after a jump to another moment or run. Pass `keepEvents` if the branch is the same, so that
@@ -242,16 +242,16 @@ export class FrameBuilder {
     const operations = this.#operationsDelta(world, frame);
     const events = this.#window.moveTo(history, simulation.eventCount, world.replayed);
     const commands = this.#commandsDelta(history);
-    const { marks } = history.marker;
-    const isMarked = marks !== this.#marks;
-    this.#marks = marks;
+    const { checksums } = history.marker;
+    const isMarked = checksums !== this.#marks;
+    this.#marks = checksums;
     return {
       frame,
       nodes,
       events,
       ...(operations === null ? null : { operations }),
       ...(commands === null ? null : { commands }),
-      ...(isMarked ? { marks } : null),
+      ...(isMarked ? { marks: checksums } : null),
     };
   }
 

@@ -15,7 +15,7 @@ import type { NodeSlot } from '../../simulation/slots.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import { TraceMarker } from '../../trace/traceMarks.ts';
+import { TraceChecksummer } from '../../trace/traceMarks.ts';
 import type { NodeChange } from '../contract/foresight.ts';
 import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
 import type { MetricsCounter } from './figureCounter.ts';
@@ -157,7 +157,7 @@ export interface Checkpoint {
   readonly checker: Checker;
   readonly tally: MetricsCounter;
   /** The trace hashes of all events up to this checkpoint. Null if later events were already recorded when it was taken. */
-  readonly marker: TraceMarker | null;
+  readonly marker: TraceChecksummer | null;
 }
 
 /** The record of one branch of a run: its commands, checkpoints and most recent events. A run that was never branched has exactly one. */
@@ -183,7 +183,7 @@ export class BranchHistory {
   /** Each node's status, role and term before the recent events, followed by the changes that those events made. */
   #changes: readonly NodeChange[] = [];
   /** Hashes of this branch's events as they first happened, used to detect a replay that turns out differently. */
-  marker = new TraceMarker();
+  marker = new TraceChecksummer();
 
   constructor(id: number, partedAt: VirtualMs, partedAfter: EventId, begunBy: RunCommand | null) {
     this.id = id;

@@ -15,7 +15,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { type ClusterSetup, defaultDisk, freshCluster, type RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
-import { TraceMarker } from '../../trace/traceMarks.ts';
+import { TraceChecksummer } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import { type EngineUpdate, EngineUpdateCodec } from '../contract/engineProtocol.ts';
@@ -198,7 +198,7 @@ export interface TraceComparison {
 /** Replays an entire branch on this thread, and returns the hashes of the original and the replayed trace. */
 export function* compareTraces(setup: RunSetup, history: BranchHistory): Resumable<WorkProgress, TraceComparison> {
   const events = history.endEvents;
-  const [marker, made, again] = [new TraceMarker(), createTraceHash(), createTraceHash()];
+  const [marker, made, again] = [new TraceChecksummer(), createTraceHash(), createTraceHash()];
   for (const event of history.recentEvents) hashEvent(made, event);
   const first = history.recentEvents[0]?.id ?? Infinity;
   const { simulation, host } = startInlineRun(setup, history.commands);
@@ -207,5 +207,5 @@ export function* compareTraces(setup: RunSetup, history: BranchHistory): Resumab
     if (event.id >= first) hashEvent(again, event);
   });
   yield* replayResumably(simulation, host, { events, time: Infinity });
-  return { workers: `${history.marker.mark} ${traceDigest(made)}`, inline: `${marker.mark} ${traceDigest(again)}`, events };
+  return { workers: `${history.marker.checksum} ${traceDigest(made)}`, inline: `${marker.checksum} ${traceDigest(again)}`, events };
 }

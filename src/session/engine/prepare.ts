@@ -6,7 +6,7 @@ import { startInlineRun, type InlineHost } from '../../hosts/inline/inlineHost.t
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import { isRequest } from '../../trace/request.ts';
+import { isRequestCommand } from '../../trace/request.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Moment } from '../contract/comparing.ts';
@@ -18,7 +18,7 @@ import { takeCheckpoint, replayResumably, monitorSimulation, type MonitoredSimul
 
 /** Returns the event id and request id that `command` will get if it is applied now. A command's event is always the very next one. */
 export function nextCommandResult(simulation: Simulation, command: RunCommand): CommandResult {
-  return { event: simulation.eventCount + 1, request: isRequest(command) ? simulation.requests.length + 1 : null };
+  return { event: simulation.eventCount + 1, request: isRequestCommand(command) ? simulation.requests.length + 1 : null };
 }
 
 /** The arguments of `Engine.open`: a setup and, optionally, recorded commands to replay. */

@@ -3,7 +3,7 @@
  * it was saved.
  */
 import { assertDefined } from '../../base/assert.ts';
-import { partingOf, type Parting } from '../../trace/traceMarks.ts';
+import { findTraceDivergence, type TraceDivergence } from '../../trace/traceMarks.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { BranchHistory } from './history.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './longWork.ts';
@@ -15,7 +15,7 @@ export interface PreparedBranches {
   /** The branch that was being shown when the run was saved. */
   readonly shown: BranchHistory;
   /** Where the replay of that branch diverges from the saved trace hashes. Null if no difference was detected. */
-  readonly divergence: Parting | null;
+  readonly divergence: TraceDivergence | null;
 }
 
 /**
@@ -36,7 +36,7 @@ export async function prepareSavedRun({ setup, branches, branch }: SavedRun, wor
       `branch ${branch}`,
     );
     const marks = branches.find(({ id }) => id === branch)?.marks;
-    return { histories, shown, divergence: marks === undefined ? null : partingOf(marks, shown.marker.marks) };
+    return { histories, shown, divergence: marks === undefined ? null : findTraceDivergence(marks, shown.marker.checksums) };
   } catch (error) {
     if (error instanceof WorkCancelledError) throw error;
     throw new RequestRefusedError({ kind: 'notMade', error: error instanceof Error ? error.message : String(error) });

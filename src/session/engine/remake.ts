@@ -54,7 +54,7 @@ export async function remakeWithNewCode(engine: Engine, request: RemakeRequest):
     `branch ${run.branch}`,
   );
   const update = engine.showBranches({ ...run, setup, events: shown.cursor, time: request.moment.time }, histories, shown.history);
-  const branches = histories.map(({ id, commands, marker }) => ({ id, commands, marks: marker.marks }));
+  const branches = histories.map(({ id, commands, marker }) => ({ id, commands, marks: marker.checksums }));
   return { ...update, remade: { plans: remade.map(({ plan }) => plan), branches } };
 }
 

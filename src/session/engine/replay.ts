@@ -10,7 +10,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { TraceMarker } from '../../trace/traceMarks.ts';
+import type { TraceChecksummer } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { NodeChange } from '../contract/foresight.ts';
 import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
@@ -73,7 +73,7 @@ export function loadEventRange(history: BranchHistory, from: EventId, to: EventI
 }
 
 /** Recomputes a branch's trace hashes up to its end, starting from the last checkpoint that has them. */
-export function rebuildTraceMarker(history: BranchHistory): TraceMarker {
+export function rebuildTraceMarker(history: BranchHistory): TraceChecksummer {
   const { marker, eventCount } = history.checkpointBefore((point) => point.marker !== null);
   const onward = assertDefined(marker, 'the marks of a run at its start').clone();
   for (const event of loadEventRange(history, eventCount + 1, history.endEvents, null).events) onward.add(event);

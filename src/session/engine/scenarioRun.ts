@@ -12,7 +12,7 @@ import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { roundToMicros } from '../../simulation/clock.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { Chapter, ChapterText, StoryMoment, ToldRun } from '../../trace/scenario.ts';
+import type { Chapter, ParsedChapter, StoryMoment, ResolvedStory } from '../../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { EngineNotice, EngineUpdate } from '../contract/engineProtocol.ts';
@@ -75,7 +75,7 @@ function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): S
 }
 
 /** Returns the run up to the cursor as the text of a scenario document that reproduces the same trace. */
-export function exportScenarioText(engine: Engine, narration: ToldRun | null = null): string {
+export function exportScenarioText(engine: Engine, narration: ResolvedStory | null = null): string {
   return formatScenario(exportScenario(engine.exportRun(), narration));
 }
 
@@ -133,13 +133,13 @@ function remarksOf(report: StepReport): EngineNotice[] {
 /** Records the moment at which each chapter of a story ends, while its scenario is being run. */
 export class ChapterEndTracker {
   readonly #simulation: Simulation;
-  readonly #chapters: readonly ChapterText[];
+  readonly #chapters: readonly ParsedChapter[];
   /** Indexed by chapter. Undefined until that chapter's end has been reached. */
   readonly #ends: (StoryMoment | undefined)[] = [];
   #lastEventAt: VirtualMs = 0;
 
   /** `simulation` must be at its start. */
-  constructor(simulation: Simulation, chapters: readonly ChapterText[]) {
+  constructor(simulation: Simulation, chapters: readonly ParsedChapter[]) {
     this.#simulation = simulation;
     this.#chapters = chapters;
     simulation.onEvent(({ id, time }) => {

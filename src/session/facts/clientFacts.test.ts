@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
-import type { RequestFate, RequestRecord, TraceEvent } from '../../trace/event.ts';
+import type { RequestState, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { automaticRequestIds } from '../contract/operations.ts';
 import { buildClientViews } from './clientFacts.ts';
 import { makeFrame } from './frame.testkit.ts';
@@ -30,7 +30,7 @@ const actor = (is: Partial<ClientActor>): ClientActor => ({
   request: null,
   ...is,
 });
-const request = (is: Partial<RequestFate> = {}): RequestRecord => ({
+const request = (is: Partial<RequestState> = {}): RequestRecord => ({
   ...asks,
   id: 4,
   to: 'S2',

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { defaultOptions } from '../../trace/run.ts';
+import { defaultRaftOptions } from '../../trace/run.ts';
 import { differingOptions, clusterOptionTable } from './optionBook.ts';
 
 describe('the book of options', () => {
   it('has every option once, but the timings', () => {
     const timings = ['electionTimeoutMs', 'heartbeatMs'];
-    const all = Object.keys(defaultOptions).filter((key) => !timings.includes(key));
+    const all = Object.keys(defaultRaftOptions).filter((key) => !timings.includes(key));
     expect(clusterOptionTable.map(({ key }) => key as string).sort()).toEqual(all.sort());
   });
 
@@ -16,8 +16,8 @@ describe('the book of options', () => {
   });
 
   it('finds what two clusters differ in', () => {
-    const other = { ...defaultOptions, preVote: true, maxInflightAppends: 1 };
-    expect(differingOptions(defaultOptions, other).map(({ key }) => key)).toEqual(['preVote', 'maxInflightAppends']);
-    expect(differingOptions(defaultOptions, { ...defaultOptions })).toEqual([]);
+    const other = { ...defaultRaftOptions, preVote: true, maxInflightAppends: 1 };
+    expect(differingOptions(defaultRaftOptions, other).map(({ key }) => key)).toEqual(['preVote', 'maxInflightAppends']);
+    expect(differingOptions(defaultRaftOptions, { ...defaultRaftOptions })).toEqual([]);
   });
 });

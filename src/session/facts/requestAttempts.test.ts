@@ -3,7 +3,7 @@ import type { ClientReply } from '../../raft/contract.ts';
 import { note } from '../../raft/notes.ts';
 import type { ClientOperation, ClientStep } from '../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import { appendEntries, envelopeOf, noOps, traceEvent } from '../../trace/event.testkit.ts';
+import { appendEntries, testEnvelope, noOpEntries, traceEvent } from '../../trace/event.testkit.ts';
 import type { Frame } from '../contract/frame.ts';
 import { TestPage } from '../engine/page.testkit.ts';
 import { predictClientReply, requestsWaitingForEntry, attemptsByOperation, messageStatus, findEnvelope } from './requestAttempts.ts';
@@ -110,8 +110,8 @@ it('the client of an entry that will be replaced has no OK to hope for', async (
   expect(ahead()).toEqual(['unknown']);
 });
 
-const request = envelopeOf(
-  appendEntries({ from: 'S3', to: 'S2', term: 2, prevLogIndex: 15, prevLogTerm: 2, entries: noOps(16, 18, 2), leaderCommit: 15 }),
+const request = testEnvelope(
+  appendEntries({ from: 'S3', to: 'S2', term: 2, prevLogIndex: 15, prevLogTerm: 2, entries: noOpEntries(16, 18, 2), leaderCommit: 15 }),
   { id: 40, sentBy: 1, sentAt: 12_430 },
 );
 const timer = traceEvent({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
-import { appendEntries, envelopeOf, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
+import { appendEntries, testEnvelope, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { hasRoomForLabels, messageLabelFacts, buildNodeView, pausedSince, timerArcFraction } from './stageFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
@@ -31,7 +31,7 @@ it('labels answers that decide, and whatever is selected', () => {
 it('labels nothing but the selected message when there are many, or many answers', () => {
   expect(messageLabelFacts(frame, refusal, false, false)).toBeNull();
   expect(messageLabelFacts(frame, refusal, true, false)).not.toBeNull();
-  const answers = (count: number) => Array.from({ length: count }, (_, id) => envelopeOf(refusal, { id }));
+  const answers = (count: number) => Array.from({ length: count }, (_, id) => testEnvelope(refusal, { id }));
   expect(hasRoomForLabels({ inFlight: answers(3), inFlightCount: 3 })).toBe(true);
   expect(hasRoomForLabels({ inFlight: answers(4), inFlightCount: 4 })).toBe(false);
   expect(hasRoomForLabels({ inFlight: [], inFlightCount: 13 })).toBe(false);

@@ -5,7 +5,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../raft/types.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import type { Grain } from '../../trace/grain.ts';
+import type { StepUnit } from '../../trace/grain.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { EngineChannel, SavedRun, UpdateRequest } from '../contract/engineProtocol.ts';
 import type { Moment, SetupChange } from '../contract/comparing.ts';
@@ -168,7 +168,7 @@ class PlaygroundPage implements Page {
     this.first.seekEvent(before);
   }
 
-  stepTo(stepUnit: Grain): Promise<boolean> {
+  stepTo(stepUnit: StepUnit): Promise<boolean> {
     this.pause();
     this.#branchIfUndone();
     return this.#sendAndShow({ op: 'stepTo', grain: stepUnit, back: false });
@@ -185,7 +185,7 @@ class PlaygroundPage implements Page {
     return true;
   }
 
-  stepBackTo(stepUnit: Grain): void {
+  stepBackTo(stepUnit: StepUnit): void {
     this.#seek({ op: 'stepTo', grain: stepUnit, back: true });
   }
 

@@ -19,7 +19,7 @@ import { fingerprintRun } from '../../session/links/linkContents.ts';
 import { extractRunFromImage } from '../../session/links/runInPicture.ts';
 import { type ClientSettings, defaultClient } from '../../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../../trace/command.ts';
-import { defaultDisk, defaultNetwork, defaultOptions } from '../../trace/run.ts';
+import { defaultDisk, defaultNetwork, defaultRaftOptions } from '../../trace/run.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { replayRun } from '../replayRun.ts';
@@ -61,7 +61,7 @@ const otherClient: ClientSettings = {
   timeoutMs: 50,
 };
 
-const todays = [defaultOptions, defaultNetwork, defaultDisk, defaultClient];
+const todays = [defaultRaftOptions, defaultNetwork, defaultDisk, defaultClient];
 const before = todays.map((each) => ({ ...each }));
 beforeAll(() => [otherOptions, otherNetwork, otherDisk, otherClient].forEach((other, i) => Object.assign(todays[i] ?? {}, other)));
 afterAll(() => {

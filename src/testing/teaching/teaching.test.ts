@@ -9,7 +9,7 @@ import { findDifferences } from '../../scenarios/expectation.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import type { Json, NodeState, ScenarioState } from '../../trace/scenario.ts';
+import type { Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 
 interface Question {
@@ -36,7 +36,7 @@ function stateAfter({ cluster }: Question, steps: readonly object[]): ScenarioSt
 }
 
 /** A row of a question's table. */
-function row([id, { up, role, term, logTerms, commitIndex }]: [string, NodeState]): string {
+function row([id, { up, role, term, logTerms, commitIndex }]: [string, ScenarioNodeState]): string {
   return `| ${id} | ${up ? role : 'down'} | ${term} | ${logTerms.join(' ') || '–'} | ${up ? commitIndex : '–'} |`;
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { defaultOptions } from '../../trace/run.ts';
+import { defaultRaftOptions } from '../../trace/run.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { draftOf, FormRemarks, type OptionKey, optionsOfDraft } from './formDrafts.ts';
 
 const read = (is: Partial<Record<OptionKey, boolean | string>>) => {
   const remarks = new FormRemarks<OptionKey>(englishWords.forms);
-  const options = optionsOfDraft({ ...draftOf(defaultOptions), ...is }, remarks, englishWords.options);
+  const options = optionsOfDraft({ ...draftOf(defaultRaftOptions), ...is }, remarks, englishWords.options);
   return { options, errors: remarks.errors.map(({ text }) => text) };
 };
 
@@ -16,14 +16,16 @@ describe('options as typed', () => {
       heartbeatMs: _heartbeat,
       ...rest
     } = {
-      ...defaultOptions,
+      ...defaultRaftOptions,
       preVote: true,
       snapshotThreshold: 8,
       membership: 'single',
       clockDriftBound: 0.125,
     };
     const remarks = new FormRemarks<OptionKey>(englishWords.forms);
-    expect(optionsOfDraft(draftOf({ ...defaultOptions, ...rest } as typeof defaultOptions), remarks, englishWords.options)).toEqual(rest);
+    expect(optionsOfDraft(draftOf({ ...defaultRaftOptions, ...rest } as typeof defaultRaftOptions), remarks, englishWords.options)).toEqual(
+      rest,
+    );
     expect(remarks.errors).toEqual([]);
   });
 

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { Firings } from '../../trace/reasonRanks.ts';
+import type { RuleFirings } from '../../trace/reasonRanks.ts';
 import { Shared } from './shared.ts';
 
 type RulesSeen = ReadonlySet<RuleId>;
@@ -29,7 +29,7 @@ export function useRulesSeen(): RulesSeen {
 
 /** From now on what the page shows is remembered. */
 export function keepRulesSeen({ first }: Page): void {
-  const take = (firings: Firings): void => {
+  const take = (firings: RuleFirings): void => {
     const known = seen.store.getState();
     const fresh = Object.keys(firings).filter((rule) => isRule(rule) && !known.has(rule));
     if (fresh.length > 0) seen.change((kept) => [...new Set([...listIn(kept), ...fresh])]);

@@ -4,21 +4,21 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Page } from '../../session/contract/page.ts';
 import { isFreePlay } from '../../session/facts/story/storyMoments.ts';
-import { type Grain, grains } from '../../trace/grain.ts';
+import { type StepUnit, stepUnits } from '../../trace/grain.ts';
 import { bringPart } from './calmParts.ts';
 
-const stepStore = createStore<{ readonly grain: Grain }>(() => ({ grain: 'auto' }));
+const stepStore = createStore<{ readonly grain: StepUnit }>(() => ({ grain: 'auto' }));
 
-export function useGrain(): Grain {
+export function useGrain(): StepUnit {
   return useStore(stepStore, ({ grain }) => grain);
 }
 
-export function setGrain(grain: Grain): void {
+export function setGrain(grain: StepUnit): void {
   stepStore.setState({ grain });
 }
 
 /** By the length of their steps: `auto` lies between an event and a decision. */
-const byLength = [...new Set<Grain>(['event', ...grains])];
+const byLength = [...new Set<StepUnit>(['event', ...stepUnits])];
 
 /** The next coarser (1) or finer (−1) grain; the ends stay. */
 export function changeGrain(direction: -1 | 1): void {

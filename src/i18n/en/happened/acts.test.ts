@@ -5,7 +5,7 @@ import { describeRunCommand, formatCommand, formatLinks } from '../commandWords.
 import { plainText } from '../../text.ts';
 import { describeCommandEvent } from './acts.ts';
 import { findUnlinkedMentions } from './notes.testkit.ts';
-import { appendEntries, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
+import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 
 describe('an entry’s command', () => {
   it('fits on one line', () => {
@@ -147,7 +147,7 @@ const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string
 };
 
 describe('a person’s command', () => {
-  const message = envelopeOf(appendEntries());
+  const message = testEnvelope(appendEntries());
   it.each(Object.values(commands).flat())('%j', (command, flag, sentence) => {
     expect(describeRunCommand(command)).toBe(flag);
     const { full } = describeCommandEvent(traceEvent({ kind: 'command', command, message }));

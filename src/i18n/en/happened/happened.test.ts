@@ -3,12 +3,12 @@ import { note } from '../../../raft/notes.ts';
 import { ruleDescriptions } from '../../../raft/ruleBook.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
-import { rulingOf } from '../../../trace/reasonRanks.ts';
+import { decidingRuleOf } from '../../../trace/reasonRanks.ts';
 import {
   appendEntries,
   appendEntriesReply,
-  envelopeOf,
-  noOps,
+  testEnvelope,
+  noOpEntries,
   requestVote,
   requestVoteReply,
   timeoutNow,
@@ -23,7 +23,7 @@ const inBrief = (event: TraceEvent): string => plainText(describeEventBriefly(ev
 /** The sentence with what follows it. */
 const all = (event: TraceEvent) => ({
   text: told(event),
-  rule: rulingOf(event),
+  rule: decidingRuleOf(event),
   more: listSideEffects(event).map((each) => ({ ...each, text: plainText(each.text) })),
 });
 
@@ -32,7 +32,7 @@ describe('the sentence about an event', () => {
     const sentence = all(
       traceEvent({
         node: 'S5',
-        message: envelopeOf(requestVoteReply()),
+        message: testEnvelope(requestVoteReply()),
         notes: [
           note('voteCounted', 'countsVote', { voter: 'S2', granted: true, votes: 3, needed: 3 }),
           note('becameLeader', 'quorumSize', { term: 4, votes: 3, needed: 3 }),
@@ -62,10 +62,10 @@ describe('the sentence about an event', () => {
       note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 }),
       note('voteRefused', 'logIsUpToDate', refusal),
     ];
-    const asLeader = all(traceEvent({ message: envelopeOf(requestVote()), notes }));
+    const asLeader = all(traceEvent({ message: testEnvelope(requestVote()), notes }));
     expect(asLeader.text).toBe('S2 steps down: S5’s vote request carries term 4, and S2 led term 2.');
     const follower = note('steppedDown', 'stepsDown', { from: 'follower', currentTerm: 2, messageTerm: 4 });
-    const asFollower = all(traceEvent({ message: envelopeOf(requestVote()), notes: [follower, ...notes.slice(1)] }));
+    const asFollower = all(traceEvent({ message: testEnvelope(requestVote()), notes: [follower, ...notes.slice(1)] }));
     expect(asFollower.text).toMatch(/^S2 refuses to vote for S5/);
   });
 
@@ -77,14 +77,14 @@ describe('the sentence about an event', () => {
       note('commitAdvanced', 'followerCommit', { from: 15, to: 18, copies: null, needed: null, leaderCommit: 18, proven: 18 }),
       note('applied', 'appliesInOrder', { from: 16, to: 18 }),
     ];
-    const sentence = all(traceEvent({ message: envelopeOf(appendEntries()), notes }));
+    const sentence = all(traceEvent({ message: testEnvelope(appendEntries()), notes }));
     expect(sentence.rule).toBe('truncationPoint');
     expect(sentence.more.map((each) => each.rule)).toEqual(['recognisesLeader', 'matchesPrevious', 'followerCommit', 'appliesInOrder']);
   });
 
   it('says why a message is lost', () => {
-    const lost = (is: Parameters<typeof envelopeOf>[1]) =>
-      told(traceEvent({ kind: 'lost', message: envelopeOf(appendEntries({ to: 'S1' }), is) }));
+    const lost = (is: Parameters<typeof testEnvelope>[1]) =>
+      told(traceEvent({ kind: 'lost', message: testEnvelope(appendEntries({ to: 'S1' }), is) }));
     expect(lost({})).toBe('S3’s heartbeat to S1 is lost: S1 is down.');
     expect(lost({ lost: 'cut' })).toBe('S3’s heartbeat to S1 is lost: the link from S3 to S1 is cut.');
     expect(lost({ lost: 'loss' })).toBe('S3’s heartbeat to S1 is lost: the network dropped it by chance.');
@@ -92,8 +92,8 @@ describe('the sentence about an event', () => {
 
   it('tells with the sending what was lost at once', () => {
     const sent = [
-      envelopeOf(appendEntries({ from: 'S2', to: 'S1' })),
-      envelopeOf(appendEntries({ from: 'S2', to: 'S3' }), { lost: 'cut' }),
+      testEnvelope(appendEntries({ from: 'S2', to: 'S1' })),
+      testEnvelope(appendEntries({ from: 'S2', to: 'S3' }), { lost: 'cut' }),
     ];
     const notes = [note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 2 })];
     expect(all(traceEvent({ kind: 'timer', sent, notes })).more.map((each) => each.text)).toEqual([
@@ -102,12 +102,12 @@ describe('the sentence about an event', () => {
   });
 
   it('says that a message waits for a paused node', () => {
-    const event = traceEvent({ kind: 'inbox', message: envelopeOf(appendEntriesReply({ success: true })) });
+    const event = traceEvent({ kind: 'inbox', message: testEnvelope(appendEntriesReply({ success: true })) });
     expect(told(event)).toBe('S2’s acknowledgement waits in S3’s inbox: S3 is paused.');
   });
 
   it('names the receivers of a heartbeat, each once', () => {
-    const sent = ['S1', 'S3', 'S3', 'S4'].map((to) => envelopeOf(appendEntries({ from: 'S2', to })));
+    const sent = ['S1', 'S3', 'S3', 'S4'].map((to) => testEnvelope(appendEntries({ from: 'S2', to })));
     const notes = [note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 3 })];
     const sentence = all(traceEvent({ kind: 'timer', sent, notes }));
     expect(sentence.text).toBe('S2’s heartbeat timer fires: it sends AppendEntries to S1, S3 and S4.');
@@ -120,7 +120,7 @@ describe('the sentence about an event', () => {
     const acknowledged = traceEvent({
       kind: 'disk',
       notes: [durable],
-      sent: [envelopeOf(appendEntriesReply({ success: true, to: 'S5' }))],
+      sent: [testEnvelope(appendEntriesReply({ success: true, to: 'S5' }))],
     });
     expect(told(acknowledged)).toBe(
       'S2’s write is on disk: it has saved its log up to entry 19. Now it can send its acknowledgement to S5.',
@@ -128,7 +128,7 @@ describe('the sentence about an event', () => {
     const asked = traceEvent({
       kind: 'disk',
       notes: [note('durable', 'persistsFirst', { lastIndex: 0 })],
-      sent: [envelopeOf(requestVote({ to: 'S1' })), envelopeOf(requestVote({ to: 'S3' }))],
+      sent: [testEnvelope(requestVote({ to: 'S1' })), testEnvelope(requestVote({ to: 'S3' }))],
     });
     expect(told(asked)).toBe('S2’s write is on disk. Now it can send its vote requests to S1 and S3.');
     const commits = note('commitAdvanced', 'mayCommit', { from: 18, to: 19, copies: 3, needed: 3, leaderCommit: null, proven: null });
@@ -210,7 +210,7 @@ describe('the sentence about an event', () => {
       note('timeoutNowTaken', 'transfersLeadership', { leader: 'S3', term: 4 }),
       note('electionStarted', 'startElection', { term: 5, timeoutMs: 200 }),
     ];
-    expect(told(traceEvent({ message: envelopeOf(timeoutNow()), notes }))).toMatch(/^S2 starts an election because S3 hands over/);
+    expect(told(traceEvent({ message: testEnvelope(timeoutNow()), notes }))).toMatch(/^S2 starts an election because S3 hands over/);
   });
 
   it('says that a timer was made to fire', () => {
@@ -232,7 +232,7 @@ describe('the sentence about an event', () => {
   });
 
   it('has words for every kind with nothing else to tell', () => {
-    const message = envelopeOf(appendEntries({ entries: noOps(1, 1, 2) }));
+    const message = testEnvelope(appendEntries({ entries: noOpEntries(1, 1, 2) }));
     const kinds: Record<EventKind, string> = {
       deliver: 'S3’s AppendEntries 1 reaches S2 and changes nothing.',
       lost: 'S3’s AppendEntries 1 to S2 is lost: S2 is down.',
@@ -267,7 +267,7 @@ describe('a section', () => {
 });
 
 describe('an event in a few words', () => {
-  const full = envelopeOf(appendEntries({ entries: noOps(1, 1, 2) }));
+  const full = testEnvelope(appendEntries({ entries: noOpEntries(1, 1, 2) }));
   const beat = note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 1 });
 
   it('is what was done, without the reason', () => {

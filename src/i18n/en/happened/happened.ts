@@ -15,7 +15,7 @@ import type { RuleId } from '../../../raft/ruleBook.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { ClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { firedBy, isRequest, noteOnTop, rulingOf } from '../../../trace/reasonRanks.ts';
+import { firedRuleOf, isRequest, mainNoteOf, decidingRuleOf } from '../../../trace/reasonRanks.ts';
 import { type TextArgument, say, type RichText } from '../../text.ts';
 import { formatRequestShort } from '../clientWords.ts';
 import { messageNoun, messageWithRoute, messageWithSender } from '../messageWords.ts';
@@ -147,12 +147,12 @@ export function describeEventBriefly(event: TraceEvent): RichText {
 
 /** Returns the rule behind an event's main decision, and the numbers that the rule compared. */
 export function mainDecisionOf(event: TraceEvent): Pick<EventSideEffect, 'rule' | 'numbers'> {
-  return { rule: rulingOf(event), numbers: buildEventSentence(event).numbers };
+  return { rule: decidingRuleOf(event), numbers: buildEventSentence(event).numbers };
 }
 
 /** Describes what `rule` decided in `event`, with the numbers that it compared. Null if the rule didn't fire in this event. */
 export function describeRuleDecision(event: TraceEvent, rule: RuleId): EventSideEffect | null {
-  const note = event.notes.find((each) => firedBy(each) === rule);
+  const note = event.notes.find((each) => firedRuleOf(each) === rule);
   if (note === undefined) return null;
   // A completed write matters because of what was waiting for it, and only the event's sentence says that.
   const { full, numbers } = note.what === 'durable' ? buildEventSentence(event) : describeNote(event, note);
@@ -164,7 +164,7 @@ export function describeRuleDecision(event: TraceEvent, rule: RuleId): EventSide
  * they were sent.
  */
 export function listSideEffects(event: TraceEvent): readonly EventSideEffect[] {
-  const top = noteOnTop(event);
+  const top = mainNoteOf(event);
   const rest = event.notes.filter((note) => note !== top);
   const gone = event.sent.filter(({ lost }) => lost !== null);
   return [
@@ -195,7 +195,7 @@ function buildEventSentence(event: TraceEvent): EventSentence {
   if (error !== null) {
     return { brief: say`${who} stops with an error`, full: say`${who} stops with an error: ${error}`, numbers: null };
   }
-  const note = noteOnTop(event);
+  const note = mainNoteOf(event);
   switch (kind) {
     case 'command':
       return describeCommandAndReaction(event, note);

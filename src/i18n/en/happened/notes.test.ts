@@ -6,8 +6,8 @@ import { describeNote } from './happened.ts';
 import {
   appendEntries,
   appendEntriesReply,
-  envelopeOf,
-  noOps,
+  testEnvelope,
+  noOpEntries,
   preVoteReply,
   timeoutNow,
   traceEvent,
@@ -356,7 +356,7 @@ const told: Record<BasicNoteKind, readonly NoteTestCase[]> = {
   applied: [[note('applied', 'appliesInOrder', { from: 16, to: 18 }), 'S2 applies entries 16–18 to its dictionary.', '16–18']],
 };
 
-const byMessage = traceEvent({ message: envelopeOf(appendEntries({ entries: noOps(16, 18, 4) })) });
+const byMessage = traceEvent({ message: testEnvelope(appendEntries({ entries: noOpEntries(16, 18, 4) })) });
 const byTimer = traceEvent({ kind: 'timer' });
 
 const said = (event: TraceEvent, each: Note): string => plainText(describeNote(event, each).full);
@@ -375,9 +375,9 @@ describe('a note in words', () => {
 
   it('says what else than a timer an election begins with', () => {
     const started = note('electionStarted', 'startElection', { term: 5, timeoutMs: 214 });
-    const won = traceEvent({ node: 'S5', message: envelopeOf(preVoteReply()) });
+    const won = traceEvent({ node: 'S5', message: testEnvelope(preVoteReply()) });
     expect(said(won, started)).toBe('S5 has won its pre-vote: it becomes a candidate for term 5 and votes for itself.');
-    const told = traceEvent({ message: envelopeOf(timeoutNow()) });
+    const told = traceEvent({ message: testEnvelope(timeoutNow()) });
     expect(said(told, started)).toBe(
       'S2 starts an election because S3 hands over: it becomes a candidate for term 5 and votes for itself.',
     );
@@ -400,7 +400,7 @@ describe('a note in words', () => {
   });
 
   it('names the message by what it is', () => {
-    const event = traceEvent({ node: 'S3', message: envelopeOf(appendEntriesReply()) });
+    const event = traceEvent({ node: 'S3', message: testEnvelope(appendEntriesReply()) });
     const down = note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 });
     expect(said(event, down)).toBe('S3 steps down: S2’s refusal carries term 4, and S3 led term 2.');
   });

@@ -6,7 +6,7 @@ import { explainNode } from '../../../session/facts/why/whyNode.ts';
 import { exampleFrame, makeProgress } from '../../../session/facts/why/stage.testkit.ts';
 import { makeEntries } from '../../../session/facts/frame.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { envelopeOf, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/event.testkit.ts';
+import { testEnvelope, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { renderPlainExplanation } from './said.testkit.ts';
 
@@ -31,7 +31,7 @@ const members = (voters: string[], votersOutgoing: string[] = [], learners: stri
 
 describe('a node that asks whether it could win', () => {
   it('says what it is promised, who is silent and that its term stays', () => {
-    const answer = envelopeOf(preVoteReply({ from: 'S1', to: 'S2' }), { id: 9, deliverAt: 12_490 });
+    const answer = testEnvelope(preVoteReply({ from: 'S1', to: 'S2' }), { id: 9, deliverAt: 12_490 });
     const frame = exampleFrame(
       { S2: { role: 'preCandidate', votes: { S2: true, S3: false } }, S4: { status: 'down' } },
       { inFlight: [answer] },
@@ -55,7 +55,7 @@ describe('a leader with another duty', () => {
     expect(why.answer).toMatch(/as far as S5 knows, it has 18 of 19 entries/);
     expect(decided(why)).toEqual([['T3.10', '18 < 19']]);
     expect(why.checks.map(({ value }) => value)).toContain('12.530 s');
-    const order = envelopeOf(timeoutNow({ from: 'S5', to: 'S1', term: 4 }), { id: 9, deliverAt: 12_490 });
+    const order = testEnvelope(timeoutNow({ from: 'S5', to: 'S1', term: 4 }), { id: 9, deliverAt: 12_490 });
     const told = ask(exampleFrame({ S5: { transfer: { ...transfer, told: true } } }, { inFlight: [order] }), 'S5');
     expect(told.answer).toMatch(/was told to start an election at once/);
     expect(told.chain).toMatchObject([{ text: 'S5’s TimeoutNow reaches S1', message: 9 }]);
@@ -116,7 +116,7 @@ describe('a node that gets a snapshot', () => {
     const sending = { ...makeProgress(11, 0), state: 'snapshot', snapshotIndex: 12 } as const;
     const incoming = { leader: 'S5', lastIncludedIndex: 12, lastIncludedTerm: 1, bytes: 40, total: 84 };
     const empty = { entries: [], snapshotIndex: 0, snapshotTerm: 0, commitIndex: 0 };
-    const last = envelopeOf(installSnapshot({ from: 'S5', to: 'S1', term: 4, offset: 40 }), { id: 9, deliverAt: 12_490 });
+    const last = testEnvelope(installSnapshot({ from: 'S5', to: 'S1', term: 4, offset: 40 }), { id: 9, deliverAt: 12_490 });
     const frame = exampleFrame({ S1: { ...empty, incoming }, S5: { progress: { S1: sending } } }, { inFlight: [last] });
     const why = ask(frame, 'S1');
     expect(why.question).toBe('Why does S1 get a snapshot?');
@@ -144,7 +144,7 @@ describe('a node that has just decided', () => {
       id: 999,
       time: 12_470,
       node: 'S2',
-      message: envelopeOf(requestVote({ from: 'S4', term: 7 })),
+      message: testEnvelope(requestVote({ from: 'S4', term: 7 })),
       notes: [ignored],
     });
     expect(ask(exampleFrame(), 'S2', [passed]).question).toBe('Why did S2 ignore S4?');

@@ -6,7 +6,7 @@ import {
   appendEntriesReply,
   installSnapshot,
   installSnapshotReply,
-  noOps,
+  noOpEntries,
   preVote,
   preVoteReply,
   requestVote,
@@ -30,7 +30,7 @@ describe('an AppendEntries that arrives now', () => {
     term: 2,
     prevLogIndex: 15,
     prevLogTerm: 2,
-    entries: noOps(16, 18, 2),
+    entries: noOpEntries(16, 18, 2),
     leaderCommit: 15,
   });
 
@@ -61,7 +61,7 @@ describe('an AppendEntries that arrives now', () => {
         prevLogIndex: 15,
         prevLogTerm: 2,
         leaderCommit: 18,
-        entries: [...noOps(16, 17, 3), ...noOps(18, 19, 4)],
+        entries: [...noOpEntries(16, 17, 3), ...noOpEntries(18, 19, 4)],
       }),
     );
     expect(repair.answer).toBe('S4 deletes entries 16–17: its entry 16 is from term 2, and the leader’s is from term 3.');
@@ -75,7 +75,7 @@ describe('an AppendEntries that arrives now', () => {
 
   it('never shortens a log that only is longer', () => {
     const late = told(
-      appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 17, prevLogTerm: 3, entries: noOps(18, 18, 4), leaderCommit: 18 }),
+      appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 17, prevLogTerm: 3, entries: noOpEntries(18, 18, 4), leaderCommit: 18 }),
     );
     expect(late.answer).toBe('S2 already has that entry: nothing to append.');
     expect(late.ladder).toContain('passes P5.3 deletes nothing');

@@ -4,7 +4,7 @@ import { messageStatus, type MessageStatus } from '../../../session/facts/reques
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
 import { exampleFrame, playExampleCluster, type ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { appendEntries, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
+import { appendEntries, testEnvelope, noOpEntries, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
 import { renderPlainExplanation } from './said.testkit.ts';
 
 /** The answer, with what the page's engine foresees. */
@@ -16,8 +16,8 @@ function why({ page }: ManualTestCluster, envelope: Envelope) {
   return found === null ? null : renderPlainExplanation(found);
 }
 
-const request = envelopeOf(
-  appendEntries({ from: 'S3', to: 'S2', term: 2, prevLogIndex: 15, prevLogTerm: 2, entries: noOps(16, 18, 2), leaderCommit: 15 }),
+const request = testEnvelope(
+  appendEntries({ from: 'S3', to: 'S2', term: 2, prevLogIndex: 15, prevLogTerm: 2, entries: noOpEntries(16, 18, 2), leaderCommit: 15 }),
   { id: 40, sentBy: 1, sentAt: 12_430 },
 );
 const timer = traceEvent({
@@ -119,7 +119,7 @@ describe('why a message', () => {
   });
 
   it('has no answer before it is foreseen', () => {
-    const ask = envelopeOf(requestVote({ from: 'S4', to: 'S1', term: 5 }), { id: 50, sentBy: 1 });
+    const ask = testEnvelope(requestVote({ from: 'S4', to: 'S1', term: 5 }), { id: 50, sentBy: 1 });
     expect(explainMessage({ ...frame, inFlight: [ask] }, [timer], ask, { kind: 'inFlight' }, nothing)).toBeNull();
     expect(dryRunInputsForMessage([timer], ask, { kind: 'delivered', event: refused })).toEqual([]);
   });
@@ -132,7 +132,7 @@ describe('why a message', () => {
       'It was lost: the link from S3 to S2 was cut. S3 isn’t told. S2 lacks entries 16–18.',
     );
     const dead = traceEvent({ id: 2, kind: 'lost', node: 'S2', cause: 1, message: request });
-    const known = envelopeOf(appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 17, entries: noOps(18, 18, 4) }), {
+    const known = testEnvelope(appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 17, entries: noOpEntries(18, 18, 4) }), {
       id: 41,
       sentBy: 1,
       lost: 'loss',

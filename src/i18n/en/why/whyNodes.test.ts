@@ -7,8 +7,8 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import {
   appendEntries,
   appendEntriesReply,
-  envelopeOf,
-  noOps,
+  testEnvelope,
+  noOpEntries,
   requestVote,
   requestVoteReply,
   traceEvent,
@@ -33,7 +33,7 @@ describe('the question about a leader', () => {
     const won = traceEvent({
       id: 3,
       node: 'S5',
-      message: envelopeOf(requestVoteReply()),
+      message: testEnvelope(requestVoteReply()),
       notes: [note('becameLeader', 'quorumSize', { term: 4, votes: 3, needed: 3 })],
     });
     const frame = exampleFrame({ S5: { commitIndex: 19, progress: allMatch } });
@@ -45,7 +45,7 @@ describe('the question about a leader', () => {
 
   it('is why it still believes, when its term is over', () => {
     const reply = appendEntriesReply({ prevLogIndex: 15 });
-    const news = envelopeOf(reply, { id: 9, deliverAt: 12_494 });
+    const news = testEnvelope(reply, { id: 9, deliverAt: 12_494 });
     const answer = ask(exampleFrame({}, { inFlight: [news], cuts: cutBetween(['S5', 'S1'], ['S3', 'S4']) }), 'S3');
     expect(answer.question).toBe('Why does S3 still think it leads?');
     expect(answer.answer).toBe('S5 leads term 4 now, but S3 hasn’t heard of that yet.');
@@ -79,7 +79,7 @@ describe('the question about a follower', () => {
       id: 10,
       time,
       node: 'S2',
-      message: envelopeOf(appendEntries({ entries: noOps(16, 18, 2) })),
+      message: testEnvelope(appendEntries({ entries: noOpEntries(16, 18, 2) })),
       notes: [
         note('appendRefused', 'isStale', {
           leader: 'S3',
@@ -111,7 +111,7 @@ describe('the question about a follower', () => {
       id: 11,
       time: 12_470,
       node: 'S2',
-      message: envelopeOf(appendEntries({ term: 4 })),
+      message: testEnvelope(appendEntries({ term: 4 })),
       notes: [note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 })],
     });
     expect(ask(exampleFrame(), 'S2', [refused(12_462), down]).question).toBe('Why did S2 step down?');
@@ -134,7 +134,7 @@ describe('the question about a follower', () => {
   it('is that its leader relies on entries that it has lost', () => {
     const empty = exampleFrame({
       S1: { commitIndex: 0, lastApplied: 0, entries: [], durableIndex: 0, snapshotIndex: 0 },
-      S5: { progress: allMatch, snapshotIndex: 0, entries: noOps(1, 20, 4) },
+      S5: { progress: allMatch, snapshotIndex: 0, entries: noOpEntries(1, 20, 4) },
     });
     expect(ask(empty, 'S1').answer).toBe(
       'S1’s log ends before entry 1. It had that entry and told S5 so. S5 relies on it, and won’t send it again.',
@@ -182,14 +182,14 @@ describe('an event as an answer', () => {
       node: 'S5',
       notes: [note('electionStarted', 'startElection', { term: 4, timeoutMs: 200 })],
     });
-    const answer = traceEvent({ id: 2, time: 20, node: 'S2', cause: 1, message: envelopeOf(requestVote(), { sentBy: 1, sentAt: 10 }) });
+    const answer = traceEvent({ id: 2, time: 20, node: 'S2', cause: 1, message: testEnvelope(requestVote(), { sentBy: 1, sentAt: 10 }) });
     const disk = traceEvent({ id: 3, time: 21, kind: 'disk', node: 'S2', cause: 2 });
     const won = traceEvent({
       id: 4,
       time: 30,
       node: 'S5',
       cause: 3,
-      message: envelopeOf(requestVoteReply(), { sentBy: 3, sentAt: 21 }),
+      message: testEnvelope(requestVoteReply(), { sentBy: 3, sentAt: 21 }),
       notes: [note('becameLeader', 'quorumSize', { term: 4, votes: 2, needed: 2 })],
     });
     const why = renderPlainExplanation(explainEvent([timer, answer, disk, won], won));

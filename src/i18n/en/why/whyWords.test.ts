@@ -4,7 +4,7 @@ import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import { cutBetween, exampleFrame, makeProgress } from '../../../session/facts/why/stage.testkit.ts';
 import { entryAt } from '../../../session/facts/clusterFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
-import { appendEntries, appendEntriesReply, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
+import { appendEntries, appendEntriesReply, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { renderPlainExplanation } from './said.testkit.ts';
 
@@ -20,7 +20,7 @@ const why = (frame: Frame, id: string, index: number, events = [] as Parameters<
 };
 
 const x7 = entryAt(at(exampleFrame(), 'S5'), 19);
-const carrier = envelopeOf(appendEntries({ from: 'S5', to: 'S1', term: 4, prevLogIndex: 18, entries: x7 === null ? [] : [x7] }), {
+const carrier = testEnvelope(appendEntries({ from: 'S5', to: 'S1', term: 4, prevLogIndex: 18, entries: x7 === null ? [] : [x7] }), {
   id: 7,
   deliverAt: 12_512,
 });
@@ -60,7 +60,7 @@ describe('an entry that is not committed', () => {
   });
 
   it('says what is to be expected, in time', () => {
-    const ack = envelopeOf(appendEntriesReply({ from: 'S2', to: 'S5', success: true, matchIndex: 19 }), { id: 8, deliverAt: 12_500 });
+    const ack = testEnvelope(appendEntriesReply({ from: 'S2', to: 'S5', success: true, matchIndex: 19 }), { id: 8, deliverAt: 12_500 });
     const born = traceEvent({
       id: 990,
       time: 12_431,

@@ -2,7 +2,7 @@
 // playback speeds and estimates how long a story takes.
 
 import type { RunSetup } from '../../../trace/run.ts';
-import type { Chapter, StoryMoment, StoryText } from '../../../trace/scenario.ts';
+import type { Chapter, StoryMoment, ParsedStory } from '../../../trace/scenario.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Frame, RunStory } from '../../contract/frame.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
@@ -115,7 +115,7 @@ export function eventDisplayMs(speed: number): number {
 const WORDS_PER_MINUTE = 180;
 
 /** Estimates the whole minutes needed to play a story up to `end` at its initial speed and to read its text. At least 1. */
-export function estimateStoryMinutes(setup: RunSetup, { speed, chapters, ending }: StoryText, end: StoryMoment): number {
+export function estimateStoryMinutes(setup: RunSetup, { speed, chapters, ending }: ParsedStory, end: StoryMoment): number {
   const at = speed ?? defaultPlaybackSpeed(setup);
   const playingMs = setup.network.mode === 'manual' ? end.event * eventDisplayMs(at) : end.time / at;
   const text = [...chapters.flatMap((chapter) => [chapter.name, ...chapter.text]), ending?.saw ?? ''].join(' ');

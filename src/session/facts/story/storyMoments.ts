@@ -2,7 +2,7 @@
  * Compares the cursor with the moments of a story (a narrated run), to decide where playback stops and whether a lesson's answer
  * must still be hidden.
  */
-import type { StoryMoment, ToldRun } from '../../../trace/scenario.ts';
+import type { StoryMoment, ResolvedStory } from '../../../trace/scenario.ts';
 import type { Frame, RunStory } from '../../contract/frame.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import { latestViolation, shouldPauseForViolation } from '../brokenInvariants.ts';
@@ -72,7 +72,7 @@ export function showsHomework({ story }: Pick<ClusterState, 'story'>): boolean {
  * Returns the story's narration without the chapters and ending that lie after the cursor. Null if the run has no story or has
  * departed from it.
  */
-export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): ToldRun | null {
+export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): ResolvedStory | null {
   if (story === null || !isOnStoryBranch(story, frame)) return null;
   const { description, cites, level, speed, ending } = story;
   const chapters = story.chapters.filter(({ until }) => hasReachedMoment(frame, until));

@@ -3,7 +3,7 @@ import { note } from '../../../raft/notes.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode } from '../../../trace/run.ts';
-import { appendEntries, appendEntriesReply, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
+import { appendEntries, appendEntriesReply, testEnvelope, noOpEntries, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import { initialElectionTimers } from './timelineData.ts';
@@ -208,9 +208,9 @@ describe('messages', () => {
   const sends = { kind: 'timer' as const, node: 'S3', time: 0 };
 
   it('run from sending to arrival, and say what they are', () => {
-    const heartbeat = envelopeOf(appendEntries());
-    const entries = envelopeOf(appendEntries({ entries: noOps(1, 2, 2) }), { id: 2 });
-    const answer = envelopeOf(appendEntriesReply({ success: true }), { id: 3, sentBy: 2, sentAt: 10, deliverAt: 20 });
+    const heartbeat = testEnvelope(appendEntries());
+    const entries = testEnvelope(appendEntries({ entries: noOpEntries(1, 2, 2) }), { id: 2 });
+    const answer = testEnvelope(appendEntriesReply({ success: true }), { id: 3, sentBy: 2, sentAt: 10, deliverAt: 20 });
     const timeline = buildTestTimeline(
       makeEvents([
         { ...sends, sent: [heartbeat, entries] },
@@ -225,9 +225,9 @@ describe('messages', () => {
   });
 
   it('are lost on the way, on arrival, or by hand', () => {
-    const cut = envelopeOf(requestVote(), { lost: 'cut' });
-    const arrives = envelopeOf(requestVote(), { id: 2 });
-    const dropped = envelopeOf(requestVote(), { id: 3, deliverAt: 40 });
+    const cut = testEnvelope(requestVote(), { lost: 'cut' });
+    const arrives = testEnvelope(requestVote(), { id: 2 });
+    const dropped = testEnvelope(requestVote(), { id: 3, deliverAt: 40 });
     const timeline = buildTestTimeline(
       makeEvents([
         { ...sends, sent: [cut, arrives, dropped] },
@@ -243,7 +243,7 @@ describe('messages', () => {
   });
 
   it('may be delayed, held, and handed over by hand', () => {
-    const first = envelopeOf(requestVote());
+    const first = testEnvelope(requestVote());
     const held = { ...first, deliverAt: null };
     const events = makeEvents([
       { ...sends, sent: [first] },
@@ -258,7 +258,7 @@ describe('messages', () => {
 
   it('sent before the window are known from their arrival', () => {
     const timeline = buildTestTimeline(
-      makeEvents([{ time: 5000, message: envelopeOf(requestVote(), { sentAt: 4990, sentBy: 880 }) }], 901),
+      makeEvents([{ time: 5000, message: testEnvelope(requestVote(), { sentAt: 4990, sentBy: 880 }) }], 901),
     );
     expect(timeline.messages).toMatchObject([{ from: 4990, to: 5000, end: 'delivered', sentBy: 880 }]);
   });
@@ -295,7 +295,7 @@ describe('marks', () => {
         electionWonEvent('S1', 1, 2),
         commandEvent({ type: 'propose', to: 'S1', command: set }, 3, { node: 'S1' }),
         commandEvent({ type: 'propose', to: 'S3', command: set }, 4, { node: 'S3' }),
-        commandEvent({ type: 'drop', message: 1 }, 5, { message: envelopeOf(requestVote()), removed: [1] }),
+        commandEvent({ type: 'drop', message: 1 }, 5, { message: testEnvelope(requestVote()), removed: [1] }),
       ]),
     );
     expect(timeline.flags.map(({ command, toLeader, link, at }) => [command.type, toLeader, link, at])).toEqual([
@@ -398,7 +398,7 @@ describe('growing', () => {
 });
 
 it('a manual run is laid out by events, as its time stands still', () => {
-  const sent = envelopeOf(requestVote(), { deliverAt: null });
+  const sent = testEnvelope(requestVote(), { deliverAt: null });
   const events = makeEvents([
     { ...campaignEvent('S1', 1, 0), sent: [sent] },
     commandEvent({ type: 'deliver', message: 1 }, 0, { removed: [1], sent: [sent], message: sent }),
@@ -411,8 +411,8 @@ it('a manual run is laid out by events, as its time stands still', () => {
 });
 
 describe('causes', () => {
-  const probe = envelopeOf(appendEntries({ from: 'S3', to: 'S2' }), { sentBy: 1 });
-  const refusal = envelopeOf(appendEntriesReply(), { id: 2, sentBy: 3, sentAt: 12, deliverAt: 30 });
+  const probe = testEnvelope(appendEntries({ from: 'S3', to: 'S2' }), { sentBy: 1 });
+  const refusal = testEnvelope(appendEntriesReply(), { id: 2, sentBy: 3, sentAt: 12, deliverAt: 30 });
   const events = makeEvents([
     { kind: 'timer', node: 'S3', time: 0, sent: [probe] },
     { node: 'S2', time: 10, message: probe, cause: 1 },

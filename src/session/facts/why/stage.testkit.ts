@@ -8,7 +8,7 @@ import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode, type PreparedNode } from '../../../trace/run.ts';
-import { envelopeOf } from '../../../trace/event.testkit.ts';
+import { testEnvelope } from '../../../trace/event.testkit.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { TestPage } from '../../engine/page.testkit.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
@@ -68,7 +68,7 @@ export class ManualTestCluster {
 
   /** Explains what `message` would do if it arrived now. */
   explainDelivery(message: Message): Explanation {
-    return this.#explainDryRun({ kind: 'message', envelope: envelopeOf(message), from: 'network' });
+    return this.#explainDryRun({ kind: 'message', envelope: testEnvelope(message), from: 'network' });
   }
 
   whatIf(node: NodeId, step: Exclude<WhatIfStep, 'hear'>): Explanation {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { appendEntries, envelopeOf } from '../../../trace/event.testkit.ts';
+import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { makeFrame, makeNodeFrame } from '../frame.testkit.ts';
 import { messagesInFlightTo, availableWhatIfSteps } from './whatIf.ts';
 
@@ -12,7 +12,7 @@ it('what can happen to a node depends on how it stands', () => {
 });
 
 it('the next message to arrive comes first, those that wait for a hand last', () => {
-  const inFlight = [null, 30, 20].map((deliverAt, i) => envelopeOf(appendEntries(), { id: i + 1, deliverAt }));
+  const inFlight = [null, 30, 20].map((deliverAt, i) => testEnvelope(appendEntries(), { id: i + 1, deliverAt }));
   expect(messagesInFlightTo(makeFrame([], { inFlight }), 'S2').map(({ id }) => id)).toEqual([3, 2, 1]);
   expect(messagesInFlightTo(makeFrame([], { inFlight }), 'S1')).toEqual([]);
 });

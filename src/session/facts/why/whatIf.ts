@@ -6,7 +6,7 @@ import type { RuleId } from '../../../raft/ruleBook.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { leadingNote } from '../../../trace/reasonRanks.ts';
+import { mostImportantNote } from '../../../trace/reasonRanks.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/foresight.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryStatus, findNode } from '../clusterFacts.ts';
@@ -112,7 +112,9 @@ export function ruleChecksOfDryRun(dryRun: DryRunResult): ExplanationCheck[] {
  * not to the timer.
  */
 function decidingNote({ notes }: TraceEvent): Note | null {
-  return notes.find(({ what }) => what === 'timeoutNowTaken') ?? notes.find(({ what }) => what === 'preVoteCounted') ?? leadingNote(notes);
+  return (
+    notes.find(({ what }) => what === 'timeoutNowTaken') ?? notes.find(({ what }) => what === 'preVoteCounted') ?? mostImportantNote(notes)
+  );
 }
 
 function decidingRuleOf(note: Note): RuleId {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appendEntriesReply, envelopeOf } from '../../../trace/event.testkit.ts';
+import { appendEntriesReply, testEnvelope } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { entryCopyStates, locateEntry, explainEntry } from './whyEntry.ts';
 import { cutBetween, exampleFrame } from './stage.testkit.ts';
@@ -16,7 +16,7 @@ describe('the copies a leader counts', () => {
     expect(states(exampleFrame({ S5: { durableIndex: 18 } }))[4]).toBe('writing');
   });
   it('are known by acknowledgement, not by looking at other disks', () => {
-    const ack = envelopeOf(appendEntriesReply({ from: 'S2', to: 'S5', term: 4, success: true, matchIndex: 19 }));
+    const ack = testEnvelope(appendEntriesReply({ from: 'S2', to: 'S5', term: 4, success: true, matchIndex: 19 }));
     expect(states(exampleFrame({ S2: { durableIndex: 19 } }, { inFlight: [ack] }))[1]).toBe('answering');
     expect(states(exampleFrame({ S2: { durableIndex: 19 } }))[1]).toBe('unheard');
     expect(states(exampleFrame({ S2: { durableIndex: 19 } }, { cuts: [{ from: 'S2', to: 'S5' }] }))[1]).toBe('cut');

@@ -8,7 +8,7 @@ import type { RecordedCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { RunSetup } from '../../../trace/run.ts';
-import type { ToldRun } from '../../../trace/scenario.ts';
+import type { ResolvedStory } from '../../../trace/scenario.ts';
 import type { WorkProgress } from '../../../trace/workProgress.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import type { PlayedRun } from '../../contract/comparing.ts';
@@ -96,7 +96,7 @@ export interface EngineClient {
    */
   update(request: UpdateRequest): Promise<EngineUpdate>;
   /** Returns the run up to the cursor, with the given narration, as the text of a scenario document. */
-  exportScenario(narration: ToldRun | null): Promise<string>;
+  exportScenario(narration: ResolvedStory | null): Promise<string>;
   /**
    * Returns the run up to the cursor as a manual-mode schedule. If `event` is given, only the steps that led to it are included.
    * @throws RefusedError or EngineFailure

@@ -20,7 +20,7 @@ import { defaultClientV1 } from '../../../scenarios/defaults1.ts';
 import { readSetup, SETUP_KEYS } from '../../../scenarios/decode/readSetup.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/scenario.ts';
-import type { TraceMarks } from '../../../trace/traceMarks.ts';
+import type { TraceChecksums } from '../../../trace/traceMarks.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { SavedBranch, SavedRun } from '../../contract/engineProtocol.ts';
 import type { Selection } from '../../contract/cluster.ts';
@@ -96,7 +96,7 @@ function readCommand(place: DocumentValue): RunCommand {
   return { ...command, settings: { ...settings, ...defaultClientV1, ...settings } };
 }
 
-function readMarks(place: DocumentValue): TraceMarks {
+function readMarks(place: DocumentValue): TraceChecksums {
   const { at } = readFields(place, null);
   return { every: count(at('every')), marks: list(at('marks'), (mark) => readInteger(mark, 'a mark', { low: 0, high: 2 ** 32 })) };
 }

@@ -8,7 +8,7 @@ import { createChecker } from '../../../checking/checker.ts';
 import { startInlineRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
-import type { Breach } from '../../../trace/verdict.ts';
+import type { ViolationDetail } from '../../../trace/verdict.ts';
 import { describeViolation } from '../../../i18n/en/violations.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { fuzzedRun, type MadeRun, runOf } from '../why/runs.ts';
@@ -20,7 +20,7 @@ import { BreachHistory } from './history.ts';
 function untrueIn(
   { setup, commands, events }: MadeRun,
   bugs: readonly string[],
-  heard: (detail: Breach) => Breach = (detail) => detail,
+  heard: (detail: ViolationDetail) => ViolationDetail = (detail) => detail,
 ): string[] {
   const cluster = { ...setup.cluster, bugs };
   const { simulation, host } = startInlineRun({ ...setup, cluster }, commands);

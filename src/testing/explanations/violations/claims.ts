@@ -2,10 +2,10 @@
 import type { Message } from '../../../raft/messages.ts';
 import { decodeSnapshotState } from '../../../raft/snapshotState.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
-import type { Breach } from '../../../trace/verdict.ts';
+import type { ViolationDetail } from '../../../trace/verdict.ts';
 import type { BreachHistory, LogEverSeen, NodeStood } from './history.ts';
 
-type Of<K extends Breach['kind']> = Extract<Breach, { readonly kind: K }>;
+type Of<K extends ViolationDetail['kind']> = Extract<ViolationDetail, { readonly kind: K }>;
 type SeenEntry = Pick<Entry, 'index' | 'term' | 'command'>;
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -80,7 +80,7 @@ const configAt = (log: LogEverSeen, index: LogIndex): Configuration | null => {
   return command !== null && 'config' in command ? command.config : null;
 };
 
-export const claims: { readonly [K in Breach['kind']]: (of: Of<K>, run: BreachHistory) => boolean } = {
+export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run: BreachHistory) => boolean } = {
   leadsWithoutOwnVote: ({ node, term, votedFor }, run) => leads(run.now(node), term) && run.now(node).node?.votedFor === votedFor,
   electedWithoutQuorum: ({ node, term, voters, config }, run) =>
     leads(run.now(node), term) &&
@@ -321,6 +321,6 @@ export const claims: { readonly [K in Breach['kind']]: (of: Of<K>, run: BreachHi
   answeredTwoWays: () => true,
 };
 
-export function isTrue(of: Breach, run: BreachHistory): boolean {
-  return (claims[of.kind] as (of: Breach, run: BreachHistory) => boolean)(of, run);
+export function isTrue(of: ViolationDetail, run: BreachHistory): boolean {
+  return (claims[of.kind] as (of: ViolationDetail, run: BreachHistory) => boolean)(of, run);
 }

@@ -2,7 +2,7 @@
 
 import { PanelBottom, Plus, X } from 'lucide-react';
 import { useState } from 'react';
-import { grains } from '../../../trace/grain.ts';
+import { stepUnits } from '../../../trace/grain.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { ContextMenu, Menu } from '../../components/Menu.tsx';
@@ -130,7 +130,7 @@ function useKinds(): MenuEntry[] {
       run: () => setMessageFilter(each),
     })),
     'separator',
-    ...grains.map((each) => ({ label: transport.grain.by(each), checked: each === grain, run: () => setGrain(each) })),
+    ...stepUnits.map((each) => ({ label: transport.grain.by(each), checked: each === grain, run: () => setGrain(each) })),
   ];
 }
 

@@ -6,7 +6,7 @@ import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { logIndexOfRequest, type RequestSummary, summarizeRequest } from '../../../session/facts/eventWindow.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
-import { askedBy } from '../../../trace/request.ts';
+import { requestFromRecord } from '../../../trace/request.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';
@@ -38,7 +38,7 @@ export function Redirect({ request, to, client }: { request: RequestRecord; to: 
   const words = useWords().client;
   if (to === null) return null;
   return (
-    <button type="button" className={requestsStyles.resend} onClick={() => client.send(to, askedBy(request))}>
+    <button type="button" className={requestsStyles.resend} onClick={() => client.send(to, requestFromRecord(request))}>
       {words.ask(to)}
     </button>
   );
@@ -65,7 +65,7 @@ export function Retry({ request, client }: { request: RequestRecord; client: Cli
       }
       entries={nodes.map((id) => ({
         label: words.retryChoice(id, id === leader ? 'leader' : id === request.to ? 'before' : null),
-        run: () => client.send(id, askedBy(request)),
+        run: () => client.send(id, requestFromRecord(request)),
       }))}
     />
   );

@@ -6,7 +6,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { type OperationsFrame, automaticRequestIds } from '../../../session/contract/operations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { commandOf, validateCommand } from '../../../trace/request.ts';
+import { toRequestCommand, validateDictCommand } from '../../../trace/request.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { bringPart } from '../../state/calmParts.ts';
 import { answerTo } from '../../state/clusterActs.ts';
@@ -51,7 +51,7 @@ export async function sendOn(cluster: Cluster, to: NodeId, asked: ClientRequest,
   bringPart('logs');
   let next: NodeId | null = to;
   for (let hops = 0; next !== null && hops <= MOST_HOPS; hops += 1) {
-    const result = await cluster.command(commandOf(asked, next));
+    const result = await cluster.command(toRequestCommand(asked, next));
     const answer = result === null ? null : await answerTo(cluster, result);
     next = answer !== null && follows() ? leaderNamedIn(answer) : null;
   }
@@ -151,7 +151,7 @@ export type CheckedRequest =
 export function checkDraft(draft: RequestDraft, leader: NodeId | null, nodes: readonly NodeId[], words: Words['client']): CheckedRequest {
   const command = draftCommand(draft);
   // A read has no command, so validate its key as the key of a delete. The rules for keys are the same.
-  const problem = validateCommand(command ?? { delete: draft.key });
+  const problem = validateDictCommand(command ?? { delete: draft.key });
   if (problem !== null) return { problem: words.problem(problem), about: 'fields' };
   const asked: SendableRequest = command === null ? { op: 'read', key: draft.key, mode: draft.mode } : { op: 'propose', command };
   if (draft.target === 'leader') {

@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
-import type { CodeMark, CodeSlip, CodeValue } from '../../../trace/code.ts';
+import type { CodeTracePoint, Diagnostic, TracedValue } from '../../../trace/code.ts';
 import { Button } from '../../components/Button.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColours, termVars } from '../../components/termInk.ts';
@@ -26,16 +26,16 @@ export function MessageMark({ message }: { message: Message }) {
   );
 }
 
-function Value({ value: { text, term } }: { value: CodeValue }) {
+function Value({ value: { text, term } }: { value: TracedValue }) {
   return term === undefined ? text : <b style={{ color: termColours(term).ink }}>{text}</b>;
 }
 
 /** Returns whether a value is a boolean, for which showing "yes" or "no" is enough. */
-const isPlain = ({ text }: CodeValue): boolean => text === 'true' || text === 'false';
+const isPlain = ({ text }: TracedValue): boolean => text === 'true' || text === 'false';
 
 const signs: Readonly<Record<string, string>> = { '===': '=', '==': '=', '!==': '≠', '!=': '≠', '<=': '≤', '>=': '≥' };
 
-function Mark({ mark, alone, outcome }: { mark: CodeMark; alone: boolean; outcome: string | null }): ReactNode {
+function Mark({ mark, alone, outcome }: { mark: CodeTracePoint; alone: boolean; outcome: string | null }): ReactNode {
   const { lane: words } = useEditorWords();
   const word = (text: string) => <span className={styles.word}>{text}</span>;
   switch (mark.kind) {
@@ -154,7 +154,7 @@ export function LineValues({ traced: { marks: all, round, rounds, isChosen, deci
 }
 
 /** Returns the replacement that fixes a diagnostic, or null if it suggests none. */
-function remedyOf(slip: CodeSlip): { readonly wrong: string; readonly right: string } | null {
+function remedyOf(slip: Diagnostic): { readonly wrong: string; readonly right: string } | null {
   if (slip.kind === 'chance') return slip.name.startsWith('Math.random') ? { wrong: 'Math.random', right: 'node.random' } : null;
   if (slip.kind === 'misspeltField') return { wrong: slip.field, right: slip.near };
   return slip.kind === 'unknownName' && slip.near !== null ? { wrong: slip.name, right: slip.near } : null;
@@ -162,7 +162,7 @@ function remedyOf(slip: CodeSlip): { readonly wrong: string; readonly right: str
 
 interface SlipNoteProps {
   /** The diagnostic, or null if the code hung at an unknown line. */
-  readonly slip: CodeSlip | null;
+  readonly slip: Diagnostic | null;
   /** The node that the error stopped, and whether that node is still down. */
   readonly stopped?: { readonly node: NodeId; readonly isDown: boolean };
   /** True if the nodes can't run this code at all. */

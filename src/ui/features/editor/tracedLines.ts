@@ -12,7 +12,7 @@ import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { HandlerRunQuery } from '../../../session/contract/pageCode.ts';
 import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
-import type { CodeMark, CodeTrace } from '../../../trace/code.ts';
+import type { CodeTracePoint, CodeTrace } from '../../../trace/code.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { Violation } from '../../../trace/verdict.ts';
@@ -76,7 +76,7 @@ export interface TracedLine {
   readonly round: number;
   /** True if the user chose this iteration, or if it is the deciding one. */
   readonly isChosen: boolean;
-  readonly marks: readonly CodeMark[];
+  readonly marks: readonly CodeTracePoint[];
   readonly decided: boolean;
 }
 
@@ -120,7 +120,7 @@ export function withSuspect(lines: readonly TracedLine[], changed: readonly numb
 /** A one-word description of what a node did as the result of a step's deciding line. */
 export type CodeOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
 
-const isDeed = ({ kind }: CodeMark): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
+const isDeed = ({ kind }: CodeTracePoint): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
 
 /** Classifies the result of a step's deciding line. Returns null if no single word describes it. */
 export function outcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): CodeOutcome | null {

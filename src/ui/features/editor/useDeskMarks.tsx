@@ -12,7 +12,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { HandlerRun } from '../../../session/contract/pageCode.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import type { CodeSlip } from '../../../trace/code.ts';
+import type { Diagnostic } from '../../../trace/code.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type LineMark, useDesk } from '../../state/editor/desk.ts';
 import { changedLines } from '../../state/editor/keptTexts.ts';
@@ -145,7 +145,7 @@ export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
 
 /** Builds the line mark for a diagnostic. The mark's `line` is 0 if the diagnostic has no line. */
 function slipMark(
-  slip: CodeSlip | null,
+  slip: Diagnostic | null,
   text: string,
   tone: LineMark['tone'],
   more: Omit<Parameters<typeof SlipNote>[0], 'slip'>,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { appendEntries, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
+import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 import { feedRows, rowKey, type FeedFilter } from './EventFeed.tsx';
 
 const all: FeedFilter = { node: null, decisionsOnly: false, foldHeartbeats: false };
@@ -11,12 +11,12 @@ const beat = (id: number): TraceEvent =>
     kind: 'timer',
     node: 'S5',
     notes: [note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 2 })],
-    sent: [envelopeOf(appendEntries()), envelopeOf(appendEntries(), { lost: 'cut' })],
+    sent: [testEnvelope(appendEntries()), testEnvelope(appendEntries(), { lost: 'cut' })],
   });
 const heard = (id: number): TraceEvent =>
   traceEvent({
     id,
-    message: envelopeOf(appendEntries()),
+    message: testEnvelope(appendEntries()),
     notes: [note('heartbeatAccepted', 'resetsElectionTimer', { leader: 'S5', term: 4 })],
   });
 const crash = (id: number): TraceEvent => traceEvent({ id, kind: 'command', node: 'S1', command: { type: 'crash', node: 'S1' } });
@@ -37,7 +37,7 @@ describe('the feed’s rows', () => {
   });
 
   it('count what a fold hides, losses too', () => {
-    const lost = traceEvent({ id: 5, kind: 'lost', message: envelopeOf(appendEntries()) });
+    const lost = traceEvent({ id: 5, kind: 'lost', message: testEnvelope(appendEntries()) });
     const [fold] = feedRows([beat(3), beat(4), lost], 9, { ...all, foldHeartbeats: true });
     expect(fold).toMatchObject({ kind: 'fold', beats: 2, events: 3, lost: 3 });
   });

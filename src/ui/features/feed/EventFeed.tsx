@@ -6,9 +6,9 @@ import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { ruleDescriptions } from '../../../raft/ruleBook.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { type Interest, interestOf } from '../../../trace/grain.ts';
+import { type EventSignificance, significanceOf } from '../../../trace/grain.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
-import { rulingOf } from '../../../trace/reasonRanks.ts';
+import { decidingRuleOf } from '../../../trace/reasonRanks.ts';
 import type { RichText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
@@ -149,7 +149,7 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
   const cluster = useCluster();
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' && selection.event === event.id);
   const { happened } = useAllWords();
-  const ruling = rulingOf(event);
+  const ruling = decidingRuleOf(event);
   const go = (): void => {
     cluster.seekEvent(event.id);
     cluster.select({ kind: 'event', event: event.id });
@@ -280,11 +280,11 @@ function lostIn(event: TraceEvent): number {
   return (event.kind === 'lost' ? 1 : 0) + event.sent.filter((envelope) => envelope.lost !== null).length;
 }
 
-const interests = new WeakMap<TraceEvent, Interest>();
+const interests = new WeakMap<TraceEvent, EventSignificance>();
 
-function interestOfCached(event: TraceEvent): Interest {
+function interestOfCached(event: TraceEvent): EventSignificance {
   let interest = interests.get(event);
-  if (interest === undefined) interests.set(event, (interest = interestOf(event)));
+  if (interest === undefined) interests.set(event, (interest = significanceOf(event)));
   return interest;
 }
 

@@ -19,7 +19,7 @@ import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
 import { LatestOnlyQueue } from '../../../session/page/channel/engineClient.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/names.ts';
-import { fires, type Firing, rulingOf } from '../../../trace/reasonRanks.ts';
+import { ruleFiredIn, type RuleFiring, decidingRuleOf } from '../../../trace/reasonRanks.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
@@ -64,7 +64,7 @@ function Never({ rule }: { rule: RuleId }) {
 }
 
 /** Shows the rule's latest decision, with buttons to go to the previous and next one. */
-function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Firing }) {
+function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: RuleFiring }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAskedWords().figure2;
@@ -75,8 +75,8 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Fir
   const event = eventAt(events, id);
   const told = event === null ? null : ruled(event, rule);
   // If the cursor is past this decision, "previous" goes to this decision itself.
-  const before = id < eventCount ? id : (events.findLast((each) => each.id < id && fires(each, rule))?.id ?? null);
-  const after = events.find((each) => each.id > eventCount && fires(each, rule))?.id ?? null;
+  const before = id < eventCount ? id : (events.findLast((each) => each.id < id && ruleFiredIn(each, rule))?.id ?? null);
+  const after = events.find((each) => each.id > eventCount && ruleFiredIn(each, rule))?.id ?? null;
   const go = (to: number | null) => () => {
     if (to === null) return;
     page.pause();
@@ -109,7 +109,7 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Fir
  * Lists the known bugs that get this rule wrong. For each, shows how the same event would have gone, and links to a run that the
  * bug breaks.
  */
-function RuleOff({ rule, firing }: { rule: RuleId; firing: Firing | null }) {
+function RuleOff({ rule, firing }: { rule: RuleId; firing: RuleFiring | null }) {
   const words = useAskedWords().figure2;
   const bugs = bugsOverridingRule(rule);
   if (bugs.length === 0) return null;
@@ -179,7 +179,7 @@ export function Figure2Panel() {
   const playing = usePageState((state) => state.playing);
   const lit = useClusterState(({ events, frame }) => {
     const last = eventAt(events, frame.eventCount);
-    return last === null ? null : rulingOf(last);
+    return last === null ? null : decidingRuleOf(last);
   });
   const fired = useClusterState(({ frame }) => rulesWithExampleRun.filter((rule) => frame.firings[rule] !== undefined).length);
   const list = useRef<HTMLDivElement>(null);

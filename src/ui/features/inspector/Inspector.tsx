@@ -10,7 +10,7 @@ import { predictClientReply, requestsWaitingForEntry } from '../../../session/fa
 import { explainEvent } from '../../../session/facts/why/chain.ts';
 import { locateEntry, explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { interestOf } from '../../../trace/grain.ts';
+import { significanceOf } from '../../../trace/grain.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
 import { Said } from '../../components/Said.tsx';
@@ -234,7 +234,7 @@ function LatestInspector() {
   const { latest } = useAllWords().inspector;
   const events = useClusterState((state) => state.events);
   const count = useClusterState((state) => state.frame.eventCount);
-  const event = useMemo(() => findEventBackward(events, count, (each) => interestOf(each) === 'decision'), [events, count]);
+  const event = useMemo(() => findEventBackward(events, count, (each) => significanceOf(each) === 'decision'), [events, count]);
   if (event === null) {
     return <Gone {...latest.none} />;
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { firstVisitSetup } from '../../../session/page/opening.ts';
-import { defaultOptions } from '../../../trace/run.ts';
+import { defaultRaftOptions } from '../../../trace/run.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import { draftOf } from '../../state/formDrafts.ts';
 import { formFrom, formOfSetup, presetOf, presets, type RunForm, validateRunForm } from './runForm.ts';
@@ -16,7 +16,7 @@ const good: RunForm = {
   loss: '0',
   duplicate: '2.5',
   reorder: true,
-  options: draftOf({ ...defaultOptions, fastBacktracking: false, maxInflightAppends: 4 }),
+  options: draftOf({ ...defaultRaftOptions, fastBacktracking: false, maxInflightAppends: 4 }),
   bugs: [],
 };
 const errors = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, englishWords).errors.map(({ text }) => text);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import { defaultNetwork } from '../../../trace/run.ts';
-import { appendEntries, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
+import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 import { ghostOpacity, lostHoldMs, lostMessages } from './LostMark.tsx';
 
 const network = { ...defaultNetwork, latencyMs: [20, 20] as const };
 const at = (time: number, eventCount: number) => makeFrame([], { time, eventCount, network });
-const lost = (id: number, sentAt: number) => envelopeOf(appendEntries(), { id, sentAt, deliverAt: sentAt + 20, lost: 'loss' });
+const lost = (id: number, sentAt: number) => testEnvelope(appendEntries(), { id, sentAt, deliverAt: sentAt + 20, lost: 'loss' });
 
 describe('lost messages', () => {
   it('are seen travelling to their loss, then for a while', () => {
@@ -23,7 +23,7 @@ describe('lost messages', () => {
   });
 
   it('show where they were dropped, and those that nobody was there to hear', () => {
-    const envelope = envelopeOf(appendEntries(), { id: 3, sentAt: 0, deliverAt: 20 });
+    const envelope = testEnvelope(appendEntries(), { id: 3, sentAt: 0, deliverAt: 20 });
     const drop = traceEvent({ id: 1, time: 5, kind: 'command', command: { type: 'drop', message: 3 }, message: envelope });
     const unheard = traceEvent({ id: 2, time: 6, kind: 'lost', message: { ...envelope, id: 4 } });
     expect(lostMessages([drop, unheard], at(6, 2), 6)).toMatchObject([

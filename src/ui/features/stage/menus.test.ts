@@ -4,7 +4,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { freshCluster } from '../../../trace/run.ts';
-import { appendEntries, envelopeOf } from '../../../trace/event.testkit.ts';
+import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import type { NodePair } from '../../viz/cutLines.ts';
@@ -29,7 +29,7 @@ const menus = {
       nodeMenu({} as Page, cluster, node, { words: englishWords, sendTo: () => undefined, openNext: (_, entries) => clickAll(entries) }),
     ),
   linkMenu: (cluster: Cluster) => linkMenu(cluster, englishWords.stage, { a: 'S1', b: 'S2' } as NodePair, 'ab'),
-  messageMenu: (cluster: Cluster) => messageMenu(cluster, englishWords.stage, envelopeOf(appendEntries())),
+  messageMenu: (cluster: Cluster) => messageMenu(cluster, englishWords.stage, testEnvelope(appendEntries())),
 };
 
 describe('the menus of the stage', () => {

@@ -10,7 +10,7 @@ import type { RunStory } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { pointerToSelection } from '../../../session/facts/story/look.ts';
 import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
-import type { Chapter, NextRun, StoryMoment, StoryPointer, StoryText as StoryDocument } from '../../../trace/scenario.ts';
+import type { Chapter, NextRun, StoryMoment, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';

@@ -16,7 +16,7 @@ import {
   type TimelineAxis,
   type TimelineMessage,
 } from '../../../session/facts/timeline/timelineData.ts';
-import { fires } from '../../../trace/reasonRanks.ts';
+import { ruleFiredIn } from '../../../trace/reasonRanks.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { type MarkKind, type ShownMessages, timelineOf, timelineStore } from '../../state/timelineStore.ts';
@@ -347,7 +347,7 @@ export class SceneMaker {
         rule === null
           ? []
           : state.events
-              .filter((event) => fires(event, rule))
+              .filter((event) => ruleFiredIn(event, rule))
               .map((event) => ({ at: axisPositionOf(timeline.axis, event), lane: timeline.lanes.indexOf(event.node ?? '') })),
       ),
       // On another branch they're other events.

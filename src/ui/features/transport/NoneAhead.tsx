@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { isUp, computeLeadership } from '../../../session/facts/whoLeads.ts';
 import { crashLeader } from '../../../session/page/pageActs.ts';
-import type { Grain } from '../../../trace/grain.ts';
+import type { StepUnit } from '../../../trace/grain.ts';
 import { AtButton } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
@@ -11,7 +11,7 @@ import styles from './GrainControl.module.css';
 const STAYS_MS = 4000;
 
 /** The answer of a step that found nothing, at its button. `searched`: how far it looked, for when no healthy leader explains it. */
-export function NoneAhead({ notice, grain, searched }: { notice: number; grain: Grain; searched: string }) {
+export function NoneAhead({ notice, grain, searched }: { notice: number; grain: StepUnit; searched: string }) {
   const page = usePage();
   const words = useWords();
   const [held, setHeld] = useState(false);

@@ -1,7 +1,7 @@
 // Play, pause, steps, and how far a step goes.
 
 import { Pause, Play, RotateCcw, SkipBack, SkipForward } from 'lucide-react';
-import { type Grain, grains } from '../../../trace/grain.ts';
+import { type StepUnit, stepUnits } from '../../../trace/grain.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
@@ -79,7 +79,7 @@ export function PlayButtons({ keyless = false }: StepProps) {
 }
 
 /** Why a step of this grain leads nowhere in this run; null: it may lead somewhere. */
-function useReasons(): (grain: Grain) => string | null {
+function useReasons(): (grain: StepUnit) => string | null {
   const words = useWords().transport.grain;
   const sound = useClusterState(
     ({ setup, frame }) =>
@@ -105,7 +105,7 @@ export function GrainControl() {
         <Menu
           label={words.label}
           align="start"
-          entries={grains.map((each) => ({
+          entries={stepUnits.map((each) => ({
             label: words.names[each],
             checked: each === grain,
             disabledReason: reason(each),
@@ -139,7 +139,7 @@ function GrainButtons() {
   const reason = useReasons();
   return (
     <div className={grainControlStyles.row} role="group" aria-label={words.label}>
-      {grains.map((each) => {
+      {stepUnits.map((each) => {
         const off = reason(each);
         return (
           <button

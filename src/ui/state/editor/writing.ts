@@ -8,7 +8,7 @@ import { whileBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import { changedLines, type CodeSlip } from '../../../trace/code.ts';
+import { changedLineRange, type Diagnostic } from '../../../trace/code.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { fieldsIn } from '../shared.ts';
@@ -22,7 +22,7 @@ const REST_MS = 350;
 const CHOOSING_MS = 3000;
 
 function restAfter(before: string, text: string): number {
-  const [line = 1] = changedLines(before, text);
+  const [line = 1] = changedLineRange(before, text);
   return text.split('\n', line).at(-1)?.endsWith('node.') === true ? CHOOSING_MS : REST_MS;
 }
 
@@ -34,7 +34,7 @@ export interface CheckedText {
   readonly text: string;
   /** False: the nodes stay with the text that they have. */
   readonly runs: boolean;
-  readonly slips: readonly CodeSlip[];
+  readonly slips: readonly Diagnostic[];
   /** It didn't come back and was ended, so no line is known. */
   readonly stuck?: true;
 }
@@ -125,7 +125,7 @@ class Writing {
     await whileBusy(this.#page.store, async () => {
       if (code.text !== before && (await (await this.#page.code()).remake({ ...code, text: before })) !== 'done') return;
       const to = nodes ?? code.nodes;
-      await this.#page.first.command({ type: 'code', text: whole, lines: changedLines(before, whole), ...(to && { nodes: to }) });
+      await this.#page.first.command({ type: 'code', text: whole, lines: changedLineRange(before, whole), ...(to && { nodes: to }) });
       if (nodes === undefined) writingStore.setState({ before: null });
     }).finally(() => this.#rest(signal));
   }
