@@ -45,7 +45,7 @@ async function start(container: HTMLElement): Promise<void> {
     await loadTranslation();
     if (isEmbedded) return await (await import('./ui/app/embed/Embed.tsx')).startEmbed(root);
     const notes = new URLSearchParams(location.search).get('notes');
-    if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startNotes(root, notes);
+    if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startSpeakerNotes(root, notes);
     // Create the page first, so that its workers start while the texts are loading.
     const page = createPageWithRun([newAddress, openLastRun, address]);
     exposeDriver(page);

@@ -153,7 +153,7 @@ function Whole({ children }: { children: ReactNode }) {
   return <ForbiddenCommands value={forbidden}>{children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />)}</ForbiddenCommands>;
 }
 
-const HeldText = lazyPart(async () => (await import('../features/editor/HeldText.tsx')).HeldText);
+const HeldText = lazyPart(async () => (await import('../features/editor/HeldText.tsx')).CodeConsentDialog);
 
 /** Code from outside waits for a click on every kind of page, also before the first run is there. */
 function Held() {

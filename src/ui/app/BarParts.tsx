@@ -36,7 +36,7 @@ export function PlainBar({ title, phone, children }: { title?: ReactNode; phone?
   );
 }
 
-const Chip = lazyPart(async () => (await import('../features/zoo/BugList.tsx')).BugList);
+const Chip = lazyPart(async () => (await import('../features/zoo/BugList.tsx')).EnabledBugsChip);
 
 /** Says that this run breaks rules on purpose; loaded only where it does. */
 export function BugChip() {

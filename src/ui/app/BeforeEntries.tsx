@@ -1,7 +1,7 @@
 import { Button } from '../components/Button.tsx';
 import { daysAgo } from '../features/library/librarySteps.ts';
-import { Picture } from '../features/library/LibraryCard.tsx';
-import { useKept } from '../features/library/Recent.tsx';
+import { TimelineThumbnail } from '../features/library/LibraryCard.tsx';
+import { useSavedRuns } from '../features/library/Recent.tsx';
 import { useAllWords, useAskedWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
 import { useClusterState, usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverRun } from '../state/uiStore.ts';
@@ -57,7 +57,7 @@ function LastRuns() {
   const page = usePage();
   const { recent, library } = useLibraryWords();
   const notices = useNoticeWords();
-  const { keeping, rows } = useKept();
+  const { keeping, rows } = useSavedRuns();
   const others = rows.filter(({ id }) => id !== keeping.runs.store.getState().currentRunId);
   const open = async (id: string) => {
     const failure = await keeping.open(id);
@@ -76,7 +76,7 @@ function LastRuns() {
       {others.length === 0 && <p className={styles.none}>{library.noRecent}</p>}
       {others.slice(0, RUNS_SHOWN).map((row) => (
         <button key={row.id} type="button" className={styles.run} onClick={() => void open(row.id)}>
-          <Picture small paths={row.picture?.paths ?? []} />
+          <TimelineThumbnail small paths={row.picture?.paths ?? []} />
           <span>
             <strong>{notices.runName(row)}</strong>{' '}
             {recent.used(Math.floor((Date.now() - row.usedAt) / 60_000), daysAgo(row.usedAt, Date.now()), row.usedAt)},{' '}

@@ -6,8 +6,8 @@ import type { Cluster } from '../../session/contract/cluster.ts';
 import { Button } from '../components/Button.tsx';
 import { Segmented } from '../components/Controls.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
-import { ComparePanel, SideHead, useSides } from '../features/compare/ComparePanel.tsx';
-import { CompareKey, CompareTimeline } from '../features/compare/CompareTimeline.tsx';
+import { ComparePanel, ComparisonSideHeader, useComparisonLabels } from '../features/compare/ComparePanel.tsx';
+import { CompareLegend, CompareTimeline } from '../features/compare/CompareTimeline.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
@@ -33,7 +33,7 @@ function CompareTransport() {
       <NewestButton />
       <BranchMenu />
       <div className={styles.space} />
-      <CompareKey />
+      <CompareLegend />
     </div>
   );
 }
@@ -46,7 +46,7 @@ interface CompareProps {
 
 /** Two clusters side by side, their figures, and one time for both. What is under the top bar. */
 export function CompareWide({ second, layout, panels }: CompareProps) {
-  const sides = useSides(second);
+  const sides = useComparisonLabels(second);
   const { first } = usePage();
   const { app: words } = useWords();
   // One thing is selected on the page, in one of the clusters.
@@ -72,7 +72,7 @@ export function CompareWide({ second, layout, panels }: CompareProps) {
           <OverPanel
             place={layout === 'tablet' ? 'sheet' : 'over'}
             panels={panels}
-            head={inB ? <SideHead side="B" title={sides.b} /> : <SideHead side="A" title={sides.a} />}
+            head={inB ? <ComparisonSideHeader side="B" title={sides.b} /> : <ComparisonSideHeader side="A" title={sides.a} />}
           />
         </ClusterProvider>
       </main>
@@ -97,9 +97,9 @@ function Half({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
   const { regions } = useWords().app;
   return (
     <section className={styles.side} aria-label={regions.cluster(side, title)}>
-      <SideHead side={side} title={title}>
+      <ComparisonSideHeader side={side} title={title}>
         <InvariantsPill short />
-      </SideHead>
+      </ComparisonSideHeader>
       {docked(panels, 'stage').map((panel) => (
         <div key={panel.id} className={styles.stage}>
           <PanelView panel={panel} half />
@@ -114,7 +114,7 @@ function Half({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
 export function CompareSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
   const words = useWords();
   const side = useUi((state) => state.compareSide);
-  const { a, b } = useSides(second);
+  const { a, b } = useComparisonLabels(second);
   return (
     <div className={styles.switch}>
       <Segmented

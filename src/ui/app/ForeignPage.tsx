@@ -4,8 +4,8 @@ import { type ReactNode, useEffect, useMemo } from 'react';
 import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/colouredTerms.ts';
 import { termsWithLeader } from '../../session/importedLogs/logs.ts';
 import { useTermColours } from '../components/termInk.ts';
-import { ForeignView } from '../features/importedLogs/ForeignView.tsx';
-import { PlayedStory, RunHead } from '../features/importedLogs/PlayedRun.tsx';
+import { ImportedLogsView } from '../features/importedLogs/ForeignView.tsx';
+import { ReplayedElections, SimulatedRunHeader } from '../features/importedLogs/PlayedRun.tsx';
 import { useForeign, useLogs } from '../state/importedLogs/foreignStore.ts';
 import { useForeignWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
@@ -33,14 +33,14 @@ function RunBeside({ panels, pill, transport }: RunBesideProps) {
   }, []);
   return (
     <section className={styles.run} aria-label={words.run} tabIndex={-1} data-run>
-      <RunHead>{pill}</RunHead>
+      <SimulatedRunHeader>{pill}</SimulatedRunHeader>
       <div className={styles.upper}>
         {docked(panels, 'stage').map((panel) => (
           <div key={panel.id} className={styles.stage}>
             <PanelView panel={panel} half />
           </div>
         ))}
-        <PlayedStory />
+        <ReplayedElections />
         <OverPanel place="sheet" panels={panels} />
       </div>
       <div className={styles.transport}>
@@ -50,14 +50,14 @@ function RunBeside({ panels, pill, transport }: RunBesideProps) {
   );
 }
 
-export { ForeignBar } from '../features/importedLogs/ForeignView.tsx';
+export { ImportedLogsBar as ForeignBar } from '../features/importedLogs/ForeignView.tsx';
 
 /** Logs of another system, and beside them, if wanted, the playground's run. */
 export function ForeignPage(run: RunBesideProps) {
   return (
     <>
       <ColoursOfLogs />
-      <ForeignView run={<RunBeside {...run} />} />
+      <ImportedLogsView run={<RunBeside {...run} />} />
     </>
   );
 }

@@ -5,8 +5,8 @@ import type { ReplayableTrial } from '../../experiments/askDots.ts';
 import { plainText } from '../../i18n/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Said, Spoken } from '../components/Said.tsx';
-import { AnswerPanel } from '../features/experiments/AnswerPanel.tsx';
-import { CountProgress, LeftOut, QuestionFields, QuestionHead } from '../features/experiments/QuestionRail.tsx';
+import { ExperimentResultPanel } from '../features/experiments/AnswerPanel.tsx';
+import { TrialProgress, ModelLimitations, ExperimentFields, ExperimentHeader } from '../features/experiments/QuestionRail.tsx';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { Transport } from '../features/transport/Transport.tsx';
 import { useNumbersWords, useWords } from '../state/language.tsx';
@@ -41,16 +41,16 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
       <main className={styles.phone} onKeyDown={onKey}>
         <div className={styles.scroll}>
           <div className={styles.rail}>
-            <QuestionHead onFile={onFile} />
-            <QuestionFields folds />
+            <ExperimentHeader onFile={onFile} />
+            <ExperimentFields collapsible />
           </div>
-          <AnswerPanel />
+          <ExperimentResultPanel />
           <div className={styles.padded}>
-            <CountProgress />
+            <TrialProgress />
           </div>
           <DotRun {...run} lanes={lanes} isPhone />
           <div className={styles.rail}>
-            <LeftOut />
+            <ModelLimitations />
           </div>
         </div>
         {inspector}
@@ -59,13 +59,13 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
   return (
     <main className={styles.page} data-many-lanes={lanes > 3 || undefined} onKeyDown={onKey}>
       <section className={styles.rail} aria-label={words.questions.one} tabIndex={-1}>
-        <QuestionHead onFile={onFile} />
-        <QuestionFields folds={false} />
-        <LeftOut />
-        <CountProgress />
+        <ExperimentHeader onFile={onFile} />
+        <ExperimentFields collapsible={false} />
+        <ModelLimitations />
+        <TrialProgress />
       </section>
       <div className={styles.upper}>
-        <AnswerPanel />
+        <ExperimentResultPanel />
         {inspector}
       </div>
       <DotRun {...run} lanes={lanes} isPhone={false} />

@@ -92,8 +92,8 @@ interface OverRunEntry {
 const foreign = () => import('./ForeignPage.tsx');
 
 const overRunPages: Readonly<Record<OverRun, OverRunEntry>> = {
-  library: { View: lazyPart(async () => (await import('../features/library/Library.tsx')).Library) },
-  course: { View: lazyPart(async () => (await import('../features/course/Course.tsx')).Course) },
+  library: { View: lazyPart(async () => (await import('../features/library/Library.tsx')).LibraryPage) },
+  course: { View: lazyPart(async () => (await import('../features/course/Course.tsx')).CoursePage) },
   homework: { View: lazyPart(async () => (await import('./homeworkParts.ts')).homeworkParts.page()) },
   numbers: { View: lazyPart(async () => (await import('./NumbersPage.tsx')).NumbersPage) },
   foreign: {

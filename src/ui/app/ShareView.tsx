@@ -1,7 +1,7 @@
 /** Share, with what its pictures can show: no feature knows another. */
 import { lazy } from 'react';
 import { LogsPicture } from '../features/logs/LogsPicture.tsx';
-import type { PictureParts } from '../features/share/picture/Sheet.tsx';
+import type { ExportableViews } from '../features/share/picture/Sheet.tsx';
 import { ShareDialog } from '../features/share/ShareDialog.tsx';
 import { TimelinePicture } from '../features/timeline/TimelinePicture.tsx';
 import { useAskedWords } from '../state/language.tsx';
@@ -20,8 +20,8 @@ const Logs = lazy(async () => {
 });
 
 /** `stage`: its parts, which the page has from the first. */
-export function shareWith(stage: Pick<PictureParts, 'Headline' | 'Stage'>) {
-  const parts: PictureParts = { ...stage, Logs, Timeline: TimelinePicture };
+export function shareWith(stage: Pick<ExportableViews, 'Headline' | 'Stage'>) {
+  const parts: ExportableViews = { ...stage, Logs, Timeline: TimelinePicture };
   return function Share({ onClose }: { onClose: () => void }) {
     return <ShareDialog onClose={onClose} pictured={parts} />;
   };

@@ -5,7 +5,7 @@ import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense,
 import type { EngineFault as Trouble } from '../../session/contract/pageState.ts';
 import { Button } from '../components/Button.tsx';
 import { Fetching, Late, lazyPart, WhenIdle } from '../components/lazyPart.tsx';
-import { type RunFiles, useRunFiles } from '../features/run/useRunFiles.ts';
+import { type RunFileActions, useRunFiles } from '../features/run/useRunFiles.ts';
 import { Caption } from '../features/stage/Caption.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isMissingPart, useWords } from '../state/language.tsx';
@@ -63,14 +63,14 @@ function Card({ trouble }: { trouble: Trouble }) {
 
 // Dialogs are loaded when first opened: the first load stays small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
-  newRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).NewRun),
-  changeRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).ChangeRun),
+  newRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).NewRunDialog),
+  changeRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).ChangeRunDialog),
   partition: lazyPart(async () => (await import('../features/faults/PartitionDialog.tsx')).PartitionDialog),
   compare: lazyPart(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
   members: lazyPart(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
   client: lazyPart(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
   share: lazyPart(async () => (await import('./ShareView.tsx')).shareWith({ Headline: Caption, Stage })),
-  reading: lazyPart(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ReadingDialog),
+  reading: lazyPart(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ImportDialog),
   marks: lazyPart(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
   help: lazyPart(async () => (await import('./HelpDialog.tsx')).HelpDialog),
   network: lazyPart(async () => (await import('./FoundWindows.tsx')).NetworkWindow),
@@ -105,13 +105,13 @@ const carriesFiles = (event: DragEvent) => event.dataTransfer.types.includes('Fi
 const TAKES_TEXT = 'input, textarea, [contenteditable=true]';
 
 /** Opens what is brought to the page; a window that was open would hide it. */
-function open(files: RunFiles, carried: DataTransfer): boolean {
-  const some = files.openCarried(carried);
+function open(files: RunFileActions, carried: DataTransfer): boolean {
+  const some = files.openDataTransfer(carried);
   if (some) openDialog(null);
   return some;
 }
 
-function usePaste(files: RunFiles): void {
+function usePaste(files: RunFileActions): void {
   useEffect(() => {
     const onPaste = (event: ClipboardEvent) => {
       const inField = event.target instanceof Element && event.target.closest(TAKES_TEXT) !== null;
@@ -124,7 +124,7 @@ function usePaste(files: RunFiles): void {
 }
 
 /** Opens the files that `raft-playground FILE…` names; its address says that there are some. */
-function useHandedFiles(files: RunFiles): void {
+function useHandedFiles(files: RunFileActions): void {
   const page = usePage();
   const { notHanded } = useWords().files;
   useEffect(() => {

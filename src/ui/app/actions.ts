@@ -12,7 +12,7 @@ import { showsLesson, showsStory } from '../../session/facts/story/storyMoments.
 import { crashLeader } from '../../session/page/pageActs.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
-import type { RunFiles } from '../features/run/useRunFiles.ts';
+import type { RunFileActions } from '../features/run/useRunFiles.ts';
 import { addNode, commandAndTell, stopClients } from '../state/clusterActs.ts';
 import { present } from '../state/roomStore.ts';
 import { changeGrain, nextSpeed, stepBack, stepOn } from '../state/stepping.ts';
@@ -40,7 +40,7 @@ export interface PageTools {
   readonly cluster: Cluster;
   readonly words: FirstWords;
   openDialog(name: DialogName): void;
-  readonly files: RunFiles;
+  readonly files: RunFileActions;
   /** Saves the run up to the cursor by hand. */
   schedule(event: null): void;
   /** Moves the focus to the client bar. */

@@ -1,18 +1,18 @@
 /** What the palette can open: runs and lessons. It's large, so it comes after the palette. */
 import type { LibraryWords } from '../../i18n/catalogue.ts';
-import { stepsOf } from '../features/library/librarySteps.ts';
+import { buildLibrarySections } from '../features/library/librarySteps.ts';
 import { lessonsOfKind, openLesson } from '../state/lessons/walk.ts';
 import { openOffered } from '../state/offered.ts';
 import type { FindTools, Offer } from './offers.ts';
 
 export function openables({ page, asked: { find } }: Pick<FindTools, 'page' | 'asked'>, words: LibraryWords): Offer[] {
   return [
-    ...stepsOf(words)
+    ...buildLibrarySections(words)
       .flatMap(({ items }) => items)
-      .map(({ key, title, texts, offered }) => ({
+      .map(({ key, title, searchTexts, offered }) => ({
         id: key,
         label: find.open(title),
-        also: texts.slice(1),
+        also: searchTexts.slice(1),
         run: () => void openOffered(page, words, offered),
       })),
     ...Object.values(lessonsOfKind)

@@ -23,16 +23,16 @@ import type { SandboxThreadFactory } from '../../session/sandbox/sandboxThread.t
 import { englishWords } from '../../i18n/en/en.ts';
 import { writeRaftWords } from '../../i18n/en/writeWords.ts';
 import * as buttons from '../components/Button.tsx';
-import { CodeAnswers } from '../features/homework/CodeHomework.tsx';
-import { backgroundHunt, backgroundStore } from '../features/fuzzer/backgroundHunt.ts';
-import { HuntStatus } from '../features/fuzzer/FoundRail.tsx';
-import { HuntPanel } from '../features/fuzzer/HuntPanel.tsx';
-import { huntStore, type PanelHunt } from '../features/fuzzer/huntStore.ts';
+import { CodeSubmissionsTable } from '../features/homework/CodeHomework.tsx';
+import { getBackgroundFuzzer, backgroundFuzzStore } from '../features/fuzzer/backgroundHunt.ts';
+import { BackgroundFuzzStatus } from '../features/fuzzer/FoundRail.tsx';
+import { FuzzPanel } from '../features/fuzzer/HuntPanel.tsx';
+import { fuzzStore, type FuzzTestState } from '../features/fuzzer/huntStore.ts';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { GrainChoice } from '../features/transport/PlayButtons.tsx';
-import { StepRail } from '../features/editor/CourseRail.tsx';
-import { RuleRail, Ruling } from '../features/editor/RuleRail.tsx';
+import { CourseStepRail } from '../features/editor/CourseRail.tsx';
+import { RuleRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
 import { addressBar } from '../state/address/runHistory.ts';
 import { deskStore } from '../state/editor/desk.ts';
 import * as files from '../state/files.ts';
@@ -133,11 +133,11 @@ describe('a hunt without a find', () => {
   const weak = [{ incomplete: 5 }, { unreproduced: 1 }];
   const NOTHING_WRONG = new RegExp(`${CHECK_MARK}|nothing (wrong|(had )?broken)`, 'i');
 
-  function panel(progress: Partial<FuzzProgress>, end: NonNullable<PanelHunt['end']>['is']): Promise<string> {
+  function panel(progress: Partial<FuzzProgress>, end: NonNullable<FuzzTestState['end']>['is']): Promise<string> {
     const result = { ...clean, ...progress };
     const choice = { kind: 'core', bug: '', faults: [] } as const;
-    huntStore.setState({ hunt: { text: null, choice, seed: 1, seconds: 1, progress: result, end: { is: end, result, error: 'x' } } });
-    return html(<HuntPanel />);
+    fuzzStore.setState({ test: { text: null, choice, seed: 1, seconds: 1, progress: result, end: { is: end, result, error: 'x' } } });
+    return html(<FuzzPanel />);
   }
 
   it('has a check mark in the panel only if it has ended, and most runs were checked and none failed', async () => {
@@ -156,15 +156,15 @@ describe('a hunt without a find', () => {
   async function inBackground(name: string, text: string, results: Record<string, unknown>): Promise<void> {
     vi.spyOn(jobs, 'startJob').mockImplementation((job) => Promise.resolve({ is: 'done', result: results[job] as never }));
     trustCode(text);
-    backgroundHunt().follow(name, { text }, true);
-    await until(() => expect(backgroundStore.getState().phase).toBe('resting'));
+    getBackgroundFuzzer().setCode(name, { text }, true);
+    await until(() => expect(backgroundFuzzStore.getState().phase).toBe('resting'));
   }
 
   it.each([[{ incomplete: 1 }, true], ...weak.map((each) => [each, false] as const)] as const)(
     'in the background, with %j, says “nothing broken”: %s',
     async (progress, isClean) => {
       await inBackground(JSON.stringify(progress), WHOLE_RAFT, { hunt: { ...clean, ...progress } });
-      expect(textOf(await html(<HuntStatus />))).toMatch(isClean ? /^9 runs .*nothing broken/ : /^No verdict/);
+      expect(textOf(await html(<BackgroundFuzzStatus />))).toMatch(isClean ? /^9 runs .*nothing broken/ : /^No verdict/);
     },
   );
 
@@ -175,7 +175,7 @@ describe('a hunt without a find', () => {
     const { counterexample } = runToCompletion(runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
     await inBackground(`${findAgain}`, 'wrong', { hunt: { ...clean, counterexample } });
     await inBackground(`${findAgain}`, 'changed', { hunt: clean, findAgain });
-    expect(backgroundStore.getState()).toMatchObject({ find: null, mended: isFixed ? counterexample : null });
+    expect(backgroundFuzzStore.getState()).toMatchObject({ counterexample: null, fixed: isFixed ? counterexample : null });
   });
 });
 
@@ -200,25 +200,25 @@ describe('Write Raft', () => {
     keepPlace('vote', { done: true });
     expect(await openPlace(page, place.id)).toBe(true);
     await expectFailure();
-    expect([await doneStages(<StepRail />), progressAt(place.id)?.done]).toEqual([0, false]);
+    expect([await doneStages(<CourseStepRail />), progressAt(place.id)?.done]).toEqual([0, false]);
 
     showSolution(place);
     await until(async () => expect(await presented()).toMatch(GOOD));
-    expect(await doneStages(<StepRail />)).toBe(1);
+    expect(await doneStages(<CourseStepRail />)).toBe(1);
     keepPlace('vote', { done: false });
-    expect(await doneStages(<StepRail />)).toBe(0);
+    expect(await doneStages(<CourseStepRail />)).toBe(0);
     keepPlace('vote', { done: true });
 
     type((text) => text.replace('isFree && isUpToDate', 'true'));
-    const [now, stages] = await Promise.all([presented(), doneStages(<StepRail />)]);
+    const [now, stages] = await Promise.all([presented(), doneStages(<CourseStepRail />)]);
     expect([now, stages]).toEqual([expect.not.stringMatching(GOOD), 0]);
     await expectFailure();
-    expect([await presented(), await doneStages(<StepRail />)]).toEqual([expect.not.stringMatching(GOOD), 0]);
+    expect([await presented(), await doneStages(<CourseStepRail />)]).toEqual([expect.not.stringMatching(GOOD), 0]);
   });
 
   it('a solved rule says that every property holds only while that is so on the stage', async () => {
     const place = coursePlaceOf('rule/quorumSize') as RulePlace;
-    const ruling = (): Promise<string> => html(<Ruling place={place} />);
+    const ruling = (): Promise<string> => html(<RuleVerdictView place={place} />);
     for (const id of rulePlaces) keepPlace(id, { done: id !== place.id });
     await openPlace(page, place.id);
     showSolution(place);
@@ -260,7 +260,7 @@ it('code homework counts as passed only the graded answers that are no duplicate
   const rows = read.rows.map((row, i) => ({ ...row, verdict: handed[i]?.[2] ?? expect.unreachable() }));
   const drawButton = vi.spyOn(buttons, 'Button');
   const save = vi.spyOn(files, 'saveText').mockReturnValue();
-  const markup = await html(<CodeAnswers batch={{ ...read, rows, terms: { seed: 1, version: '1' } }} />);
+  const markup = await html(<CodeSubmissionsTable batch={{ ...read, rows, terms: { seed: 1, version: '1' } }} />);
 
   const totals = [...markup.matchAll(/<strong>([^<]+)<\/strong> ([^<]*)/g)].map(([, count, what]) => `${count} ${what}`);
   expect(totals).toEqual(['1 of 5 passed', '2 not yet', '1 not judged', '3 not counted']);

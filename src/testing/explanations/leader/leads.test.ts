@@ -15,7 +15,7 @@ import { TimelineBuilder } from '../../../session/facts/timeline/timelineBuilder
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
-import { reigns } from '../../../ui/features/compare/paintCompare.ts';
+import { findLeaderPeriods } from '../../../ui/features/compare/paintCompare.ts';
 import { buildHeadline } from '../../../i18n/en/headline.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { eventsOf, momentsOf } from '../why/moments.ts';
@@ -90,7 +90,7 @@ function pastUntrue({ setup }: MadeRun, events: readonly TraceEvent[], changes: 
   if (end === undefined) return found;
   const timeline = new TimelineBuilder().update({ events, changes, setup, frame: end.frame });
   // Past the end, so that a leader who steps down with the last event differs from one who still leads.
-  const led = reigns(timeline, end.at + 1);
+  const led = findLeaderPeriods(timeline, end.at + 1);
   for (const [i, { event, at, frame }] of moments.entries()) {
     // Of several events at one place the last is what is seen there.
     if (moments[i + 1]?.at === at || events[event]?.time === frame.time) continue;

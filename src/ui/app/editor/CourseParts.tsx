@@ -3,10 +3,10 @@ import { useEffect, useState } from 'react';
 import { declarationLineRanges } from '../../../grader/course/stepTexts.ts';
 import { Late } from '../../components/lazyPart.tsx';
 import { Said } from '../../components/Said.tsx';
-import { DeskEditor } from '../../features/editor/DeskEditor.tsx';
-import { Coded, useCoursePlace } from '../../features/editor/CourseRail.tsx';
-import { RealSystems, Ruling } from '../../features/editor/RuleRail.tsx';
-import { useStanding, useTests } from '../../features/editor/TestList.tsx';
+import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
+import { TextWithInlineCode, useCoursePlace } from '../../features/editor/CourseRail.tsx';
+import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleRail.tsx';
+import { useTestSummary, useTestResults } from '../../features/editor/TestList.tsx';
 import { deskStore, goToLine } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -28,8 +28,8 @@ export function RuleColumn() {
   if (place?.is !== 'rule') return null;
   return (
     <div className={styles.rule}>
-      <DeskEditor look="rule" fixed={SIGNATURE} />
-      <Ruling place={place} />
+      <UserCodeEditor look="rule" readOnlyLines={SIGNATURE} />
+      <RuleVerdictView place={place} />
       {!isPhone && (
         <div className={styles.logs}>
           <Late>
@@ -37,7 +37,7 @@ export function RuleColumn() {
           </Late>
         </div>
       )}
-      <RealSystems place={place} />
+      <SystemsWithSameMistake place={place} />
     </div>
   );
 }
@@ -103,19 +103,19 @@ function PresentedPlace({ place }: { place: CoursePlace }) {
       <section className={styles.code}>
         {place.is === 'rule' ? (
           <>
-            <DeskEditor look="rule" fixed={SIGNATURE} />
-            <Ruling place={place} />
-            <RealSystems place={place} />
+            <UserCodeEditor look="rule" readOnlyLines={SIGNATURE} />
+            <RuleVerdictView place={place} />
+            <SystemsWithSameMistake place={place} />
           </>
         ) : (
-          <DeskEditor />
+          <UserCodeEditor />
         )}
       </section>
       <section className={styles.slide} aria-live="polite">
         <div>
           <h2>{task.question}</h2>
           <p>
-            <Coded text={beats[undos.length - 1]?.hint ?? task.text} />
+            <TextWithInlineCode text={beats[undos.length - 1]?.hint ?? task.text} />
           </p>
         </div>
         {place.is === 'step' && <PresentedTest />}
@@ -126,8 +126,8 @@ function PresentedPlace({ place }: { place: CoursePlace }) {
 
 function PresentedTest() {
   const words = useWriteWords();
-  const state = useTests();
-  const { says } = useStanding();
+  const state = useTestResults();
+  const { says } = useTestSummary();
   const open = openTestOf(state);
   const finding = open && words.tests.finding(open);
   return (

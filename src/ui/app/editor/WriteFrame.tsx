@@ -3,10 +3,10 @@ import { Code as CodeIcon, ListChecks } from 'lucide-react';
 import { type ComponentType, type CSSProperties, useEffect, useLayoutEffect, useMemo } from 'react';
 import { Late } from '../../components/lazyPart.tsx';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
-import { FromNowOn, WhoRuns } from '../../features/editor/CodeStatus.tsx';
-import { DeskEditor } from '../../features/editor/DeskEditor.tsx';
-import { PhoneCode } from '../../features/editor/PhoneCode.tsx';
-import { TextMenu } from '../../features/editor/TextMenu.tsx';
+import { ApplyFromNowMenu, RunningCodeStatus } from '../../features/editor/CodeStatus.tsx';
+import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
+import { PhoneEditor } from '../../features/editor/PhoneCode.tsx';
+import { CodeFileMenu } from '../../features/editor/TextMenu.tsx';
 import { StagePanel } from '../../features/stage/StagePanel.tsx';
 import { useDesk } from '../../state/editor/desk.ts';
 import { writingOf } from '../../state/editor/writing.ts';
@@ -34,14 +34,14 @@ function useRail() {
 }
 
 function WideCode() {
-  const Code = useRail()?.Code ?? DeskEditor;
+  const Code = useRail()?.Code ?? UserCodeEditor;
   return <Code />;
 }
 
 function CodeUnderStage() {
   const Code = useRail()?.Code;
   const stage = <StagePanel away />;
-  if (Code === undefined) return <PhoneCode stage={stage} />;
+  if (Code === undefined) return <PhoneEditor stage={stage} />;
   return (
     <div className={styles.phone}>
       <div className={styles.phoneStage}>{stage}</div>
@@ -84,7 +84,7 @@ function Statuses() {
           <Status />
         </Late>
       ))}
-      <FromNowOn />
+      <ApplyFromNowMenu />
     </div>
   );
 }
@@ -95,7 +95,7 @@ export function WriteFrame({ layout }: { layout: LayoutName }) {
   useLayoutEffect(() => void writingOf(page), [page]);
   // Whoever is here has found a way in.
   useEffect(endInvitation, []);
-  if (layout === 'mobile') return <MobileLayout panels={panels} chip={<TextMenu />} foot={<Statuses />} />;
+  if (layout === 'mobile') return <MobileLayout panels={panels} chip={<CodeFileMenu />} foot={<Statuses />} />;
   return <WideFrame layout={layout} panels={panels} />;
 }
 
@@ -120,7 +120,7 @@ function WideFrame({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; 
   const stacked = layout === 'tablet';
   return (
     <div className={`${wide.page} ${styles.page}`} data-layout={layout}>
-      <TopBar compact={layout !== 'desktop'} chip={<TextMenu />} />
+      <TopBar compact={layout !== 'desktop'} chip={<CodeFileMenu />} />
       <Column side="left" panels={panels} />
       <main className={wide.main} style={{ '--stage-share': share, '--inspector': `${inspector}px` } as CSSProperties}>
         {docked(panels, 'stage').map((panel) => (
@@ -132,7 +132,7 @@ function WideFrame({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; 
         <Column
           side="right"
           panels={panels}
-          status={<WhoRuns />}
+          status={<RunningCodeStatus />}
           beside={<Late>{!stacked && inspects && <OverPanel place="beside" panels={panels} />}</Late>}
         >
           <Statuses />

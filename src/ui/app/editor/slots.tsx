@@ -14,11 +14,11 @@ interface RailEntry {
 
 const found = () => import('../../features/fuzzer/FoundRail.tsx');
 const course = () => import('../../features/editor/CourseRail.tsx');
-const step: RailEntry = { called: 'task', Rail: lazyPart(async () => (await course()).StepRail) };
+const step: RailEntry = { called: 'task', Rail: lazyPart(async () => (await course()).CourseStepRail) };
 
 /** By the id that `showRail` takes. */
 export const rails: Readonly<Record<string, RailEntry>> = {
-  found: { called: 'found', Rail: lazyPart(async () => (await found()).FoundRail) },
+  found: { called: 'found', Rail: lazyPart(async () => (await found()).CounterexampleRail) },
   tests: { called: 'tests', Rail: lazyPart(async () => (await course()).TestsRail) },
   course: step,
   holdOut: step,
@@ -33,5 +33,5 @@ export const rails: Readonly<Record<string, RailEntry>> = {
 /** Short lines under the code, in this order. They're mounted for as long as the frame is, whichever tab is open. */
 export const statuses: readonly ComponentType[] = [
   lazyPart(async () => (await import('../../features/editor/TestList.tsx')).TestsStatus),
-  lazyPart(async () => (await found()).HuntStatus),
+  lazyPart(async () => (await found()).BackgroundFuzzStatus),
 ];

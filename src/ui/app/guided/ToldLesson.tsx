@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
 import { stepUiNeeds } from '../../../session/lessons/practice.ts';
-import { OpenLesson } from '../../features/lesson/LessonPanel.tsx';
+import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
 import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import { useLessonMarks } from '../../state/pointing.ts';
@@ -44,7 +44,7 @@ function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
       knows={kind === 'bug'}
       time={needs.acts || kind === 'bug' ? <RunTime /> : <StepTime view={view} />}
     >
-      <OpenLesson view={view} />
+      <LessonContent view={view} />
     </ToldFrame>
   );
 }

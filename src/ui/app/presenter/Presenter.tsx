@@ -9,7 +9,7 @@ import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
-import { SideHead, useSides } from '../../features/compare/ComparePanel.tsx';
+import { ComparisonSideHeader, useComparisonLabels } from '../../features/compare/ComparePanel.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
 import { useStory } from '../../features/story/StoryText.tsx';
@@ -44,7 +44,7 @@ function PresentedStage({ panels }: { panels: readonly Panel[] }) {
 
 /** Both clusters of a comparison: their headlines say what came of the difference. */
 function PresentedSides({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
-  const sides = useSides(second);
+  const sides = useComparisonLabels(second);
   return (
     <>
       <Side side="A" title={sides.a} panels={panels} />
@@ -59,7 +59,7 @@ function Side({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
   const { regions } = useWords().app;
   return (
     <section className={styles.side} aria-label={regions.cluster(side, title)}>
-      <SideHead side={side} title={title} />
+      <ComparisonSideHeader side={side} title={title} />
       {docked(panels, 'stage').map((panel) => (
         <div key={panel.id} className={styles.stage}>
           <PanelView panel={panel} half />

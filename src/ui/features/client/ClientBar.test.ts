@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
-import { wasRepeated } from './ClientBar.tsx';
+import { wasDeduplicated } from './ClientBar.tsx';
 
 const request = {
   id: 2,
@@ -23,9 +23,9 @@ const repeated = (index: number, time = 30) =>
   }) as unknown as TraceEvent;
 
 it('is told by the note of the very entry, so that the first try isn’t taken for a repetition', () => {
-  expect(wasRepeated(request, 5, [repeated(5)])).toBe(true);
-  expect(wasRepeated(request, 4, [repeated(5)])).toBe(false);
-  expect(wasRepeated(request, 5, [repeated(5, 9)])).toBe(false);
-  expect(wasRepeated(request, null, [repeated(5)])).toBe(false);
-  expect(wasRepeated({ ...request, command: { append: ['l', 'a'] } } as RequestRecord, 5, [repeated(5)])).toBe(false);
+  expect(wasDeduplicated(request, 5, [repeated(5)])).toBe(true);
+  expect(wasDeduplicated(request, 4, [repeated(5)])).toBe(false);
+  expect(wasDeduplicated(request, 5, [repeated(5, 9)])).toBe(false);
+  expect(wasDeduplicated(request, null, [repeated(5)])).toBe(false);
+  expect(wasDeduplicated({ ...request, command: { append: ['l', 'a'] } } as RequestRecord, 5, [repeated(5)])).toBe(false);
 });

@@ -19,7 +19,7 @@ import requestsStyles from './Requests.module.css';
 import styles from './ClientBar.module.css';
 
 /** Shows a request's state as an icon: an hourglass (waiting), a check (done), a cross (refused) or a question mark (unknown). */
-export function RequestMark({ state }: { state: RequestSummary['state'] }) {
+export function RequestStateIcon({ state }: { state: RequestSummary['state'] }) {
   const label = useWords().client.states[state];
   switch (state) {
     case 'waiting':
@@ -34,7 +34,7 @@ export function RequestMark({ state }: { state: RequestSummary['state'] }) {
 }
 
 /** Renders a button such as "Ask S5" that resends a refused request to the leader named in the refusal. Renders nothing if `to` is null. */
-export function Redirect({ request, to, client }: { request: RequestRecord; to: NodeId | null; client: ClientBarState }) {
+export function RedirectButton({ request, to, client }: { request: RequestRecord; to: NodeId | null; client: ClientBarState }) {
   const words = useWords().client;
   if (to === null) return null;
   return (
@@ -48,7 +48,7 @@ export function Redirect({ request, to, client }: { request: RequestRecord; to: 
  * Renders a menu that resends the identical request to a node of the user's choice. A command with a client id and sequence
  * number still takes effect only once (thesis §6.3).
  */
-export function Retry({ request, client }: { request: RequestRecord; client: ClientBarState }) {
+export function RetryMenu({ request, client }: { request: RequestRecord; client: ClientBarState }) {
   const words = useWords().client;
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
@@ -75,7 +75,7 @@ export function Retry({ request, client }: { request: RequestRecord; client: Cli
  * Returns whether a request was answered from its client's session because the command had already been applied (thesis §6.3).
  * @param index the log index at which the leader appended the command; if it is null (unknown), the result is false
  */
-export function wasRepeated(request: RequestRecord, index: LogIndex | null, events: readonly TraceEvent[]): boolean {
+export function wasDeduplicated(request: RequestRecord, index: LogIndex | null, events: readonly TraceEvent[]): boolean {
   if (index === null || request.op !== 'propose' || request.command?.client === undefined) return false;
   const { client, seq } = request.command;
   for (let i = events.length - 1; i >= 0; i -= 1) {
@@ -111,7 +111,7 @@ function RequestHistory({ client }: { client: ClientBarState }) {
             className={requestsStyles.surface ?? ''}
             trigger={
               <button type="button" className={requestsStyles.newest} aria-label={words.show}>
-                <NewestWords request={newest} />
+                <NewestRequestSummary request={newest} />
                 <ChevronUp size={14} aria-hidden />
               </button>
             }
@@ -120,25 +120,25 @@ function RequestHistory({ client }: { client: ClientBarState }) {
               <RequestList client={client} />
             </Late>
           </Popover>
-          <Redirect request={newest} to={summarizeRequest(newest).redirect} client={client} />
-          <Retry request={newest} client={client} />
+          <RedirectButton request={newest} to={summarizeRequest(newest).redirect} client={client} />
+          <RetryMenu request={newest} client={client} />
         </>
       )}
     </div>
   );
 }
 
-function NewestWords({ request }: { request: RequestRecord }) {
+function NewestRequestSummary({ request }: { request: RequestRecord }) {
   const words = useWords().client;
   const index = useClusterState((state) => logIndexOfRequest(request, state.events));
-  const repeated = useClusterState((state) => wasRepeated(request, index, state.events));
+  const repeated = useClusterState((state) => wasDeduplicated(request, index, state.events));
   const { state, tookMs } = summarizeRequest(request);
   const command = words.asked(request);
   const outcome = `${words.outcome(request, index)}${repeated ? words.notAgain : ''}`;
   const whole = [command, outcome, words.took(tookMs)].filter((part) => part !== '').join(' · ');
   return (
     <>
-      <RequestMark state={state} />
+      <RequestStateIcon state={state} />
       <span className={requestsStyles.words} title={whole.slice(0, 400)}>
         {command.slice(0, 40)} <span>{outcome}</span>
       </span>

@@ -12,16 +12,30 @@ import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { checkDraft, type DraftOperation, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq, type RequestDraft } from './useClient.ts';
+import {
+  validateDraft,
+  type DraftOperation,
+  emptyDraft,
+  resetDraftForNewRun,
+  stampWithSession,
+  keyOfCommand,
+  nextSeq,
+  type RequestDraft,
+} from './useClient.ts';
 import styles from './ClientBar.module.css';
 
 /** The Raft rule that governs each read mode. */
-const modes: Record<ReadMode, RuleId> = { log: 'leaderAppends', readIndex: 'confirmsLeadership', lease: 'leaseMs', local: 'readsLocally' };
+const ruleByReadMode: Record<ReadMode, RuleId> = {
+  log: 'leaderAppends',
+  readIndex: 'confirmsLeadership',
+  lease: 'leaseMs',
+  local: 'readsLocally',
+};
 
 /** Lets the user choose the read mode, which decides how (and whether) a read is linearizable (thesis §6.4). */
 function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMode) => void }) {
   const words = useWords().client;
-  const rule = ruleDescriptions[modes[mode]];
+  const rule = ruleDescriptions[ruleByReadMode[mode]];
   return (
     <select
       aria-label={words.read}
@@ -31,7 +45,7 @@ function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMo
       value={mode}
       onChange={(event) => onChange(event.target.value as ReadMode)}
     >
-      {(Object.keys(modes) as ReadMode[]).map((each) => (
+      {(Object.keys(ruleByReadMode) as ReadMode[]).map((each) => (
         <option key={each} value={each}>
           {words.modes[each]}
         </option>
@@ -144,7 +158,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const [draftedIn, setDraftedIn] = useState(setup);
   if (draftedIn !== setup) {
     setDraftedIn(setup);
-    setDraft(inLesson ? emptyDraft : inAnotherRun);
+    setDraft(inLesson ? emptyDraft : resetDraftForNewRun);
     setTried(false);
   }
   const form = useRef<HTMLFormElement>(null);
@@ -152,7 +166,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   useSelectedKey((key, before) => setDraft((old) => (old.key === '' || old.key === before ? { ...old, key } : old)));
   useClientTool(form, (node) => setDraft((old) => ({ ...old, target: { node } })));
 
-  const checked = checkDraft(draft, leader, nodes, words);
+  const checked = validateDraft(draft, leader, nodes, words);
   const problem = tried ? checked.problem : null;
   const wrongFields = tried && checked.problem !== null && checked.about === 'fields';
   const change = (part: Partial<RequestDraft>) => setDraft((old) => ({ ...old, ...part }));
@@ -164,7 +178,9 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
     const { frame } = cluster.store.getState();
     onSend(
       checked.to,
-      asked.op === 'propose' && asked.command !== null ? { ...asked, command: inSession(asked.command, draft.client, frame) } : asked,
+      asked.op === 'propose' && asked.command !== null
+        ? { ...asked, command: stampWithSession(asked.command, draft.client, frame) }
+        : asked,
     );
     form.current?.querySelector<HTMLInputElement>('[name="value"]')?.select();
   };
@@ -234,7 +250,7 @@ function useSelectedKey(onKey: (key: string, before: string) => void): void {
     if (selection?.kind !== 'entry') return null;
     const node = frame.nodes.find(({ id }) => id === selection.node);
     const entry = node === undefined ? null : entryAt(node, selection.index);
-    return entry === null ? null : keyOf(entry.command);
+    return entry === null ? null : keyOfCommand(entry.command);
   });
   const put = useRef('');
   useEffect(() => {

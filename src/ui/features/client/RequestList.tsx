@@ -4,11 +4,11 @@ import { logIndexOfRequest, summarizeRequest } from '../../../session/facts/even
 import { Switch } from '../../components/Field.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
-import { Redirect, RequestMark, Retry, wasRepeated } from './ClientBar.tsx';
+import { RedirectButton, RequestStateIcon, RetryMenu, wasDeduplicated } from './ClientBar.tsx';
 import styles from './Requests.module.css';
 import { type ClientBarState, useClient } from './useClient.ts';
 
-const LISTED = 60;
+const MAX_LISTED_REQUESTS = 60;
 
 /** Renders the client bar's popover: the switch for following redirects, and the recent requests. */
 export function RequestList({ client }: { client: ClientBarState }) {
@@ -16,33 +16,33 @@ export function RequestList({ client }: { client: ClientBarState }) {
   return (
     <div className={styles.list}>
       <Switch {...words.follow} checked={client.followRedirect} onChange={client.setFollowRedirect} />
-      <Requests client={client} />
+      <RecentRequests client={client} />
     </div>
   );
 }
 
 /** Renders the requests that the user sent by hand as a section of a panel. Renders nothing if there are none. */
-export function OwnRequests() {
+export function ManualRequestsSection() {
   const words = useWords().client;
   const client = useClient();
   if (client.requests.length === 0) return null;
   return (
     <section className={styles.list} aria-label={words.byHand}>
       <strong>{words.byHand}</strong>
-      <Requests client={client} />
+      <RecentRequests client={client} />
     </section>
   );
 }
 
 /** Lists the recent requests and their outcomes, newest first. */
-function Requests({ client }: { client: ClientBarState }) {
+function RecentRequests({ client }: { client: ClientBarState }) {
   const words = useWords().client;
   const { store } = useCluster();
   // Subscribe to the predicted replies too, because they can change while the requests stay the same.
-  useClusterState((now) => client.requests.slice(-LISTED).map((request) => predictClientReply(request, now)?.kind), 'shallow');
+  useClusterState((now) => client.requests.slice(-MAX_LISTED_REQUESTS).map((request) => predictClientReply(request, now)?.kind), 'shallow');
   const state = store.getState();
   const { events } = state;
-  const newestFirst = client.requests.slice(-LISTED).reverse();
+  const newestFirst = client.requests.slice(-MAX_LISTED_REQUESTS).reverse();
   return (
     <ol aria-label={words.recent}>
       {newestFirst.map((request) => {
@@ -52,20 +52,20 @@ function Requests({ client }: { client: ClientBarState }) {
         const ahead = predictClientReply(request, state);
         return (
           <li key={request.id} className={styles.item}>
-            <RequestMark state={story.state} />
+            <RequestStateIcon state={story.state} />
             <span className={styles.command} title={command}>
               {command.slice(0, 80)}
             </span>
             <span className={styles.asked}>{words.whereAndWhen(request.to, request.submittedAt)}</span>
             <span className={styles.outcome}>
               {words.outcome(request, index)}
-              {wasRepeated(request, index, events) && words.fromSession}
+              {wasDeduplicated(request, index, events) && words.fromSession}
               {ahead !== null && <span>{words.answerAhead(ahead)}</span>}
-              <Redirect request={request} to={story.redirect} client={client} />
+              <RedirectButton request={request} to={story.redirect} client={client} />
             </span>
             <span className={styles.took}>
               {words.took(story.tookMs)}
-              <Retry request={request} client={client} />
+              <RetryMenu request={request} client={client} />
             </span>
           </li>
         );

@@ -4,7 +4,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../../session/page/bench.testkit.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
-import { sendOn } from './useClient.ts';
+import { sendWithRedirects } from './useClient.ts';
 
 let bench: FakeBrowser;
 let page: Page;
@@ -30,7 +30,7 @@ beforeEach(async () => {
 });
 
 it('a refused request goes on to the leader that was named', async () => {
-  void sendOn(page.first, follower(), asked, () => true);
+  void sendWithRedirects(page.first, follower(), asked, () => true);
   await waitForEngines();
   expect(sentTo()).toEqual([
     [follower(), 'refused'],
@@ -39,8 +39,8 @@ it('a refused request goes on to the leader that was named', async () => {
 });
 
 it('it doesn’t while nobody wants that, and no further than to who takes it', async () => {
-  void sendOn(page.first, follower(), asked, () => false);
-  void sendOn(page.first, leader(), asked, () => true);
+  void sendWithRedirects(page.first, follower(), asked, () => false);
+  void sendWithRedirects(page.first, leader(), asked, () => true);
   await waitForEngines();
   await playTo(700);
   expect(sentTo()).toEqual([
@@ -50,8 +50,8 @@ it('it doesn’t while nobody wants that, and no further than to who takes it', 
 });
 
 it('the same request twice is two requests, each sent on by itself', async () => {
-  void sendOn(page.first, follower(), asked, () => true);
-  void sendOn(page.first, follower(), asked, () => true);
+  void sendWithRedirects(page.first, follower(), asked, () => true);
+  void sendWithRedirects(page.first, follower(), asked, () => true);
   await waitForEngines();
   expect(sentTo()).toEqual([
     [follower(), 'refused'],
@@ -76,7 +76,7 @@ it('looking at the past changes nothing: who goes back to before a request waits
     ],
   });
   const before = frame().eventCount;
-  void sendOn(page.first, cut, asked, () => true);
+  void sendWithRedirects(page.first, cut, asked, () => true);
   await waitForEngines();
   page.first.seekEvent(before - 1);
   await waitForEngines();

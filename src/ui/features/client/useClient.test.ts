@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { clientWords } from '../../../i18n/en/clientWords.ts';
-import { checkDraft, draftCommand, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq } from './useClient.ts';
+import { validateDraft, draftCommand, emptyDraft, resetDraftForNewRun, stampWithSession, keyOfCommand, nextSeq } from './useClient.ts';
 
 const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reason: null, leader: null, resolvedAt: 0 } as const;
 const sent = (seq: number): RequestRecord => ({ ...fate, op: 'propose', command: { set: ['x', '1'], client: 'alice', seq } });
@@ -19,8 +19,8 @@ describe('a client session', () => {
 
   it('stamps a command, or leaves it alone without a name', () => {
     const frame = makeFrame([applied]);
-    expect(inSession({ delete: 'x' }, 'alice', frame)).toEqual({ delete: 'x', client: 'alice', seq: 5 });
-    expect(inSession({ delete: 'x' }, '', frame)).toEqual({ delete: 'x' });
+    expect(stampWithSession({ delete: 'x' }, 'alice', frame)).toEqual({ delete: 'x', client: 'alice', seq: 5 });
+    expect(stampWithSession({ delete: 'x' }, '', frame)).toEqual({ delete: 'x' });
   });
 });
 
@@ -29,7 +29,7 @@ const nodes = ['S1', 'S2'];
 
 describe('the client bar', () => {
   it('asks whoever leads in another run, for nobody’s session, and keeps what was typed', () => {
-    expect(inAnotherRun({ ...draft, target: { node: 'S2' }, client: 'C1' })).toEqual({ ...draft, target: 'leader', client: '' });
+    expect(resetDraftForNewRun({ ...draft, target: { node: 'S2' }, client: 'C1' })).toEqual({ ...draft, target: 'leader', client: '' });
   });
 
   it('makes a command of each operation', () => {
@@ -47,34 +47,38 @@ describe('the client bar', () => {
   });
 
   it('sends to whoever leads now, or to the node that was chosen', () => {
-    expect(checkDraft(draft, 'S2', nodes, clientWords)).toMatchObject({ to: 'S2', problem: null });
-    expect(checkDraft({ ...draft, target: { node: 'S1' } }, 'S2', nodes, clientWords)).toMatchObject({ to: 'S1' });
-    expect(checkDraft({ ...draft, target: { node: 'S1' } }, null, nodes, clientWords)).toMatchObject({ to: 'S1' });
+    expect(validateDraft(draft, 'S2', nodes, clientWords)).toMatchObject({ to: 'S2', problem: null });
+    expect(validateDraft({ ...draft, target: { node: 'S1' } }, 'S2', nodes, clientWords)).toMatchObject({ to: 'S1' });
+    expect(validateDraft({ ...draft, target: { node: 'S1' } }, null, nodes, clientWords)).toMatchObject({ to: 'S1' });
   });
 
   it('reads by the chosen way, and checks the key as well', () => {
     const read = { ...draft, operation: 'read', mode: 'lease' } as const;
-    expect(checkDraft(read, 'S2', nodes, clientWords)).toEqual({ to: 'S2', asked: { op: 'read', key: 'x', mode: 'lease' }, problem: null });
-    expect(checkDraft({ ...read, key: '' }, 'S2', nodes, clientWords)).toMatchObject({ about: 'fields' });
+    expect(validateDraft(read, 'S2', nodes, clientWords)).toEqual({
+      to: 'S2',
+      asked: { op: 'read', key: 'x', mode: 'lease' },
+      problem: null,
+    });
+    expect(validateDraft({ ...read, key: '' }, 'S2', nodes, clientWords)).toMatchObject({ about: 'fields' });
   });
 
   it('takes the key of whatever an entry does', () => {
     expect(
       [{ set: ['a', '1'] }, { delete: 'a' }, { cas: ['a', null, '1'] }, { append: ['a', '1'] }, { read: 'a' }].map((each) =>
-        keyOf(each as never),
+        keyOfCommand(each as never),
       ),
     ).toEqual(Array.from({ length: 5 }, () => 'a'));
-    expect(keyOf(null)).toBeNull();
-    expect(keyOf({ config: { voters: [], votersOutgoing: [], learners: [] } })).toBeNull();
+    expect(keyOfCommand(null)).toBeNull();
+    expect(keyOfCommand({ config: { voters: [], votersOutgoing: [], learners: [] } })).toBeNull();
   });
 
   it('says why it can’t send', () => {
-    expect(checkDraft({ ...draft, key: '' }, 'S1', nodes, clientWords)).toEqual({
+    expect(validateDraft({ ...draft, key: '' }, 'S1', nodes, clientWords)).toEqual({
       problem: 'The key is empty; give it a name, such as x.',
       about: 'fields',
     });
-    expect(checkDraft(draft, null, nodes, clientWords).problem).toContain('no leader right now');
-    expect(checkDraft(draft, null, nodes, clientWords)).toMatchObject({ about: 'target' });
-    expect(checkDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, clientWords).problem).toContain('no node S9');
+    expect(validateDraft(draft, null, nodes, clientWords).problem).toContain('no leader right now');
+    expect(validateDraft(draft, null, nodes, clientWords)).toMatchObject({ about: 'target' });
+    expect(validateDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, clientWords).problem).toContain('no node S9');
   });
 });

@@ -26,34 +26,37 @@ export function useClient(): ClientBarState {
   const cluster = useCluster();
   const requests = useClusterState((state) => state.frame.requests, 'shallow');
   const acting = useClusterState((state) => state.frame.operations);
-  const byHand = useMemo(() => withoutActing(requests, acting), [requests, acting]);
+  const manualRequests = useMemo(() => withoutAutoClientRequests(requests, acting), [requests, acting]);
   const [followRedirect, setFollowRedirect] = useState(false);
   // Kept in a ref so that a reply sees the current setting, not the one at the time of sending.
-  const follows = useRef(followRedirect);
-  follows.current = followRedirect;
-  const send = useCallback((to: NodeId, asked: ClientRequest) => void sendOn(cluster, to, asked, () => follows.current), [cluster]);
-  return { requests: byHand, followRedirect, setFollowRedirect, send };
+  const shouldFollow = useRef(followRedirect);
+  shouldFollow.current = followRedirect;
+  const send = useCallback(
+    (to: NodeId, asked: ClientRequest) => void sendWithRedirects(cluster, to, asked, () => shouldFollow.current),
+    [cluster],
+  );
+  return { requests: manualRequests, followRedirect, setFollowRedirect, send };
 }
 
-function withoutActing(requests: readonly RequestRecord[], operations: OperationsFrame): readonly RequestRecord[] {
+function withoutAutoClientRequests(requests: readonly RequestRecord[], operations: OperationsFrame): readonly RequestRecord[] {
   const acting = automaticRequestIds(operations);
   return acting.size === 0 ? requests : requests.filter(({ id }) => !acting.has(id));
 }
 
 // Limits redirects, because two nodes that each believe the other to be leader would forward a request for ever.
-const MOST_HOPS = 4;
+const MAX_REDIRECTS = 4;
 
 /**
  * Sends a request to node `to`. If the node refuses and names a leader, resends the request there, provided that `shouldFollow`
  * returns true (paper §8). Follows at most `MAX_REDIRECTS` redirects.
  */
-export async function sendOn(cluster: Cluster, to: NodeId, asked: ClientRequest, follows: () => boolean): Promise<void> {
+export async function sendWithRedirects(cluster: Cluster, to: NodeId, asked: ClientRequest, shouldFollow: () => boolean): Promise<void> {
   bringPart('logs');
   let next: NodeId | null = to;
-  for (let hops = 0; next !== null && hops <= MOST_HOPS; hops += 1) {
+  for (let hops = 0; next !== null && hops <= MAX_REDIRECTS; hops += 1) {
     const result = await cluster.command(toRequestCommand(asked, next));
     const answer = result === null ? null : await answerTo(cluster, result);
-    next = answer !== null && follows() ? leaderNamedIn(answer) : null;
+    next = answer !== null && shouldFollow() ? leaderNamedIn(answer) : null;
   }
 }
 
@@ -68,7 +71,7 @@ export type SendableRequest = Extract<ClientRequest, { op: 'propose' | 'read' }>
  * Stamps a command with a client id and that client's next sequence number (thesis §6.3). An empty `client` means no session, and
  * leaves the command unchanged.
  */
-export function inSession(command: DictCommand, client: ClientId, frame: Pick<Frame, 'nodes' | 'requests'>): DictCommand {
+export function stampWithSession(command: DictCommand, client: ClientId, frame: Pick<Frame, 'nodes' | 'requests'>): DictCommand {
   return client === '' ? command : { ...command, client, seq: nextSeq(client, frame) };
 }
 
@@ -117,7 +120,7 @@ export const emptyDraft: RequestDraft = {
 };
 
 /** Returns the draft to carry over into another run. Its target and session are reset, since they referred to the old run. */
-export function inAnotherRun(draft: RequestDraft): RequestDraft {
+export function resetDraftForNewRun(draft: RequestDraft): RequestDraft {
   return { ...draft, client: emptyDraft.client, target: emptyDraft.target };
 }
 
@@ -142,13 +145,18 @@ export function draftCommand(draft: RequestDraft): DictCommand | null {
  * The result of validating a draft: either the request (not yet stamped with a session) and its target, or a message that says
  * why it can't be sent.
  */
-export type CheckedRequest =
+export type DraftValidation =
   | { readonly to: NodeId; readonly asked: SendableRequest; readonly problem: null }
   /** `about` says which part of the form the user has to correct. */
   | { readonly problem: string; readonly about: 'fields' | 'target' };
 
 /** Validates the form and resolves its target to a node. */
-export function checkDraft(draft: RequestDraft, leader: NodeId | null, nodes: readonly NodeId[], words: Words['client']): CheckedRequest {
+export function validateDraft(
+  draft: RequestDraft,
+  leader: NodeId | null,
+  nodes: readonly NodeId[],
+  words: Words['client'],
+): DraftValidation {
   const command = draftCommand(draft);
   // A read has no command, so validate its key as the key of a delete. The rules for keys are the same.
   const problem = validateDictCommand(command ?? { delete: draft.key });
@@ -166,7 +174,7 @@ export function checkDraft(draft: RequestDraft, leader: NodeId | null, nodes: re
 }
 
 /** Returns the key that a log entry's command reads or writes, or null for a no-op or a configuration entry. */
-export function keyOf(command: Command): string | null {
+export function keyOfCommand(command: Command): string | null {
   if (command === null || 'config' in command) return null;
   if ('set' in command) return command.set[0];
   if ('delete' in command) return command.delete;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientActor, defaultClient } from '../../../trace/client.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
-import { checkClientForm, emptyClientForm, nextClientName } from './AddClientDialog.tsx';
+import { validateClientForm, defaultClientForm, nextClientName } from './AddClientDialog.tsx';
 
 const client = (id: string, phase: ClientActor['phase'] = 'thinks'): ClientActor => ({
   id,
@@ -14,17 +14,17 @@ const client = (id: string, phase: ClientActor['phase'] = 'thinks'): ClientActor
   request: null,
 });
 const none = { clients: [] };
-const form = emptyClientForm(none);
+const form = defaultClientForm(none);
 
 describe('the form of a client', () => {
   it('starts with the defaults, and a name that nobody has', () => {
-    expect(checkClientForm(form, none, englishWords)).toEqual({ settings: defaultClient, errors: [], warnings: [] });
+    expect(validateClientForm(form, none, englishWords)).toEqual({ settings: defaultClient, errors: [], warnings: [] });
     expect(nextClientName({ clients: [client('c1'), client('c3')] })).toBe('c2');
   });
 
   it('turns what is typed into settings', () => {
     const typed = { ...form, reads: 'lease', session: false, loss: '12.5', timeout: '80', key: ' k ' } as const;
-    expect(checkClientForm(typed, none, englishWords).settings).toMatchObject({
+    expect(validateClientForm(typed, none, englishWords).settings).toMatchObject({
       reads: 'lease',
       session: false,
       loss: 0.125,
@@ -41,14 +41,16 @@ describe('the form of a client', () => {
     [{ think: { low: '9', high: '3' } }, 'Rest: the lowest (9 ms) is above the highest (3 ms).'],
     [{ think: { low: '0', high: '0' }, latency: { low: '0', high: '0' } }, 'time would stand still'],
   ])('refuses %j', (typed, text) => {
-    const { settings, errors } = checkClientForm({ ...form, ...typed }, none, englishWords);
+    const { settings, errors } = validateClientForm({ ...form, ...typed }, none, englishWords);
     expect(settings).toBeNull();
     expect(errors.map((error) => error.text).join()).toContain(text);
   });
 
   it('warns of a time-out that always comes, and of a name that acts already', () => {
-    expect(checkClientForm({ ...form, timeout: '20' }, none, englishWords).warnings).toMatchObject([{ field: 'timeout' }]);
-    expect(checkClientForm({ ...form, name: 'c1' }, { clients: [client('c1')] }, englishWords).warnings).toMatchObject([{ field: 'name' }]);
-    expect(checkClientForm({ ...form, name: 'c1' }, { clients: [client('c1', 'stopped')] }, englishWords).warnings).toEqual([]);
+    expect(validateClientForm({ ...form, timeout: '20' }, none, englishWords).warnings).toMatchObject([{ field: 'timeout' }]);
+    expect(validateClientForm({ ...form, name: 'c1' }, { clients: [client('c1')] }, englishWords).warnings).toMatchObject([
+      { field: 'name' },
+    ]);
+    expect(validateClientForm({ ...form, name: 'c1' }, { clients: [client('c1', 'stopped')] }, englishWords).warnings).toEqual([]);
   });
 });

@@ -20,10 +20,10 @@ import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './AddClientDialog.module.css';
 
-const doings: readonly ClientForm['does'][] = ['append', 'set', 'mixed'];
+const workloads: readonly ClientFormValues['does'][] = ['append', 'set', 'mixed'];
 
 /** The Raft rule that governs each read mode. Null for a client that never reads. */
-const readings: Record<ClientForm['reads'], RuleId | null> = {
+const ruleByReadMode: Record<ClientFormValues['reads'], RuleId | null> = {
   never: null,
   log: 'leaderAppends',
   readIndex: 'confirmsLeadership',
@@ -32,12 +32,12 @@ const readings: Record<ClientForm['reads'], RuleId | null> = {
 };
 
 interface ClientFormPartProps {
-  form: ClientForm;
-  checked: CheckedClientForm;
-  change: (is: Partial<ClientForm>) => void;
+  form: ClientFormValues;
+  checked: ClientFormValidation;
+  change: (is: Partial<ClientFormValues>) => void;
 }
 
-const remarksOn = ({ errors, warnings }: CheckedClientForm, field: ClientField): Remarks => ({
+const remarksOn = ({ errors, warnings }: ClientFormValidation, field: ClientField): Remarks => ({
   errors: errors.filter((remark) => remark.field === field),
   warnings: warnings.filter((remark) => remark.field === field),
 });
@@ -50,9 +50,9 @@ export function AddClientDialog({ onClose }: { onClose: () => void }) {
   const cluster = useCluster();
   const { frame } = cluster.store.getState();
   const manual = useClusterState((state) => state.frame.network.mode === 'manual');
-  const [form, setForm] = useState(() => emptyClientForm(frame));
-  const checked = checkClientForm(form, frame, { forms, clients });
-  const change = (is: Partial<ClientForm>) => setForm((before) => ({ ...before, ...is }));
+  const [form, setForm] = useState(() => defaultClientForm(frame));
+  const checked = validateClientForm(form, frame, { forms, clients });
+  const change = (is: Partial<ClientFormValues>) => setForm((before) => ({ ...before, ...is }));
   const parts = { form, checked, change };
   const start = (event: FormEvent) => {
     event.preventDefault();
@@ -79,15 +79,15 @@ export function AddClientDialog({ onClose }: { onClose: () => void }) {
       }
     >
       <form id="add-client" className={styles.form} onSubmit={start} noValidate>
-        <AsksPart {...parts} />
-        <WaitsPart {...parts} />
+        <WorkloadFields {...parts} />
+        <TimingFields {...parts} />
       </form>
     </Dialog>
   );
 }
 
 /** Renders the fields for the client's name, its writes and reads, and whether it uses a session. */
-function AsksPart({ form, checked, change }: ClientFormPartProps) {
+function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
   const words = useAskedWords().clients.form;
   return (
     <div className={styles.part}>
@@ -98,7 +98,7 @@ function AsksPart({ form, checked, change }: ClientFormPartProps) {
           <Segmented
             label={words.writes}
             value={form.does}
-            options={doings.map((value) => ({ value, label: words.does[value].label }))}
+            options={workloads.map((value) => ({ value, label: words.does[value].label }))}
             onChange={(does) => change({ does })}
           />
         </div>
@@ -111,11 +111,11 @@ function AsksPart({ form, checked, change }: ClientFormPartProps) {
           <Segmented
             label={words.reads}
             value={form.reads}
-            options={(Object.keys(readings) as ClientForm['reads'][]).map((value) => ({ value, label: words.readings[value] }))}
+            options={(Object.keys(ruleByReadMode) as ClientFormValues['reads'][]).map((value) => ({ value, label: words.readings[value] }))}
             onChange={(reads) => change({ reads })}
           />
         </div>
-        <ReadSentence reads={form.reads} />
+        <ReadModeDescription reads={form.reads} />
       </div>
       <Switch
         label={words.session.label}
@@ -131,9 +131,9 @@ function AsksPart({ form, checked, change }: ClientFormPartProps) {
   );
 }
 
-function ReadSentence({ reads }: { reads: ClientForm['reads'] }) {
+function ReadModeDescription({ reads }: { reads: ClientFormValues['reads'] }) {
   const words = useAskedWords().clients.form;
-  const id = readings[reads];
+  const id = ruleByReadMode[reads];
   if (id === null) return <p className={styles.sentence}>{words.onlyWrites}</p>;
   const rule = ruleDescriptions[id];
   return (
@@ -144,7 +144,7 @@ function ReadSentence({ reads }: { reads: ClientForm['reads'] }) {
 }
 
 /** Renders the fields for the client's think time and timeout, and for the latency and loss of its link to the nodes. */
-function WaitsPart({ form, checked, change }: ClientFormPartProps) {
+function TimingFields({ form, checked, change }: ClientFormPartProps) {
   const words = useAskedWords().clients.form;
   return (
     <div className={styles.part}>
@@ -213,7 +213,7 @@ function TextField({
 
 // The fields of the Add client form as typed, before validation. Numbers are kept as strings.
 
-export interface ClientForm {
+export interface ClientFormValues {
   readonly name: string;
   readonly does: ClientSettings['does'];
   readonly key: string;
@@ -227,10 +227,10 @@ export interface ClientForm {
   readonly loss: string;
 }
 
-export type ClientField = keyof ClientForm;
+export type ClientField = keyof ClientFormValues;
 
 /** The result of validating the Add client form. */
-export interface CheckedClientForm {
+export interface ClientFormValidation {
   /** The parsed settings, or null if there are errors. */
   readonly settings: ClientSettings | null;
   readonly errors: readonly FormRemark<ClientField>[];
@@ -238,12 +238,12 @@ export interface CheckedClientForm {
   readonly warnings: readonly FormRemark<ClientField>[];
 }
 
-const MS: NumberBounds = { low: 0, high: 60_000, whole: false, unit: ' ms' };
-const KEY_MAX = 256;
+const MS_BOUNDS: NumberBounds = { low: 0, high: 60_000, whole: false, unit: ' ms' };
+const MAX_KEY_LENGTH = 256;
 const range = ([low, high]: readonly [number, number]): TextRange => ({ low: String(low), high: String(high) });
 
 /** Returns the form with default values and an unused client name. */
-export function emptyClientForm(frame: Pick<Frame, 'clients'>): ClientForm {
+export function defaultClientForm(frame: Pick<Frame, 'clients'>): ClientFormValues {
   const { does, key, reads, session, thinkMs, latencyMs, timeoutMs, loss } = defaultClient;
   return {
     name: nextClientName(frame),
@@ -265,22 +265,22 @@ export function nextClientName({ clients }: Pick<Frame, 'clients'>): string {
 }
 
 /** Validates every field and, if there are no errors, returns the client's settings. */
-export function checkClientForm(
-  form: ClientForm,
+export function validateClientForm(
+  form: ClientFormValues,
   { clients }: Pick<Frame, 'clients'>,
   { forms, clients: { form: words } }: Pick<Words, 'forms'> & Pick<OnDemandWords, 'clients'>,
-): CheckedClientForm {
+): ClientFormValidation {
   const remarks = new FormRemarks<ClientField>(forms);
   const name = form.name.trim();
   const acting = clients.some(({ id, phase }) => id === name && phase !== 'stopped');
   const key = form.key.trim();
   if (name.length < 1 || name.length > NODE_ID_MAX)
     remarks.errors.push({ field: 'name', text: words.length(words.name.label, NODE_ID_MAX, name.length) });
-  if (key.length < 1 || key.length > KEY_MAX)
-    remarks.errors.push({ field: 'key', text: words.length(words.key.label, KEY_MAX, key.length) });
-  const thinkMs = remarks.range('think', words.think.label, form.think, MS);
-  const latencyMs = remarks.range('latency', words.latency.label, form.latency, MS);
-  const timeoutMs = remarks.number('timeout', words.timeout.label, form.timeout, { ...MS, low: 1 });
+  if (key.length < 1 || key.length > MAX_KEY_LENGTH)
+    remarks.errors.push({ field: 'key', text: words.length(words.key.label, MAX_KEY_LENGTH, key.length) });
+  const thinkMs = remarks.range('think', words.think.label, form.think, MS_BOUNDS);
+  const latencyMs = remarks.range('latency', words.latency.label, form.latency, MS_BOUNDS);
+  const timeoutMs = remarks.number('timeout', words.timeout.label, form.timeout, { ...MS_BOUNDS, low: 1 });
   const loss = remarks.number('loss', words.loss.label, form.loss, { low: 0, high: 100, whole: false, unit: ' %' });
   if (!Number.isNaN(thinkMs[1] + latencyMs[1]) && !clientTakesTime({ thinkMs, latencyMs })) {
     remarks.errors.push({ field: 'think', text: words.standsStill });

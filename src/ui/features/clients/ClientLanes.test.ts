@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../../trace/client.ts';
 import { operationLabels } from '../../../i18n/en/clientWords.ts';
-import { axisTicks, barAt, barsOf, labelFor, xOf } from './ClientLanes.tsx';
+import { axisTicks, findNearestBar, layOutBars, pickFittingLabel, timeToX } from './ClientLanes.tsx';
 
 const operation = (number: number, begunAt: number, endedAt: number | null): ClientOperation => ({
   client: 'c1',
@@ -14,13 +14,13 @@ const operation = (number: number, begunAt: number, endedAt: number | null): Cli
   requests: [],
   attempts: 1,
 });
-const bars = (of: readonly ClientOperation[]) => barsOf(of, scale, operationLabels);
+const bars = (of: readonly ClientOperation[]) => layOutBars(of, scale, operationLabels);
 const scale = { now: 3000, span: 2000, width: 400 };
 const all = [operation(1, 100, 900), operation(2, 800, 1200), operation(3, 2000, 2500), operation(4, 2900, null)];
 
 describe('lanes', () => {
   it('end now: the newest moment is at the right edge', () => {
-    expect([xOf(3000, scale), xOf(1000, scale)]).toEqual([400, 0]);
+    expect([timeToX(3000, scale), timeToX(1000, scale)]).toEqual([400, 0]);
   });
 
   it('show what reaches into the window, and leave open what goes on', () => {
@@ -32,18 +32,18 @@ describe('lanes', () => {
   });
 
   it('label an interval with as much as has room before the next', () => {
-    expect([60, 30, 10].map((room) => labelFor(['abcdefgh', 'abc', 'a'], room))).toEqual(['abcdefgh', 'abc', 'a']);
-    expect(labelFor(['abc', 'a'], 3)).toBe('');
+    expect([60, 30, 10].map((room) => pickFittingLabel(['abcdefgh', 'abc', 'a'], room))).toEqual(['abcdefgh', 'abc', 'a']);
+    expect(pickFittingLabel(['abc', 'a'], 3)).toBe('');
     expect(bars(all)[1]?.label).toBe('append list←c1.3 → 3');
     expect(bars([operation(1, 2000, 2010), operation(2, 2500, 2600)])[0]?.label).toBe('c1.1 → 1');
   });
 
   it('find the interval that a pointer means, though it is thin', () => {
     const shown = bars(all);
-    expect(barAt(shown, 250)?.operation.number).toBe(3);
-    expect(barAt(shown, 310)?.operation.number).toBe(3);
-    expect(barAt(shown, 399)?.operation.number).toBe(4);
-    expect(barAt([], 10)).toBeNull();
+    expect(findNearestBar(shown, 250)?.operation.number).toBe(3);
+    expect(findNearestBar(shown, 310)?.operation.number).toBe(3);
+    expect(findNearestBar(shown, 399)?.operation.number).toBe(4);
+    expect(findNearestBar([], 10)).toBeNull();
   });
 
   it('have an axis of round moments from the run’s beginning on', () => {

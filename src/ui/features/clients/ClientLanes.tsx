@@ -15,30 +15,37 @@ import { showOperation, useUi } from '../../state/uiStore.ts';
 import { useBox } from '../../state/useBox.ts';
 import styles from './ClientLanes.module.css';
 
-const HEAD = 76;
-const LANE = 52;
-const AXIS = 24;
+const HEADER_WIDTH = 76;
+const LANE_HEIGHT = 52;
+const AXIS_HEIGHT = 24;
 const BAR = { top: 10, height: 14 } as const;
 /** Space to the right of the current time, in px, for its axis label. */
-const RIGHT = 12;
+const RIGHT_MARGIN = 12;
 
 /** Renders one lane per client, with the current time at the right edge. The lanes scroll with the clock. */
-export function Lanes({ span }: { span: WindowSpan }) {
+export function ClientLanes({ span }: { span: WindowSpan }) {
   const words = useAskedWords().clients;
   const field = useRef<HTMLDivElement>(null);
   const box = useBox(field);
   const clients = useClusterState((state) => state.frame.clients);
   const operations = useClusterState((state) => state.frame.operations);
-  const width = Math.max(60, (box?.width ?? 0) - HEAD - RIGHT);
-  const height = clients.length * LANE + AXIS;
+  const width = Math.max(60, (box?.width ?? 0) - HEADER_WIDTH - RIGHT_MARGIN);
+  const height = clients.length * LANE_HEIGHT + AXIS_HEIGHT;
   return (
     <div ref={field} className={styles.field} style={{ height }}>
       {clients.map((client, lane) => (
-        <LaneHead key={client.id} client={client} top={lane * LANE} height={LANE} width={HEAD} />
+        <LaneHead key={client.id} client={client} top={lane * LANE_HEIGHT} height={LANE_HEIGHT} width={HEADER_WIDTH} />
       ))}
       {box !== null && (
-        <svg className={styles.lanes} style={{ left: HEAD }} width={width + RIGHT} height={height} role="group" aria-label={words.lanes}>
-          <Moving
+        <svg
+          className={styles.lanes}
+          style={{ left: HEADER_WIDTH }}
+          width={width + RIGHT_MARGIN}
+          height={height}
+          role="group"
+          aria-label={words.lanes}
+        >
+          <ScrollingLanes
             span={span}
             width={width}
             height={height}
@@ -51,7 +58,7 @@ export function Lanes({ span }: { span: WindowSpan }) {
 }
 
 /** Renders the bars and axis ticks that scroll left as time passes. Between renders, the clock translates the whole group. */
-function Moving({
+function ScrollingLanes({
   span,
   width,
   height,
@@ -68,8 +75,8 @@ function Moving({
   const until = useClusterState((state) => state.frame.eventCount);
   const group = useRef<SVGGElement>(null);
   const clip = useId();
-  const scale = useMemo<Scale>(() => ({ now, span, width }), [now, span, width]);
-  const bars = lanes.map((lane) => barsOf(lane, scale, labels));
+  const scale = useMemo<TimeScale>(() => ({ now, span, width }), [now, span, width]);
+  const bars = lanes.map((lane) => layOutBars(lane, scale, labels));
   const tries = attemptsByOperation(
     bars.flatMap((lane) => lane.map(({ operation }) => operation)),
     events,
@@ -79,7 +86,7 @@ function Moving({
     (time) => group.current?.setAttribute('transform', `translate(${(-((time - now) / span) * width).toFixed(2)} 0)`),
     width / span,
   );
-  const axis = height - AXIS;
+  const axis = height - AXIS_HEIGHT;
   return (
     <>
       <clipPath id={clip}>
@@ -88,15 +95,15 @@ function Moving({
       <g clipPath={`url(#${clip})`}>
         <g ref={group}>
           {axisTicks(scale).map((time) => (
-            <g key={time} transform={`translate(${xOf(time, scale).toFixed(1)} 0)`}>
+            <g key={time} transform={`translate(${timeToX(time, scale).toFixed(1)} 0)`}>
               <line y1={0} y2={axis} className={styles.grid} />
               <text y={axis + 15} className={styles.moment}>
-                {seconds(time, span)}
+                {formatSeconds(time, span)}
               </text>
             </g>
           ))}
           {bars.map((lane, i) => (
-            <Lane key={i} bars={lane} top={i * LANE} scale={scale} tries={tries} />
+            <Lane key={i} bars={lane} top={i * LANE_HEIGHT} scale={scale} tries={tries} />
           ))}
         </g>
       </g>
@@ -106,7 +113,7 @@ function Moving({
   );
 }
 
-function seconds(time: number, span: number): string {
+function formatSeconds(time: number, span: number): string {
   return (time / 1000).toFixed(span < 1000 ? 2 : span < 10_000 ? 1 : 0);
 }
 
@@ -116,13 +123,13 @@ function Lane({
   scale,
   tries,
 }: {
-  bars: readonly Bar[];
+  bars: readonly OperationBarLayout[];
   top: number;
-  scale: Scale;
+  scale: TimeScale;
   tries: ReadonlyMap<ClientOperation, readonly RequestAttempt[]>;
 }) {
   const chosen = useUi((state) => state.operation);
-  const pick = (bar: Bar | null): void => {
+  const pick = (bar: OperationBarLayout | null): void => {
     if (bar !== null) showOperation({ client: bar.operation.client, number: bar.operation.number });
   };
   return (
@@ -130,15 +137,15 @@ function Lane({
       <rect
         x={-scale.width}
         width={scale.width * 3}
-        height={LANE}
+        height={LANE_HEIGHT}
         className={styles.lane}
         onClick={(event) => {
-          pick(barAt(bars, pointIn(event.currentTarget, event).x - scale.width));
+          pick(findNearestBar(bars, pointIn(event.currentTarget, event).x - scale.width));
         }}
       />
       <line x1={-scale.width} x2={scale.width * 2} y1={BAR.top + BAR.height / 2} y2={BAR.top + BAR.height / 2} className={styles.rest} />
       {bars.map((bar, i) => (
-        <Interval
+        <OperationBar
           key={bar.operation.number}
           bar={bar}
           scale={scale}
@@ -152,9 +159,9 @@ function Lane({
   );
 }
 
-interface IntervalProps {
-  bar: Bar;
-  scale: Scale;
+interface OperationBarProps {
+  bar: OperationBarLayout;
+  scale: TimeScale;
   tries: readonly RequestAttempt[];
   chosen: boolean;
   tabbable: boolean;
@@ -162,7 +169,7 @@ interface IntervalProps {
 }
 
 /** Draws one operation as a bar from its first request to its final reply, with a tick for each retry. */
-function Interval({ bar, scale, tries, chosen, tabbable, onPick }: IntervalProps) {
+function OperationBar({ bar, scale, tries, chosen, tabbable, onPick }: OperationBarProps) {
   const { operation, x, width, label } = bar;
   const { number, outcome, asks } = operation;
   const spoken = useAskedWords().clients.interval(operation);
@@ -195,8 +202,8 @@ function Interval({ bar, scale, tries, chosen, tabbable, onPick }: IntervalProps
       {tries.slice(1).map(({ attempt, sentAt }) => (
         <line
           key={attempt}
-          x1={xOf(sentAt, scale)}
-          x2={xOf(sentAt, scale)}
+          x1={timeToX(sentAt, scale)}
+          x2={timeToX(sentAt, scale)}
           y1={BAR.top - 3}
           y2={BAR.top + BAR.height + 3}
           className={styles.tick}
@@ -210,7 +217,7 @@ function Interval({ bar, scale, tries, chosen, tabbable, onPick }: IntervalProps
             className={styles.cross}
             data-outcome={became}
             d="M-2.8 -2.8L2.8 2.8M-2.8 2.8L2.8 -2.8"
-            transform={`translate(${xOf(endedAt ?? sentAt, scale).toFixed(1)} ${middle})`}
+            transform={`translate(${timeToX(endedAt ?? sentAt, scale).toFixed(1)} ${middle})`}
           />
         ))}
       <text x={Math.max(x, 2)} y={BAR.top + BAR.height + 16} className={styles.label}>
@@ -252,11 +259,11 @@ function LaneHead({ client, top, height, width }: { client: ClientActor; top: nu
 }
 
 /** The choices for how much virtual time the lanes show, in ms. */
-export const spans = [500, 2000, 5000, 20_000] as const;
-export type WindowSpan = (typeof spans)[number];
+export const windowSpansMs = [500, 2000, 5000, 20_000] as const;
+export type WindowSpan = (typeof windowSpansMs)[number];
 
 /** The position of one client operation in its lane, in px. */
-export interface Bar {
+export interface OperationBarLayout {
   readonly operation: ClientOperation;
   readonly x: number;
   /** The bar's width. A pending operation extends beyond the visible window. */
@@ -266,7 +273,7 @@ export interface Bar {
 }
 
 /** Maps the last `span` ms of virtual time to `width` px. */
-export interface Scale {
+export interface TimeScale {
   /** The time at the right edge of the window. */
   readonly now: VirtualMs;
   readonly span: number;
@@ -274,11 +281,11 @@ export interface Scale {
 }
 
 /** An upper bound for the width of one label character, in px. */
-const LETTER = 6.7;
+const CHAR_WIDTH = 6.7;
 const GAP = 5;
-const LEAST = 3;
+const MIN_BAR_WIDTH = 3;
 
-export function xOf(time: VirtualMs, { now, span, width }: Scale): number {
+export function timeToX(time: VirtualMs, { now, span, width }: TimeScale): number {
   return width - ((now - time) / span) * width;
 }
 
@@ -286,39 +293,39 @@ export function xOf(time: VirtualMs, { now, span, width }: Scale): number {
  * Lays out those operations of one client that fall in the visible window, oldest first. `labels` returns an operation's possible
  * labels, longest first.
  */
-export function barsOf(
+export function layOutBars(
   operations: readonly ClientOperation[],
-  scale: Scale,
+  scale: TimeScale,
   labels: (operation: ClientOperation) => readonly string[],
-): Bar[] {
+): OperationBarLayout[] {
   const from = scale.now - scale.span;
   const shown = operations.filter(({ endedAt }) => endedAt === null || endedAt >= from);
   return shown.map((operation, i) => {
-    const x = xOf(operation.begunAt, scale);
+    const x = timeToX(operation.begunAt, scale);
     // Extend a pending operation further than the lanes can scroll before the next render.
-    const end = operation.endedAt === null ? scale.width * 2 : xOf(operation.endedAt, scale);
+    const end = operation.endedAt === null ? scale.width * 2 : timeToX(operation.endedAt, scale);
     const next = shown[i + 1];
-    const room = (next === undefined ? scale.width : xOf(next.begunAt, scale)) - Math.max(0, x) - GAP;
-    return { operation, x, width: Math.max(LEAST, end - x), label: labelFor(labels(operation), room) };
+    const availableWidth = (next === undefined ? scale.width : timeToX(next.begunAt, scale)) - Math.max(0, x) - GAP;
+    return { operation, x, width: Math.max(MIN_BAR_WIDTH, end - x), label: pickFittingLabel(labels(operation), availableWidth) };
   });
 }
 
 /** Returns the first of `labels` (ordered longest first) that fits in `availableWidth` px, or an empty string if none does. */
-export function labelFor(labels: readonly string[], room: number): string {
-  return labels.find((text) => Array.from(text).length * LETTER <= room) ?? '';
+export function pickFittingLabel(labels: readonly string[], availableWidth: number): string {
+  return labels.find((text) => Array.from(text).length * CHAR_WIDTH <= availableWidth) ?? '';
 }
 
 /** Returns the bar under `x`, or else the nearest one. Null if there are no bars. */
-export function barAt(bars: readonly Bar[], x: number): Bar | null {
-  const away = (bar: Bar): number => Math.max(bar.x - x, x - bar.x - bar.width, 0);
-  return bars.reduce<Bar | null>((best, bar) => (best === null || away(bar) <= away(best) ? bar : best), null);
+export function findNearestBar(bars: readonly OperationBarLayout[], x: number): OperationBarLayout | null {
+  const away = (bar: OperationBarLayout): number => Math.max(bar.x - x, x - bar.x - bar.width, 0);
+  return bars.reduce<OperationBarLayout | null>((best, bar) => (best === null || away(bar) <= away(best) ? bar : best), null);
 }
 
 /** Returns round times for the axis ticks, far enough apart that their labels don't touch. */
-export function axisTicks({ now, span, width }: Scale): VirtualMs[] {
-  const least = (span / width) * 64;
-  const power = 10 ** Math.floor(Math.log10(least));
-  const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= least) ?? least;
+export function axisTicks({ now, span, width }: TimeScale): VirtualMs[] {
+  const minStep = (span / width) * 64;
+  const power = 10 ** Math.floor(Math.log10(minStep));
+  const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= minStep) ?? minStep;
   const first = Math.max(0, Math.ceil((now - span) / step) * step);
   const ticks: VirtualMs[] = [];
   // Include ticks beyond the right edge, because the window scrolls between renders.

@@ -9,7 +9,7 @@ import { stopClients } from '../../state/clusterActs.ts';
 import { useAskedWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { openDialog, useUi } from '../../state/uiStore.ts';
-import { Lanes, spans, type WindowSpan } from './ClientLanes.tsx';
+import { ClientLanes, windowSpansMs, type WindowSpan } from './ClientLanes.tsx';
 import styles from './ClientsPanel.module.css';
 
 /** Shows the selected operation: its request, each attempt with the node it went to, and the reply. */
@@ -47,7 +47,7 @@ function OperationDetail() {
       {tries !== undefined && (
         <ol className={styles.tries} aria-label={words.tries}>
           {tries.map((each) => (
-            <TryLine key={each.attempt} of={each} />
+            <AttemptRow key={each.attempt} of={each} />
           ))}
         </ol>
       )}
@@ -55,7 +55,7 @@ function OperationDetail() {
   );
 }
 
-function TryLine({ of }: { of: RequestAttempt }) {
+function AttemptRow({ of }: { of: RequestAttempt }) {
   const words = useAskedWords().clients;
   const { attempt, node, sentAt, sentBy, endedAt, outcome } = of;
   const cluster = useCluster();
@@ -72,7 +72,7 @@ function TryLine({ of }: { of: RequestAttempt }) {
         <span className={styles.node}>{node}</span>
         <span className={styles.words}>{words.try(of)}</span>
         <span className={styles.time}>
-          {seconds(sentAt)}
+          {formatSeconds(sentAt)}
           {endedAt !== null && ` + ${words.took(endedAt - sentAt)}`}
         </span>
       </button>
@@ -80,7 +80,7 @@ function TryLine({ of }: { of: RequestAttempt }) {
   );
 }
 
-function seconds(time: number): string {
+function formatSeconds(time: number): string {
   return `${(time / 1000).toFixed(3)} s`;
 }
 
@@ -88,7 +88,7 @@ function seconds(time: number): string {
  * Shows one lane per automatic client and one bar per operation. `manualRequests` lists the requests that the user sent by hand,
  * below the lanes.
  */
-export function ClientsPanel({ own }: { own: ReactNode }) {
+export function ClientsPanel({ manualRequests }: { manualRequests: ReactNode }) {
   const words = useAskedWords().clients;
   const page = usePage();
   const cluster = useCluster();
@@ -111,15 +111,15 @@ export function ClientsPanel({ own }: { own: ReactNode }) {
           <Segmented
             label={words.timeShown}
             value={String(span)}
-            options={spans.map((ms) => ({ value: String(ms), ...words.span(ms) }))}
-            onChange={(value) => setSpan(spans.find((each) => String(each) === value) ?? span)}
+            options={windowSpansMs.map((ms) => ({ value: String(ms), ...words.span(ms) }))}
+            onChange={(value) => setSpan(windowSpansMs.find((each) => String(each) === value) ?? span)}
           />
         )}
       </div>
       <div className={styles.scroll}>
-        {any && <Lanes span={span} />}
+        {any && <ClientLanes span={span} />}
         {any && <OperationDetail />}
-        {own}
+        {manualRequests}
         {!any && <p className={styles.empty}>{words.nobody}</p>}
       </div>
     </div>

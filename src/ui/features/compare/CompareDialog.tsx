@@ -14,7 +14,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import styles from './CompareDialog.module.css';
 
 /** Lists the built-in comparisons. Each plays one scenario in two clusters that differ in one option. */
-function ReadyComparisons({ onChosen }: { onChosen: () => void }) {
+function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
   const page = usePage();
   const words = useWords();
   const show = (comparison: string): void => {
@@ -45,8 +45,8 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
   const derived = page.store.getState().second?.store.getState().derived;
   const { options, bugs } = setup.cluster;
   const [draft, setDraft] = useState<OptionDraft>(() => draftOf({ ...options, ...derived?.change.options }));
-  const [kept, setKept] = useState(derived?.change.bugs ?? bugs);
-  const fixed = bugs.filter((bug) => !kept.includes(bug));
+  const [enabledBugs, setEnabledBugs] = useState(derived?.change.bugs ?? bugs);
+  const fixed = bugs.filter((bug) => !enabledBugs.includes(bug));
   const remarks = new FormRemarks<OptionKey>(forms);
   const wanted = optionsOfDraft(draft, remarks, optionWords);
   const differing = clusterOptionTable.filter(({ key }) => wanted[key] !== options[key]);
@@ -54,7 +54,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
     onClose();
     const change: SetupChange = {
       options: Object.fromEntries(differing.map(({ key }) => [key, wanted[key]])),
-      bugs: kept,
+      bugs: enabledBugs,
     };
     void page.compare(change);
   };
@@ -81,8 +81,8 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
             <Switch
               label={words.bug(bug)}
               detail={words.bugDetail}
-              checked={kept.includes(bug)}
-              onChange={(on) => setKept((before) => bugs.filter((each) => (each === bug ? on : before.includes(each))))}
+              checked={enabledBugs.includes(bug)}
+              onChange={(on) => setEnabledBugs((before) => bugs.filter((each) => (each === bug ? on : before.includes(each))))}
             />
           </li>
         ))}
@@ -106,7 +106,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
         ))}
       </ul>
       <h3 className={styles.ready}>{words.ready}</h3>
-      <ReadyComparisons onChosen={onClose} />
+      <BuiltInComparisons onChosen={onClose} />
     </Dialog>
   );
 }

@@ -17,7 +17,7 @@ import styles from './ComparePanel.module.css';
 const QUIET_MS = 2000;
 
 /** Shows the metrics of both clusters so far, with differences emphasised. */
-function FigureTable({ second }: { second: Cluster }) {
+function MetricsTable({ second }: { second: Cluster }) {
   const cluster = useCluster();
   const words = useAskedWords().compare.figures;
   // Re-render only when a metric changes, which most frames don't do.
@@ -62,7 +62,7 @@ function Cell({ value }: { value: MetricValue }) {
  * Returns a title for the comparison and a label for each cluster, derived from the settings that differ. Must be called within
  * the first cluster's context.
  */
-export function useSides(second: Cluster): { readonly subject: string; readonly a: string; readonly b: string } {
+export function useComparisonLabels(second: Cluster): { readonly subject: string; readonly a: string; readonly b: string } {
   const words = useAskedWords().compare;
   const a = useClusterState((state) => state.setup);
   const b = useStateOf(second, (state) => state.setup);
@@ -78,7 +78,7 @@ export function ComparePanel({ second, onChange, exports }: { second: Cluster; o
   const page = usePage();
   const { compare, options } = useAskedWords();
   const words = compare.panel;
-  const { subject } = useSides(second);
+  const { subject } = useComparisonLabels(second);
   const a = useClusterState((state) => state.setup.cluster.options);
   const b = useStateOf(second, (state) => state.setup.cluster.options);
   return (
@@ -96,8 +96,8 @@ export function ComparePanel({ second, onChange, exports }: { second: Cluster; o
           {options.table[key].sentence} <SectionTag sections={[section]} />
         </p>
       ))}
-      <FigureTable second={second} />
-      <Refusals second={second} />
+      <MetricsTable second={second} />
+      <RefusedCommands second={second} />
       <p className={styles.note}>{words.note}</p>
       <div className={styles.buttons}>
         <Button icon={<SlidersHorizontal size={15} />} onClick={onChange}>
@@ -110,29 +110,29 @@ export function ComparePanel({ second, onChange, exports }: { second: Cluster; o
 }
 
 /** Lists the commands up to the cursor that cluster A accepted but cluster B refused. */
-function Refusals({ second }: { second: Cluster }) {
+function RefusedCommands({ second }: { second: Cluster }) {
   const words = useAskedWords().compare.panel;
   const refused = useStateOf(second, (state) => state.derived?.refused ?? []);
   const now = useClusterState((state) => state.frame.moment.commands);
-  const told = refused.filter(({ index }) => index < now);
-  if (told.length === 0) return null;
+  const refusedSoFar = refused.filter(({ index }) => index < now);
+  if (refusedSoFar.length === 0) return null;
   return (
     <section className={styles.refusals}>
       <h3>{words.onlyInA}</h3>
       <ul>
-        {told.slice(-6).map(({ index, time, command, reason }) => (
+        {refusedSoFar.slice(-6).map(({ index, time, command, reason }) => (
           <li key={index}>
             <b>{words.command(command)}</b> {words.refused(time, reason)}
           </li>
         ))}
       </ul>
-      {told.length > 6 && <p>{words.before(told.length - 6)}</p>}
+      {refusedSoFar.length > 6 && <p>{words.before(refusedSoFar.length - 6)}</p>}
     </section>
   );
 }
 
 /** Renders the header of one side of a comparison: its letter, and its value of the setting that differs. `children` go at the far end. */
-export function SideHead({ side, title, children }: { side: 'A' | 'B'; title: string; children?: ReactNode }) {
+export function ComparisonSideHeader({ side, title, children }: { side: 'A' | 'B'; title: string; children?: ReactNode }) {
   return (
     <header className={styles.sideHead}>
       <span className={styles.letter}>{side}</span>

@@ -13,18 +13,18 @@ import { pixelRatio } from '../../state/roomStore.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type BoxSize, useBox } from '../../state/useBox.ts';
 import { onTheme, type Palette, readPalette } from '../../viz/canvasPalette.ts';
-import { useSides } from './ComparePanel.tsx';
+import { useComparisonLabels } from './ComparePanel.tsx';
 import {
-  atPx,
-  AXIS,
+  pxToAxis,
+  AXIS_HEIGHT,
   type CompareRow,
   paintAxis,
   paintCommands,
   paintPlayhead,
   paintRow,
   rowBoxes,
-  spanOf,
-  WINDOW_MS,
+  visibleSpan,
+  DEFAULT_WINDOW_MS,
 } from './paintCompare.ts';
 import styles from './CompareTimeline.module.css';
 
@@ -36,20 +36,20 @@ export function CompareTimeline({ second, gutter }: { second: Cluster; gutter: n
   const page = usePage();
   const words = useAllWords();
   const { playhead } = useAskedWords().compare;
-  const sides = useSides(second);
+  const sides = useComparisonLabels(second);
   const slider = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const view = useRef({ windowMs: WINDOW_MS });
+  const view = useRef({ windowMs: DEFAULT_WINDOW_MS });
   const box = useBox(slider);
   useEffect(() => {
     if (box === null || canvas.current === null || slider.current === null) return undefined;
-    return attach({ page, second, canvas: canvas.current, slider: slider.current, box, gutter, words, view: view.current });
+    return attachCanvas({ page, second, canvas: canvas.current, slider: slider.current, box, gutter, words, view: view.current });
   }, [page, second, box, gutter, words]);
 
   const scrub = (px: number): void => {
     if (box === null) return;
     const [row] = rowsOf(page, second, box, gutter, view.current.windowMs);
-    goTo(page, atPx(row.box, row.span, px));
+    goTo(page, pxToAxis(row.box, row.span, px));
   };
   const [a, b] = box === null ? [null, null] : rowBoxes(box.width, box.height, gutter);
   return (
@@ -92,20 +92,20 @@ function rowsOf(
   if (axisOf(first.store.getState()) === 'time') {
     const start = Math.min(a.timeline.start, b.timeline.start);
     const end = Math.max(a.end, b.end);
-    const span = spanOf(start, end, a.cursor, windowMs);
+    const span = visibleSpan(start, end, a.cursor, windowMs);
     return [
       { ...a, end: Math.max(a.end, a.cursor), box: upper, span },
       { ...b, end: Math.max(b.end, b.cursor), box: lower, span },
     ];
   }
-  const own = (of: typeof a) => spanOf(of.timeline.start, of.end, of.cursor, Infinity);
+  const own = (of: typeof a) => visibleSpan(of.timeline.start, of.end, of.cursor, Infinity);
   return [
     { ...a, box: upper, span: own(a) },
     { ...b, box: lower, span: own(b) },
   ];
 }
 
-interface Attached {
+interface TimelineCanvasContext {
   readonly page: Page;
   readonly second: Cluster;
   readonly canvas: HTMLCanvasElement;
@@ -116,7 +116,7 @@ interface Attached {
   readonly view: { windowMs: number };
 }
 
-function paint(ctx: CanvasRenderingContext2D, palette: Palette, { page, second, box, gutter, view, words }: Attached): void {
+function paint(ctx: CanvasRenderingContext2D, palette: Palette, { page, second, box, gutter, view, words }: TimelineCanvasContext): void {
   const [a, b] = rowsOf(page, second, box, gutter, view.windowMs);
   const timed = axisOf(page.first.store.getState()) === 'time';
   ctx.clearRect(0, 0, box.width, box.height);
@@ -124,7 +124,7 @@ function paint(ctx: CanvasRenderingContext2D, palette: Palette, { page, second, 
   paintCommands(ctx, palette, a, timed ? b.box.bottom : a.box.bottom, words.timeline.flag);
   paintRow(ctx, palette, a);
   paintRow(ctx, palette, b);
-  paintPlayhead(ctx, palette, a, 2, timed ? box.height - AXIS + 4 : a.box.bottom);
+  paintPlayhead(ctx, palette, a, 2, timed ? box.height - AXIS_HEIGHT + 4 : a.box.bottom);
   if (!timed) paintPlayhead(ctx, palette, b, b.box.top, b.box.bottom);
 }
 
@@ -132,7 +132,7 @@ function paint(ctx: CanvasRenderingContext2D, palette: Palette, { page, second, 
  * Redraws the canvas whenever the time, the events or the theme change, and zooms on wheel events. Returns a function that
  * unsubscribes.
  */
-function attach(all: Attached): () => void {
+function attachCanvas(all: TimelineCanvasContext): () => void {
   const { page, second, canvas, slider, box, view, words } = all;
   const ratio = pixelRatio();
   canvas.width = Math.round(box.width * ratio);
@@ -179,7 +179,7 @@ function attach(all: Attached): () => void {
 }
 
 /** Explains the symbols on the comparison's timeline. */
-export function CompareKey() {
+export function CompareLegend() {
   const words = useAskedWords().compare.key;
   return (
     <ul className={styles.key} aria-label={words.label}>

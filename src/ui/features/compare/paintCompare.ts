@@ -5,8 +5,8 @@ import type { Term } from '../../../raft/types.ts';
 import type { CommandMark, LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { paintOf, type Palette } from '../../viz/canvasPalette.ts';
 
-const BAND = 16;
-const TICKS_APART = 84;
+const BAND_HEIGHT = 16;
+const MIN_TICK_GAP_PX = 84;
 
 /** The data needed to draw one cluster's row. */
 export interface CompareRow {
@@ -26,10 +26,10 @@ export function paintRow(ctx: CanvasRenderingContext2D, palette: Palette, row: C
   // Widen the clip so that a mark at the very start isn't cut off.
   ctx.rect(box.left - 6, 0, box.right - box.left + 12, box.bottom + 2);
   ctx.clip();
-  paintReigns(ctx, palette, row);
+  paintLeaderPeriods(ctx, palette, row);
   paintMarks(ctx, palette, row);
   // Fade the part of the run that lies after the cursor.
-  const px = pxOf(box, span, cursor);
+  const px = axisToPx(box, span, cursor);
   ctx.globalAlpha = 0.7;
   ctx.fillStyle = palette.ground;
   if (px < box.right) ctx.fillRect(px, box.top - 4, box.right - px, box.bottom - box.top + 6);
@@ -37,37 +37,37 @@ export function paintRow(ctx: CanvasRenderingContext2D, palette: Palette, row: C
 }
 
 function bandTop({ top, bottom }: RowBox): number {
-  return Math.round((top + bottom) / 2 - BAND / 2 + 3);
+  return Math.round((top + bottom) / 2 - BAND_HEIGHT / 2 + 3);
 }
 
-function paintReigns(ctx: CanvasRenderingContext2D, palette: Palette, { timeline, box, span, end }: CompareRow): void {
+function paintLeaderPeriods(ctx: CanvasRenderingContext2D, palette: Palette, { timeline, box, span, end }: CompareRow): void {
   const y = bandTop(box);
-  const last = pxOf(box, span, Math.min(end, span[1]));
+  const last = axisToPx(box, span, Math.min(end, span[1]));
   ctx.fillStyle = palette.soft;
-  ctx.fillRect(box.left, y + BAND / 2 - 0.5, Math.max(0, last - box.left), 1);
+  ctx.fillRect(box.left, y + BAND_HEIGHT / 2 - 0.5, Math.max(0, last - box.left), 1);
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'left';
-  for (const { name, term, from, to } of reigns(timeline, end)) {
-    const x = pxOf(box, span, from);
-    const width = Math.max(2, pxOf(box, span, to) - x);
+  for (const { name, term, from, to } of findLeaderPeriods(timeline, end)) {
+    const x = axisToPx(box, span, from);
+    const width = Math.max(2, axisToPx(box, span, to) - x);
     if (x > box.right || x + width < box.left) continue;
     const paint = paintOf(palette, term);
     ctx.fillStyle = paint.fill;
-    ctx.fillRect(x, y, width, BAND);
+    ctx.fillRect(x, y, width, BAND_HEIGHT);
     const seen = Math.max(x, box.left);
-    const room = Math.min(x + width, box.right) - seen;
+    const maxWidth = Math.min(x + width, box.right) - seen;
     ctx.font = `600 11px ${palette.fontUi}`;
-    const label = [`${name} leads term ${term}`, `${name} · ${term}`, name].find((text) => ctx.measureText(text).width + 10 < room);
+    const label = [`${name} leads term ${term}`, `${name} · ${term}`, name].find((text) => ctx.measureText(text).width + 10 < maxWidth);
     if (label === undefined) continue;
     ctx.fillStyle = paint.on;
-    ctx.fillText(label, seen + 5, y + BAND / 2 + 0.5);
+    ctx.fillText(label, seen + 5, y + BAND_HEIGHT / 2 + 0.5);
   }
 }
 
 function paintMarks(ctx: CanvasRenderingContext2D, palette: Palette, { timeline, box, span }: CompareRow): void {
   const y = bandTop(box);
   for (const { at, term } of timeline.elections) {
-    const x = pxOf(box, span, at);
+    const x = axisToPx(box, span, at);
     ctx.strokeStyle = paintOf(palette, term).line;
     ctx.lineWidth = 1.5;
     ctx.beginPath();
@@ -79,13 +79,13 @@ function paintMarks(ctx: CanvasRenderingContext2D, palette: Palette, { timeline,
   }
   for (const { at, term } of timeline.commits) {
     ctx.fillStyle = paintOf(palette, term).line;
-    ctx.fillRect(pxOf(box, span, at) - 1, y + BAND + 3, 2, 8);
+    ctx.fillRect(axisToPx(box, span, at) - 1, y + BAND_HEIGHT + 3, 2, 8);
   }
   ctx.strokeStyle = palette.bad;
   ctx.lineWidth = 1.75;
   for (const { at, kind } of timeline.status) {
     if (kind !== 'crash' && kind !== 'stopped') continue;
-    const x = pxOf(box, span, at);
+    const x = axisToPx(box, span, at);
     ctx.beginPath();
     ctx.moveTo(x - 3.5, y - 10.5);
     ctx.lineTo(x + 3.5, y - 3.5);
@@ -107,7 +107,7 @@ export function paintCommands(
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'left';
   const inView = timeline.flags
-    .map((flag) => ({ x: pxOf(box, span, flag.at), label: labelOf(flag) }))
+    .map((flag) => ({ x: axisToPx(box, span, flag.at), label: labelOf(flag) }))
     .filter(({ x }) => x >= box.left - 0.5 && x <= box.right);
   for (const [i, { x, label }] of inView.entries()) {
     ctx.strokeStyle = palette.dots;
@@ -122,16 +122,16 @@ export function paintCommands(
     ctx.fillRect(x - 0.75, 4, 1.5, 11);
     ctx.fillRect(x, 4, 6, 5);
     ctx.fillStyle = palette.text2;
-    const room = (inView[i + 1]?.x ?? box.right) - x - 18;
-    ctx.fillText(fitted(ctx, label, room), x + 10, 8);
+    const maxWidth = (inView[i + 1]?.x ?? box.right) - x - 18;
+    ctx.fillText(truncateToWidth(ctx, label, maxWidth), x + 10, 8);
   }
 }
 
 /** Truncates `text` with an ellipsis to fit `maxWidth` px. Returns an empty string if three or fewer characters would remain. */
-function fitted(ctx: CanvasRenderingContext2D, text: string, room: number): string {
-  if (ctx.measureText(text).width <= room) return text;
+function truncateToWidth(ctx: CanvasRenderingContext2D, text: string, maxWidth: number): string {
+  if (ctx.measureText(text).width <= maxWidth) return text;
   let length = text.length - 1;
-  while (length > 3 && ctx.measureText(`${text.slice(0, length)}…`).width > room) length -= 1;
+  while (length > 3 && ctx.measureText(`${text.slice(0, length)}…`).width > maxWidth) length -= 1;
   return length > 3 ? `${text.slice(0, length).trimEnd()}…` : '';
 }
 
@@ -140,15 +140,15 @@ export function paintAxis(ctx: CanvasRenderingContext2D, palette: Palette, { box
   ctx.font = `11px ${palette.fontData}`;
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'center';
-  const marks = ticks(box, span, TICKS_APART);
+  const marks = axisTicks(box, span, MIN_TICK_GAP_PX);
   const [first = 0, second = first + 1000] = marks;
   const decimals = second - first >= 1000 ? 0 : second - first >= 100 ? 1 : second - first >= 10 ? 2 : 3;
   for (const at of marks) {
-    const x = Math.round(pxOf(box, span, at)) + 0.5;
+    const x = Math.round(axisToPx(box, span, at)) + 0.5;
     ctx.fillStyle = palette.soft;
-    ctx.fillRect(x - 0.5, box.top, 1, height - AXIS - box.top + 4);
+    ctx.fillRect(x - 0.5, box.top, 1, height - AXIS_HEIGHT - box.top + 4);
     ctx.fillStyle = palette.mute;
-    if (x > box.left + 12 && x < box.right - 12) ctx.fillText((at / 1000).toFixed(decimals), x, height - AXIS / 2 + 2);
+    if (x > box.left + 12 && x < box.right - 12) ctx.fillText((at / 1000).toFixed(decimals), x, height - AXIS_HEIGHT / 2 + 2);
   }
 }
 
@@ -160,7 +160,7 @@ export function paintPlayhead(
   from: number,
   to: number,
 ): void {
-  const x = pxOf(box, span, cursor);
+  const x = axisToPx(box, span, cursor);
   ctx.fillStyle = palette.ink;
   ctx.fillRect(x - 0.875, from, 1.75, to - from);
 }
@@ -176,45 +176,45 @@ export interface RowBox {
   readonly bottom: number;
 }
 
-export const AXIS = 22;
-const FLAGS = 18;
+export const AXIS_HEIGHT = 22;
+const FLAGS_HEIGHT = 18;
 const GAP = 10;
 
 /** Returns the boxes of both rows in an area of the given size, leaving `gutter` px free on the left. */
 export function rowBoxes(width: number, height: number, gutter: number): readonly [RowBox, RowBox] {
-  const usable = height - AXIS - FLAGS - GAP;
+  const usable = height - AXIS_HEIGHT - FLAGS_HEIGHT - GAP;
   const tall = Math.max(20, usable / 2);
   const box = (top: number): RowBox => ({ left: gutter, right: width - 16, top, bottom: top + tall });
-  return [box(FLAGS), box(FLAGS + tall + GAP)];
+  return [box(FLAGS_HEIGHT), box(FLAGS_HEIGHT + tall + GAP)];
 }
 
 /** The amount of virtual time that is visible before zooming. Longer runs are shown in part, with the cursor near the right edge. */
-export const WINDOW_MS = 3000;
-const AHEAD = 0.2;
+export const DEFAULT_WINDOW_MS = 3000;
+const LOOKAHEAD_FRACTION = 0.2;
 
 /**
  * Returns the range to show of a run that spans `start` to `end`: all of it if it fits in `windowMs`, or else a window around the
  * cursor.
  */
-export function spanOf(start: number, end: number, cursor: number, windowMs: number): AxisSpan {
+export function visibleSpan(start: number, end: number, cursor: number, windowMs: number): AxisSpan {
   const from = Math.min(start, cursor);
   const to = Math.max(end, cursor, from + 1);
   if (to - from <= windowMs) return [from, to];
-  const right = Math.min(to, Math.max(from + windowMs, cursor + AHEAD * windowMs));
+  const right = Math.min(to, Math.max(from + windowMs, cursor + LOOKAHEAD_FRACTION * windowMs));
   return [right - windowMs, right];
 }
 
-export function pxOf({ left, right }: RowBox, [from, to]: AxisSpan, at: number): number {
+export function axisToPx({ left, right }: RowBox, [from, to]: AxisSpan, at: number): number {
   return left + ((at - from) / (to - from)) * (right - left);
 }
 
 /** Converts an x position in px to a position on the axis, clamped to the visible range. */
-export function atPx({ left, right }: RowBox, [from, to]: AxisSpan, px: number): number {
+export function pxToAxis({ left, right }: RowBox, [from, to]: AxisSpan, px: number): number {
   return from + Math.min(1, Math.max(0, (px - left) / (right - left))) * (to - from);
 }
 
 /** A period in which one node is leader and no node has been elected for a later term. */
-export interface Reign {
+export interface LeaderPeriod {
   readonly name: string;
   readonly term: Term;
   readonly from: number;
@@ -222,8 +222,8 @@ export interface Reign {
 }
 
 /** Returns the leadership periods in chronological order. A stale leader's period ends when the next leader is elected. */
-export function reigns({ segments, lanes }: Timeline, end: number): Reign[] {
-  const all = segments.flatMap((segment) => stretches(segment)).sort((a, b) => a.from - b.from || a.term - b.term);
+export function findLeaderPeriods({ segments, lanes }: Timeline, end: number): LeaderPeriod[] {
+  const all = segments.flatMap((segment) => mergeLeaderSegments(segment)).sort((a, b) => a.from - b.from || a.term - b.term);
   return all.flatMap(({ lane, term, from, to }) => {
     const next = all.find((other) => other.term > term);
     const until = Math.min(to ?? end, next?.from ?? Infinity);
@@ -237,14 +237,14 @@ type LeaderSpan = Pick<LaneSegment, 'lane' | 'term' | 'from' | 'to'>;
  * Merges a lane's adjacent leader segments of the same term. A freeze, or a partition that blocks commits, splits a segment but
  * doesn't end the leadership.
  */
-function stretches(segments: readonly LaneSegment[]): LeaderSpan[] {
+function mergeLeaderSegments(segments: readonly LaneSegment[]): LeaderSpan[] {
   const found: LeaderSpan[] = [];
   for (const { lane, role, term, from, to } of segments) {
     if (role !== 'leader') continue;
     const last = found.at(-1);
-    const goesOn = last?.term === term && last.to === from;
-    if (goesOn) found.pop();
-    found.push({ lane, term, from: goesOn ? last.from : from, to });
+    const continues = last?.term === term && last.to === from;
+    if (continues) found.pop();
+    found.push({ lane, term, from: continues ? last.from : from, to });
   }
   return found;
 }
@@ -252,9 +252,9 @@ function stretches(segments: readonly LaneSegment[]): LeaderSpan[] {
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 300_000, 1_200_000];
 
 /** Returns round axis positions that are at least `minGapPx` apart. */
-export function ticks(box: RowBox, span: AxisSpan, apart: number): number[] {
+export function axisTicks(box: RowBox, span: AxisSpan, minGapPx: number): number[] {
   const perPx = (span[1] - span[0]) / Math.max(1, box.right - box.left);
-  const step = STEPS.find((each) => each / perPx >= apart) ?? STEPS.at(-1) ?? 1;
+  const step = STEPS.find((each) => each / perPx >= minGapPx) ?? STEPS.at(-1) ?? 1;
   const first = Math.ceil(span[0] / step) * step;
   const count = Math.max(0, Math.floor((span[1] - first) / step) + 1);
   return Array.from({ length: Math.min(200, count) }, (_, i) => first + i * step);

@@ -20,7 +20,7 @@ import { useRulesSeen } from '../../state/rulesSeen.ts';
 import { showOverRun } from '../../state/uiStore.ts';
 import { clearWriteProgress, useWriteProgress } from '../../state/editor/writePlaces.ts';
 import styles from './Course.module.css';
-import { ToWriteStages, WriteStages } from './WriteStages.tsx';
+import { JumpToWriteRaftButton, WriteRaftSection } from './WriteStages.tsx';
 
 /** The boxes of the paper's Figure 2 as this page groups them. The rules for all node roles form one group. */
 const groups: readonly {
@@ -38,15 +38,15 @@ const groups: readonly {
  * Shows a square for each rule, filled once the rule has fired in any run on this device. The rest of the page renders without
  * waiting for it.
  */
-function RulesSeen() {
+function RuleCoverage() {
   return (
     <Suspense>
-      <Groups />
+      <RuleCoverageGroups />
     </Suspense>
   );
 }
 
-function Groups() {
+function RuleCoverageGroups() {
   const { coverage, rules: short } = useAskedWords().figure2;
   const seen = useRulesSeen();
   const count = (rules: readonly RuleId[]): number => rules.filter((rule) => seen.has(rule)).length;
@@ -81,14 +81,14 @@ function Groups() {
 const { challenge: challenges, bug: findTheBug } = lessonsOfKind;
 
 /** Renders the sidebar: rule coverage, the challenges with their action counts, the find-the-bug exercises by number, and the lectures. */
-function Besides({ onOpen }: { onOpen: (id: string) => void }) {
+function CourseSidebar({ onOpen }: { onOpen: (id: string) => void }) {
   const words = useLessonWords().course;
   const progress = useProgress();
   const isDone = (id: string): boolean => progress[id]?.finished === true;
   const [bug, setBug] = useState(findTheBug.find(({ id }) => !isDone(id)) ?? findTheBug[0]);
   return (
     <aside className={styles.besides} aria-label={words.challenges}>
-      <RulesSeen />
+      <RuleCoverage />
       <section>
         <header className={styles.besidesHead}>
           <h3>{words.challenges}</h3>
@@ -102,7 +102,7 @@ function Besides({ onOpen }: { onOpen: (id: string) => void }) {
                   {isDone(id) && <Check size={12} strokeWidth={3} aria-label={words.finished} />}
                 </i>
                 <span>{name}</span>
-                <span className={styles.actions}>{words.actionsOf(progress[id]?.actions ?? null, fewestIn(steps))}</span>
+                <span className={styles.actions}>{words.actionsOf(progress[id]?.actions ?? null, minActionsOf(steps))}</span>
               </button>
             </li>
           ))}
@@ -141,7 +141,7 @@ function Besides({ onOpen }: { onOpen: (id: string) => void }) {
   );
 }
 
-function fewestIn(steps: Lesson['steps']): number {
+function minActionsOf(steps: Lesson['steps']): number {
   return steps.reduce((sum, step) => (step.kind === 'do' ? sum + fewestActionsToSolve(step) : sum), 0);
 }
 
@@ -173,7 +173,7 @@ const course = lessonsOfKind.lesson;
 const GROUP_ENDS = [3, 7, 12, 14, Infinity];
 
 /** Lists all lessons with their questions, and highlights the one to continue with. */
-export function Course() {
+export function CoursePage() {
   const page = usePage();
   const words = useLessonWords().course;
   const layout = useLayout();
@@ -181,7 +181,7 @@ export function Course() {
   const list = useRef<HTMLElement>(null);
   const written = Object.entries(useWriteProgress()).flatMap(([id, { done }]) => (done ? [id] : []));
   const isEmpty = Object.keys(progress).length + written.length === 0;
-  const next = goOnWith(progress);
+  const next = suggestLesson(progress);
   const done = course.filter(({ id }) => progress[id]?.finished === true).length;
   const groups = words.groups.map((name, i) => ({
     name,
@@ -199,7 +199,7 @@ export function Course() {
           <p className={styles.detail}>{words.detail(course.length)}</p>
           <p>{words.done(done, course.length)}</p>
           <Late>
-            <ToWriteStages />
+            <JumpToWriteRaftButton />
           </Late>
         </header>
         {groups
@@ -215,11 +215,11 @@ export function Course() {
             </section>
           ))}
         <Late>
-          <WriteStages />
+          <WriteRaftSection />
         </Late>
         <footer className={styles.foot}>
           <span>{words.kept}</span>
-          <Button look="quiet" disabled={isEmpty} onClick={() => saveProgress(progress, written)}>
+          <Button look="quiet" disabled={isEmpty} onClick={() => downloadProgress(progress, written)}>
             {words.save}
           </Button>
           <Button
@@ -236,7 +236,7 @@ export function Course() {
           </Button>
         </footer>
       </main>
-      <Besides onOpen={open} />
+      <CourseSidebar onOpen={open} />
     </div>
   );
 }
@@ -284,7 +284,7 @@ function Row({ lesson: { id, number, name, question, minutes, steps }, progress,
  * Returns the most recently visited unfinished lesson, or else the first unstarted lesson after the last finished one, or else
  * any unstarted lesson. Null if all are finished.
  */
-function goOnWith(progress: CourseProgress): CourseLesson | null {
+function suggestLesson(progress: CourseProgress): CourseLesson | null {
   const left = course
     .filter(({ id }) => progress[id]?.finished === false)
     .sort((a, b) => (progress[b.id]?.at ?? 0) - (progress[a.id]?.at ?? 0));
@@ -309,7 +309,7 @@ function moveRow(event: KeyboardEvent<HTMLElement>): void {
 
 // Downloads the saved progress as a JSON file.
 
-function saveProgress(progress: CourseProgress, written: readonly string[]): void {
+function downloadProgress(progress: CourseProgress, written: readonly string[]): void {
   const url = URL.createObjectURL(
     new Blob([`${JSON.stringify({ lessons: progress, ...(written.length > 0 && { written }) }, null, 2)}\n`], { type: 'application/json' }),
   );

@@ -10,16 +10,16 @@ import { nextOpen, rulePlaces, useWriteProgress } from '../../state/editor/write
 import styles from './Course.module.css';
 
 /** Returns a function that opens a course task in the editor. The editor and the grader are loaded only then. */
-function useOpenPlace(): (id: string) => void {
+function useOpenTask(): (id: string) => void {
   const page = usePage();
   return (id) => void import('../../state/editor/openPlace.ts').then(({ openPlace }) => openPlace(page, id));
 }
 
-export function WriteStages() {
+export function WriteRaftSection() {
   const { title, list: words, stages, tests, rules } = useWriteWords();
   const { course } = useLessonWords();
   const progress = useWriteProgress();
-  const open = useOpenPlace();
+  const open = useOpenTask();
   const isDone = (id: string): boolean => progress[id]?.done === true;
   const rows = [
     { name: words.oneRule, about: words.oneRuleAbout, places: rulePlaces },
@@ -82,7 +82,7 @@ export function WriteStages() {
 }
 
 /** Renders a button for the top of the page that scrolls down to the "Write Raft" section. */
-export function ToWriteStages() {
+export function JumpToWriteRaftButton() {
   const { list: words } = useWriteWords();
   const goThere = (): void => {
     const head = document.getElementById('write-raft');

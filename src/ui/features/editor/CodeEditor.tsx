@@ -10,17 +10,24 @@ import { createPortal } from 'react-dom';
 import type { LineMark } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import styles from './CodeEditor.module.css';
-import { type PlacedMark, setMarks } from './editorMarks.ts';
-import { difference, editorSetup, foldsAround, fromOutside, piecesOf, unfoldsAt } from './editorSetup.ts';
+import { type MountedLineMark, setMarksEffect } from './editorMarks.ts';
+import {
+  minimalChange,
+  createEditorExtensions,
+  foldEffectsExcept,
+  programmaticChange,
+  highlightLine,
+  unfoldEffectsAt,
+} from './editorSetup.ts';
 
 /** The operations that a parent component can perform on a `CodeEditor`. Line numbers start at 1. */
 export interface EditorHandle {
   /** Moves the cursor to the first non-blank character of a line, and focuses the editor. */
-  goTo(line: number): void;
+  goToLine(line: number): void;
   /** Scrolls the line range `around` into view, or only `line` if the range doesn't fit. Doesn't move the cursor. */
-  show(line: number, around?: readonly [from: number, to: number]): void;
+  revealLine(line: number, around?: readonly [from: number, to: number]): void;
   /** Scrolls the cursor into view, leaving space for a note under its line. */
-  showCursor(): void;
+  revealCursor(): void;
   /** Inserts text at the cursor, as if it had been typed. */
   insert(text: string): void;
   hasFocus(): boolean;
@@ -45,35 +52,45 @@ export interface CodeEditorProps {
   /** `'file'` is the normal editor. `'rule'` shows a few lines in larger type, sized to fit and without line numbers. */
   readonly look?: 'file' | 'rule';
   /** The number of read-only lines at the start and at the end. */
-  readonly fixed?: readonly [head: number, tail: number];
+  readonly readOnlyLines?: readonly [head: number, tail: number];
   /** The line ranges to keep visible. Top-level functions outside them are folded whenever the array's identity changes. */
   readonly unfolded?: readonly (readonly [from: number, to: number])[] | undefined;
   readonly ref?: Ref<EditorHandle | null>;
 }
 
-const left = new Map<string, { readonly state: EditorState; readonly scroll: StateEffect<unknown> }>();
-const NOTE_PX = 100;
+const savedEditorStates = new Map<string, { readonly state: EditorState; readonly scroll: StateEffect<unknown> }>();
+const NOTE_MARGIN_PX = 100;
 const NO_MARKS: readonly LineMark[] = [];
 
 /**
  * Renders a controlled code editor. Each mark's values and note are React nodes, rendered through portals into elements that
  * CodeMirror positions.
  */
-export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look = 'file', fixed, unfolded, ref }: CodeEditorProps) {
+export function CodeEditor({
+  name,
+  label,
+  text,
+  onChange,
+  marks = NO_MARKS,
+  look = 'file',
+  readOnlyLines,
+  unfolded,
+  ref,
+}: CodeEditorProps) {
   const words = useEditorWords();
   const place = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<EditorView | null>(null);
   const changed = useEffectEvent((typed: string) => onChange?.(typed));
   const make = useEffectEvent((parent: HTMLElement): EditorView => {
     const extensions = [
-      editorSetup({ words, label, numbered: look === 'file', readOnly: onChange === undefined, fixed }),
+      createEditorExtensions({ words, label, numbered: look === 'file', readOnly: onChange === undefined, fixed: readOnlyLines }),
       EditorView.updateListener.of(({ docChanged, transactions, state }) => {
-        if (docChanged && !transactions.some((each) => each.annotation(fromOutside))) changed(state.doc.toString());
+        if (docChanged && !transactions.some((each) => each.annotation(programmaticChange))) changed(state.doc.toString());
       }),
     ];
-    const before = left.get(name);
+    const before = savedEditorStates.get(name);
     if (before === undefined) return new EditorView({ parent, state: EditorState.create({ doc: text, extensions }) });
-    const { state } = before.state.update({ effects: [StateEffect.reconfigure.of(extensions), setMarks.of([])] });
+    const { state } = before.state.update({ effects: [StateEffect.reconfigure.of(extensions), setMarksEffect.of([])] });
     return new EditorView({ parent, state, scrollTo: before.scroll });
   });
   useLayoutEffect(() => {
@@ -81,21 +98,22 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
     const made = make(place.current);
     setView(made);
     return () => {
-      left.set(name, { state: made.state, scroll: made.scrollSnapshot() });
+      savedEditorStates.set(name, { state: made.state, scroll: made.scrollSnapshot() });
       made.destroy();
     };
   }, [name]);
   useLayoutEffect(() => {
     const now = view?.state.doc.toString() ?? text;
-    if (now !== text) view?.dispatch({ changes: difference(now, text), annotations: [fromOutside.of(true), isolateHistory.of('full')] });
+    if (now !== text)
+      view?.dispatch({ changes: minimalChange(now, text), annotations: [programmaticChange.of(true), isolateHistory.of('full')] });
   }, [view, text]);
   useLayoutEffect(() => {
-    if (unfolded !== undefined) view?.dispatch({ effects: foldsAround(view.state, unfolded) });
+    if (unfolded !== undefined) view?.dispatch({ effects: foldEffectsExcept(view.state, unfolded) });
   }, [view, unfolded]);
-  useImperativeHandle<EditorHandle | null, EditorHandle | null>(ref, () => view && handleOf(view), [view]);
+  useImperativeHandle<EditorHandle | null, EditorHandle | null>(ref, () => view && createEditorHandle(view), [view]);
 
-  const placed = usePlaces(marks);
-  useLayoutEffect(() => view?.dispatch({ effects: setMarks.of(placed) }), [view, placed]);
+  const placed = useMountedMarks(marks);
+  useLayoutEffect(() => view?.dispatch({ effects: setMarksEffect.of(placed) }), [view, placed]);
   return (
     <div
       ref={place}
@@ -114,7 +132,7 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
         placed[i]?.lane && createPortal(<span className={styles.values}>{lane}</span>, placed[i].lane, `lane ${line}`),
         placed[i]?.note && createPortal(note, placed[i].note, `note ${line}`),
       ])}
-      {view !== null && look === 'file' && <OutOfSight view={view} marks={marks} />}
+      {view !== null && look === 'file' && <OffscreenLineButtons view={view} marks={marks} />}
     </div>
   );
 }
@@ -123,7 +141,7 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
  * Shows buttons that count, and scroll to, the executed lines above and below the viewport. One step often runs through several
  * functions.
  */
-function OutOfSight({ view, marks }: { view: EditorView; marks: readonly LineMark[] }) {
+function OffscreenLineButtons({ view, marks }: { view: EditorView; marks: readonly LineMark[] }) {
   const { beyond: words } = useEditorWords();
   const [sight, setSight] = useState({ first: 1, last: Infinity });
   useLayoutEffect(() => {
@@ -152,7 +170,7 @@ function OutOfSight({ view, marks }: { view: EditorView; marks: readonly LineMar
           data-side={side}
           tabIndex={-1}
           onMouseDown={(event) => event.preventDefault()}
-          onClick={() => handleOf(view).show(next.line)}
+          onClick={() => createEditorHandle(view).revealLine(next.line)}
         >
           {words[side](sides[side].length)}
         </button>
@@ -162,8 +180,8 @@ function OutOfSight({ view, marks }: { view: EditorView; marks: readonly LineMar
 }
 
 /** Renders one line of code with syntax highlighting, without an editor. */
-export function StillLine({ text }: { text: string }) {
-  const pieces = useMemo(() => piecesOf(text), [text]);
+export function HighlightedLine({ text }: { text: string }) {
+  const pieces = useMemo(() => highlightLine(text), [text]);
   return (
     <span className={styles.still}>
       {pieces.map((piece, i) => (
@@ -176,7 +194,7 @@ export function StillLine({ text }: { text: string }) {
 }
 
 /** Gives each mark its container elements. A line reuses its elements when the marks change, so that a button in a note keeps the focus. */
-function usePlaces(marks: readonly LineMark[]): readonly PlacedMark[] {
+function useMountedMarks(marks: readonly LineMark[]): readonly MountedLineMark[] {
   const [elements] = useState(() => new Map<string, HTMLElement>());
   return useMemo(() => {
     const element = (part: 'lane' | 'note', { line, tone }: LineMark): HTMLElement => {
@@ -193,21 +211,21 @@ function usePlaces(marks: readonly LineMark[]): readonly PlacedMark[] {
   }, [marks, elements]);
 }
 
-function handleOf(view: EditorView): EditorHandle {
+function createEditorHandle(view: EditorView): EditorHandle {
   const lineOf = (number: number) => view.state.doc.line(Math.max(1, Math.min(number, view.state.doc.lines)));
   return {
-    goTo: (number) => {
+    goToLine: (number) => {
       const line = lineOf(number);
       const anchor = line.from + line.text.search(/\S|$/);
       view.dispatch({
         selection: { anchor },
-        effects: [...unfoldsAt(view.state, anchor), EditorView.scrollIntoView(anchor, { y: 'center' })],
+        effects: [...unfoldEffectsAt(view.state, anchor), EditorView.scrollIntoView(anchor, { y: 'center' })],
       });
       view.focus();
     },
-    show: (number, [from, to] = [number, number]) => {
+    revealLine: (number, [from, to] = [number, number]) => {
       const line = lineOf(number);
-      view.dispatch({ effects: unfoldsAt(view.state, line.from) });
+      view.dispatch({ effects: unfoldEffectsAt(view.state, line.from) });
       const { scrollTop, clientHeight } = view.scrollDOM;
       const top = (of: number): number => view.lineBlockAt(lineOf(of).from).top / view.scaleY;
       const bottom = (of: number): number => view.lineBlockAt(lineOf(of).from).bottom / view.scaleY;
@@ -215,9 +233,11 @@ function handleOf(view: EditorView): EditorHandle {
       if (top(first) >= scrollTop && bottom(last) + 8 <= scrollTop + clientHeight) return;
       view.dispatch({ effects: EditorView.scrollIntoView(lineOf(Math.round((first + last) / 2)).from, { y: 'center' }) });
     },
-    showCursor: () =>
+    revealCursor: () =>
       view.dispatch({
-        effects: EditorView.scrollIntoView(view.state.selection.main.head, { yMargin: Math.min(NOTE_PX, view.scrollDOM.clientHeight / 3) }),
+        effects: EditorView.scrollIntoView(view.state.selection.main.head, {
+          yMargin: Math.min(NOTE_MARGIN_PX, view.scrollDOM.clientHeight / 3),
+        }),
       }),
     insert: (text) => view.dispatch(view.state.replaceSelection(text), { scrollIntoView: true, userEvent: 'input.type' }),
     hasFocus: () => view.hasFocus,

@@ -20,12 +20,12 @@ import { GUEST, laterTexts, textOfRun, useWriting, writingOf } from '../../state
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './DeskEditor.module.css';
-import { MessageMark } from './LineValues.tsx';
-import { firstBreach, stoppingEvent } from './tracedLines.ts';
-import type { DeskMarks } from './useDeskMarks.tsx';
+import { MessageIcon } from './LineValues.tsx';
+import { firstViolation, findStoppingEvent } from './tracedLines.ts';
+import type { EditorMarks } from './useDeskMarks.tsx';
 
 /** Pauses playback, seeks to an event and selects it, so that the editor shows the lines that it ran. Does nothing if there is no event. */
-export function goToStep(page: Page, cluster: Cluster, event: EventId | null | undefined): void {
+export function seekToStep(page: Page, cluster: Cluster, event: EventId | null | undefined): void {
   if (event === null || event === undefined) return;
   page.pause();
   cluster.seekEvent(event);
@@ -33,18 +33,18 @@ export function goToStep(page: Page, cluster: Cluster, event: EventId | null | u
 }
 
 /** Identifies the line of the starter code that a newcomer is invited to break. */
-const FIRST_TRY = 'term <= node.currentTerm';
+const SUGGESTED_EDIT_LINE = 'term <= node.currentTerm';
 
 /**
  * Renders the bar above the editor. It says which node ran which handler and when, with buttons for the handler's previous and
  * next call. If no step is shown, it suggests something to try.
  */
-export function StepStrip({
-  shown: { run, isOther },
+export function StepBar({
+  shown: { run, ranOtherCode },
   short = false,
   children,
 }: {
-  shown: DeskMarks;
+  shown: EditorMarks;
   short?: boolean;
   children?: ReactNode;
 }) {
@@ -53,13 +53,13 @@ export function StepStrip({
   const { strip: words } = useEditorWords();
   const all = useAllWords();
   const head = useDesk(({ marks }) => [...marks.values()].findLast((each) => each.head !== undefined)?.head);
-  const event = run?.happened ?? null;
-  const breach = useClusterState(firstBreach);
+  const event = run?.traceEvent ?? null;
+  const violation = useClusterState(firstViolation);
   const isTimed = useClusterState(({ frame }) => frame.network.mode === 'timed');
-  const isThere = useClusterState(({ frame }) => frame.eventCount === breach?.event);
+  const isThere = useClusterState(({ frame }) => frame.eventCount === violation?.event);
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' || selection?.kind === 'message');
   const firstTry = useDesk(({ open, text }) =>
-    open?.name === MY_RAFT && text === open.start ? text.split('\n').findIndex((line) => line.includes(FIRST_TRY)) + 1 : 0,
+    open?.name === MY_RAFT && text === open.start ? text.split('\n').findIndex((line) => line.includes(SUGGESTED_EDIT_LINE)) + 1 : 0,
   );
   const step = (to: 'earlier' | 'later', Icon: typeof ChevronLeft) =>
     run !== null && (
@@ -67,31 +67,31 @@ export function StepStrip({
         label={words[to](run.trace.node)}
         shortcut={to === 'earlier' ? 'Alt+↑' : 'Alt+↓'}
         disabledReason={run[to] === null ? words.none[to] : null}
-        onClick={() => goToStep(page, cluster, run[to])}
+        onClick={() => seekToStep(page, cluster, run[to])}
       >
         <Icon size={15} />
       </IconButton>
     );
   const Actor = event?.kind === 'timer' ? Timer : User;
-  const said = (): ReactNode => {
-    if (breach !== null && (run === null ? !selected : breach.event === run.event)) {
-      const sentence = all.breach(breach.detail);
+  const description = (): ReactNode => {
+    if (violation !== null && (run === null ? !selected : violation.event === run.event)) {
+      const sentence = all.breach(violation.detail);
       return (
         <>
           <p className={styles.breach} title={plainText(sentence)}>
-            <strong className={styles.bad}>{breach.property}</strong> <Said text={sentence} still />
+            <strong className={styles.bad}>{violation.property}</strong> <Said text={sentence} still />
           </p>
-          {!isThere && !short && <Button onClick={() => goToStep(page, cluster, breach.event)}>{words.goThere}</Button>}
+          {!isThere && !short && <Button onClick={() => seekToStep(page, cluster, violation.event)}>{words.goThere}</Button>}
         </>
       );
     }
     if (run !== null) {
       return (
         <>
-          {event?.message ? <MessageMark message={event.message.message} /> : <Actor size={14} aria-hidden />}
+          {event?.message ? <MessageIcon message={event.message.message} /> : <Actor size={14} aria-hidden />}
           <strong className="clip">{words.step(run.trace, event?.message?.message ?? null, short)}</strong>
           {event !== null && isTimed && <span className={styles.aside}>{words.time(event.time)}</span>}
-          {isOther && !short && <span className={`${styles.aside} clip`}>{words.otherText}</span>}
+          {ranOtherCode && !short && <span className={`${styles.aside} clip`}>{words.otherText}</span>}
         </>
       );
     }
@@ -109,7 +109,7 @@ export function StepStrip({
     <div className={styles.strip} role="group" aria-label={words.label}>
       {head ?? (
         <>
-          {said()}
+          {description()}
           <span className={styles.space} />
           {step('earlier', ChevronLeft)}
           {step('later', ChevronRight)}
@@ -130,7 +130,7 @@ function usePageWithCommands(): Page {
 }
 
 /** Shows which nodes run the code in the editor, or why they don't, with a link to the line at fault. */
-export function WhoRuns() {
+export function RunningCodeStatus() {
   const page = usePageWithCommands();
   const { who: words } = useEditorWords();
   const text = useDesk((state) => state.text);
@@ -143,20 +143,20 @@ export function WhoRuns() {
     'shallow',
   );
   const running = useClusterState(({ frame, setup }) => {
-    const own = (id: string): boolean => setup.cluster.code?.nodes?.includes(id) !== false;
-    return frame.nodes.filter(({ id }) => own(id) && textOfRun(page, id, frame.eventCount) === text).map(({ id }) => id);
+    const runsUserCode = (id: string): boolean => setup.cluster.code?.nodes?.includes(id) !== false;
+    return frame.nodes.filter(({ id }) => runsUserCode(id) && textOfRun(page, id, frame.eventCount) === text).map(({ id }) => id);
   }, 'shallow');
-  const slipLine = useWriting(({ checked }) => checked?.slips[0]?.line ?? null);
-  const line = useClusterState((state) => stoppingEvent(state)?.slip?.line ?? null);
-  const problem = busy ? null : refused ? slipLine : (line ?? slipLine);
+  const diagnosticLine = useWriting(({ checked }) => checked?.slips[0]?.line ?? null);
+  const line = useClusterState((state) => findStoppingEvent(state)?.slip?.line ?? null);
+  const problem = busy ? null : refused ? diagnosticLine : (line ?? diagnosticLine);
   if (rule) return null;
   const isRed = !busy && !refused && stopped.length > 0;
-  const said = busy ? words.busy : refused ? words.lastWhole : isRed ? words.stopped(stopped) : words.run(running, all);
+  const description = busy ? words.busy : refused ? words.lastWhole : isRed ? words.stopped(stopped) : words.run(running, all);
   return (
-    <p className={styles.who} title={said}>
+    <p className={styles.who} title={description}>
       {!busy && !refused && stopped.length === 0 && running.length > 0 && <Check size={14} className={styles.ok} aria-hidden />}
       <span className={isRed ? `${styles.bad} clip` : 'clip'} data-testid="who-runs">
-        {said}
+        {description}
       </span>
       {problem !== null && (
         <button
@@ -177,7 +177,7 @@ export function WhoRuns() {
  * Renders the "From now on" menu, which applies an edit without replaying the run. The past stays unchanged, and all nodes or a
  * single node switch to the new code at the current time.
  */
-export function FromNowOn() {
+export function ApplyFromNowMenu() {
   const page = usePageWithCommands();
   const { later: words } = useEditorWords();
   const text = useDesk((state) => state.text);
@@ -207,7 +207,7 @@ export function FromNowOn() {
 }
 
 /** Shows notices above the editor if the code isn't saved, came from someone else, or differs from the code that the run was made with. */
-export function DeskRemarks({ open }: { open: OpenText }) {
+export function EditorNotices({ open }: { open: OpenText }) {
   const page = usePageWithCommands();
   const { remarks: words } = useEditorWords();
   const saved = useStore(open.kept.store, (state) => state.saved);

@@ -25,7 +25,7 @@ import {
   useWriteProgress,
 } from '../../state/editor/writePlaces.ts';
 import styles from './CourseRail.module.css';
-import { TestList, useStanding, useTests } from './TestList.tsx';
+import { TestList, useTestSummary, useTestResults } from './TestList.tsx';
 
 /** Returns the course task that is open in the editor, or null if the open code isn't part of the course. */
 export function useCoursePlace(): CoursePlace | null {
@@ -33,12 +33,12 @@ export function useCoursePlace(): CoursePlace | null {
 }
 
 /** Renders text, formatting the spans between backticks as code. */
-export function Coded({ text }: { text: string }) {
+export function TextWithInlineCode({ text }: { text: string }) {
   return text.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
 }
 
 /** Lays out a side rail as a header, a scrolling body and an optional footer. */
-export function RailFrame({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
+export function RailLayout({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
   return (
     <div className={styles.rail}>
       <header className={styles.head}>{head}</header>
@@ -51,7 +51,7 @@ export function RailFrame({ head, foot, children }: { head: ReactNode; foot?: Re
 }
 
 /** Renders a button that resets the editor to the starter code. A notice then offers to undo the reset. */
-export function ResetButton() {
+export function ResetCodeButton() {
   const page = usePage();
   const words = useWriteWords().rail;
   const reset = (): void => {
@@ -67,7 +67,7 @@ export function ResetButton() {
   );
 }
 
-function CourseHead({ place, beside, isSolved }: Pick<TaskFrameProps, 'place' | 'beside' | 'isSolved'>) {
+function CourseHead({ place, positionLabel, isSolved }: Pick<TaskRailProps, 'place' | 'positionLabel' | 'isSolved'>) {
   const page = usePage();
   const { title, rail: words, list, tests } = useWriteWords();
   const progress = useWriteProgress();
@@ -79,7 +79,7 @@ function CourseHead({ place, beside, isSolved }: Pick<TaskFrameProps, 'place' | 
   return (
     <>
       <p className={styles.name}>{title}</p>
-      <ResetButton />
+      <ResetCodeButton />
       <IconButton label={words.present} shortcut="Shift P" onClick={() => present(true)}>
         <Presentation size={14} />
       </IconButton>
@@ -104,16 +104,16 @@ function CourseHead({ place, beside, isSolved }: Pick<TaskFrameProps, 'place' | 
       </nav>
       <p className={styles.place}>
         <span>{words.stage(at, courseParts.length, stages[at]?.name ?? '')}</span>
-        <span>{beside}</span>
+        <span>{positionLabel}</span>
       </p>
     </>
   );
 }
 
-interface TaskFrameProps {
+interface TaskRailProps {
   readonly place: CoursePlace;
   /** The task's position within its part of the course, as a label. */
-  readonly beside: string;
+  readonly positionLabel: string;
   readonly task: { readonly question: string; readonly text: string; readonly section: string; readonly hints: readonly string[] };
   readonly isSolved: boolean;
   readonly children: ReactNode;
@@ -123,7 +123,7 @@ interface TaskFrameProps {
  * Renders what single-rule exercises and course steps have in common: header, task text, hints and navigation. Use the task's id
  * as the React `key`.
  */
-export function TaskFrame({ place, beside, task, isSolved, children }: TaskFrameProps) {
+export function TaskRail({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
   const page = usePage();
   const words = useWriteWords().rail;
   const hints = Math.min(task.hints.length, useWriteProgress()[place.id]?.hints ?? 0);
@@ -139,28 +139,28 @@ export function TaskFrame({ place, beside, task, isSolved, children }: TaskFrame
     else setUndo({ run: showSolution(place) });
     setAsked(asked + 1);
   };
-  const goOn = (): void => (after === null ? showOverRun('course') : void openPlace(page, after));
+  const goToNext = (): void => (after === null ? showOverRun('course') : void openPlace(page, after));
   const foot = (
     <>
       {before !== null && <Button onClick={() => void openPlace(page, before)}>{words.back}</Button>}
       <Button look="quiet" disabledReason={undo === null ? null : words.solutionShown} onClick={help}>
         {hints < task.hints.length ? words.hint : words.solution}
       </Button>
-      <Button className={styles.on} look={isSolved ? 'strong' : 'plain'} onClick={goOn}>
+      <Button className={styles.on} look={isSolved ? 'strong' : 'plain'} onClick={goToNext}>
         {after === null ? words.finish : isSolved ? words.next : words.skip}
       </Button>
     </>
   );
   return (
-    <RailFrame head={<CourseHead place={place} beside={beside} isSolved={isSolved} />} foot={foot}>
+    <RailLayout head={<CourseHead place={place} positionLabel={positionLabel} isSolved={isSolved} />} foot={foot}>
       <h2 className={styles.question}>{task.question}</h2>
       <p className={styles.text}>
-        <Coded text={task.text} /> <span className={styles.section}>{task.section}</span>
+        <TextWithInlineCode text={task.text} /> <span className={styles.section}>{task.section}</span>
       </p>
       <div ref={newest} className={styles.hints} aria-live="polite">
         {task.hints.slice(0, hints).map((hint, i) => (
           <p key={hint}>
-            <strong>{words.hintNumber(i + 1)}</strong> <Coded text={hint} />
+            <strong>{words.hintNumber(i + 1)}</strong> <TextWithInlineCode text={hint} />
           </p>
         ))}
         {undo !== null && (
@@ -179,27 +179,27 @@ export function TaskFrame({ place, beside, task, isSolved, children }: TaskFrame
         )}
       </div>
       {children}
-    </RailFrame>
+    </RailLayout>
   );
 }
 
 /** Renders the rail for a course step. Renders nothing if the open code isn't a course step. */
-export function StepRail() {
+export function CourseStepRail() {
   const place = useCoursePlace();
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
 }
 
 function OpenStep({ place, step }: { place: CoursePlace; step: KnownCourseStep }) {
   const words = useWriteWords();
-  const { result } = useTests();
+  const { result } = useTestResults();
   const steps = stepsOfPart(step.part);
   const beside = steps.length === 1 ? '' : words.rail.step(steps.indexOf(step) + 1, steps.length);
   return (
-    <TaskFrame place={place} beside={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
-      <WhoseNodes isOne={usesMixedCluster(step.part)} />
-      <Shortfall />
+    <TaskRail place={place} positionLabel={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
+      <UserNodesSelector isOne={usesMixedCluster(step.part)} />
+      <GradingWarning />
       <TestList stage={step.part} />
-    </TaskFrame>
+    </TaskRail>
   );
 }
 
@@ -207,7 +207,7 @@ function OpenStep({ place, step }: { place: CoursePlace; step: KnownCourseStep }
  * Lets the user switch from a test's run to a normally running cluster. If `isOne` is set, the user can also choose to run their
  * code on one node among built-in nodes.
  */
-function WhoseNodes({ isOne }: { isOne: boolean }) {
+function UserNodesSelector({ isOne }: { isOne: boolean }) {
   const page = usePage();
   const words = useWriteWords().cluster;
   const title = useClusterState((state) => state.title);
@@ -225,9 +225,9 @@ function WhoseNodes({ isOne }: { isOne: boolean }) {
 }
 
 /** Shows a warning if grading failed for a reason that no single test reports, such as code that hangs. */
-export function Shortfall() {
+export function GradingWarning() {
   const words = useWriteWords();
-  const { result } = useTests();
+  const { result } = useTestResults();
   return result?.kind === 'evades' || result?.kind === 'stuck' ? <p className={styles.warning}>{words.unjudged(result)}</p> : null;
 }
 
@@ -235,8 +235,8 @@ export function Shortfall() {
 export function TestsRail() {
   const page = usePage();
   const { testList, tests, rail: words } = useWriteWords();
-  const { summary } = useTests();
-  const standing = useStanding();
+  const { summary } = useTestResults();
+  const testSummary = useTestSummary();
   const close = (): void => {
     showRail(null);
     showTab('phone', 'code');
@@ -250,10 +250,10 @@ export function TestsRail() {
     </>
   );
   return (
-    <RailFrame head={head} foot={<Button onClick={() => void followTests(page).work(true)}>{words.toCluster}</Button>}>
-      <p className={styles.summary}>{summary === null ? standing.says : tests.summary(summary)}</p>
-      <Shortfall />
+    <RailLayout head={head} foot={<Button onClick={() => void followTests(page).work(true)}>{words.toCluster}</Button>}>
+      <p className={styles.summary}>{summary === null ? testSummary.says : tests.summary(summary)}</p>
+      <GradingWarning />
       <TestList stage="holdOut" />
-    </RailFrame>
+    </RailLayout>
   );
 }

@@ -9,64 +9,65 @@ import { useWriting } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';
-import { DeskRemarks, goToStep, StepStrip } from './CodeStatus.tsx';
+import { EditorNotices, seekToStep, StepBar } from './CodeStatus.tsx';
 import styles from './DeskEditor.module.css';
-import { outcomeOf, stretchAround } from './tracedLines.ts';
-import { type DeskMarks, useDeskMarks } from './useDeskMarks.tsx';
+import { stepOutcomeOf, executedRangeAround } from './tracedLines.ts';
+import { type EditorMarks, useEditorMarks } from './useDeskMarks.tsx';
 
 /** In code with at least this many lines, functions that didn't run are folded. */
-const LONG = 400;
+const MIN_LINES_TO_FOLD = 400;
 const QUIET_MS = 1000;
 
-type DeskProps = Pick<CodeEditorProps, 'look' | 'fixed' | 'unfolded'>;
+type UserCodeEditorProps = Pick<CodeEditorProps, 'look' | 'readOnlyLines' | 'unfolded'>;
 
 /** Renders the annotated editor for wide screens, with the step bar above it. */
-export function DeskEditor(props: DeskProps) {
-  const shown = useDeskMarks('wide');
+export function UserCodeEditor(props: UserCodeEditorProps) {
+  const shown = useEditorMarks('wide');
   return (
-    <MarkedText shown={shown} {...props}>
-      {props.look !== 'rule' && <StepStrip shown={shown} />}
-    </MarkedText>
+    <AnnotatedEditor shown={shown} {...props}>
+      {props.look !== 'rule' && <StepBar shown={shown} />}
+    </AnnotatedEditor>
   );
 }
 
-interface MarkedTextProps extends DeskProps {
-  readonly shown: DeskMarks;
+interface AnnotatedEditorProps extends UserCodeEditorProps {
+  readonly shown: EditorMarks;
   readonly onEditor?: (editor: EditorHandle | null) => void;
   /** Content to render above the editor. */
   readonly children?: ReactNode;
 }
 
 /** Renders the open code with the given annotations, and scrolls to the most relevant line of each step. */
-export function MarkedText({ shown, onEditor, children, unfolded, ...props }: MarkedTextProps) {
+export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props }: AnnotatedEditorProps) {
   const words = useEditorWords();
   const open = useDesk((state) => state.open);
   const text = useDesk((state) => state.text);
   const goal = useDesk((state) => state.goal);
   const [editor, setEditor] = useState<EditorHandle | null>(null);
-  const { run, traced, marks, general } = shown;
+  const { run, traced, marks, generalNote } = shown;
   const stepped = useCodeKeys(editor, shown);
   useEffect(() => onEditor?.(editor), [editor, onEditor]);
   useEffect(() => {
     if (goal === null || editor === null) return;
-    editor.goTo(goal.line);
+    editor.goToLine(goal.line);
     deskStore.setState({ goal: null });
   }, [goal, editor]);
 
   // Follow the step's main line, but never scroll while the user is typing.
-  const line = marks.find(({ tone }) => tone === 'blamed')?.line ?? shown.chief;
+  const line = marks.find(({ tone }) => tone === 'blamed')?.line ?? shown.mainLine;
   const follow = useEffectEvent(() => {
-    if (line !== undefined && editor !== null && (stepped.current || !editor.hasFocus())) editor.show(line, stretchAround(traced, line));
+    if (line !== undefined && editor !== null && (stepped.current || !editor.hasFocus()))
+      editor.revealLine(line, executedRangeAround(traced, line));
     stepped.current = false;
   });
   useEffect(() => follow(), [editor, line, run?.event]);
   // Do scroll while typing if a note appears under the cursor's line.
   useEffect(() => {
     if (editor?.hasFocus() === true && marks.some((mark) => mark.note !== undefined && mark.line === editor.cursorLine()))
-      editor.showCursor();
+      editor.revealCursor();
   }, [editor, marks]);
   const ranLines = traced.map((each) => each.line).join();
-  const isLong = useMemo(() => text.split('\n', LONG).length >= LONG, [text]);
+  const isLong = useMemo(() => text.split('\n', MIN_LINES_TO_FOLD).length >= MIN_LINES_TO_FOLD, [text]);
   const ran = useMemo(
     () => (isLong ? (ranLines.match(/\d+/g) ?? []).map((each) => [Number(each), Number(each)] as const) : undefined),
     [isLong, ranLines],
@@ -75,8 +76,8 @@ export function MarkedText({ shown, onEditor, children, unfolded, ...props }: Ma
   return (
     <div className={styles.desk} data-look={props.look}>
       {children}
-      <DeskRemarks open={open} />
-      {general !== undefined && <div className={styles.general}>{general}</div>}
+      <EditorNotices open={open} />
+      {generalNote !== undefined && <div className={styles.general}>{generalNote}</div>}
       <div className={styles.text}>
         <CodeEditor
           key={open.name}
@@ -90,24 +91,24 @@ export function MarkedText({ shown, onEditor, children, unfolded, ...props }: Ma
           {...props}
         />
       </div>
-      <SpokenMarks shown={shown} />
+      <StepAnnouncer shown={shown} />
     </div>
   );
 }
 
 /** Announces the current diagnostic to screen readers or, if there is none, the step's lines in execution order. */
-export function SpokenMarks({ shown: { run, traced } }: { shown: DeskMarks }) {
+export function StepAnnouncer({ shown: { run, traced } }: { shown: EditorMarks }) {
   const { spoken: words } = useEditorWords();
-  const slip = useWriting(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
-  const step = run === null || traced.length === 0 ? '' : words.trace(run.trace, outcomeOf(run.trace));
-  return <Spoken text={slip === null ? step : words.slip(slip)} quietMs={QUIET_MS} />;
+  const diagnostic = useWriting(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
+  const step = run === null || traced.length === 0 ? '' : words.trace(run.trace, stepOutcomeOf(run.trace));
+  return <Spoken text={diagnostic === null ? step : words.slip(diagnostic)} quietMs={QUIET_MS} />;
 }
 
 /**
  * Installs the code shortcuts, which work inside and outside the editor. Returns a flag that is set when a shortcut moves to
  * another step.
  */
-function useCodeKeys(editor: EditorHandle | null, { run, marks, turn }: DeskMarks): RefObject<boolean> {
+function useCodeKeys(editor: EditorHandle | null, { run, marks, stepIteration }: EditorMarks): RefObject<boolean> {
   const page = usePage();
   const cluster = useCluster();
   const stepped = useRef(false);
@@ -120,14 +121,14 @@ function useCodeKeys(editor: EditorHandle | null, { run, marks, turn }: DeskMark
       const next = shiftKey
         ? (problems.findLast((line) => line < at) ?? problems.at(-1))
         : (problems.find((line) => line > at) ?? problems[0]);
-      return next === undefined ? null : () => editor.goTo(next);
+      return next === undefined ? null : () => editor.goToLine(next);
     }
     if (!altKey || shiftKey || ctrlKey || metaKey || run === null) return null;
-    if (code === 'Comma' || code === 'Period') return () => turn(editor.cursorLine(), code === 'Comma' ? -1 : 1);
+    if (code === 'Comma' || code === 'Period') return () => stepIteration(editor.cursorLine(), code === 'Comma' ? -1 : 1);
     if (key !== 'ArrowUp' && key !== 'ArrowDown') return null;
     return () => {
       stepped.current = true;
-      goToStep(page, cluster, key === 'ArrowUp' ? run.earlier : run.later);
+      seekToStep(page, cluster, key === 'ArrowUp' ? run.earlier : run.later);
     };
   });
   useEffect(() => {

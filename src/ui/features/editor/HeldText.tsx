@@ -13,16 +13,16 @@ import { CodeEditor, type EditorHandle } from './CodeEditor.tsx';
 import styles from './TextMenu.module.css';
 
 /** Above this many changed lines, none are highlighted: the code is simply different, and highlights would cover all of it. */
-const MARKED_MOST = 40;
+const MAX_HIGHLIGHTED_LINES = 40;
 
 /** Shows `text` read-only, highlighting the lines in which it differs from `against`. */
-export function ChangedText({ text, against, label }: { text: string; against: string; label: string }) {
+export function CodeDiffView({ text, against, label }: { text: string; against: string; label: string }) {
   const [editor, setEditor] = useState<EditorHandle | null>(null);
   const marks = useMemo(() => {
     const lines = changedLines(against, text);
-    return lines.length > MARKED_MOST ? [] : lines.map((line): LineMark => ({ line, tone: 'decided' }));
+    return lines.length > MAX_HIGHLIGHTED_LINES ? [] : lines.map((line): LineMark => ({ line, tone: 'decided' }));
   }, [text, against]);
-  useEffect(() => editor?.show(marks[0]?.line ?? 1), [editor, marks]);
+  useEffect(() => editor?.revealLine(marks[0]?.line ?? 1), [editor, marks]);
   return (
     <div className={styles.read}>
       <CodeEditor ref={setEditor} name={label} label={label} text={text} marks={marks} />
@@ -31,7 +31,7 @@ export function ChangedText({ text, against, label }: { text: string; against: s
 }
 
 /** Shows code that awaits the user's consent, compared with the complete example Raft, and lets the user run or discard it. */
-export function HeldText({ held }: { held: CodeAwaitingConsent }) {
+export function CodeConsentDialog({ held }: { held: CodeAwaitingConsent }) {
   const { held: words } = useEditorWords();
   const [at, setAt] = useState('0');
   const { text = '' } = held.codes[Number(at)] ?? held.codes[0] ?? {};
@@ -39,7 +39,7 @@ export function HeldText({ held }: { held: CodeAwaitingConsent }) {
   return (
     <Dialog
       title={words[held.why].title}
-      detail={`${words[held.why].detail} ${changed.length > MARKED_MOST || held.codes[0]?.rule !== undefined ? '' : words.differs(changed)}`}
+      detail={`${words[held.why].detail} ${changed.length > MAX_HIGHLIGHTED_LINES || held.codes[0]?.rule !== undefined ? '' : words.differs(changed)}`}
       width={780}
       onClose={() => held.drop()}
       footer={
@@ -61,7 +61,7 @@ export function HeldText({ held }: { held: CodeAwaitingConsent }) {
           onChange={setAt}
         />
       )}
-      <ChangedText text={text} against={held.codes[0]?.rule === undefined ? WHOLE_RAFT : text} label={words.label} />
+      <CodeDiffView text={text} against={held.codes[0]?.rule === undefined ? WHOLE_RAFT : text} label={words.label} />
     </Dialog>
   );
 }

@@ -14,8 +14,8 @@ import { useWriteWords } from '../../state/language.tsx';
 import { showOverRun } from '../../state/uiStore.ts';
 import { homeworkAt } from '../../state/editor/ownVerdicts.ts';
 import styles from './CourseRail.module.css';
-import { Coded, RailFrame, ResetButton, Shortfall } from './CourseRail.tsx';
-import { TestList, useStanding } from './TestList.tsx';
+import { TextWithInlineCode, RailLayout, ResetCodeButton, GradingWarning } from './CourseRail.tsx';
+import { TestList, useTestSummary } from './TestList.tsx';
 
 export function HomeworkRail() {
   const words = useWriteWords().homework;
@@ -26,25 +26,25 @@ export function HomeworkRail() {
   const head = (
     <>
       <p className={styles.name}>{answer === null ? words.label : words.answerOf(answer.name)}</p>
-      <ResetButton />
+      <ResetCodeButton />
     </>
   );
   return (
-    <RailFrame key={place} head={head} foot={answer === null ? <HandIn task={task} /> : <Judged answer={answer} />}>
+    <RailLayout key={place} head={head} foot={answer === null ? <SubmitForm task={task} /> : <SubmissionResult answer={answer} />}>
       <h2 className={styles.question}>{task.title}</h2>
       {task.text !== '' && <p className={styles.text}>{task.text}</p>}
       <p className={styles.text}>
-        <Coded text={words.toDo(task.stage)} />
+        <TextWithInlineCode text={words.toDo(task.stage)} />
       </p>
-      <Shortfall />
+      <GradingWarning />
       <TestList stage={task.stage} />
-    </RailFrame>
+    </RailLayout>
   );
 }
 
 /** Summarises the test results for the code that is currently in the editor. */
-function Verdict() {
-  const { status, says } = useStanding();
+function TestSummaryLine() {
+  const { status, says } = useTestSummary();
   return (
     <p className={styles.verdict} data-is={status} role="status">
       {says}
@@ -52,20 +52,20 @@ function Verdict() {
   );
 }
 
-function HandIn({ task }: { task: CodeTask }) {
+function SubmitForm({ task }: { task: CodeTask }) {
   const words = useWriteWords().homework;
   const code = useDesk((state) => state.text);
   const [name, setName] = useState('');
-  const [handed, setHanded] = useState<CodeAnswer | null>(null);
+  const [submitted, setSubmitted] = useState<CodeAnswer | null>(null);
   const reason = name.trim() === '' ? words.nameFirst : code.length > CODE_MAX ? words.tooLong : null;
   // Show the link only while it matches the code, so that the student doesn't send an outdated one.
-  if (handed?.code === code) {
+  if (submitted?.code === code) {
     return (
       <div className={styles.handed}>
-        <Verdict />
-        <LinkField link={withHash(writeCodeAnswerLink(handed))} />
-        <p className={styles.small}>{words.handed(handed.name)}</p>
-        <Button look="quiet" onClick={() => setHanded(null)}>
+        <TestSummaryLine />
+        <LinkField link={withHash(writeCodeAnswerLink(submitted))} />
+        <p className={styles.small}>{words.handed(submitted.name)}</p>
+        <Button look="quiet" onClick={() => setSubmitted(null)}>
           {words.otherName}
         </Button>
       </div>
@@ -76,7 +76,7 @@ function HandIn({ task }: { task: CodeTask }) {
       className={styles.handIn}
       onSubmit={(event) => {
         event.preventDefault();
-        if (reason === null) setHanded({ task, name: name.trim(), code });
+        if (reason === null) setSubmitted({ task, name: name.trim(), code });
       }}
     >
       <input
@@ -94,13 +94,13 @@ function HandIn({ task }: { task: CodeTask }) {
   );
 }
 
-function Judged({ answer }: { answer: CodeAnswer }) {
+function SubmissionResult({ answer }: { answer: CodeAnswer }) {
   const words = useWriteWords().homework;
   const isChanged = useDesk(({ text }) => text !== answer.code);
   const { codeBatch } = useAnswers();
   return (
     <div className={styles.handed}>
-      <Verdict />
+      <TestSummaryLine />
       <p className={isChanged ? styles.warning : styles.small}>{isChanged ? words.changed : words.editorTests}</p>
       {codeBatch !== null && <Button onClick={() => showOverRun('homework')}>{words.all}</Button>}
     </div>

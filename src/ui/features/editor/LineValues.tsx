@@ -18,7 +18,7 @@ import styles from './DeskEditor.module.css';
 import type { TracedLine } from './tracedLines.ts';
 
 /** Renders a message's icon in the colour of its term. */
-export function MessageMark({ message }: { message: Message }) {
+export function MessageIcon({ message }: { message: Message }) {
   return (
     <svg className={styles.glyph} width={16} height={16} viewBox="-10 -10 20 20" style={termVars(message.term)} aria-hidden>
       <MessageShape kind={messageKind(message)} />
@@ -31,9 +31,9 @@ function Value({ value: { text, term } }: { value: TracedValue }) {
 }
 
 /** Returns whether a value is a boolean, for which showing "yes" or "no" is enough. */
-const isPlain = ({ text }: TracedValue): boolean => text === 'true' || text === 'false';
+const isBoolean = ({ text }: TracedValue): boolean => text === 'true' || text === 'false';
 
-const signs: Readonly<Record<string, string>> = { '===': '=', '==': '=', '!==': '≠', '!=': '≠', '<=': '≤', '>=': '≥' };
+const operatorSymbols: Readonly<Record<string, string>> = { '===': '=', '==': '=', '!==': '≠', '!=': '≠', '<=': '≤', '>=': '≥' };
 
 function Mark({ mark, alone, outcome }: { mark: CodeTracePoint; alone: boolean; outcome: string | null }): ReactNode {
   const { lane: words } = useEditorWords();
@@ -55,14 +55,14 @@ function Mark({ mark, alone, outcome }: { mark: CodeTracePoint; alone: boolean; 
     case 'compared':
       return (
         <span>
-          <Value value={mark.left} /> <span className={styles.sign}>{signs[mark.operator] ?? mark.operator}</span>{' '}
+          <Value value={mark.left} /> <span className={styles.sign}>{operatorSymbols[mark.operator] ?? mark.operator}</span>{' '}
           <Value value={mark.right} /> {word(words.answer(mark.result, outcome))}
         </span>
       );
     case 'tested':
       return (
         <span>
-          {isPlain(mark.value) ? (
+          {isBoolean(mark.value) ? (
             !alone && /^!?\w+$/.test(mark.text) && `${mark.text} `
           ) : (
             <>
@@ -82,7 +82,7 @@ function Mark({ mark, alone, outcome }: { mark: CodeTracePoint; alone: boolean; 
     case 'sent':
       return (
         <span>
-          <MessageMark message={mark.message} /> {word(words.sent(mark.message.to, messageKind(mark.message)))}
+          <MessageIcon message={mark.message} /> {word(words.sent(mark.message.to, messageKind(mark.message)))}
         </span>
       );
     case 'did':
@@ -101,18 +101,18 @@ function Mark({ mark, alone, outcome }: { mark: CodeTracePoint; alone: boolean; 
 }
 
 /** The number of values that fit beside a line. The last ones are shown, since they decided the line's result; the tooltip has all. */
-const MARKS_MOST = { wide: 2, brief: 1 } as const;
+const MAX_INLINE_VALUES = { wide: 2, brief: 1 } as const;
 
-interface LaneProps {
+interface LineValuesProps {
   readonly traced: TracedLine;
   /** The step's outcome in words, to show if this is the deciding line. */
   readonly outcome: string | null;
-  readonly room: keyof typeof MARKS_MOST;
+  readonly density: keyof typeof MAX_INLINE_VALUES;
   readonly onRound: (round: number) => void;
 }
 
 /** Returns whether there is anything to show beside an executed line. */
-export function hasValues({ marks, rounds }: TracedLine): boolean {
+export function hasValuesToShow({ marks, rounds }: TracedLine): boolean {
   return rounds > 1 || marks.some((mark) => mark.kind !== 'branched' && (mark.kind !== 'called' || mark.values.length > 0));
 }
 
@@ -120,7 +120,7 @@ export function hasValues({ marks, rounds }: TracedLine): boolean {
  * Shows the values that an executed line used, with buttons to step through its loop iterations. Hidden from screen readers,
  * which get the same information from `StepAnnouncer`.
  */
-export function LineValues({ traced: { marks: all, round, rounds, isChosen, decided }, outcome, room, onRound }: LaneProps) {
+export function LineValues({ traced: { marks: all, round, rounds, isChosen, decided }, outcome, density, onRound }: LineValuesProps) {
   const { lane: words } = useEditorWords();
   const marks = all.filter(({ kind }) => kind !== 'branched');
   const settled = marks.findLast(({ kind }) => kind === 'compared' || kind === 'tested');
@@ -139,8 +139,8 @@ export function LineValues({ traced: { marks: all, round, rounds, isChosen, deci
   );
   return (
     <span className={styles.lane} data-decided={decided || undefined} title={words.all(marks)} aria-hidden>
-      {shown.slice(decided ? -1 : -MARKS_MOST[room]).map((mark, i) => (
-        <Mark key={i} mark={mark} alone={marks.length === 1} outcome={decided && mark === settled && room === 'wide' ? outcome : null} />
+      {shown.slice(decided ? -1 : -MAX_INLINE_VALUES[density]).map((mark, i) => (
+        <Mark key={i} mark={mark} alone={marks.length === 1} outcome={decided && mark === settled && density === 'wide' ? outcome : null} />
       ))}
       {rounds > 1 && (
         <span className={styles.rounds}>
@@ -154,13 +154,13 @@ export function LineValues({ traced: { marks: all, round, rounds, isChosen, deci
 }
 
 /** Returns the replacement that fixes a diagnostic, or null if it suggests none. */
-function remedyOf(slip: Diagnostic): { readonly wrong: string; readonly right: string } | null {
+function quickFixOf(slip: Diagnostic): { readonly wrong: string; readonly right: string } | null {
   if (slip.kind === 'chance') return slip.name.startsWith('Math.random') ? { wrong: 'Math.random', right: 'node.random' } : null;
   if (slip.kind === 'misspeltField') return { wrong: slip.field, right: slip.near };
   return slip.kind === 'unknownName' && slip.near !== null ? { wrong: slip.name, right: slip.near } : null;
 }
 
-interface SlipNoteProps {
+interface DiagnosticNoteProps {
   /** The diagnostic, or null if the code hung at an unknown line. */
   readonly slip: Diagnostic | null;
   /** The node that the error stopped, and whether that node is still down. */
@@ -170,14 +170,14 @@ interface SlipNoteProps {
 }
 
 /** Explains a diagnostic, with buttons to apply a quick fix, restart the stopped node or undo the last edit. */
-export function SlipNote({ slip, stopped, refused = false }: SlipNoteProps) {
+export function DiagnosticNote({ slip, stopped, refused = false }: DiagnosticNoteProps) {
   const { slips: words } = useEditorWords();
   const cluster = useCluster();
   const kept = useDesk((state) => state.open?.kept);
   const [first, ...rest] = (slip === null ? words.stuck : words.sentence(slip)).split(/(?<=[.?!]) (?=[A-Z])/);
-  const remedy = slip === null ? null : remedyOf(slip);
+  const quickFix = slip === null ? null : quickFixOf(slip);
   const earlier = stopped !== undefined || (refused && slip?.kind !== 'syntax') ? (kept?.beforeLastChange() ?? null) : null;
-  const mend = ({ wrong, right }: NonNullable<typeof remedy>): void => {
+  const applyFix = ({ wrong, right }: NonNullable<typeof quickFix>): void => {
     const name = new RegExp(`\\b${wrong.replaceAll(/\W/g, '\\$&')}\\b`, 'g');
     const lines = kept?.store.getState().text.split('\n') ?? [];
     kept?.type(lines.map((line, i) => (i + 1 === slip?.line ? line.replace(name, () => right) : line)).join('\n'));
@@ -188,12 +188,12 @@ export function SlipNote({ slip, stopped, refused = false }: SlipNoteProps) {
         <strong>{stopped === undefined ? first : words.stopped(stopped.node)}</strong>{' '}
         {[...(stopped === undefined ? [] : [first]), ...rest, ...(refused ? [words.meanwhile] : [])].join(' ')}
       </p>
-      {(remedy !== null || earlier !== null || stopped?.isDown === true) && (
+      {(quickFix !== null || earlier !== null || stopped?.isDown === true) && (
         <div className={styles.buttons}>
-          {remedy !== null && <Button onClick={() => mend(remedy)}>{words.use(remedy.right)}</Button>}
+          {quickFix !== null && <Button onClick={() => applyFix(quickFix)}>{words.use(quickFix.right)}</Button>}
           {stopped?.isDown === true && (
             <Button
-              look={remedy === null ? 'plain' : 'quiet'}
+              look={quickFix === null ? 'plain' : 'quiet'}
               onClick={() => void cluster.command({ type: 'restart', node: stopped.node })}
             >
               {words.restart(stopped.node)}

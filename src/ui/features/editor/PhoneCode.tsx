@@ -9,22 +9,22 @@ import { IconButton } from '../../components/Controls.tsx';
 import { type OpenText, useDesk } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useRoom } from '../../state/roomStore.ts';
-import { type EditorHandle, StillLine } from './CodeEditor.tsx';
-import { DeskRemarks, StepStrip } from './CodeStatus.tsx';
-import { MarkedText, SpokenMarks } from './DeskEditor.tsx';
-import { fieldsOfNode } from './editorSetup.ts';
+import { type EditorHandle, HighlightedLine } from './CodeEditor.tsx';
+import { EditorNotices, StepBar } from './CodeStatus.tsx';
+import { AnnotatedEditor, StepAnnouncer } from './DeskEditor.tsx';
+import { findNodeFields } from './editorSetup.ts';
 import styles from './PhoneCode.module.css';
-import { type DeskMarks, useDeskMarks } from './useDeskMarks.tsx';
+import { type EditorMarks, useEditorMarks } from './useDeskMarks.tsx';
 
 /**
  * Renders the phone's code view. `stage` is shown above the code, unless the user asked for the whole file or the keyboard needs
  * the space.
  */
-export function PhoneCode({ stage }: { stage: ReactNode }) {
+export function PhoneEditor({ stage }: { stage: ReactNode }) {
   const { phone: words } = useEditorWords();
   const open = useDesk((state) => state.open);
   const goal = useDesk((state) => state.goal);
-  const shown = useDeskMarks('brief');
+  const shown = useEditorMarks('brief');
   const [whole, setWhole] = useState(false);
   const [edited, setEdited] = useState<number | null>(null);
   const [editor, setEditor] = useState<EditorHandle | null>(null);
@@ -33,11 +33,11 @@ export function PhoneCode({ stage }: { stage: ReactNode }) {
   if (open === null) return null;
   const isWhole = whole || typing;
   const strip = (
-    <StepStrip shown={shown} short>
+    <StepBar shown={shown} short>
       <IconButton label={isWhole ? words.withStage : words.whole} onClick={() => setWhole(!isWhole)}>
         {isWhole ? <List size={16} /> : <TextSearch size={16} />}
       </IconButton>
-    </StepStrip>
+    </StepBar>
   );
   const hasLines = !isWhole && (edited !== null || shown.marks.some(({ tone }) => tone === 'ran' || tone === 'decided'));
   return (
@@ -46,9 +46,9 @@ export function PhoneCode({ stage }: { stage: ReactNode }) {
       {hasLines ? (
         <div className={styles.code}>
           {strip}
-          <DeskRemarks open={open} />
-          <RanLines shown={shown} edited={edited} onEdit={setEdited} />
-          <SpokenMarks shown={shown} />
+          <EditorNotices open={open} />
+          <ExecutedLines shown={shown} edited={edited} onEdit={setEdited} />
+          <StepAnnouncer shown={shown} />
         </div>
       ) : (
         <div
@@ -59,12 +59,12 @@ export function PhoneCode({ stage }: { stage: ReactNode }) {
           }}
           onBlur={() => setTyping(false)}
         >
-          <MarkedText shown={shown} onEditor={setEditor}>
+          <AnnotatedEditor shown={shown} onEditor={setEditor}>
             {strip}
-          </MarkedText>
+          </AnnotatedEditor>
         </div>
       )}
-      {edited !== null && <OneLine key={edited} open={open} line={edited} shown={shown} onDone={() => setEdited(null)} />}
+      {edited !== null && <SingleLineEditor key={edited} open={open} line={edited} shown={shown} onDone={() => setEdited(null)} />}
       {typing && editor !== null && (
         <AboveKeyboard>
           <KeyRow onKey={(text) => editor.insert(text)} />
@@ -74,12 +74,12 @@ export function PhoneCode({ stage }: { stage: ReactNode }) {
   );
 }
 
-function RanLines({
-  shown: { marks, general, run },
+function ExecutedLines({
+  shown: { marks, generalNote, run },
   edited,
   onEdit,
 }: {
-  shown: DeskMarks;
+  shown: EditorMarks;
   edited: number | null;
   onEdit: (line: number) => void;
 }) {
@@ -89,7 +89,7 @@ function RanLines({
   useEffect(() => void list.current?.querySelector('[data-tone=blamed],[data-tone=decided]')?.scrollIntoView({ block: 'nearest' }), [run]);
   return (
     <ol ref={list} className={styles.lines} aria-label={words.ran}>
-      {general !== undefined && <li data-tone="warn">{general}</li>}
+      {generalNote !== undefined && <li data-tone="warn">{generalNote}</li>}
       {marks
         // Skip lines that hold only punctuation, such as a closing bracket.
         .filter(({ line, note }) => note !== undefined || /\w/.test(lines[line - 1] ?? ''))
@@ -98,7 +98,7 @@ function RanLines({
             <div className={styles.line}>
               <button type="button" title={words.edit(line)} onClick={() => onEdit(line)}>
                 <span className={styles.number}>{line}</span>
-                <StillLine text={lines[line - 1]?.trim() ?? ''} />
+                <HighlightedLine text={lines[line - 1]?.trim() ?? ''} />
               </button>
               {lane}
             </div>
@@ -110,7 +110,17 @@ function RanLines({
 }
 
 /** Edits a single line. Every keystroke updates the code immediately, as in the full editor. */
-function OneLine({ open: { kept }, line, shown, onDone }: { open: OpenText; line: number; shown: DeskMarks; onDone: () => void }) {
+function SingleLineEditor({
+  open: { kept },
+  line,
+  shown,
+  onDone,
+}: {
+  open: OpenText;
+  line: number;
+  shown: EditorMarks;
+  onDone: () => void;
+}) {
   const { phone: words } = useEditorWords();
   const lines = useDesk((state) => state.text).split('\n');
   const [indent] = useState(() => /^\s*/.exec(lines[line - 1] ?? '')?.[0] ?? '');
@@ -153,13 +163,13 @@ function OneLine({ open: { kept }, line, shown, onDone }: { open: OpenText; line
   );
 }
 
-const SIGNS = ['(', ')', '{', '}', '.', '=', '<', '>', '!', '&&', '||', '[', ']', ';'];
+const SYMBOL_KEYS = ['(', ')', '{', '}', '.', '=', '<', '>', '!', '&&', '||', '[', ']', ';'];
 
 /** Renders extra keys: the symbols that are hard to reach on a phone's keyboard, and the fields of `node`. */
 function KeyRow({ onKey }: { onKey: (text: string) => void }) {
   const { phone: words } = useEditorWords();
   const text = useDesk((state) => state.text);
-  const [keys] = useState(() => [...SIGNS, ...fieldsOfNode(text).map((field) => `node.${field}`)]);
+  const [keys] = useState(() => [...SYMBOL_KEYS, ...findNodeFields(text).map((field) => `node.${field}`)]);
   return (
     // Keep the focus in the text field, or the keyboard would close.
     <div className={styles.keys} role="group" aria-label={words.keys} onMouseDown={(event) => event.preventDefault()}>

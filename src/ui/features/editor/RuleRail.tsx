@@ -14,20 +14,20 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { followRule, useRuleVerdict } from '../../state/editor/ruleVerdicts.ts';
 import { type RulePlace, rulePlaces } from '../../state/editor/writePlaces.ts';
 import styles from './CourseRail.module.css';
-import { TaskFrame, useCoursePlace } from './CourseRail.tsx';
+import { TaskRail, useCoursePlace } from './CourseRail.tsx';
 
 /**
  * Returns an exercise's verdict and the case that illustrates it. That is the case on the stage, unless the rule is wrong but
  * gets that case right; then it is the first failing case of the table.
  */
-export function useRule({ id, exercise }: RulePlace) {
+export function useRuleResult({ id, exercise }: RulePlace) {
   const page = usePage();
   useEffect(() => void followRule(page), [page]);
   const { verdict, scene, text, isStale } = useRuleVerdict(id);
   const onStage = scene?.asked ?? null;
-  const told: ObservedRuleCall | RuleCase | null = verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
+  const example: ObservedRuleCall | RuleCase | null = verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
   const mistake = verdict?.is === 'wrong' ? exercise.mistakes[verdict.table.mistake ?? -1] : undefined;
-  return { verdict, text: text ?? '', isStale, told, mistake, at: told === onStage ? onStage : null };
+  return { verdict, text: text ?? '', isStale, told: example, mistake, at: example === onStage ? onStage : null };
 }
 
 /** Renders the rail for a single-rule exercise. Renders nothing if the open code isn't one. */
@@ -38,12 +38,12 @@ export function RuleRail() {
 
 function OpenRule({ place }: { place: RulePlace }) {
   const { rules, rule: words } = useWriteWords();
-  const { verdict, isStale, told, at } = useRule(place);
+  const { verdict, isStale, told, at } = useRuleResult(place);
   const task = rules[place.exercise.rule];
   const numbers = told === null ? {} : ruleArgumentsByName(place.exercise, told.args);
   const beside = words.place(rulePlaces.indexOf(place.id) + 1, rulePlaces.length);
   return (
-    <TaskFrame place={place} beside={beside} task={task} isSolved={!isStale && verdict?.is === 'right'}>
+    <TaskRail place={place} positionLabel={beside} task={task} isSolved={!isStale && verdict?.is === 'right'}>
       <section className={styles.numbers}>
         <h3>{words.inHand(at)}</h3>
         <dl>
@@ -58,17 +58,17 @@ function OpenRule({ place }: { place: RulePlace }) {
           ))}
         </dl>
       </section>
-    </TaskFrame>
+    </TaskRail>
   );
 }
 
-const marks = { unwritten: PencilLine, broken: PencilLine, slip: TriangleAlert, stuck: TriangleAlert, wrong: X, right: Check };
+const verdictIcons = { unwritten: PencilLine, broken: PencilLine, slip: TriangleAlert, stuck: TriangleAlert, wrong: X, right: Check };
 
 /** Shows the verdict on the user's rule function. Also annotates its `return` line with the value returned in the example case. */
-export function Ruling({ place }: { place: RulePlace }) {
+export function RuleVerdictView({ place }: { place: RulePlace }) {
   const page = usePage();
   const { rules, rule: words, slip, testList } = useWriteWords();
-  const { verdict, text, isStale, told, mistake, at } = useRule(place);
+  const { verdict, text, isStale, told, mistake, at } = useRuleResult(place);
   const { exercise } = place;
   const task = rules[exercise.rule];
   const isClean = useClusterState(({ frame }) => summarizeInvariants(frame.invariants, false).state === 'holds');
@@ -84,7 +84,7 @@ export function Ruling({ place }: { place: RulePlace }) {
   }, [text, gives, isEmpty]);
 
   const is = verdict?.is ?? 'unwritten';
-  const Mark = isStale ? Circle : marks[is];
+  const Mark = isStale ? Circle : verdictIcons[is];
   const headline =
     verdict?.is === 'slip'
       ? slip(verdict.slip)
@@ -113,9 +113,9 @@ export function Ruling({ place }: { place: RulePlace }) {
 }
 
 /** Lists the real systems that made the user's mistake. Shown only if the user's function behaves like that mistake in every case. */
-export function RealSystems({ place }: { place: RulePlace }) {
+export function SystemsWithSameMistake({ place }: { place: RulePlace }) {
   const words = useWriteWords().rule;
-  const { mistake, isStale } = useRule(place);
+  const { mistake, isStale } = useRuleResult(place);
   const seenIn = mistake?.seenIn ?? [];
   if (seenIn.length === 0) return null;
   return (

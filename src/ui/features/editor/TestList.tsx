@@ -33,7 +33,7 @@ type ListedTest = Pick<TestVerdict, 'test' | 'name'>;
  */
 type TestStatus = TestVerdict['status'] | 'remark' | 'running' | 'stale';
 
-const marks = { passed: Check, remark: Info, failed: X, waiting: Ellipsis, skipped: Minus, running: Circle, stale: Circle };
+const statusIcons = { passed: Check, remark: Info, failed: X, waiting: Ellipsis, skipped: Minus, running: Circle, stale: Circle };
 
 function statusOf(verdict: TestVerdict | undefined, isStale: boolean): TestStatus {
   if (verdict === undefined) return 'running';
@@ -42,21 +42,21 @@ function statusOf(verdict: TestVerdict | undefined, isStale: boolean): TestStatu
 }
 
 function StatusMark({ status }: { status: TestStatus }) {
-  const Mark = marks[status];
+  const Mark = statusIcons[status];
   return <Mark className={styles.mark} data-status={status} size={14} role="img" aria-label={useWriteWords().testList.status[status]} />;
 }
 
 /** Returns the current test results. Also starts grading the editor's code on every change, for as long as the page is open. */
-export function useTests() {
+export function useTestResults() {
   const page = usePage();
   useEffect(() => void followTests(page), [page]);
   return useOwnVerdicts();
 }
 
 /** Returns the overall test status of the code in the editor, with a one-sentence summary. */
-export function useStanding(): { readonly status: TestStatus; readonly says: string } {
+export function useTestSummary(): { readonly status: TestStatus; readonly says: string } {
   const { testList: words, tests, unjudged } = useWriteWords();
-  const { result, summary, isStale } = useTests();
+  const { result, summary, isStale } = useTestResults();
   const text = useDesk((state) => state.text);
   const hasLong = useDesk(({ open }) => stageAt(open?.place) === 'holdOut');
   const cannotRun = useWriting(({ checked }) => checked?.text === text && !checked.runs);
@@ -75,7 +75,7 @@ const listed = (tests: readonly GraderTestId[]): readonly ListedTest[] => tests.
 /** Lists the tests for one part of the course. The last part lists all tests, in groups. */
 export function TestList({ stage }: { stage: CoursePart }) {
   const { testList: words, tests, rail } = useWriteWords();
-  const { verdicts, isStale } = useTests();
+  const { verdicts, isStale } = useTestResults();
   const isLow = useMediaQuery('(max-height: 760px) and (min-width: 768px)');
   const waits = useWriting(({ checked }) => checked?.runs === false);
   const groups = [
@@ -163,8 +163,8 @@ function Rows({ tests }: { tests: readonly ListedTest[] }) {
             ) : (
               <p className={styles.row}>{head}</p>
             )}
-            {verdict === open && <Finding verdict={open} isStale={state.isStale} />}
-            {test.name !== undefined && <Forget name={test.name} />}
+            {verdict === open && <FailureDetails verdict={open} isStale={state.isStale} />}
+            {test.name !== undefined && <RemoveTestButton name={test.name} />}
             {remark !== null && (
               <p className={styles.remark}>
                 <Said still text={remark.should} /> <Said still text={remark.did} /> {remark.why}
@@ -177,7 +177,7 @@ function Rows({ tests }: { tests: readonly ListedTest[] }) {
   );
 }
 
-function Forget({ name }: { name: string }) {
+function RemoveTestButton({ name }: { name: string }) {
   const words = useWriteWords().testList;
   const text = useDesk(({ open }) => open?.name ?? '');
   const test = useKeptTests(text).find((each) => each.name === name);
@@ -189,7 +189,7 @@ function Forget({ name }: { name: string }) {
 }
 
 /** Explains a test failure (expected and actual behaviour), with buttons to play the failing run and go to the line at fault. */
-function Finding({ verdict, isStale }: { verdict: TestVerdict; isStale: boolean }) {
+function FailureDetails({ verdict, isStale }: { verdict: TestVerdict; isStale: boolean }) {
   const page = usePage();
   const { tests, testList: words } = useWriteWords();
   const isPhone = useLayout() === 'mobile';
@@ -232,11 +232,11 @@ function Finding({ verdict, isStale }: { verdict: TestVerdict; isStale: boolean 
 
 /** Shows under the editor how many tests pass. A click opens the rail that lists them. */
 export function TestsStatus() {
-  const { text: judged } = useTests();
-  const { status, says } = useStanding();
+  const { text: gradedSource } = useTestResults();
+  const { status, says } = useTestSummary();
   const isRule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
   const place = useDesk(({ open }) => open?.place);
-  if (isRule || judged === null) return null;
+  if (isRule || gradedSource === null) return null;
   const open = (): void => {
     showRail(railAt(place));
     showTab('phone', 'rail');

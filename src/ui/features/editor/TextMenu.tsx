@@ -13,10 +13,10 @@ import { bringCode, downloadText, leaveWrite, openWrite, takeAsMine } from '../.
 import { GUEST } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { ChangedText } from './HeldText.tsx';
+import { CodeDiffView } from './HeldText.tsx';
 import styles from './TextMenu.module.css';
 
-export function TextMenu() {
+export function CodeFileMenu() {
   const page = usePage();
   const { menu: words, file, files } = useEditorWords();
   const open = useDesk((state) => state.open);
@@ -59,12 +59,12 @@ export function TextMenu() {
           </button>
         }
       />
-      {listed && <Versions open={open} onClose={() => setListed(false)} />}
+      {listed && <VersionHistoryDialog open={open} onClose={() => setListed(false)} />}
     </>
   );
 }
 
-function Versions({ open: { kept }, onClose }: { open: OpenText; onClose: () => void }) {
+function VersionHistoryDialog({ open: { kept }, onClose }: { open: OpenText; onClose: () => void }) {
   const { versions: words } = useEditorWords();
   const { text, versions: all } = useStore(kept.store);
   const versions = useMemo(() => all.filter((version) => version.text !== text), [all, text]);
@@ -101,7 +101,7 @@ function Versions({ open: { kept }, onClose }: { open: OpenText; onClose: () => 
               </label>
             ))}
           </div>
-          <ChangedText text={chosen.text} against={text} label={words.preview} />
+          <CodeDiffView text={chosen.text} against={text} label={words.preview} />
         </div>
       )}
     </Dialog>

@@ -16,12 +16,12 @@ import {
 import type { LineMark } from '../../state/editor/desk.ts';
 
 /** A line mark with the DOM elements into which React renders its inline values (`lane`) and its note. */
-export interface PlacedMark extends Pick<LineMark, 'line' | 'tone' | 'columns'> {
+export interface MountedLineMark extends Pick<LineMark, 'line' | 'tone' | 'columns'> {
   readonly lane: HTMLElement | null;
   readonly note: HTMLElement | null;
 }
 
-class Slot extends WidgetType {
+class ElementWidget extends WidgetType {
   readonly element: HTMLElement;
   readonly tone: LineMark['tone'];
 
@@ -31,7 +31,7 @@ class Slot extends WidgetType {
     this.tone = tone;
   }
 
-  override eq(other: Slot): boolean {
+  override eq(other: ElementWidget): boolean {
     return other.element === this.element && other.tone === this.tone;
   }
 
@@ -40,7 +40,7 @@ class Slot extends WidgetType {
   }
 }
 
-class Bar extends GutterMarker {
+class GutterBar extends GutterMarker {
   constructor(tone: LineMark['tone']) {
     super();
     this.elementClass = `cm-tone-${tone}`;
@@ -51,20 +51,20 @@ class Bar extends GutterMarker {
   }
 }
 
-interface Drawn {
+interface MarkDecorations {
   readonly decorations: DecorationSet;
   readonly bars: RangeSet<GutterMarker>;
 }
 
 /** The CodeMirror effect that replaces all line marks. */
-export const setMarks = StateEffect.define<readonly PlacedMark[]>();
+export const setMarksEffect = StateEffect.define<readonly MountedLineMark[]>();
 
 /** Holds the marks' decorations. During edits they move with their lines until new marks are set. */
-const drawn = StateField.define<Drawn>({
+const marksField = StateField.define<MarkDecorations>({
   create: () => ({ decorations: Decoration.none, bars: RangeSet.empty }),
   update: (before, { effects, changes, state }) => {
-    const marks = effects.findLast((effect) => effect.is(setMarks));
-    if (marks !== undefined) return draw(state, marks.value);
+    const marks = effects.findLast((effect) => effect.is(setMarksEffect));
+    if (marks !== undefined) return buildDecorations(state, marks.value);
     return changes.empty ? before : { decorations: before.decorations.map(changes), bars: before.bars.map(changes) };
   },
   provide: (field) => [
@@ -73,22 +73,24 @@ const drawn = StateField.define<Drawn>({
   ],
 });
 
-function draw({ doc }: EditorState, marks: readonly PlacedMark[]): Drawn {
+function buildDecorations({ doc }: EditorState, marks: readonly MountedLineMark[]): MarkDecorations {
   const decorations: Range<Decoration>[] = [];
   const bars: Range<GutterMarker>[] = [];
   for (const { line: number, tone, columns, lane, note } of marks) {
     const line = doc.line(Math.max(1, Math.min(number, doc.lines)));
     decorations.push(Decoration.line({ class: `cm-tone-${tone}` }).range(line.from));
-    bars.push(new Bar(tone).range(line.from));
+    bars.push(new GutterBar(tone).range(line.from));
     const [from, to] = (columns ?? [0, 0]).map((column) => Math.min(line.to, line.from + Math.max(0, column))) as [number, number];
     if (from < to) decorations.push(Decoration.mark({ class: 'cm-slip' }).range(from, to));
-    if (lane !== null) decorations.push(Decoration.widget({ widget: new Slot(lane, tone), side: 2 }).range(line.to));
+    if (lane !== null) decorations.push(Decoration.widget({ widget: new ElementWidget(lane, tone), side: 2 }).range(line.to));
     if (note === null) continue;
     // Attach the note to the start of the next line. If it were attached to the end of its own line, CodeMirror would lose the
     // line break when the user types there.
     const isLast = line.number === doc.lines;
     decorations.push(
-      Decoration.widget({ widget: new Slot(note, tone), side: isLast ? 3 : -1, block: true }).range(isLast ? line.to : line.to + 1),
+      Decoration.widget({ widget: new ElementWidget(note, tone), side: isLast ? 3 : -1, block: true }).range(
+        isLast ? line.to : line.to + 1,
+      ),
     );
   }
   return { decorations: Decoration.set(decorations, true), bars: RangeSet.of(bars, true) };
@@ -98,32 +100,32 @@ function draw({ doc }: EditorState, marks: readonly PlacedMark[]): Drawn {
  * Sets CSS variables on each visible line, so that wrapped text is indented two extra columns and the inline values know how much
  * space the line leaves.
  */
-const measures = ViewPlugin.define(
+const lineMetricsPlugin = ViewPlugin.define(
   (view) => ({
-    decorations: measured(view),
+    decorations: buildLineMetrics(view),
     update({ docChanged, viewportChanged }) {
-      if (docChanged || viewportChanged) this.decorations = measured(view);
+      if (docChanged || viewportChanged) this.decorations = buildLineMetrics(view);
     },
   }),
   { decorations: ({ decorations }) => decorations },
 );
 
 /** The largest hanging indent, in columns. More would leave no space for the text on a phone. */
-const INDENT_MOST = 16;
+const MAX_HANGING_INDENT = 16;
 
-function measured({ state: { doc }, viewport }: EditorView): DecorationSet {
+function buildLineMetrics({ state: { doc }, viewport }: EditorView): DecorationSet {
   const lines: Range<Decoration>[] = [];
   for (let number = doc.lineAt(viewport.from).number; number <= doc.lineAt(viewport.to).number; number += 1) {
     const { text, from } = doc.line(number);
-    const indent = Math.min(INDENT_MOST, Math.max(0, text.search(/[^ ]/)));
+    const indent = Math.min(MAX_HANGING_INDENT, Math.max(0, text.search(/[^ ]/)));
     lines.push(Decoration.line({ attributes: { style: `--indent:${indent + 2}ch;--length:${text.length}ch` } }).range(from));
   }
   return Decoration.set(lines);
 }
 
 /** The CodeMirror extension that draws the marks given to `setMarksEffect`, and the hanging indents. */
-export const lineMarks: Extension = [
-  drawn,
-  measures,
-  gutterWidgetClass.of((_view, widget) => (widget instanceof Slot ? new Bar(widget.tone) : null)),
+export const lineMarksExtension: Extension = [
+  marksField,
+  lineMetricsPlugin,
+  gutterWidgetClass.of((_view, widget) => (widget instanceof ElementWidget ? new GutterBar(widget.tone) : null)),
 ];

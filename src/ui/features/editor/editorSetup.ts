@@ -33,52 +33,52 @@ import { highlightCode, tags } from '@lezer/highlight';
 import { NODE_HANDLERS, type NodeApiMember, NODE_STATE_FIELDS, NODE_API_MEMBERS } from '../../../userCode/texts/nodeInterface.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
-import { lineMarks } from './editorMarks.ts';
+import { lineMarksExtension } from './editorMarks.ts';
 
 type EditorWords = WordsOf<'editor'>;
 
 /** Marks a transaction as made by the page rather than typed by the user. */
-export const fromOutside = Annotation.define<true>();
+export const programmaticChange = Annotation.define<true>();
 
 /** Highlights syntax with font weights and greys only, because colours are reserved for Raft terms. */
-const weights = HighlightStyle.define([
+const monochromeHighlightStyle = HighlightStyle.define([
   { tag: [tags.keyword, tags.bool, tags.null, tags.typeName], class: 'cm-keyword' },
   { tag: tags.comment, class: 'cm-comment' },
   { tag: tags.function(tags.definition(tags.variableName)), class: 'cm-function' },
 ]);
 
 /** Splits a single line of code into tokens, each with the CSS class (`look`) that it would have in the editor. */
-export function piecesOf(line: string): { readonly text: string; readonly look: string }[] {
-  const pieces: { text: string; look: string }[] = [];
+export function highlightLine(line: string): { readonly text: string; readonly look: string }[] {
+  const tokens: { text: string; look: string }[] = [];
   highlightCode(
     line,
     typescriptLanguage.parser.parse(line),
-    weights,
-    (text, look) => void pieces.push({ text, look }),
+    monochromeHighlightStyle,
+    (text, look) => void tokens.push({ text, look }),
     () => undefined,
   );
-  return pieces;
+  return tokens;
 }
 
-function offered({ name, parameters, description }: NodeApiMember): Completion {
+function toCompletion({ name, parameters, description }: NodeApiMember): Completion {
   return { label: name, displayLabel: parameters === null ? name : `${name}(${parameters})`, info: description };
 }
 
 /** Completes the node's members after `node.`, and the handlers that the code still lacks after `function`. */
-const ownNames: CompletionSource = (context) => {
+const nodeApiCompletions: CompletionSource = (context) => {
   const typed = context.matchBefore(/(\bnode\??\.|\bfunction +)\w*/);
   if (typed === null || /Comment|String/.test(syntaxTree(context.state).resolveInner(context.pos, -1).name)) return null;
   const from = typed.from + typed.text.search(/\w*$/);
   const text = context.state.sliceDoc(0, typed.from) + context.state.sliceDoc(context.pos);
-  const known = [...NODE_API_MEMBERS, ...NODE_STATE_FIELDS].map(offered);
+  const known = [...NODE_API_MEMBERS, ...NODE_STATE_FIELDS].map(toCompletion);
   const options = typed.text.startsWith('function')
-    ? NODE_HANDLERS.filter(({ name }) => !text.includes(`function ${name}(`)).map(offered)
-    : fieldsOfNode(text).map((label) => known.find((each) => each.label === label) ?? { label });
+    ? NODE_HANDLERS.filter(({ name }) => !text.includes(`function ${name}(`)).map(toCompletion)
+    : findNodeFields(text).map((label) => known.find((each) => each.label === label) ?? { label });
   return { from, options, validFor: /^\w*$/ };
 };
 
 /** Returns the names that can follow `node.`: the state fields that the code declares or assigns, and the members that every node has. */
-export function fieldsOfNode(text: string): string[] {
+export function findNodeFields(text: string): string[] {
   const declared = [...text.matchAll(/\b(?:persistent|volatile)State\b[^=\n]*=\s*\{([^]*?)\n\}/g)].flatMap(([, body = '']) => [
     ...body.matchAll(/^ {1,4}(\w+):/gm),
   ]);
@@ -87,7 +87,7 @@ export function fieldsOfNode(text: string): string[] {
 }
 
 /** Makes the first `head` and last `tail` lines read-only, and keeps the selection between them. */
-function fixedLines([head, tail]: readonly [number, number]): Extension {
+function readOnlyLinesExtension([head, tail]: readonly [number, number]): Extension {
   const body = (doc: Text): [number, number] => {
     const from = doc.line(Math.min(doc.lines, head + 1)).from;
     const lines = doc.lines - (doc.line(doc.lines).length === 0 ? 1 : 0);
@@ -96,7 +96,7 @@ function fixedLines([head, tail]: readonly [number, number]): Extension {
   const given = Decoration.mark({ class: 'cm-given' });
   return [
     EditorState.transactionFilter.of((transaction) => {
-      if (transaction.annotation(fromOutside) === true) return transaction;
+      if (transaction.annotation(programmaticChange) === true) return transaction;
       const [from, to] = body(transaction.startState.doc);
       const within = (at: number): number => Math.max(from, Math.min(to, at));
       if (!transaction.docChanged) {
@@ -117,7 +117,7 @@ function fixedLines([head, tail]: readonly [number, number]): Extension {
 }
 
 /** Handles Esc by focusing the editor's wrapper, so that the page's shortcuts and Tab navigation work again. */
-function leave(view: EditorView): boolean {
+function leaveEditor(view: EditorView): boolean {
   view.dom.closest<HTMLElement>('[data-editor]')?.focus();
   return true;
 }
@@ -132,12 +132,12 @@ function insertLines({ inputType, data, cancelable }: InputEvent, view: EditorVi
   return true;
 }
 
-const writing: readonly KeyBinding[] = [
+const editingKeymap: readonly KeyBinding[] = [
   { key: 'Tab', run: (view) => acceptCompletion(view) || indentMore(view), shift: indentLess },
-  { key: 'Escape', run: leave },
+  { key: 'Escape', run: leaveEditor },
 ];
 
-interface EditorSetup {
+interface EditorOptions {
   readonly words: EditorWords;
   readonly label: string;
   readonly numbered: boolean;
@@ -146,23 +146,26 @@ interface EditorSetup {
 }
 
 /** Returns all CodeMirror extensions for one editor. */
-export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorSetup): Extension {
+export function createEditorExtensions({ words, label, numbered, readOnly, fixed }: EditorOptions): Extension {
   // These keys have other bindings on this page.
   const pageKeys = new Set(['Alt-ArrowUp', 'Alt-ArrowDown', 'Mod-Enter', 'Escape']);
   return [
     typescriptLanguage,
-    syntaxHighlighting(weights),
+    syntaxHighlighting(monochromeHighlightStyle),
     numbered ? [lineNumbers(), foldGutter({ openText: '⌄', closedText: '›' }), search({ top: true })] : [],
     codeFolding({ placeholderText: '⋯' }),
-    fixed === undefined ? [] : fixedLines(fixed),
-    lineMarks,
+    fixed === undefined ? [] : readOnlyLinesExtension(fixed),
+    lineMarksExtension,
     EditorState.readOnly.of(readOnly),
     history(),
     indentOnInput(),
     bracketMatching(),
     closeBrackets(),
     highlightSpecialChars(),
-    autocompletion({ override: [ownNames, (context) => (context.explicit ? localCompletionSource(context) : null)], icons: false }),
+    autocompletion({
+      override: [nodeApiCompletions, (context) => (context.explicit ? localCompletionSource(context) : null)],
+      icons: false,
+    }),
     // Fixed positioning would be wrong when the page is zoomed for larger type.
     tooltips({ position: 'absolute', ...(numbered && { tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }) }),
     EditorView.lineWrapping,
@@ -178,7 +181,7 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
       ...(numbered ? [...searchKeymap, ...foldKeymap] : []),
       ...defaultKeymap.filter(({ key = '' }) => !pageKeys.has(key)),
       ...historyKeymap,
-      ...(readOnly ? [] : writing),
+      ...(readOnly ? [] : editingKeymap),
     ]),
   ];
 }
@@ -187,18 +190,18 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
  * The time limit for parsing before folding. A longer wait would be noticeable; functions that haven't been parsed by then stay
  * unfolded.
  */
-const PARSE_MS = 100;
+const PARSE_TIMEOUT_MS = 100;
 
 /**
  * Returns effects that fold every top-level function outside the line ranges `open`, and unfold all others. If `open` is empty,
  * everything is unfolded.
  */
-export function foldsAround(state: EditorState, open: readonly (readonly [from: number, to: number])[]): StateEffect<unknown>[] {
+export function foldEffectsExcept(state: EditorState, open: readonly (readonly [from: number, to: number])[]): StateEffect<unknown>[] {
   const { doc } = state;
   const effects: StateEffect<unknown>[] = [];
   foldedRanges(state).between(0, doc.length, (from, to) => void effects.push(unfoldEffect.of({ from, to })));
   if (open.length === 0) return effects;
-  const tree = ensureSyntaxTree(state, doc.length, PARSE_MS) ?? syntaxTree(state);
+  const tree = ensureSyntaxTree(state, doc.length, PARSE_TIMEOUT_MS) ?? syntaxTree(state);
   for (let part = tree.topNode.firstChild; part !== null; part = part.nextSibling) {
     const body = (part.getChild('FunctionDeclaration') ?? part).getChild('Block');
     const [first, last] = [doc.lineAt(part.from).number, doc.lineAt(part.to).number];
@@ -209,7 +212,7 @@ export function foldsAround(state: EditorState, open: readonly (readonly [from: 
 }
 
 /** Returns effects that unfold any fold that hides the document position `at`. */
-export function unfoldsAt(state: EditorState, at: number): StateEffect<unknown>[] {
+export function unfoldEffectsAt(state: EditorState, at: number): StateEffect<unknown>[] {
   const effects: StateEffect<unknown>[] = [];
   foldedRanges(state).between(at, at, (from, to) => void effects.push(unfoldEffect.of({ from, to })));
   return effects;
@@ -219,11 +222,11 @@ export function unfoldsAt(state: EditorState, at: number): StateEffect<unknown>[
  * Returns the smallest single replacement that turns `before` into `after`, so that the cursor, folds and marks outside it stay
  * in place.
  */
-export function difference(before: string, after: string): { from: number; to: number; insert: string } {
-  const most = Math.min(before.length, after.length);
+export function minimalChange(before: string, after: string): { from: number; to: number; insert: string } {
+  const maxCommon = Math.min(before.length, after.length);
   let head = 0;
-  while (head < most && before[head] === after[head]) head += 1;
+  while (head < maxCommon && before[head] === after[head]) head += 1;
   let tail = 0;
-  while (tail < most - head && before[before.length - 1 - tail] === after[after.length - 1 - tail]) tail += 1;
+  while (tail < maxCommon - head && before[before.length - 1 - tail] === after[after.length - 1 - tail]) tail += 1;
   return { from: head, to: before.length - tail, insert: after.slice(head, after.length - tail) };
 }

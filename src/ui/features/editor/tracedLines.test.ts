@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../../../raft/messages.ts';
 import type { CodeTracePoint, CodeTrace } from '../../../trace/code.ts';
-import { chiefLine, outcomeOf, stretchAround, tracedLines, withSuspect } from './tracedLines.ts';
+import { mainLineOf, stepOutcomeOf, executedRangeAround, buildTracedLines, blameEditedLine } from './tracedLines.ts';
 
 const tested = (line: number, round = 1): CodeTracePoint => ({
   kind: 'tested',
@@ -29,27 +29,27 @@ function traceOf(marks: readonly CodeTracePoint[], decided: number | null): Code
 
 it('shows the round that decided, and turns the lines of one loop together', () => {
   const trace = traceOf([set(1), ...[1, 2, 3].flatMap((round) => [tested(3, round), set(4, round)])], 3);
-  const shown = (chosen: Record<number, number>) => tracedLines(trace, chosen).map(({ marks, decided }) => [marks[0]?.round, decided]);
+  const shown = (chosen: Record<number, number>) => buildTracedLines(trace, chosen).map(({ marks, decided }) => [marks[0]?.round, decided]);
   expect(shown({}).flat()).toEqual([1, false, 2, true, 2, false]);
   expect(shown({ 3: 1 }).flat()).toEqual([1, false, 1, false, 1, false]);
 });
 
 it('says what came of a decision only where that is certain', () => {
-  expect(outcomeOf(traceOf([tested(5), { kind: 'sent', line: 6, round: 1, message: refusal }], 0))).toBe('refuses');
-  expect(outcomeOf(traceOf([tested(5)], 0))).toBe('ignores');
-  expect(outcomeOf(traceOf([tested(5), tested(9)], 0))).toBeNull();
-  expect(outcomeOf(traceOf([set(2), tested(5)], 1))).toBeNull();
+  expect(stepOutcomeOf(traceOf([tested(5), { kind: 'sent', line: 6, round: 1, message: refusal }], 0))).toBe('refuses');
+  expect(stepOutcomeOf(traceOf([tested(5)], 0))).toBe('ignores');
+  expect(stepOutcomeOf(traceOf([tested(5), tested(9)], 0))).toBeNull();
+  expect(stepOutcomeOf(traceOf([set(2), tested(5)], 1))).toBeNull();
 });
 
 it('brings into sight what the step did, rather than a last question that changed nothing', () => {
-  expect(chiefLine(traceOf([tested(5), set(6)], 0))).toBe(5);
+  expect(mainLineOf(traceOf([tested(5), set(6)], 0))).toBe(5);
   const trace = traceOf([set(2), set(6), tested(50)], 2);
-  expect(chiefLine(trace)).toBe(6);
-  expect(stretchAround(tracedLines(trace, {}), 6)).toEqual([2, 6]);
+  expect(mainLineOf(trace)).toBe(6);
+  expect(executedRangeAround(buildTracedLines(trace, {}), 6)).toEqual([2, 6]);
 });
 
 it('suspects a changed line only if it is the only one that ran', () => {
-  const lines = tracedLines(traceOf([set(2), set(6), tested(50)], 2), {});
-  const deciding = (changed: number[]) => withSuspect(lines, changed).find(({ decided }) => decided)?.line;
+  const lines = buildTracedLines(traceOf([set(2), set(6), tested(50)], 2), {});
+  const deciding = (changed: number[]) => blameEditedLine(lines, changed).find(({ decided }) => decided)?.line;
   expect([deciding([6, 99]), deciding([2, 6]), deciding([])]).toEqual([6, 50, 50]);
 });

@@ -17,15 +17,15 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 
-type Shown = Pick<ClusterState, 'setup' | 'selection' | 'events' | 'frame'>;
+type ClusterView = Pick<ClusterState, 'setup' | 'selection' | 'events' | 'frame'>;
 
 /** Returns the earliest invariant violation up to the cursor, or null if there is none. */
-export function firstBreach({ frame }: Pick<Shown, 'frame'>): Violation | null {
+export function firstViolation({ frame }: Pick<ClusterView, 'frame'>): Violation | null {
   return frame.invariants.flatMap(({ violation }) => violation ?? []).toSorted((a, b) => a.event - b.event)[0] ?? null;
 }
 
 /** Returns the earliest event in which an error in user code stopped a node that is still down, or null if there is none. */
-export function stoppingEvent({ frame, events }: Pick<Shown, 'frame' | 'events'>): TraceEvent | null {
+export function findStoppingEvent({ frame, events }: Pick<ClusterView, 'frame' | 'events'>): TraceEvent | null {
   const stopped = frame.nodes.filter(({ status, error }) => status === 'down' && error !== null);
   const found = stopped.flatMap(
     ({ id }) => findEventBackward(events, frame.eventCount, ({ node, slip }) => node === id && slip !== undefined) ?? [],
@@ -38,7 +38,7 @@ export function stoppingEvent({ frame, events }: Pick<Shown, 'frame' | 'events'>
  * that ran user code. During playback, only a selection or a failure is chosen.
  * @param follows true if the user paused or stepped to this moment, which then takes precedence over an earlier failure
  */
-export function subjectOf(state: Shown, playing: boolean, follows: boolean): EventId | Envelope | null {
+export function chooseStepToShow(state: ClusterView, playing: boolean, follows: boolean): EventId | Envelope | null {
   const { selection, events, frame, setup } = state;
   if (selection?.kind === 'event') return selection.event;
   if (selection?.kind === 'message') {
@@ -46,8 +46,8 @@ export function subjectOf(state: Shown, playing: boolean, follows: boolean): Eve
     return frame.inFlight.find(isIt) ?? events.findLast(({ sent }) => sent.some(isIt))?.sent.find(isIt) ?? null;
   }
   const chosen = selection?.kind === 'node' ? selection.node : null;
-  const mishap = stoppingEvent(state)?.id ?? firstBreach(state)?.event ?? null;
-  if (playing || (mishap !== null && (mishap === frame.eventCount || (!follows && chosen === null)))) return mishap;
+  const failure = findStoppingEvent(state)?.id ?? firstViolation(state)?.event ?? null;
+  if (playing || (failure !== null && (failure === frame.eventCount || (!follows && chosen === null)))) return failure;
   const isMeant = (node: NodeId | null): boolean =>
     node !== null && (chosen === null ? setup.cluster.code?.nodes?.includes(node) !== false : node === chosen);
   return findEventBackward(events, frame.eventCount, (event) => isMeant(event.node) && runsCode(event))?.id ?? null;
@@ -61,7 +61,7 @@ function runsCode({ kind, command, sent }: TraceEvent): boolean {
  * Builds the query for the handler run behind an event or message. A disk event runs no code but releases messages, so the query
  * is for the step that created the first of them.
  */
-export function questionOf({ events }: Pick<Shown, 'events'>, subject: EventId | Envelope): HandlerRunQuery {
+export function handlerQueryOf({ events }: Pick<ClusterView, 'events'>, subject: EventId | Envelope): HandlerRunQuery {
   if (typeof subject === 'object') return { message: subject };
   const event = eventAt(events, subject);
   const [message] = event?.kind === 'disk' ? event.sent : [];
@@ -84,13 +84,13 @@ export interface TracedLine {
  * The loop iterations that the user chose, keyed by how often a line ran. The lines of one loop run equally often, so they change
  * iteration together.
  */
-export type ChosenRounds = Readonly<Record<number, number>>;
+export type ChosenIterations = Readonly<Record<number, number>>;
 
 /**
  * Returns a step's lines in execution order. Unless the user chose an iteration, each line shows the deciding iteration, or else
  * its last.
  */
-export function tracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: ChosenRounds): TracedLine[] {
+export function buildTracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: ChosenIterations): TracedLine[] {
   const deciding = decided === null || slip !== null ? undefined : marks[decided];
   const decidingRounds = lines.find(({ line }) => line === deciding?.line)?.rounds;
   return lines.map(({ line, rounds }) => {
@@ -112,37 +112,37 @@ export function tracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: 
  * Marks the edited line as the deciding one if exactly one of the executed lines was edited. When an invariant is violated, that
  * line explains more than the handler's last decision.
  */
-export function withSuspect(lines: readonly TracedLine[], changed: readonly number[]): readonly TracedLine[] {
+export function blameEditedLine(lines: readonly TracedLine[], changed: readonly number[]): readonly TracedLine[] {
   const [suspect, ...others] = lines.filter(({ line }) => changed.includes(line));
   return suspect === undefined || others.length > 0 ? lines : lines.map((each) => ({ ...each, decided: each === suspect }));
 }
 
 /** A one-word description of what a node did as the result of a step's deciding line. */
-export type CodeOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
+export type StepOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
 
-const isDeed = ({ kind }: CodeTracePoint): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
+const isSideEffect = ({ kind }: CodeTracePoint): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
 
 /** Classifies the result of a step's deciding line. Returns null if no single word describes it. */
-export function outcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): CodeOutcome | null {
+export function stepOutcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): StepOutcome | null {
   if (decided === null || slip !== null || cut) return null;
-  const deeds = marks.slice(decided).filter(isDeed);
-  if (deeds.some((mark) => mark.kind === 'set' && mark.field === 'role' && mark.to.text.includes('leader'))) return 'leads';
-  const [kind] = deeds.flatMap((mark) => (mark.kind === 'sent' ? [messageKind(mark.message)] : []));
+  const sideEffects = marks.slice(decided).filter(isSideEffect);
+  if (sideEffects.some((mark) => mark.kind === 'set' && mark.field === 'role' && mark.to.text.includes('leader'))) return 'leads';
+  const [kind] = sideEffects.flatMap((mark) => (mark.kind === 'sent' ? [messageKind(mark.message)] : []));
   if (kind === 'granted') return 'votes';
   if (kind === 'ack') return 'accepts';
   if (kind === 'denied' || kind === 'refusal') return 'refuses';
   const endsThere = lines.at(-1)?.line === marks[decided]?.line;
-  return endsThere && !marks.some(isDeed) ? 'ignores' : null;
+  return endsThere && !marks.some(isSideEffect) ? 'ignores' : null;
 }
 
 /** Returns the line to scroll to: the deciding line, or the line of the step's last side effect if none follows the decision. */
-export function chiefLine({ marks, decided, lines }: CodeTrace): number | undefined {
-  const last = marks.findLastIndex(isDeed);
+export function mainLineOf({ marks, decided, lines }: CodeTrace): number | undefined {
+  const last = marks.findLastIndex(isSideEffect);
   return (marks[decided !== null && (last < 0 || last > decided) ? decided : last] ?? lines.at(-1))?.line;
 }
 
 /** Returns the range of executed lines around `line` that has no long gap. This is usually the enclosing function. */
-export function stretchAround(lines: readonly TracedLine[], line: number): [from: number, to: number] {
+export function executedRangeAround(lines: readonly TracedLine[], line: number): [from: number, to: number] {
   const GAP = 6;
   const numbers = lines.map((each) => each.line).toSorted((a, b) => a - b);
   const from = numbers.reduceRight((first, each) => (each < first && first - each <= GAP ? each : first), line);

@@ -19,24 +19,24 @@ import { changedLines } from '../../state/editor/keptTexts.ts';
 import { textOfRun, useWriting } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { hasValues, LineValues, SlipNote } from './LineValues.tsx';
+import { hasValuesToShow, LineValues, DiagnosticNote } from './LineValues.tsx';
 import {
-  chiefLine,
-  type ChosenRounds,
-  firstBreach,
-  withSuspect,
-  outcomeOf,
-  questionOf,
-  stoppingEvent,
-  subjectOf,
+  mainLineOf,
+  type ChosenIterations,
+  firstViolation,
+  blameEditedLine,
+  stepOutcomeOf,
+  handlerQueryOf,
+  findStoppingEvent,
+  chooseStepToShow,
   type TracedLine,
-  tracedLines,
+  buildTracedLines,
 } from './tracedLines.ts';
 
 /** The handler run that the editor shows, with the event in which it ran. */
 export interface ShownStep extends HandlerRun {
   /** The event as it was in the traced run. Null if it is too far from the cursor to be available. */
-  readonly happened: TraceEvent | null;
+  readonly traceEvent: TraceEvent | null;
 }
 
 /** Asks the engine to replay the step being shown with tracing. The previous result stays visible until the new one arrives. */
@@ -45,20 +45,20 @@ function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: bool
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);
   const remadeAt = useWriting((state) => state.remadeAt);
-  const subject = useClusterState((state) => subjectOf(state, playing, state.frame.eventCount !== remadeAt));
+  const subject = useClusterState((state) => chooseStepToShow(state, playing, state.frame.eventCount !== remadeAt));
   // Event ids are only unique within a run and branch, so both are part of the request's identity.
   const setup = useClusterState((state) => state.setup);
   const branch = useClusterState((state) => state.frame.branch);
   const id = typeof subject === 'object' && subject !== null ? `message ${subject.id}` : subject;
   const asked = useMemo(() => ({ id, setup, branch }), [id, setup, branch]);
   const [answer, setAnswer] = useState<{ readonly asked: unknown; readonly run: ShownStep | null } | null>(null);
-  const ask = useEffectEvent(async () => (subject === null ? null : cluster.handlerRun(questionOf(cluster.store.getState(), subject))));
+  const ask = useEffectEvent(async () => (subject === null ? null : cluster.handlerRun(handlerQueryOf(cluster.store.getState(), subject))));
   useEffect(() => {
     let isWanted = true;
     void whileBusy(page.store, async () => {
       // If the engine fails, the page has already reported the error.
       const run = await ask().catch(() => null);
-      if (isWanted) setAnswer({ asked, run: run && { ...run, happened: eventAt(cluster.store.getState().events, run.event) } });
+      if (isWanted) setAnswer({ asked, run: run && { ...run, traceEvent: eventAt(cluster.store.getState().events, run.event) } });
     });
     return () => {
       isWanted = false;
@@ -68,73 +68,80 @@ function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: bool
 }
 
 /** Everything that the editor shows in addition to the code itself. */
-export interface DeskMarks {
+export interface EditorMarks {
   /** The step being shown, or null if there is none. */
   readonly run: ShownStep | null;
   /** True if the step ran different code from what is in the editor. */
-  readonly isOther: boolean;
+  readonly ranOtherCode: boolean;
   /** The lines that the step ran. Empty if it ran different code. */
   readonly traced: readonly TracedLine[];
   /** The number of the executed line to scroll to. */
-  readonly chief: number | undefined;
+  readonly mainLine: number | undefined;
   /** The annotations, sorted by line, at most one per line. */
   readonly marks: readonly LineMark[];
   /** A note for a diagnostic that has no line. */
-  readonly general: LineMark['note'];
+  readonly generalNote: LineMark['note'];
   /** Shows the previous (-1) or next (1) loop iteration of a line. */
-  readonly turn: (line: number, by: -1 | 1) => void;
+  readonly stepIteration: (line: number, by: -1 | 1) => void;
 }
 
-const NO_ROUNDS: ChosenRounds = {};
+const NO_ROUNDS: ChosenIterations = {};
 
 /** Returns the annotations for the open code. `density` limits how many values are shown beside each line. */
-export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
+export function useEditorMarks(density: 'wide' | 'brief'): EditorMarks {
   const page = usePage();
   const words = useEditorWords();
   const text = useDesk((state) => state.text);
   const given = useDesk((state) => state.marks);
   const checked = useWriting((state) => state.checked);
   const busy = useWriting((state) => state.busy);
-  const stopping = useClusterState(stoppingEvent);
+  const stopping = useClusterState(findStoppingEvent);
   const { run, waits } = useHandlerRun();
   const start = useDesk(({ open }) => open?.start ?? '');
-  const breaks = useClusterState((state) => run !== null && firstBreach(state)?.event === run.event);
+  const breaks = useClusterState((state) => run !== null && firstViolation(state)?.event === run.event);
   const [choice, setChoice] = useState({ run, rounds: NO_ROUNDS });
   const rounds = choice.run === run ? choice.rounds : NO_ROUNDS;
 
-  const fresh = useMemo((): DeskMarks => {
+  const fresh = useMemo((): EditorMarks => {
     const trace = run?.trace.text === text ? run.trace : null;
-    const all: readonly TracedLine[] = trace === null || [...given.values()].some(({ alone }) => alone) ? [] : tracedLines(trace, rounds);
-    const traced = breaks ? withSuspect(all, changedLines(start, text)) : all;
-    const outcome = trace === null || traced !== all ? null : outcomeOf(trace);
+    const all: readonly TracedLine[] =
+      trace === null || [...given.values()].some(({ alone }) => alone) ? [] : buildTracedLines(trace, rounds);
+    const traced = breaks ? blameEditedLine(all, changedLines(start, text)) : all;
+    const outcome = trace === null || traced !== all ? null : stepOutcomeOf(trace);
     const choose = (of: TracedLine, round: number): void =>
       setChoice({ run, rounds: { ...rounds, [of.rounds]: Math.max(1, Math.min(of.rounds, round)) } });
     const ran = traced.map((each): LineMark => {
-      const said = trace === null || outcome === null ? null : words.lane.outcome(trace.node, outcome);
-      const lane = hasValues(each) ? <LineValues traced={each} outcome={said} room={room} onRound={(to) => choose(each, to)} /> : undefined;
+      const outcomeText = trace === null || outcome === null ? null : words.lane.outcome(trace.node, outcome);
+      const lane = hasValuesToShow(each) ? (
+        <LineValues traced={each} outcome={outcomeText} density={density} onRound={(to) => choose(each, to)} />
+      ) : undefined;
       return { line: each.line, tone: each.decided ? 'decided' : 'ran', lane };
     });
-    const slips: LineMark[] = [];
+    const diagnosticMarks: LineMark[] = [];
     if (checked?.text === text) {
-      if (checked.stuck === true) slips.push(slipMark(null, text, 'blamed', { refused: true }));
-      else slips.push(...checked.slips.map((slip) => slipMark(slip, text, 'warn', { refused: !checked.runs })));
+      if (checked.stuck === true) diagnosticMarks.push(diagnosticMark(null, text, 'blamed', { refused: true }));
+      else diagnosticMarks.push(...checked.slips.map((slip) => diagnosticMark(slip, text, 'warn', { refused: !checked.runs })));
     }
     const stop = stopping?.slip !== undefined && textOfRun(page, stopping.node, stopping.id) === text ? stopping : null;
     if (stop?.slip !== undefined && stop.node !== null)
-      slips.push(slipMark(stop.slip, text, 'blamed', { stopped: { node: stop.node, isDown: true } }));
+      diagnosticMarks.push(diagnosticMark(stop.slip, text, 'blamed', { stopped: { node: stop.node, isDown: true } }));
     else if (trace !== null && trace.slip !== null)
-      slips.push(slipMark(trace.slip, text, 'blamed', { stopped: { node: trace.node, isDown: false } }));
+      diagnosticMarks.push(diagnosticMark(trace.slip, text, 'blamed', { stopped: { node: trace.node, isDown: false } }));
     return {
       run,
-      isOther: run !== null && trace === null && !waits,
+      ranOtherCode: run !== null && trace === null && !waits,
       traced,
-      chief:
-        trace === null || all.length === 0 ? undefined : traced === all ? chiefLine(trace) : traced.find(({ decided }) => decided)?.line,
-      marks: merged([...ran, ...[...given.values()].flatMap(({ lines }) => lines), ...slips.filter(({ line }) => line > 0)]),
-      general: slips.findLast(({ line }) => line === 0)?.note,
-      turn: (line, by) => traced.filter((each) => each.line === line).forEach((each) => choose(each, each.round + by)),
+      mainLine:
+        trace === null || all.length === 0 ? undefined : traced === all ? mainLineOf(trace) : traced.find(({ decided }) => decided)?.line,
+      marks: mergeMarksByLine([
+        ...ran,
+        ...[...given.values()].flatMap(({ lines }) => lines),
+        ...diagnosticMarks.filter(({ line }) => line > 0),
+      ]),
+      generalNote: diagnosticMarks.findLast(({ line }) => line === 0)?.note,
+      stepIteration: (line, by) => traced.filter((each) => each.line === line).forEach((each) => choose(each, each.round + by)),
     };
-  }, [page, words, text, given, checked, stopping, run, waits, rounds, room, breaks, start]);
+  }, [page, words, text, given, checked, stopping, run, waits, rounds, density, breaks, start]);
 
   // Between a keystroke and the marks of the new run, keep the old marks, which move with their lines. Removing them would cause flicker.
   const [shown, setShown] = useState(fresh);
@@ -144,13 +151,13 @@ export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
 }
 
 /** Builds the line mark for a diagnostic. The mark's `line` is 0 if the diagnostic has no line. */
-function slipMark(
+function diagnosticMark(
   slip: Diagnostic | null,
   text: string,
   tone: LineMark['tone'],
-  more: Omit<Parameters<typeof SlipNote>[0], 'slip'>,
+  more: Omit<Parameters<typeof DiagnosticNote>[0], 'slip'>,
 ): LineMark {
-  const mark = { line: slip?.line ?? 0, tone, note: <SlipNote slip={slip} {...more} /> };
+  const mark = { line: slip?.line ?? 0, tone, note: <DiagnosticNote slip={slip} {...more} /> };
   if (slip?.kind !== 'syntax' || slip.line === null) return mark;
   const from = slip.column - 1;
   const [word = ''] = /^(\w+|\S)/.exec(text.split('\n', slip.line).at(-1)?.slice(from) ?? '') ?? [];
@@ -161,7 +168,7 @@ function slipMark(
  * Merges marks into one per line, sorted by line. A later mark's tone and note take precedence, and its values come before those
  * of an earlier mark.
  */
-function merged(marks: readonly LineMark[]): LineMark[] {
+function mergeMarksByLine(marks: readonly LineMark[]): LineMark[] {
   const lines = new Map<number, LineMark>();
   for (const mark of marks) {
     const before = lines.get(mark.line);

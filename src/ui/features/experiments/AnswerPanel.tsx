@@ -12,30 +12,30 @@ import { Spoken } from '../../components/Said.tsx';
 import { useNumbersWords } from '../../state/language.tsx';
 import { askStore, setSystem, useAsk } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { answerFormats, saveAnswer } from './answerFiles.ts';
-import { DotPlot, FigureTable } from './DotPlot.tsx';
-import { FlagsDialog } from './FlagsDialog.tsx';
+import { RESULT_EXPORT_FORMATS, downloadResult } from './answerFiles.ts';
+import { DotPlot, StatisticsTable } from './DotPlot.tsx';
+import { SystemConfigDialog } from './FlagsDialog.tsx';
 import { CURVE_DASHES } from './paintPlot.ts';
 import type { PlotForm } from './plotGeometry.ts';
 import styles from './Numbers.module.css';
 
-type AnswerView = PlotForm | 'table';
+type ResultView = PlotForm | 'table';
 
-export function AnswerPanel() {
+export function ExperimentResultPanel() {
   const words = useNumbersWords();
   const { question } = useAsk((state) => state.asking);
   const plan = useAsk((state) => state.plan);
-  const answer = useAsk((state) => state.answer);
+  const result = useAsk((state) => state.answer);
   const count = useAsk((state) => state.count);
-  const [chosen, setChosen] = useState<{ readonly of: unknown; readonly view: AnswerView } | null>(null);
+  const [chosen, setChosen] = useState<{ readonly of: unknown; readonly view: ResultView } | null>(null);
   const hasCurves = plan.columns.length <= CURVE_DASHES.length;
-  const views: readonly AnswerView[] = hasCurves ? ['dots', 'curves', 'table'] : ['dots', 'table'];
+  const views: readonly ResultView[] = hasCurves ? ['dots', 'curves', 'table'] : ['dots', 'table'];
   // Publications print cumulative curves, so an experiment that reproduces one opens in the same form.
-  const usual = hasCurves && reproducesPublication(question) ? 'curves' : 'dots';
-  const view = chosen?.of === question && views.includes(chosen.view) ? chosen.view : usual;
+  const defaultView = hasCurves && reproducesPublication(question) ? 'curves' : 'dots';
+  const view = chosen?.of === question && views.includes(chosen.view) ? chosen.view : defaultView;
   const invalid = useAsk((state) => question.fields.find(({ name }) => state.invalid.includes(name)));
-  const { headline, detail } = invalid === undefined ? words.status(plan, answer, count) : words.fields.invalid(invalid.label);
-  const warnings = invalid === undefined && typeof count === 'string' ? words.warnings(plan, answer) : [];
+  const { headline, detail } = invalid === undefined ? words.status(plan, result, count) : words.fields.invalid(invalid.label);
+  const warnings = invalid === undefined && typeof count === 'string' ? words.warnings(plan, result) : [];
   const isBusy = count === 'counting' || count === 'waiting';
   return (
     <section
@@ -61,14 +61,14 @@ export function AnswerPanel() {
           options={views.map((value) => ({ value, label: words.views[value] }))}
           onChange={(next) => setChosen({ of: question, view: next })}
         />
-        <TakeAlong form={view === 'table' ? usual : view} />
+        <ExportButtons form={view === 'table' ? defaultView : view} />
       </div>
-      <div className={styles.figure}>{view === 'table' ? <FigureTable /> : <DotPlot form={view} />}</div>
+      <div className={styles.figure}>{view === 'table' ? <StatisticsTable /> : <DotPlot form={view} />}</div>
     </section>
   );
 }
 
-function TakeAlong({ form }: { form: PlotForm }) {
+function ExportButtons({ form }: { form: PlotForm }) {
   const page = usePage();
   const words = useNumbersWords();
   const [open, setOpen] = useState<'flags' | { readonly link: string } | null>(null);
@@ -96,11 +96,11 @@ function TakeAlong({ form }: { form: PlotForm }) {
         label={words.save.label}
         align="end"
         trigger={<Button icon={<Download size={14} />}>{words.save.label}</Button>}
-        entries={answerFormats.map((format) => ({
+        entries={RESULT_EXPORT_FORMATS.map((format) => ({
           ...words.save[format],
           disabledReason: isInvalid ? words.save.invalid : isComplete || format === 'json' ? null : words.save.incomplete,
           run: () =>
-            void saveAnswer(format, form, words).catch((error: unknown) =>
+            void downloadResult(format, form, words).catch((error: unknown) =>
               page.notify('bad', words.save.failed(error instanceof Error ? error.message : String(error))),
             ),
         }))}
@@ -113,7 +113,7 @@ function TakeAlong({ form }: { form: PlotForm }) {
         {words.link.button}
       </Button>
       <Suspense>
-        {open === 'flags' && <FlagsDialog system={system} onClose={close} />}
+        {open === 'flags' && <SystemConfigDialog system={system} onClose={close} />}
         {open !== null && open !== 'flags' && (
           <Dialog title={words.link.title} detail={words.link.detail} onClose={close}>
             <LinkField link={open.link} />

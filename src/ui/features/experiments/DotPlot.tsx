@@ -9,8 +9,17 @@ import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio, useReducedMotion } from '../../state/roomStore.ts';
 import { useBox } from '../../state/useBox.ts';
 import { onTheme, readPalette } from '../../viz/canvasPalette.ts';
-import { neverEnds, paintPlot } from './paintPlot.ts';
-import { dotByKey, dotNear, leastWidth, placed, type PlacedDot, type PlotForm, plotGeometry, type PlotGeometry } from './plotGeometry.ts';
+import { noTrialEnded, paintPlot } from './paintPlot.ts';
+import {
+  dotAfterKeyPress,
+  nearestDot,
+  minPlotWidth,
+  dotForTrial,
+  type PositionedDot,
+  type PlotForm,
+  computePlotGeometry,
+  type PlotGeometry,
+} from './plotGeometry.ts';
 import styles from './Numbers.module.css';
 
 export function DotPlot({ form }: { form: PlotForm }) {
@@ -18,18 +27,18 @@ export function DotPlot({ form }: { form: PlotForm }) {
   const plan = useAsk((state) => state.plan);
   const columns = useAsk((state) => state.columns);
   const answer = useAsk((state) => state.answer);
-  const room = useRef<HTMLDivElement>(null);
-  const box = useBox(room);
+  const container = useRef<HTMLDivElement>(null);
+  const box = useBox(container);
   const geometry = useMemo(() => {
     const plotted = { plan, columns, answer };
-    return box && plotGeometry(plotted, form, Math.max(box.width, leastWidth(plotted, form)), box.height);
+    return box && computePlotGeometry(plotted, form, Math.max(box.width, minPlotWidth(plotted, form)), box.height);
   }, [plan, columns, answer, form, box]);
-  const never = answer.columns.findLastIndex(neverEnds);
+  const never = answer.columns.findLastIndex(noTrialEnded);
   const summary = answer.columns[never];
   return (
     <>
-      <div ref={room} className={styles.room}>
-        {geometry !== null && <Picture geometry={geometry} />}
+      <div ref={container} className={styles.room}>
+        {geometry !== null && <InteractivePlot geometry={geometry} />}
       </div>
       <p className={styles.caption}>
         {form === 'curves' ? words.plot.curvesCaption(plan) : words.plot.caption(plan)}
@@ -41,10 +50,10 @@ export function DotPlot({ form }: { form: PlotForm }) {
   );
 }
 
-function Picture({ geometry }: { geometry: PlotGeometry }) {
+function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
   const page = usePage();
   const words = useNumbersWords();
-  const plays = !useReducedMotion();
+  const autoplay = !useReducedMotion();
   const played = useAsk((state) => state.played?.dot ?? null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const keys = useId();
@@ -64,19 +73,19 @@ function Picture({ geometry }: { geometry: PlotGeometry }) {
     return onTheme(draw);
   }, [geometry, words]);
 
-  const chosen = played && placed(geometry, played);
-  const at = pointed && placed(geometry, pointed);
-  const under = (event: MouseEvent): PlacedDot | null => dotNear(geometry, pointIn(event.currentTarget, event));
-  const choose = (found: PlacedDot | null): void => void (found && chooseDot(page, found.dot, plays));
+  const chosen = played && dotForTrial(geometry, played);
+  const at = pointed && dotForTrial(geometry, pointed);
+  const dotUnderPointer = (event: MouseEvent): PositionedDot | null => nearestDot(geometry, pointIn(event.currentTarget, event));
+  const choose = (found: PositionedDot | null): void => void (found && chooseDot(page, found.dot, autoplay));
   const onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const next = dotByKey(geometry, at ?? chosen, event.key, event.shiftKey);
+    const next = dotAfterKeyPress(geometry, at ?? chosen, event.key, event.shiftKey);
     if (event.key === 'Enter') choose(at ?? chosen);
     else if (next === undefined) return;
     else setPointed(next && { ...next.dot, byKey: true });
     event.preventDefault();
   };
-  const told = at === null ? '' : words.plot.pointed(at.dot.ms, words.causes[at.dot.cause]);
+  const pointedLabel = at === null ? '' : words.plot.pointed(at.dot.ms, words.causes[at.dot.cause]);
   return (
     <div
       className={styles.plot}
@@ -86,41 +95,43 @@ function Picture({ geometry }: { geometry: PlotGeometry }) {
       aria-describedby={keys}
       tabIndex={0}
       onKeyDown={onKey}
-      onClick={(event) => choose(under(event))}
+      onClick={(event) => choose(dotUnderPointer(event))}
       onPointerMove={(event) => {
-        const found = event.pointerType === 'touch' ? null : under(event);
+        const found = event.pointerType === 'touch' ? null : dotUnderPointer(event);
         setPointed(found && { ...found.dot, byKey: false });
       }}
       onPointerLeave={() => setPointed(null)}
       onBlur={() => setPointed(null)}
     >
       <canvas ref={canvas} style={{ width, height }} aria-hidden />
-      {chosen !== null && <Ring at={chosen} geometry={geometry} text={at === null ? words.plot.thisOne(chosen.dot.ms) : null} isChosen />}
-      {at !== null && <Ring at={at} geometry={geometry} text={told} />}
+      {chosen !== null && (
+        <DotMarker at={chosen} geometry={geometry} text={at === null ? words.plot.thisOne(chosen.dot.ms) : null} isChosen />
+      )}
+      {at !== null && <DotMarker at={at} geometry={geometry} text={pointedLabel} />}
       <p id={keys} className="spoken">
         {words.plot.keys}
       </p>
-      <Spoken text={at !== null && pointed?.byKey === true ? `${words.whichDot(plan, at.dot)}. ${told}` : ''} quietMs={300} />
+      <Spoken text={at !== null && pointed?.byKey === true ? `${words.whichDot(plan, at.dot)}. ${pointedLabel}` : ''} quietMs={300} />
     </div>
   );
 }
 
 /** The space in px that a marker's label may need beside and above the marker. */
-const NOTE = { width: 250, rise: 70 };
+const LABEL_SPACE = { width: 250, rise: 70 };
 
-function Ring({
+function DotMarker({
   at,
   geometry,
   text,
   isChosen = false,
 }: {
-  at: PlacedDot;
+  at: PositionedDot;
   geometry: PlotGeometry;
   text: string | null;
   isChosen?: boolean;
 }) {
-  const isLeft = at.x > geometry.width - NOTE.width && at.x > geometry.width / 2;
-  const isBelow = at.y < geometry.box.top + NOTE.rise;
+  const isLeft = at.x > geometry.width - LABEL_SPACE.width && at.x > geometry.width / 2;
+  const isBelow = at.y < geometry.box.top + LABEL_SPACE.rise;
   return (
     <div
       className={styles.ring}
@@ -135,7 +146,7 @@ function Ring({
   );
 }
 
-export function FigureTable() {
+export function StatisticsTable() {
   const words = useNumbersWords();
   const plan = useAsk((state) => state.plan);
   const [heads = [], ...rows] = words.summaryTable(

@@ -14,19 +14,19 @@ import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
 import { setSystem, useAsk } from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
 
-export function FlagsDialog({ system, onClose }: { system: ModelledSystem; onClose: () => void }) {
+export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem; onClose: () => void }) {
   const words = useNumbersWords();
   const plan = useAsk((state) => state.plan);
-  const answer = useAsk((state) => state.answer);
+  const result = useAsk((state) => state.answer);
   const count = useAsk((state) => state.count);
   const origins = useAsk(({ asking }) => asking.origins);
   // The advice can change until all trials have finished, so offer nothing to copy while they are running.
   const isBusy = count === 'counting' || count === 'waiting';
-  const flags = isBusy ? null : advisedSystemConfig(plan, answer);
-  const text = flags?.text ?? '';
-  const { headline, detail } = isBusy ? { headline: words.flags.counting(system), detail: '' } : words.status(plan, answer, count);
+  const config = isBusy ? null : advisedSystemConfig(plan, result);
+  const text = config?.text ?? '';
+  const { headline, detail } = isBusy ? { headline: words.flags.counting(system), detail: '' } : words.status(plan, result, count);
   const assumed = Object.entries(origins ?? {}).flatMap(([name, origin]) => (origin === 'assumed' ? [name] : []));
-  const { warnings = [], notes = [] } = flags === null ? {} : words.flagNotes(plan, flags, assumed);
+  const { warnings = [], notes = [] } = config === null ? {} : words.flagNotes(plan, config, assumed);
   const field = useRef<HTMLTextAreaElement>(null);
   const { copy, copied, said } = useCopying(text, field);
   // oxlint-disable-next-line react/exhaustive-deps -- `copy` is of this very text
@@ -39,7 +39,7 @@ export function FlagsDialog({ system, onClose }: { system: ModelledSystem; onClo
         <Button
           look="strong"
           icon={copied ? <Check size={14} /> : <Copy size={14} />}
-          disabled={flags === null}
+          disabled={config === null}
           onClick={() => void copy()}
         >
           <span aria-live="polite">{said}</span>
@@ -65,7 +65,7 @@ export function FlagsDialog({ system, onClose }: { system: ModelledSystem; onClo
         {notes.map((note) => (
           <p key={note}>{note}</p>
         ))}
-        {flags !== null && (
+        {config !== null && (
           <p>
             <strong>{words.leavesOut}:</strong> {words.leftOut(plan).map(pageTranslation).join(' ')}
           </p>

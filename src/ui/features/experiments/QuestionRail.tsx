@@ -17,7 +17,7 @@ import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
 import { ask, askStore, countOn, markInvalid, setField, setSystem, stopCounting, useAsk } from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
 
-export function QuestionHead({ onFile }: { onFile: () => void }) {
+export function ExperimentHeader({ onFile }: { onFile: () => void }) {
   const words = useNumbersWords().questions;
   const { source, question } = useAsk((state) => state.asking);
   const entries = (): MenuEntry[] => {
@@ -56,7 +56,7 @@ export function QuestionHead({ onFile }: { onFile: () => void }) {
  * Shows the inputs for the experiment's fields. If `collapsible` is true, they are collapsed to a summary of their values until
  * the user opens them.
  */
-export function QuestionFields({ folds }: { folds: boolean }) {
+export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
   const words = useNumbersWords();
   const { question, origins } = useAsk((state) => state.asking);
   const values = useAsk((state) => state.plan.values);
@@ -71,7 +71,7 @@ export function QuestionFields({ folds }: { folds: boolean }) {
       ))}
     </div>
   );
-  if (!folds) return fields;
+  if (!collapsible) return fields;
   return (
     <details className={styles.folded} open={origins !== null || undefined}>
       <summary>
@@ -117,7 +117,7 @@ function SystemRow() {
 }
 
 /** Typed text is applied after this long without a key press, or immediately on Enter. */
-const TYPED_MS = 600;
+const TYPING_DEBOUNCE_MS = 600;
 
 function FieldRow({ field, value }: { field: ExperimentField; value: SettingValue }) {
   const words = useNumbersWords();
@@ -125,24 +125,24 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
   const origin = useAsk(({ asking }) => asking.origins?.[field.name]);
   /** The text being edited. Null while the field shows its current value. */
   const [typed, setTyped] = useState<string | null>(null);
-  const [isJudged, setJudged] = useState(false);
-  const take = (text: string): boolean => {
-    const meant = parseFieldInput(field, text);
-    if (meant !== null) setField(field.name, meant);
-    setJudged(true);
-    return meant !== null;
+  const [isValidated, setValidated] = useState(false);
+  const applyText = (text: string): boolean => {
+    const parsed = parseFieldInput(field, text);
+    if (parsed !== null) setField(field.name, parsed);
+    setValidated(true);
+    return parsed !== null;
   };
   useEffect(() => {
-    const timer = typed === null ? undefined : setTimeout(() => take(typed), TYPED_MS);
+    const timer = typed === null ? undefined : setTimeout(() => applyText(typed), TYPING_DEBOUNCE_MS);
     return () => clearTimeout(timer);
     // oxlint-disable-next-line react/exhaustive-deps -- only a key starts the wait again
   }, [typed]);
-  const finish = (): void => void (typed !== null && take(typed) && setTyped(null));
-  const isWrong = isJudged && typed !== null && parseFieldInput(field, typed) === null;
+  const finish = (): void => void (typed !== null && applyText(typed) && setTyped(null));
+  const isWrong = isValidated && typed !== null && parseFieldInput(field, typed) === null;
   useEffect(() => (isWrong ? markInvalid(field.name) : undefined), [isWrong, field.name]);
   const onlyPauses = useAsk(({ plan }) => field.name === 'stallMs' && plan.columns[0]?.settings.timers === 'hashicorp');
-  const usualHint = onlyPauses ? words.fields.onlyPauses : words.fields.hints[field.name];
-  const meaning = origin === 'logs' && field.name === 'roundTripMs' ? words.fields.loggedRoundTrip : usualHint;
+  const defaultHint = onlyPauses ? words.fields.onlyPauses : words.fields.hints[field.name];
+  const meaning = origin === 'logs' && field.name === 'roundTripMs' ? words.fields.loggedRoundTrip : defaultHint;
   const hint = isWrong ? words.fields.wrong(words.fieldTakes(field)) : meaning;
   const text = typed ?? words.value(field.name, value);
   const choices = field.kind === 'switch' ? [true, false] : field.kind === 'choice' ? (field.choices as readonly SettingValue[]) : null;
@@ -164,7 +164,7 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
           onChange={(event) => {
             setTyped(event.target.value);
             // Keep an invalid field marked until it holds a valid value, so that the old advice doesn't reappear between two key presses.
-            setJudged(isWrong);
+            setValidated(isWrong);
           }}
           onBlur={finish}
           onKeyDown={(event) => {
@@ -189,7 +189,7 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
 }
 
 /** Lists what the experiment's model leaves out, compared with a real cluster. */
-export function LeftOut() {
+export function ModelLimitations() {
   const words = useNumbersWords();
   const leavesOut = words.leftOut(useAsk((state) => state.plan));
   return (
@@ -202,28 +202,30 @@ export function LeftOut() {
   );
 }
 
-export function CountProgress() {
+export function TrialProgress() {
   const words = useNumbersWords().count;
   const plan = useAsk((state) => state.plan);
   const count = useAsk((state) => state.count);
-  const made = useAsk(({ columns }) => columns.reduce((sum, own) => sum + own.length, 0));
+  const finished = useAsk(({ columns }) => columns.reduce((sum, columnTrials) => sum + columnTrials.length, 0));
   const tookMs = useAsk((state) => state.tookMs);
   const wanted = useAsk(({ asking }) => asking.question.times);
   if (count === 'complete')
     return (
       <p className={styles.progress}>
-        {words.all(plan, made, tookMs)}
+        {words.all(plan, finished, tookMs)}
         {wanted > plan.question.times && `. ${words.fewer(wanted)}`}
       </p>
     );
-  const isOn = count === 'counting' || count === 'waiting';
+  const isRunning = count === 'counting' || count === 'waiting';
   return (
     <div className={styles.progress}>
       <span>
-        {words.soFar(plan, made)}
-        <progress aria-label={words.label} value={made} max={plan.question.times * plan.columns.length} />
+        {words.soFar(plan, finished)}
+        <progress aria-label={words.label} value={finished} max={plan.question.times * plan.columns.length} />
       </span>
-      <Button onClick={isOn ? stopCounting : countOn}>{isOn ? words.stop : count === 'stopped' ? words.goOn : words.again}</Button>
+      <Button onClick={isRunning ? stopCounting : countOn}>
+        {isRunning ? words.stop : count === 'stopped' ? words.goOn : words.again}
+      </Button>
     </div>
   );
 }

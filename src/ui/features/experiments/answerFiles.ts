@@ -12,10 +12,10 @@ import { type AskState, askStore } from '../../state/experiments/askStore.ts';
 import { type Palette, type Pen, readPalette } from '../../viz/canvasPalette.ts';
 import { svgElement } from '../../viz/svgElement.ts';
 import { SvgPen } from '../../viz/svgPen.ts';
-import { paintPlot, type PlotBrush, wrapped } from './paintPlot.ts';
-import { type PlotForm, plotGeometry } from './plotGeometry.ts';
+import { paintPlot, type PlotPaintContext, wrapText } from './paintPlot.ts';
+import { type PlotForm, computePlotGeometry } from './plotGeometry.ts';
 
-export const answerFormats = ['csv', 'svg', 'png', 'json'] as const;
+export const RESULT_EXPORT_FORMATS = ['csv', 'svg', 'png', 'json'] as const;
 
 const SHEET = { width: 1100, plot: 520, margin: 24, sharpness: 2 };
 
@@ -23,11 +23,15 @@ const SHEET = { width: 1100, plot: 520, margin: 24, sharpness: 2 };
  * Downloads the current experiment's result in the given format, or its definition if the format is `json`.
  * @throws Error if the browser can't draw the image
  */
-export async function saveAnswer(format: (typeof answerFormats)[number], form: PlotForm, words: WordsOf<'numbers'>): Promise<void> {
+export async function downloadResult(
+  format: (typeof RESULT_EXPORT_FORMATS)[number],
+  form: PlotForm,
+  words: WordsOf<'numbers'>,
+): Promise<void> {
   const state = askStore.getState();
   const { asking, plan, columns, answer } = state;
   const name = runFileName(asking.question.name, asking.question.seed, format).replace('.raft.', format === 'json' ? '.question.' : '.');
-  if (format === 'json') return saveText(`${JSON.stringify(documentOf(state), null, 2)}\n`, name, 'application/json');
+  if (format === 'json') return saveText(`${JSON.stringify(experimentDocument(state), null, 2)}\n`, name, 'application/json');
   if (format === 'csv') {
     const { formatCsv: tableText } = await import('../../../session/homework/batch.ts');
     return saveText(tableText(words.dotTable(plan, columns.flat())), name, 'text/csv');
@@ -36,7 +40,7 @@ export async function saveAnswer(format: (typeof answerFormats)[number], form: P
   const ctx = canvas.getContext('2d');
   if (ctx === null) throw new Error('the browser has no canvas');
   const palette = lightPalette();
-  const sheet = sheetOf(state, form, { pen: ctx, palette, words });
+  const sheet = layOutSheet(state, form, { pen: ctx, palette, words });
   const link = experimentLink(asking);
   const { headline } = words.advice(plan, answer);
   if (format === 'svg') {
@@ -53,7 +57,7 @@ export async function saveAnswer(format: (typeof answerFormats)[number], form: P
 }
 
 /** Returns the experiment's JSON document with the user's values in its fields. */
-function documentOf({ asking: { source }, plan }: AskState): unknown {
+function experimentDocument({ asking: { source }, plan }: AskState): unknown {
   const document = (typeof source === 'string' ? experimentDocuments[source] : source) as { fields?: Record<string, Record<string, Json>> };
   const values: Readonly<Record<string, unknown>> = plan.values;
   const fields = Object.entries(document.fields ?? {}).map(([name, field]) => [name, { ...field, value: values[name] }] as const);
@@ -77,17 +81,21 @@ function lightPalette(): Palette {
  * Lays out the exported image: the field values and the advice above the plot, and the caption and the model's limitations below
  * it. `measuringContext` is only used to measure text.
  */
-function sheetOf(state: AskState, form: PlotForm, brush: PlotBrush): { readonly height: number; draw(pen: Pen): void } {
-  const { palette, words } = brush;
+function layOutSheet(
+  state: AskState,
+  form: PlotForm,
+  measuringContext: PlotPaintContext,
+): { readonly height: number; draw(pen: Pen): void } {
+  const { palette, words } = measuringContext;
   const { plan, answer } = state;
   const { name, fields } = plan.question;
   const { headline, detail } = words.advice(plan, answer);
-  const room = SHEET.width - 2 * SHEET.margin;
+  const textWidth = SHEET.width - 2 * SHEET.margin;
   const lines: { readonly text: string; readonly font: string; readonly y: number }[] = [];
   let y = SHEET.margin - 8;
   const add = (paragraph: string, px: number, weight = ''): void => {
-    const font = (brush.pen.font = `${weight}${px}px ${palette.fontUi}`);
-    for (const text of wrapped(brush.pen, paragraph, room)) lines.push({ text, font, y: (y += Math.round(1.45 * px)) });
+    const font = (measuringContext.pen.font = `${weight}${px}px ${palette.fontUi}`);
+    for (const text of wrapText(measuringContext.pen, paragraph, textWidth)) lines.push({ text, font, y: (y += Math.round(1.45 * px)) });
   };
   add(
     `${name}${plan.system === null ? '' : ` · ${plan.system}`} ${fields.map((field) => `· ${field.label} ${words.value(field.name, plan.values[field.name] ?? field.value)}`).join(' ')}`,
@@ -110,7 +118,7 @@ function sheetOf(state: AskState, form: PlotForm, brush: PlotBrush): { readonly 
       pen.fillText(line.text, SHEET.margin, line.y);
     }
     pen.translate(SHEET.margin, top);
-    paintPlot({ pen, palette, words }, plotGeometry(state, form, room, SHEET.plot));
+    paintPlot({ pen, palette, words }, computePlotGeometry(state, form, textWidth, SHEET.plot));
   };
   return { height, draw };
 }

@@ -5,10 +5,10 @@ import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/askStore.ts';
 import type { Palette, Pen } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/plane.ts';
-import { isByTimeout, type PlotGeometry, shareAt } from './plotGeometry.ts';
+import { variesOnlyTimeout, type PlotGeometry, quantileToY } from './plotGeometry.ts';
 
 /** The drawing surface, colours and texts with which a plot is painted. */
-export interface PlotBrush {
+export interface PlotPaintContext {
   readonly pen: Pen;
   readonly palette: Palette;
   readonly words: WordsOf<'numbers'>;
@@ -18,7 +18,7 @@ const DOT = { radius: 1.35, alpha: 0.2, among: 1000 };
 const LINE_HEIGHT = 13;
 const TURN = 2 * Math.PI;
 
-interface Lettering {
+interface TextStyle {
   readonly align?: CanvasTextAlign;
   readonly isStrong?: boolean;
   readonly isData?: boolean;
@@ -26,7 +26,13 @@ interface Lettering {
   readonly isOver?: boolean;
 }
 
-function write({ pen, palette }: PlotBrush, text: string, x: number, y: number, { align = 'center', ...is }: Lettering = {}): void {
+function drawText(
+  { pen, palette }: PlotPaintContext,
+  text: string,
+  x: number,
+  y: number,
+  { align = 'center', ...is }: TextStyle = {},
+): void {
   pen.font = `${is.isStrong === true ? '600 ' : ''}11px ${is.isData === true ? palette.fontData : palette.fontUi}`;
   pen.textAlign = align;
   pen.textBaseline = 'middle';
@@ -42,76 +48,76 @@ function write({ pen, palette }: PlotBrush, text: string, x: number, y: number, 
  * Breaks `text` at spaces into lines of at most `maxWidth` px, measured in the pen's current font. A single word that is wider is
  * not broken.
  */
-export function wrapped(pen: Pen, text: string, room: number): string[] {
+export function wrapText(pen: Pen, text: string, maxWidth: number): string[] {
   const lines: string[] = [];
   // Never break between a number and its unit.
   for (const word of text.split(/ (?!m?s\b)/)) {
     const longer = `${lines.at(-1) ?? ''} ${word}`;
-    if (lines.length > 0 && pen.measureText(longer).width <= room) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && pen.measureText(longer).width <= maxWidth) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;
 }
 
 /** Draws a line through `points`. A null point leaves a gap. */
-function line(pen: Pen, points: readonly (Point | null)[], colour: string, width: number, dash: number[] = []): void {
+function drawLine(pen: Pen, points: readonly (Point | null)[], color: string, width: number, dash: number[] = []): void {
   pen.beginPath();
   points.forEach((point, i) => point !== null && (points[i - 1] ? pen.lineTo(point.x, point.y) : pen.moveTo(point.x, point.y)));
-  Object.assign(pen, { strokeStyle: colour, lineWidth: width });
+  Object.assign(pen, { strokeStyle: color, lineWidth: width });
   pen.setLineDash(dash);
   pen.stroke();
   pen.setLineDash([]);
 }
 
-function disc(pen: Pen, { x, y }: Point, radius: number): void {
+function drawDisc(pen: Pen, { x, y }: Point, radius: number): void {
   pen.beginPath();
   pen.arc(x, y, radius, 0, TURN);
   pen.fill();
 }
 
-export function paintPlot(brush: PlotBrush, geometry: PlotGeometry): void {
-  brush.pen.lineJoin = 'round';
-  if (geometry.form === 'curves') return paintCurves(brush, geometry);
-  paintGrounds(brush, geometry);
-  paintDots(brush, geometry);
-  paintShares(brush, geometry);
-  paintLabels(brush, geometry);
-  for (const { column, x } of geometry.shown)
-    for (const [key, ms] of printedOf(geometry, column)) paintPrinted(brush, geometry, key, ms, { x, y: geometry.along(ms) });
+export function paintPlot(context: PlotPaintContext, geometry: PlotGeometry): void {
+  context.pen.lineJoin = 'round';
+  if (geometry.form === 'curves') return paintCurves(context, geometry);
+  paintBackground(context, geometry);
+  paintDots(context, geometry);
+  paintPercentiles(context, geometry);
+  paintLabels(context, geometry);
+  for (const { column, x } of geometry.visibleColumns)
+    for (const [key, ms] of publishedInRange(geometry, column)) paintPublished(context, geometry, key, ms, { x, y: geometry.timeToPx(ms) });
 }
 
-function paintGrounds(brush: PlotBrush, geometry: PlotGeometry): void {
-  const { pen, palette, words } = brush;
-  const { box, shown, spread, answer, ticks } = geometry;
+function paintBackground(context: PlotPaintContext, geometry: PlotGeometry): void {
+  const { pen, palette, words } = context;
+  const { box, visibleColumns, spread, answer, ticks } = geometry;
   const advised = answer.advice.kind === 'compare' ? null : advisedColumn(answer);
-  for (const { column, x } of shown) {
+  for (const { column, x } of visibleColumns) {
     const summary = answer.columns[column];
-    if (column !== advised && !neverEnds(summary)) continue;
+    if (column !== advised && !noTrialEnded(summary)) continue;
     pen.fillStyle = column === advised ? palette.soft : palette.sunk;
     pen.fillRect(x - spread / 2 - 4, box.top - 4, spread + 8, box.bottom - box.top + 4);
   }
   const isEmpty = answer.columns.every(({ mean }) => mean === null);
   for (const ms of isEmpty ? ticks.slice(0, 1) : ticks) {
-    const y = Math.round(geometry.along(ms)) + 0.5;
+    const y = Math.round(geometry.timeToPx(ms)) + 0.5;
     const ends = [box.left, box.right].map((x) => ({ x, y }));
-    line(pen, ends, y >= box.bottom ? palette.dots : palette.soft, 1);
-    if (!isEmpty) write(brush, ms === 0 ? '0' : words.time(ms), box.left - 6, y, { align: 'right', isData: !geometry.isNarrow });
+    drawLine(pen, ends, y >= box.bottom ? palette.dots : palette.soft, 1);
+    if (!isEmpty) drawText(context, ms === 0 ? '0' : words.time(ms), box.left - 6, y, { align: 'right', isData: !geometry.isNarrow });
   }
 }
 
 /** Returns whether a column has trials and all of them gave up waiting. */
-export function neverEnds(summary: ColumnSummary | undefined): boolean {
+export function noTrialEnded(summary: ColumnSummary | undefined): boolean {
   return summary !== undefined && summary.dots > 0 && summary.never === summary.dots;
 }
 
-function paintDots({ pen, palette }: PlotBrush, geometry: PlotGeometry): void {
-  const { shown, columns, answer, plan, spread } = geometry;
+function paintDots({ pen, palette }: PlotPaintContext, geometry: PlotGeometry): void {
+  const { visibleColumns, columns, answer, plan, spread } = geometry;
   pen.fillStyle = palette.ink;
   // A few dots in a wide column must be darker to be visible. Many dots must be lighter to show where they cluster.
   pen.globalAlpha = Math.min(0.6, Math.max(0.1, DOT.alpha * Math.sqrt((DOT.among / plan.question.times) * (spread / 34))));
-  for (const { column } of shown)
+  for (const { column } of visibleColumns)
     columns[column]?.forEach(
-      (dot, rank) => dot.ms !== null && dot.ms <= answer.axisMs && disc(pen, geometry.placeOf(dot, rank), DOT.radius),
+      (dot, rank) => dot.ms !== null && dot.ms <= answer.axisMs && drawDisc(pen, geometry.positionOf(dot, rank), DOT.radius),
     );
   pen.globalAlpha = 1;
 }
@@ -120,93 +126,95 @@ function paintDots({ pen, palette }: PlotBrush, geometry: PlotGeometry): void {
  * Draws the median and the 95th percentile: as lines across the plot if the columns are steps of one numeric setting, otherwise
  * as a short stroke in each column.
  */
-function paintShares(brush: PlotBrush, geometry: PlotGeometry): void {
-  const { pen, palette, words } = brush;
-  const { shown, answer, plan, spread, box, isNarrow } = geometry;
+function paintPercentiles(context: PlotPaintContext, geometry: PlotGeometry): void {
+  const { pen, palette, words } = context;
+  const { visibleColumns, answer, plan, spread, box, isNarrow } = geometry;
   const isJoined = plan.question.varies.length === 1 && plan.columns.every(({ values }) => typeof Object.values(values)[0] === 'number');
   let taken = Infinity;
   for (const share of ['half', 'p95'] as const) {
-    const points = shown.map(({ column, x }) => {
+    const points = visibleColumns.map(({ column, x }) => {
       const ms = answer.columns[column]?.[share] ?? null;
-      return ms === null || ms > answer.axisMs ? null : { x, y: geometry.along(ms) };
+      return ms === null || ms > answer.axisMs ? null : { x, y: geometry.timeToPx(ms) };
     });
     const strokes = isJoined
       ? points
       : points.flatMap((at) => [...[-1, 1].map((way) => at && { ...at, x: at.x + way * (spread / 2 + 4) }), null]);
-    if (share === 'half') line(pen, strokes, palette.ground, 4);
-    line(pen, strokes, palette.ink, share === 'half' ? 1.75 : 1.25, share === 'half' ? [] : [4, 3]);
+    if (share === 'half') drawLine(pen, strokes, palette.ground, 4);
+    drawLine(pen, strokes, palette.ink, share === 'half' ? 1.75 : 1.25, share === 'half' ? [] : [4, 3]);
     const last = points.findLast((point) => point !== null);
     if (last !== undefined) {
       taken = Math.min(last.y - (isNarrow ? 10 : 0), taken - LINE_HEIGHT);
       const isAtEnd = last === points.at(-1) && !isNarrow;
       const x = isAtEnd ? box.right + 6 : isNarrow ? last.x - spread / 2 : last.x + spread / 2 + 8;
-      write(brush, words.plot[share], x, taken, { align: isNarrow ? 'right' : 'left', isStrong: true, isOver: true });
+      drawText(context, words.plot[share], x, taken, { align: isNarrow ? 'right' : 'left', isStrong: true, isOver: true });
     }
-    const advised = isJoined ? points[shown.findIndex(({ column }) => column === advisedColumn(answer))] : null;
+    const advised = isJoined ? points[visibleColumns.findIndex(({ column }) => column === advisedColumn(answer))] : null;
     if (!advised) continue;
     pen.fillStyle = palette.ink;
-    disc(pen, advised, 4.5);
+    drawDisc(pen, advised, 4.5);
     pen.fillStyle = palette.ground;
-    if (share === 'p95') disc(pen, advised, 3);
+    if (share === 'p95') drawDisc(pen, advised, 3);
   }
 }
 
-function paintLabels(brush: PlotBrush, geometry: PlotGeometry): void {
-  const { pen, palette, words } = brush;
-  const { shown, answer, plan, box, pitch, isNarrow, width } = geometry;
-  const isNumber = isByTimeout(geometry);
+function paintLabels(context: PlotPaintContext, geometry: PlotGeometry): void {
+  const { pen, palette, words } = context;
+  const { visibleColumns, answer, plan, box, pitch, isNarrow, width } = geometry;
+  const isNumber = variesOnlyTimeout(geometry);
   const measure = words.measures[plan.question.measure];
-  for (const { column, x } of shown) {
+  for (const { column, x } of visibleColumns) {
     const summary = answer.columns[column];
     if (summary === undefined) continue;
     const isStrong = column === advisedColumn(answer) && answer.advice.kind !== 'compare';
     const label = words.column(plan, column);
     pen.font = `11px ${palette.fontUi}`;
-    const lines = isNumber ? [label.replace(/ ms$/, '')] : wrapped(pen, label, pitch - 8).slice(0, 2);
+    const lines = isNumber ? [label.replace(/ ms$/, '')] : wrapText(pen, label, pitch - 8).slice(0, 2);
     if (column === plan.usual && lines.length === 1) lines.push(words.usualLabel(plan));
     lines.forEach((text, i) => {
       const inside = Math.min(x, width - 2 - pen.measureText(text).width / 2);
-      write(brush, text, i === 0 ? x : inside, box.bottom + 14 + i * LINE_HEIGHT, {
+      drawText(context, text, i === 0 ? x : inside, box.bottom + 14 + i * LINE_HEIGHT, {
         isStrong: isStrong && (i === 0 || !isNumber),
         isData: isNumber && i === 0 && !isNarrow,
       });
     });
-    if (summary.figure !== null) write(brush, words.about(summary.figure), x, box.bottom + 44, { isStrong: true });
+    if (summary.figure !== null) drawText(context, words.about(summary.figure), x, box.bottom + 44, { isStrong: true });
     const above = [summary.never > 0 && words.plot.never(plan, summary.never), summary.beyond > 0 && words.plot.longer(summary.beyond)];
-    const told = above.filter((text) => text !== false);
+    const overflowLabels = above.filter((text) => text !== false);
     // Where columns are narrow, split a label over two lines, and merge the two counts into one.
-    const tight = told.length === 2 ? words.plot.longer(summary.never + summary.beyond) : (told[0] ?? '');
-    (pitch < 58 ? tight.split(' ').reverse() : told).forEach((text, i) => write(brush, text, x, box.top - 14 - i * (LINE_HEIGHT - 1)));
+    const tight = overflowLabels.length === 2 ? words.plot.longer(summary.never + summary.beyond) : (overflowLabels[0] ?? '');
+    (pitch < 58 ? tight.split(' ').reverse() : overflowLabels).forEach((text, i) =>
+      drawText(context, text, x, box.top - 14 - i * (LINE_HEIGHT - 1)),
+    );
   }
   if (measure.figure === null || answer.columns.every(({ figure }) => figure === null)) return;
   pen.font = `600 11px ${palette.fontUi}`;
   const [x, align] = isNarrow ? [0, 'left' as const] : [box.right + 6, 'left' as const];
-  wrapped(pen, measure.figure, 60).forEach((text, i, all) =>
-    write(brush, text, x, box.bottom + 44 - (all.length - 1 - i) * LINE_HEIGHT, { align, isStrong: true }),
+  wrapText(pen, measure.figure, 60).forEach((text, i, all) =>
+    drawText(context, text, x, box.bottom + 44 - (all.length - 1 - i) * LINE_HEIGHT, { align, isStrong: true }),
   );
 }
 
-function printedOf({ plan, answer }: PlotGeometry, column: number): [keyof PublishedStatistics, number][] {
+function publishedInRange({ plan, answer }: PlotGeometry, column: number): [keyof PublishedStatistics, number][] {
   const printed = Object.entries(plan.columns[column]?.printed ?? {}) as [keyof PublishedStatistics, number][];
   return printed.filter(([, ms]) => ms <= answer.axisMs);
 }
 
 /** Marks a published statistic on the plot with a diamond and a label. */
-function paintPrinted(
-  brush: PlotBrush,
+function paintPublished(
+  context: PlotPaintContext,
   { box, isNarrow }: PlotGeometry,
   key: keyof PublishedStatistics,
   ms: number,
   { x, y }: Point,
 ): void {
-  const { pen, palette, words } = brush;
+  const { pen, palette, words } = context;
   const corners = [0, 1, 2, 3, 4].map((i) => ({ x: x + 5 * Math.cos((i * TURN) / 4), y: y + 5 * Math.sin((i * TURN) / 4) }));
-  line(pen, corners, palette.ground, 5);
-  line(pen, corners, palette.ink, 1.5);
+  drawLine(pen, corners, palette.ground, 5);
+  drawLine(pen, corners, palette.ink, 1.5);
   if (isNarrow) return;
   const isLeft = x > box.right - 200;
-  const lettering = { align: isLeft ? 'right' : 'left', isStrong: true, isOver: true } as const;
-  write(brush, words.plot.published(words.printed[key], ms), x + (isLeft ? -10 : 10), y + (y < box.top + 8 ? 11 : 0), lettering);
+  const style = { align: isLeft ? 'right' : 'left', isStrong: true, isOver: true } as const;
+  drawText(context, words.plot.published(words.printed[key], ms), x + (isLeft ? -10 : 10), y + (y < box.top + 8 ? 11 : 0), style);
 }
 
 /**
@@ -215,47 +223,52 @@ function paintPrinted(
  */
 export const CURVE_DASHES: readonly number[][] = [[], [], [1.5, 2.5], [3, 3], [9, 4], [12, 4]];
 
-function paintCurves(brush: PlotBrush, geometry: PlotGeometry): void {
-  const { pen, palette, words } = brush;
+function paintCurves(context: PlotPaintContext, geometry: PlotGeometry): void {
+  const { pen, palette, words } = context;
   const { box, ticks, columns, answer, plan } = geometry;
   for (const share of [0, 0.2, 0.4, 0.6, 0.8, 1]) {
-    const y = Math.round(shareAt(box, share)) + 0.5;
+    const y = Math.round(quantileToY(box, share)) + 0.5;
     const ends = [box.left, box.right].map((x) => ({ x, y }));
-    line(pen, ends, share === 0 ? palette.dots : palette.soft, 1);
-    write(brush, words.plot.percent(share), box.left - 6, y, { align: 'right', isData: true });
+    drawLine(pen, ends, share === 0 ? palette.dots : palette.soft, 1);
+    drawText(context, words.plot.percent(share), box.left - 6, y, { align: 'right', isData: true });
   }
   for (const ms of ticks) {
-    const x = Math.round(geometry.along(ms)) + 0.5;
+    const x = Math.round(geometry.timeToPx(ms)) + 0.5;
     const ends = [box.top, box.bottom].map((y) => ({ x, y }));
-    line(pen, ends, palette.soft, 1);
-    write(brush, ms === 0 ? '0' : words.time(ms), x, box.bottom + 14, {
+    drawLine(pen, ends, palette.soft, 1);
+    drawText(context, ms === 0 ? '0' : words.time(ms), x, box.bottom + 14, {
       isData: true,
       align: x > geometry.width - 24 ? 'right' : 'center',
     });
   }
-  const names = columns.map((_, column) => words.column(plan, column) + (neverEnds(answer.columns[column]) ? `: ${words.time(null)}` : ''));
+  const names = columns.map(
+    (_, column) => words.column(plan, column) + (noTrialEnded(answer.columns[column]) ? `: ${words.time(null)}` : ''),
+  );
   pen.font = `11px ${palette.fontUi}`;
   const key = box.right - 12 - Math.max(...names.map((name) => pen.measureText(name).width));
-  columns.forEach((own, column) => {
+  columns.forEach((columnTrials, column) => {
     // Thin out the points, because a dash pattern is lost on a line with a thousand corners.
-    const every = Math.ceil(own.length / 250);
-    const points = own.flatMap((dot, rank) =>
-      dot.ms !== null && dot.ms <= answer.axisMs && (rank % every === 0 || rank >= own.length - every) ? geometry.placeOf(dot, rank) : [],
+    const every = Math.ceil(columnTrials.length / 250);
+    const points = columnTrials.flatMap((dot, rank) =>
+      dot.ms !== null && dot.ms <= answer.axisMs && (rank % every === 0 || rank >= columnTrials.length - every)
+        ? geometry.positionOf(dot, rank)
+        : [],
     );
     const dash = CURVE_DASHES[column] ?? [];
-    const [colour, weight] = column % 2 === 0 ? [palette.ink, 1.5] : [palette.dots, 2.5];
-    line(pen, points, colour, weight, dash);
+    const [color, weight] = column % 2 === 0 ? [palette.ink, 1.5] : [palette.dots, 2.5];
+    drawLine(pen, points, color, weight, dash);
     const y = box.bottom - 4 - 16 * (columns.length - column);
     const sample = [key - 46, key - 8].map((x) => ({ x, y }));
-    line(pen, sample, colour, weight, dash);
-    write(brush, names[column] ?? '', key, y, { align: 'left', isOver: true });
+    drawLine(pen, sample, color, weight, dash);
+    drawText(context, names[column] ?? '', key, y, { align: 'left', isOver: true });
   });
-  columns.forEach((own, column) => {
-    for (const [figure, ms] of printedOf(geometry, column)) {
+  columns.forEach((columnTrials, column) => {
+    for (const [figure, ms] of publishedInRange(geometry, column)) {
       // A mean has no fixed percentile, so mark the published mean at the percentile of the simulated mean.
-      const ofMean = own.findLastIndex((dot) => dot.ms !== null && dot.ms <= (answer.columns[column]?.mean ?? 0)) / own.length;
+      const ofMean =
+        columnTrials.findLastIndex((dot) => dot.ms !== null && dot.ms <= (answer.columns[column]?.mean ?? 0)) / columnTrials.length;
       const share = { half: 0.5, p999: 0.999, longest: 1, mean: ofMean }[figure];
-      if (own.length > 0) paintPrinted(brush, geometry, figure, ms, { x: geometry.along(ms), y: shareAt(box, share) });
+      if (columnTrials.length > 0) paintPublished(context, geometry, figure, ms, { x: geometry.timeToPx(ms), y: quantileToY(box, share) });
     }
   });
 }

@@ -9,10 +9,10 @@ import { advisedColumn, type AskState } from '../../state/experiments/askStore.t
 import type { Box, Point } from '../../viz/plane.ts';
 
 export type PlotForm = 'dots' | 'curves';
-export type Plotted = Pick<AskState, 'plan' | 'columns' | 'answer'>;
+export type PlotData = Pick<AskState, 'plan' | 'columns' | 'answer'>;
 
 /** A plot's data together with its layout in px. */
-export interface PlotGeometry extends Plotted {
+export interface PlotGeometry extends PlotData {
   readonly form: PlotForm;
   readonly width: number;
   readonly height: number;
@@ -20,29 +20,29 @@ export interface PlotGeometry extends Plotted {
   /** The area inside the axes. */
   readonly box: Box;
   /** The columns that are drawn, each with the x coordinate of its centre. */
-  readonly shown: readonly { readonly column: number; readonly x: number }[];
+  readonly visibleColumns: readonly { readonly column: number; readonly x: number }[];
   /** The smallest distance between two neighbouring columns, in px. */
   readonly pitch: number;
   /** The width over which a column's dots are scattered, in px. */
   readonly spread: number;
   readonly ticks: readonly number[];
   /** Converts a time to a coordinate on the time axis: y for columns of dots, x for curves. */
-  along(ms: number): number;
+  timeToPx(ms: number): number;
   /**
    * Returns the position of a trial's dot. `rank` is the trial's index in its sorted column. A trial beyond the end of the axis
    * is placed just outside the plot area.
    */
-  placeOf(dot: ExperimentTrial, rank: number): Point;
+  positionOf(dot: ExperimentTrial, rank: number): Point;
 }
 
-const NARROW = 560;
+const NARROW_WIDTH = 560;
 const PHONE_COLUMNS = 7;
 /** The minimum distance between columns in px that leaves space for their labels, for numeric and for text labels. */
-const LEAST_PITCH = { number: 36, words: 52 };
-const BEYOND = 9;
+const MIN_COLUMN_PITCH = { number: 36, words: 52 };
+const OVERFLOW_OFFSET = 9;
 
 /** Returns whether the columns differ only in their election timeout, and each timeout is a single number. */
-export function isByTimeout({ plan }: Plotted): boolean {
+export function variesOnlyTimeout({ plan }: PlotData): boolean {
   return plan.question.varies.join() === 'timeoutMs' && plan.columns.every(({ settings }) => typeof settings.timeoutMs === 'number');
 }
 
@@ -50,13 +50,13 @@ export function isByTimeout({ plan }: Plotted): boolean {
  * Returns the width in px below which the plot has to scroll sideways. Returns 0 for plots that always fit: curves, and timeout
  * columns, of which a narrow plot shows only seven.
  */
-export function leastWidth(plotted: Plotted, form: PlotForm): number {
-  return form === 'curves' || isByTimeout(plotted) ? 0 : 60 + LEAST_PITCH.words * plotted.plan.columns.length;
+export function minPlotWidth(data: PlotData, form: PlotForm): number {
+  return form === 'curves' || variesOnlyTimeout(data) ? 0 : 60 + MIN_COLUMN_PITCH.words * data.plan.columns.length;
 }
 
-export function plotGeometry(plotted: Plotted, form: PlotForm, width: number, height: number): PlotGeometry {
-  const { plan, columns, answer } = plotted;
-  const isNarrow = width < NARROW;
+export function computePlotGeometry(data: PlotData, form: PlotForm, width: number, height: number): PlotGeometry {
+  const { plan, columns, answer } = data;
+  const isNarrow = width < NARROW_WIDTH;
   const hasFigure = answer.columns.some(({ figure }) => figure !== null);
   const below = form === 'curves' ? 22 : 36 + (hasFigure ? 16 : 0);
   const box = {
@@ -65,64 +65,67 @@ export function plotGeometry(plotted: Plotted, form: PlotForm, width: number, he
     top: form === 'curves' ? 14 : 36,
     bottom: Math.max(80, height - below),
   };
-  const { scale, ticks } = timeScale(plotted, form === 'curves' ? [box.left, box.right] : [box.bottom, box.top], form);
-  const along = (ms: number): number => scale(ms);
-  const shown = columnsShown(plotted, box, form);
-  const pitch = Math.min(box.right - box.left, ...shown.slice(1).map(({ x }, i) => x - (shown[i]?.x ?? 0)));
-  const spread = Math.min(isByTimeout(plotted) ? 34 : 96, 0.7 * pitch);
-  const middles = new Map(shown.map(({ column, x }) => [column, x]));
-  const placeOf = ({ column, number, ms }: ExperimentTrial, rank: number): Point => {
+  const { scale, ticks } = timeScale(data, form === 'curves' ? [box.left, box.right] : [box.bottom, box.top], form);
+  const timeToPx = (ms: number): number => scale(ms);
+  const visibleColumns = layOutColumns(data, box, form);
+  const pitch = Math.min(box.right - box.left, ...visibleColumns.slice(1).map(({ x }, i) => x - (visibleColumns[i]?.x ?? 0)));
+  const spread = Math.min(variesOnlyTimeout(data) ? 34 : 96, 0.7 * pitch);
+  const middles = new Map(visibleColumns.map(({ column, x }) => [column, x]));
+  const positionOf = ({ column, number, ms }: ExperimentTrial, rank: number): Point => {
     const isBeyond = ms === null || ms > answer.axisMs;
     if (form === 'curves')
-      return { x: isBeyond ? box.right + BEYOND : along(ms), y: shareAt(box, (rank + 1) / (columns[column]?.length ?? 1)) };
-    return { x: (middles.get(column) ?? -100) + spread * (scatter(number) - 0.5), y: isBeyond ? box.top - BEYOND : along(ms) };
+      return { x: isBeyond ? box.right + OVERFLOW_OFFSET : timeToPx(ms), y: quantileToY(box, (rank + 1) / (columns[column]?.length ?? 1)) };
+    return { x: (middles.get(column) ?? -100) + spread * (jitter(number) - 0.5), y: isBeyond ? box.top - OVERFLOW_OFFSET : timeToPx(ms) };
   };
-  return { plan, columns, answer, form, width, height, isNarrow, box, shown, pitch, spread, ticks, along, placeOf };
+  return { plan, columns, answer, form, width, height, isNarrow, box, visibleColumns, pitch, spread, ticks, timeToPx, positionOf };
 }
 
 /** Returns the y coordinate of a fraction (0 to 1) of a column's trials, in a plot of cumulative curves. */
-export function shareAt({ top, bottom }: Box, share: number): number {
+export function quantileToY({ top, bottom }: Box, share: number): number {
   return bottom - share * (bottom - top);
 }
 
 /** Hashes a trial's number to a value from 0 to 1, which fixes its dot's horizontal position within the column. */
-function scatter(number: number): number {
+function jitter(number: number): number {
   const mixed = Math.imul(number ^ (number >>> 5), 0x9e3779b1);
   return (Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 0) / 2 ** 32;
 }
 
-function timeScale({ plan, columns, answer: { axisMs } }: Plotted, range: readonly [number, number], form: PlotForm) {
-  const room = Math.abs(range[1] - range[0]) / (form === 'curves' ? 90 : 60);
+function timeScale({ plan, columns, answer: { axisMs } }: PlotData, range: readonly [number, number], form: PlotForm) {
+  const maxTicks = Math.abs(range[1] - range[0]) / (form === 'curves' ? 90 : 60);
   if (plan.question.scale === 'linear') {
     const scale = scaleLinear([0, axisMs], range).clamp(true);
-    return { scale, ticks: scale.ticks(Math.max(2, Math.min(6, room))) };
+    return { scale, ticks: scale.ticks(Math.max(2, Math.min(6, maxTicks))) };
   }
-  const least = Math.min(axisMs / 10, ...columns.map((own) => own.find(({ ms }) => ms !== null && ms > 0)?.ms ?? Infinity));
-  const power = 10 ** Math.floor(Math.log10(least));
-  const low = power * ([5, 2].find((step) => step * power <= least) ?? 1);
+  const smallest = Math.min(
+    axisMs / 10,
+    ...columns.map((columnTrials) => columnTrials.find(({ ms }) => ms !== null && ms > 0)?.ms ?? Infinity),
+  );
+  const power = 10 ** Math.floor(Math.log10(smallest));
+  const low = power * ([5, 2].find((step) => step * power <= smallest) ?? 1);
   const scale = scaleLog([low, axisMs], range).clamp(true);
   const decades = Math.log10(axisMs / low);
-  const steps = 3 * decades <= 1.6 * room ? [1, 2, 5] : [1];
+  const steps = 3 * decades <= 1.6 * maxTicks ? [1, 2, 5] : [1];
   const ticks = Array.from({ length: Math.ceil(decades) + 2 }, (_, i) => steps.map((step) => step * power * 10 ** i)).flat();
   return { scale: (ms: number) => scale(Math.max(low, ms)), ticks: ticks.filter((ms) => ms >= 0.999 * low && ms <= 1.001 * axisMs) };
 }
 
-function columnsShown(plotted: Plotted, { left, right }: Box, form: PlotForm): PlotGeometry['shown'] {
-  const { plan, answer } = plotted;
+function layOutColumns(data: PlotData, { left, right }: Box, form: PlotForm): PlotGeometry['visibleColumns'] {
+  const { plan, answer } = data;
   const all = [...plan.columns.keys()];
   const evenly = (columns: readonly number[]) =>
     columns.map((column, i) => ({ column, x: left + ((i + 0.5) * (right - left)) / columns.length }));
-  if (form === 'curves' || !isByTimeout(plotted) || all.length < 2) return evenly(all);
-  if ((right - left) / all.length < LEAST_PITCH.number) return evenly(fewer(all, [advisedColumn(answer), plan.usual]));
+  if (form === 'curves' || !variesOnlyTimeout(data) || all.length < 2) return evenly(all);
+  if ((right - left) / all.length < MIN_COLUMN_PITCH.number) return evenly(sampleColumns(all, [advisedColumn(answer), plan.usual]));
   const timeouts = plan.columns.map(({ settings }) => Number(settings.timeoutMs));
   const scale = scaleLog([timeouts[0] ?? 1, timeouts.at(-1) ?? 1], [left + 30, right - 30]);
   const xs = timeouts.map((ms) => scale(ms));
-  const fits = xs.every((x, i) => x - (xs[i - 1] ?? -Infinity) >= LEAST_PITCH.number);
+  const fits = xs.every((x, i) => x - (xs[i - 1] ?? -Infinity) >= MIN_COLUMN_PITCH.number);
   return fits ? xs.map((x, column) => ({ column, x })) : evenly(all);
 }
 
 /** Picks seven evenly spread columns for a narrow plot. The `named` columns are always included, in place of their nearest neighbours. */
-function fewer(all: readonly number[], named: readonly (number | null)[]): number[] {
+function sampleColumns(all: readonly number[], named: readonly (number | null)[]): number[] {
   if (all.length <= PHONE_COLUMNS) return [...all];
   const kept = [...new Set(named.flatMap((column) => column ?? []))];
   const spread = Array.from({ length: PHONE_COLUMNS }, (_, i) => Math.round((i * (all.length - 1)) / (PHONE_COLUMNS - 1)));
@@ -131,33 +134,33 @@ function fewer(all: readonly number[], named: readonly (number | null)[]): numbe
   return [...kept, ...others].sort((a, b) => a - b);
 }
 
-export interface PlacedDot extends Point {
+export interface PositionedDot extends Point {
   readonly dot: ExperimentTrial;
   readonly rank: number;
 }
 
 /** Returns the dot at index `rank` of a sorted column, with its position. Null if there is none or the column isn't drawn. */
-export function placedAt(geometry: PlotGeometry, column: number, rank: number): PlacedDot | null {
-  const dot = geometry.shown.some((each) => each.column === column) ? geometry.columns[column]?.[rank] : undefined;
-  return dot === undefined ? null : { dot, rank, ...geometry.placeOf(dot, rank) };
+export function dotAtRank(geometry: PlotGeometry, column: number, rank: number): PositionedDot | null {
+  const dot = geometry.visibleColumns.some((each) => each.column === column) ? geometry.columns[column]?.[rank] : undefined;
+  return dot === undefined ? null : { dot, rank, ...geometry.positionOf(dot, rank) };
 }
 
 /** Returns the dot of a trial, with its position. Null if the trial hasn't finished yet or its column isn't drawn. */
-export function placed(geometry: PlotGeometry, { column, number }: TrialId): PlacedDot | null {
-  return placedAt(geometry, column, geometry.columns[column]?.findIndex((dot) => dot.number === number) ?? -1);
+export function dotForTrial(geometry: PlotGeometry, { column, number }: TrialId): PositionedDot | null {
+  return dotAtRank(geometry, column, geometry.columns[column]?.findIndex((dot) => dot.number === number) ?? -1);
 }
 
 /** The maximum distance in px between the pointer and the dot that it selects. */
-const REACH = 40;
+const MAX_POINTER_DISTANCE = 40;
 
-export function dotNear(geometry: PlotGeometry, { x, y }: Point): PlacedDot | null {
-  let [nearest, least]: [PlacedDot | null, number] = [null, REACH];
-  for (const { column, x: middle } of geometry.shown) {
-    if (geometry.form === 'dots' && Math.abs(middle - x) > geometry.spread / 2 + REACH) continue;
+export function nearestDot(geometry: PlotGeometry, { x, y }: Point): PositionedDot | null {
+  let [nearest, smallest]: [PositionedDot | null, number] = [null, MAX_POINTER_DISTANCE];
+  for (const { column, x: middle } of geometry.visibleColumns) {
+    if (geometry.form === 'dots' && Math.abs(middle - x) > geometry.spread / 2 + MAX_POINTER_DISTANCE) continue;
     for (const [rank, dot] of (geometry.columns[column] ?? []).entries()) {
-      const at = geometry.placeOf(dot, rank);
+      const at = geometry.positionOf(dot, rank);
       const distance = Math.hypot(at.x - x, at.y - y);
-      if (distance < least) [nearest, least] = [{ dot, rank, ...at }, distance];
+      if (distance < smallest) [nearest, smallest] = [{ dot, rank, ...at }, distance];
     }
   }
   return nearest;
@@ -168,18 +171,23 @@ export function dotNear(geometry: PlotGeometry, { x, y }: Point): PlacedDot | nu
  * `isFine`, the up and down keys move by a single dot. Null if there is no such dot; undefined if the plot doesn't handle the
  * key.
  */
-export function dotByKey(geometry: PlotGeometry, from: PlacedDot | null, key: string, isFine: boolean): PlacedDot | null | undefined {
-  const { shown, columns, answer } = geometry;
-  const column = from?.dot.column ?? advisedColumn(answer) ?? shown[0]?.column ?? 0;
+export function dotAfterKeyPress(
+  geometry: PlotGeometry,
+  from: PositionedDot | null,
+  key: string,
+  isFine: boolean,
+): PositionedDot | null | undefined {
+  const { visibleColumns, columns, answer } = geometry;
+  const column = from?.dot.column ?? advisedColumn(answer) ?? visibleColumns[0]?.column ?? 0;
   const sizeOf = (of: number): number => columns[of]?.length ?? 0;
   const size = sizeOf(column);
   const rank = from?.rank ?? size >> 1;
   const across = { ArrowLeft: -1, ArrowRight: 1 }[key];
   if (across !== undefined) {
-    const next = shown[shown.findIndex((each) => each.column === column) + across]?.column ?? column;
-    return placedAt(geometry, next, Math.min(sizeOf(next) - 1, Math.round((rank / Math.max(1, size)) * sizeOf(next))));
+    const next = visibleColumns[visibleColumns.findIndex((each) => each.column === column) + across]?.column ?? column;
+    return dotAtRank(geometry, next, Math.min(sizeOf(next) - 1, Math.round((rank / Math.max(1, size)) * sizeOf(next))));
   }
   const step = isFine ? 1 : Math.ceil(size / 50);
   const by = { ArrowUp: step, ArrowDown: -step, PageUp: 5 * step, PageDown: -5 * step, End: size, Home: -size }[key];
-  return by === undefined ? undefined : placedAt(geometry, column, Math.max(0, Math.min(size - 1, rank + by)));
+  return by === undefined ? undefined : dotAtRank(geometry, column, Math.max(0, Math.min(size - 1, rank + by)));
 }

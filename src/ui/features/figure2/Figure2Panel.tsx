@@ -43,14 +43,14 @@ function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) 
         {sentence} <SectionTag sections={[section]} />
       </p>
       <div className={styles.halves} data-chosen={chosen}>
-        <div>{firing === null ? <Never rule={rule} /> : <Last rule={rule} firing={firing} />}</div>
-        <RuleOff rule={rule} firing={firing} />
+        <div>{firing === null ? <NeverFired rule={rule} /> : <LastFiring rule={rule} firing={firing} />}</div>
+        <RuleBugs rule={rule} firing={firing} />
       </div>
     </footer>
   );
 }
 
-function Never({ rule }: { rule: RuleId }) {
+function NeverFired({ rule }: { rule: RuleId }) {
   const page = usePage();
   const words = useAllWords();
   const { figure2 } = useAskedWords();
@@ -64,7 +64,7 @@ function Never({ rule }: { rule: RuleId }) {
 }
 
 /** Shows the rule's latest decision, with buttons to go to the previous and next one. */
-function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: RuleFiring }) {
+function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firing: RuleFiring }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAskedWords().figure2;
@@ -73,7 +73,7 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Rul
   const timed = useClusterState((state) => axisOf(state) === 'time');
   const eventCount = useClusterState(({ frame }) => frame.eventCount);
   const event = eventAt(events, id);
-  const told = event === null ? null : ruled(event, rule);
+  const result = event === null ? null : ruled(event, rule);
   // If the cursor is past this decision, "previous" goes to this decision itself.
   const before = id < eventCount ? id : (events.findLast((each) => each.id < id && ruleFiredIn(each, rule))?.id ?? null);
   const after = events.find((each) => each.id > eventCount && ruleFiredIn(each, rule))?.id ?? null;
@@ -93,12 +93,12 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Rul
           <ArrowRight size={14} />
         </IconButton>
       </p>
-      {told === null ? (
+      {result === null ? (
         <p>{words.notLoaded}</p>
       ) : (
         <p>
-          {told.numbers !== null && <strong className={styles.numbers}>{told.numbers}</strong>}
-          <Said text={told.text} />
+          {result.numbers !== null && <strong className={styles.numbers}>{result.numbers}</strong>}
+          <Said text={result.text} />
         </p>
       )}
     </>
@@ -109,7 +109,7 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Rul
  * Lists the known bugs that get this rule wrong. For each, shows how the same event would have gone, and links to a run that the
  * bug breaks.
  */
-function RuleOff({ rule, firing }: { rule: RuleId; firing: RuleFiring | null }) {
+function RuleBugs({ rule, firing }: { rule: RuleId; firing: RuleFiring | null }) {
   const words = useAskedWords().figure2;
   const bugs = bugsOverridingRule(rule);
   if (bugs.length === 0) return null;
@@ -119,21 +119,21 @@ function RuleOff({ rule, firing }: { rule: RuleId; firing: RuleFiring | null }) 
       <p className={styles.label}>{label}</p>
       <ul>
         {bugs.map((bug) => (
-          <OneBug key={bug.name} bug={bug} event={firing?.event ?? null} />
+          <RuleBugItem key={bug.name} bug={bug} event={firing?.event ?? null} />
         ))}
       </ul>
     </section>
   );
 }
 
-function OneBug({ bug, event }: { bug: Bug; event: EventId | null }) {
+function RuleBugItem({ bug, event }: { bug: Bug; event: EventId | null }) {
   const page = usePage();
   const words = useAllWords();
   const { figure2 } = useAskedWords();
   const on = useClusterState(({ setup }) => setup.cluster.bugs);
   const alone = usePageState(({ second }) => second === null);
   const isOn = on.includes(bug.name);
-  const other = useEventWith(isOn ? null : event, bug.name);
+  const other = useEventWithBug(isOn ? null : event, bug.name);
   return (
     <li className={styles.bug}>
       <p>
@@ -150,18 +150,18 @@ function OneBug({ bug, event }: { bug: Bug; event: EventId | null }) {
 }
 
 /** Returns the event as it would have been with `bug` enabled. Null if it would be the same, and undefined until the engine has replied. */
-function useEventWith(event: EventId | null, bug: string): TraceEvent | null | undefined {
+function useEventWithBug(event: EventId | null, bug: string): TraceEvent | null | undefined {
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);
   const branch = useClusterState(({ frame }) => frame.branch);
-  const [told, setTold] = useState<{ readonly key: string; readonly other: TraceEvent | null } | null>(null);
+  const [result, setResult] = useState<{ readonly key: string; readonly other: TraceEvent | null } | null>(null);
   const key = `${branch} ${event}`;
   const latest = useMemo(
     () =>
       new LatestOnlyQueue<{ readonly key: string; readonly event: EventId }, TraceEvent | null>(
         (asked) => cluster.eventWithBug(asked.event, bug),
         (asked, other) => {
-          setTold({ key: asked.key, other });
+          setResult({ key: asked.key, other });
         },
       ),
     [cluster, bug],
@@ -169,7 +169,7 @@ function useEventWith(event: EventId | null, bug: string): TraceEvent | null | u
   useEffect(() => {
     if (event !== null && !playing) latest.submit({ key, event });
   }, [latest, key, event, playing]);
-  return told?.key === key ? told.other : undefined;
+  return result?.key === key ? result.other : undefined;
 }
 
 /** Lists the rules of Figure 2, showing which one decided the last event, when each last fired, and how often. */

@@ -18,10 +18,10 @@ import { saveScenario, scenarioFileName, toClipboard } from '../../state/files.t
 import { loadWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
-import { huntStore, showFind, showWithout, useHunt } from './huntStore.ts';
+import { fuzzStore, showCounterexample, showWithPaperRules, useFuzzStore } from './huntStore.ts';
 import styles from './FindParts.module.css';
 
-export const useHuntWords = () => use(loadWords('hunt'));
+export const useFuzzWords = () => use(loadWords('hunt'));
 
 /** The numbered badge of a counterexample's key moment. The rail, the code editor and the timeline all use the same numbers. */
 export function MomentNumber({ number, small = false }: { number: number; small?: boolean }) {
@@ -36,34 +36,36 @@ export function MomentNumber({ number, small = false }: { number: number; small?
  * Returns a function that opens `counterexample` on the stage with its faulty code or bug, unless it is already open that way.
  * The function resolves to whether the counterexample is open.
  */
-export function useShowing(find: FuzzCounterexample): () => Promise<boolean> {
+export function useShowCounterexample(counterexample: FuzzCounterexample): () => Promise<boolean> {
   const page = usePage();
-  const words = useHuntWords();
+  const words = useFuzzWords();
   return async () => {
-    const { staged } = huntStore.getState();
-    if (staged?.find === find && !staged.isWithout) return true;
-    const isShown = await showFind(page, find, words.runTitle(find));
+    const { staged } = fuzzStore.getState();
+    if (staged?.counterexample === counterexample && !staged.usesPaperRules) return true;
+    const isShown = await showCounterexample(page, counterexample, words.runTitle(counterexample));
     if (!isShown) page.notify('bad', words.find.notOpened);
     return isShown;
   };
 }
 
-export function Moments({ find }: { find: FuzzCounterexample }) {
+export function KeyMomentList({ counterexample }: { counterexample: FuzzCounterexample }) {
   const page = usePage();
-  const words = useHuntWords();
-  const show = useShowing(find);
-  const isStaged = useHunt(({ staged }) => staged?.find === find && !staged.isWithout);
-  const at = useClusterState(({ frame }) => (isStaged ? find.moments.find(({ event }) => event.id === frame.eventCount) : undefined));
+  const words = useFuzzWords();
+  const show = useShowCounterexample(counterexample);
+  const isStaged = useFuzzStore(({ staged }) => staged?.counterexample === counterexample && !staged.usesPaperRules);
+  const at = useClusterState(({ frame }) =>
+    isStaged ? counterexample.moments.find(({ event }) => event.id === frame.eventCount) : undefined,
+  );
   const go = async (moment: KeyMoment): Promise<void> => {
     if (!(await show())) return;
     page.pause();
     page.first.seekEvent(moment.event.id);
   };
-  if (find.moments.length === 0) return null;
+  if (counterexample.moments.length === 0) return null;
   return (
     <ol className={styles.moments} aria-label={words.find.moments}>
-      {find.moments.map((moment, i) => {
-        const { title, detail } = words.moment(find, moment);
+      {counterexample.moments.map((moment, i) => {
+        const { title, detail } = words.moment(counterexample, moment);
         return (
           <li key={moment.event.id}>
             <button
@@ -91,29 +93,29 @@ export function Moments({ find }: { find: FuzzCounterexample }) {
 }
 
 /** Shows which real implementations had the same bug, and which random run the counterexample was shrunk from. */
-export function FindNotes({ find }: { find: FuzzCounterexample }) {
-  const words = useHuntWords();
-  const { bugs, nodes } = find.run.cluster;
-  const bug = findBug(find.similarBug ?? bugs[0] ?? '');
+export function CounterexampleNotes({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzWords();
+  const { bugs, nodes } = counterexample.run.cluster;
+  const bug = findBug(counterexample.similarBug ?? bugs[0] ?? '');
   return (
     <div className={styles.notes}>
       {bug !== null && (
         <p>
-          {find.similarBug !== null && words.find.alike(bug.name)} {words.find.seenIn(bug.seenIn)}
+          {counterexample.similarBug !== null && words.find.alike(bug.name)} {words.find.seenIn(bug.seenIn)}
         </p>
       )}
       <p>
-        {words.origin(find)} {nodes.some(({ term }) => term > 0) && words.find.prepared}
+        {words.origin(counterexample)} {nodes.some(({ term }) => term > 0) && words.find.prepared}
       </p>
     </div>
   );
 }
 
-export function PlayFind({ find }: { find: FuzzCounterexample }) {
+export function PlayCounterexampleButton({ counterexample }: { counterexample: FuzzCounterexample }) {
   const page = usePage();
-  const words = useHuntWords().find;
-  const show = useShowing(find);
-  const isStaged = useHunt(({ staged }) => staged?.find === find);
+  const words = useFuzzWords().find;
+  const show = useShowCounterexample(counterexample);
+  const isStaged = useFuzzStore(({ staged }) => staged?.counterexample === counterexample);
   const press = async (): Promise<void> => {
     if (!isStaged && !(await show())) return;
     showTab('phone', 'stage');
@@ -132,42 +134,42 @@ export function PlayFind({ find }: { find: FuzzCounterexample }) {
  * Buttons that replay a counterexample's steps with the paper's rules, either in place of the faulty run or side by side with it.
  * Renders nothing if the counterexample has neither a bug nor user code.
  */
-export function PaperButtons({ find }: { find: FuzzCounterexample }) {
+export function CompareWithPaperButtons({ counterexample }: { counterexample: FuzzCounterexample }) {
   const page = usePage();
-  const words = useHuntWords();
-  const show = useShowing(find);
-  const isWithout = useHunt(({ staged }) => staged?.find === find && staged.isWithout);
+  const words = useFuzzWords();
+  const show = useShowCounterexample(counterexample);
+  const usesPaperRules = useFuzzStore(({ staged }) => staged?.counterexample === counterexample && staged.usesPaperRules);
   const isCompared = usePageState(({ second }) => second !== null);
-  const { bugs, code } = find.run.cluster;
+  const { bugs, code } = counterexample.run.cluster;
   if (bugs.length === 0 && code === undefined) return null;
   const toggle = async (): Promise<void> => {
-    if ((await show()) && !isWithout) await showWithout(page, find, words.find.withoutTitle(find));
+    if ((await show()) && !usesPaperRules) await showWithPaperRules(page, counterexample, words.find.withoutTitle(counterexample));
   };
   const compare = async (): Promise<void> => {
     if (await show()) await page.compare(code === undefined ? { bugs: [] } : { bugs: [], core: true });
   };
   return (
     <>
-      <Button onClick={() => void toggle()}>{isWithout ? words.find.with : words.find.without}</Button>
+      <Button onClick={() => void toggle()}>{usesPaperRules ? words.find.with : words.find.without}</Button>
       {!isCompared && <Button onClick={() => void compare()}>{words.find.sideBySide}</Button>}
     </>
   );
 }
 
-export function KeepMenu({ find, label }: { find: FuzzCounterexample; label: string }) {
+export function ExportCounterexampleMenu({ counterexample, label }: { counterexample: FuzzCounterexample; label: string }) {
   const page = usePage();
-  const words = useHuntWords();
-  const name = words.runTitle(find);
+  const words = useFuzzWords();
+  const name = words.runTitle(counterexample);
   const copy = (text: string): void =>
     void toClipboard(text).then(
       () => page.notify('good', words.find.copied),
       () => page.notify('bad', words.find.notCopied),
     );
-  const scenario = (): string => formatScenario({ ...find.scenario, name, description: plainText(words.harm(find)) });
+  const scenario = (): string => formatScenario({ ...counterexample.scenario, name, description: plainText(words.harm(counterexample)) });
   const entries: MenuAction[] = [
-    { label: words.find.copyLink, run: () => copy(new URL(counterexampleToLink(find, name), location.href).href) },
-    { label: words.find.download, run: () => saveScenario(scenario(), scenarioFileName(name, find.run.seed)) },
-    { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(find, name)) },
+    { label: words.find.copyLink, run: () => copy(new URL(counterexampleToLink(counterexample, name), location.href).href) },
+    { label: words.find.download, run: () => saveScenario(scenario(), scenarioFileName(name, counterexample.run.seed)) },
+    { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(counterexample, name)) },
   ];
   return (
     <Menu

@@ -15,182 +15,203 @@ import { deskStore, type LineMark, markLines, showRail, useDesk } from '../../st
 import { dropTest, isSameTest, keepTest, useKeptTests } from '../../state/editor/keptTests.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { showTab, uiStore } from '../../state/uiStore.ts';
-import { backgroundHunt, backgroundStore, useBackground } from './backgroundHunt.ts';
-import { FindNotes, KeepMenu, MomentNumber, Moments, PaperButtons, PlayFind, useHuntWords } from './FindParts.tsx';
-import { backToOwnRun, huntStore, showFind, useHunt } from './huntStore.ts';
+import { getBackgroundFuzzer, backgroundFuzzStore, useBackgroundFuzz } from './backgroundHunt.ts';
+import {
+  CounterexampleNotes,
+  ExportCounterexampleMenu,
+  MomentNumber,
+  KeyMomentList,
+  CompareWithPaperButtons,
+  PlayCounterexampleButton,
+  useFuzzWords,
+} from './FindParts.tsx';
+import { returnToPreviousRun, fuzzStore, showCounterexample, useFuzzStore } from './huntStore.ts';
 import styles from './FoundRail.module.css';
 
-type HuntWords = WordsOf<'hunt'>;
+type FuzzWords = WordsOf<'hunt'>;
 
 const RAIL = 'found';
 /** The rails in which the user's code isn't meant to be a complete Raft yet, so it isn't fuzzed. */
-const UNFINISHED: readonly (string | null)[] = ['course', 'rule'];
+const INCOMPLETE_CODE_RAILS: readonly (string | null)[] = ['course', 'rule'];
 
 /** The rail that was open before the counterexample rail replaced it. */
-let railBefore: string | null = null;
+let previousRail: string | null = null;
 
-async function openFound(page: Page, words: HuntWords): Promise<void> {
-  const { find } = backgroundStore.getState();
+async function openCounterexampleRail(page: Page, words: FuzzWords): Promise<void> {
+  const { counterexample } = backgroundFuzzStore.getState();
   const { rail } = deskStore.getState();
-  if (rail !== RAIL) railBefore = rail;
-  if (find === null) return;
-  if (!(await showFind(page, find, words.runTitle(find)))) return page.notify('bad', words.find.notOpened);
+  if (rail !== RAIL) previousRail = rail;
+  if (counterexample === null) return;
+  if (!(await showCounterexample(page, counterexample, words.runTitle(counterexample)))) return page.notify('bad', words.find.notOpened);
   showRail(RAIL);
   showTab('right', 'code');
   showTab('phone', 'rail');
 }
 
 /** The status line of the background fuzzer. Also keeps the fuzzer working on the editor's code for as long as it is mounted. */
-export function HuntStatus() {
+export function BackgroundFuzzStatus() {
   const page = usePage();
-  const words = useHuntWords();
+  const words = useFuzzWords();
   const name = useDesk(({ open }) => open?.name ?? null);
-  const text = useDesk(({ whole }) => whole);
-  const isOurs = useDesk(({ open, whole }) => whole === open?.start && open.name !== 'guest');
+  const source = useDesk(({ whole }) => whole);
+  const isUnchanged = useDesk(({ open, whole }) => whole === open?.start && open.name !== 'guest');
   const rail = useDesk((state) => state.rail);
   const rule = useClusterState(({ setup }) => setup.cluster.code?.rule);
-  const isStaged = useHunt(({ staged }) => staged !== null);
+  const isStaged = useFuzzStore(({ staged }) => staged !== null);
   // A counterexample's run has its own nodes. While one is on the stage, keep fuzzing the nodes of the user's previous run.
-  const left = useHunt((state) => state.left?.setup.cluster.code?.nodes?.join());
-  const shown = useClusterState(({ setup }) => setup.cluster.code?.nodes?.join());
-  const nodes = isStaged ? left : shown;
-  const hunts = rule === undefined && !UNFINISHED.includes(rail) && nodes !== '';
-  const { phase, evidence, find, isStale } = useBackground();
+  const previousNodes = useFuzzStore((state) => state.previousRun?.setup.cluster.code?.nodes?.join());
+  const currentNodes = useClusterState(({ setup }) => setup.cluster.code?.nodes?.join());
+  const nodes = isStaged ? previousNodes : currentNodes;
+  const shouldFuzz = rule === undefined && !INCOMPLETE_CODE_RAILS.includes(rail) && nodes !== '';
+  const { phase, runCounts, counterexample, isStale } = useBackgroundFuzz();
   useEffect(() => {
-    const code = hunts && text !== null ? { text, ...(nodes !== undefined && { nodes: nodes.split(',') }) } : null;
-    backgroundHunt().follow(name, code, isOurs);
-  }, [name, text, nodes, hunts, isOurs]);
-  useEffect(() => () => backgroundHunt().follow(null, null, false), []);
+    const code = shouldFuzz && source !== null ? { text: source, ...(nodes !== undefined && { nodes: nodes.split(',') }) } : null;
+    getBackgroundFuzzer().setCode(name, code, isUnchanged);
+  }, [name, source, nodes, shouldFuzz, isUnchanged]);
+  useEffect(() => () => getBackgroundFuzzer().setCode(null, null, false), []);
   useEffect(() => {
-    if (find === null || isStale || !hunts || rail === RAIL) return undefined;
+    if (counterexample === null || isStale || !shouldFuzz || rail === RAIL) return undefined;
     const title = words.background.alarmTitle;
-    uiStore.setState({ alarm: { label: words.label(find), title, open: () => void openFound(page, words) } });
+    uiStore.setState({ alarm: { label: words.label(counterexample), title, open: () => void openCounterexampleRail(page, words) } });
     return () => uiStore.setState({ alarm: null });
-  }, [page, words, find, isStale, hunts, rail]);
-  if (!hunts) return null;
-  const said = words.background;
+  }, [page, words, counterexample, isStale, shouldFuzz, rail]);
+  if (!shouldFuzz) return null;
+  const backgroundWords = words.background;
   const shownPhase = isStale ? 'stale' : phase;
-  const sentences: Record<string, string> = { stale: said.waits, stuck: said.stuck, shrinking: said.shrinks };
-  const sentence = sentences[shownPhase] ?? (evidence.runs === 0 ? said.waits : said.status(evidence));
+  const sentences: Record<string, string> = {
+    stale: backgroundWords.waits,
+    stuck: backgroundWords.stuck,
+    shrinking: backgroundWords.shrinks,
+  };
+  const sentence = sentences[shownPhase] ?? (runCounts.runs === 0 ? backgroundWords.waits : backgroundWords.status(runCounts));
   return (
     <div className={styles.status} data-testid="hunt-status" data-phase={shownPhase}>
-      <Spoken text={find === null ? '' : said.broken(find)} quietMs={3000} />
-      {find === null ? (
+      <Spoken text={counterexample === null ? '' : backgroundWords.broken(counterexample)} quietMs={3000} />
+      {counterexample === null ? (
         <span className="clip">{sentence}</span>
       ) : (
-        <button type="button" className={styles.broken} onClick={() => void openFound(page, words)}>
+        <button type="button" className={styles.broken} onClick={() => void openCounterexampleRail(page, words)}>
           <CircleAlert size={13} aria-hidden />
-          <span className="clip">{isStale ? said.earlier(find) : said.broken(find)}</span>
+          <span className="clip">{isStale ? backgroundWords.earlier(counterexample) : backgroundWords.broken(counterexample)}</span>
         </button>
       )}
-      {find === null && (shownPhase === 'resting' || shownPhase === 'stuck') && (
-        <button type="button" className={styles.more} onClick={() => backgroundHunt().keepLooking()}>
-          {phase === 'stuck' ? said.tryAgain : said.more}
+      {counterexample === null && (shownPhase === 'resting' || shownPhase === 'stuck') && (
+        <button type="button" className={styles.more} onClick={() => getBackgroundFuzzer().keepLooking()}>
+          {phase === 'stuck' ? backgroundWords.tryAgain : backgroundWords.more}
         </button>
       )}
     </div>
   );
 }
 
-export function FoundRail() {
+export function CounterexampleRail() {
   const page = usePage();
-  const words = useHuntWords();
-  const { find: newest, mended, still, isStale } = useBackground();
-  const staged = useHunt((state) => state.staged);
-  const said = words.background;
+  const words = useFuzzWords();
+  const { counterexample: newest, fixed, stillFails, isStale } = useBackgroundFuzz();
+  const staged = useFuzzStore((state) => state.staged);
+  const backgroundWords = words.background;
   // Keep showing the counterexample that the user opened, even if the fuzzer has since found a better one.
-  const isMended = mended !== null && (newest === null || staged?.find.moments.length === 0);
-  const find = isMended ? null : (staged?.find.run.cluster.code && staged.find) || newest;
+  const isFixed = fixed !== null && (newest === null || staged?.counterexample.moments.length === 0);
+  const counterexample = isFixed ? null : (staged?.counterexample.run.cluster.code && staged.counterexample) || newest;
   const leave = async (): Promise<void> => {
-    showRail(railBefore);
-    if (huntStore.getState().staged !== null) await backToOwnRun(page);
+    showRail(previousRail);
+    if (fuzzStore.getState().staged !== null) await returnToPreviousRun(page);
   };
   return (
     <div className={styles.rail} data-testid="found" data-stale={isStale || undefined}>
       <div className={styles.scroll}>
         <header className={styles.head} aria-live="polite">
-          <p className={styles.kicker}>{said.found}</p>
-          <IconButton label={said.close} className={styles.close} onClick={() => void leave()}>
+          <p className={styles.kicker}>{backgroundWords.found}</p>
+          <IconButton label={backgroundWords.close} className={styles.close} onClick={() => void leave()}>
             <X size={15} />
           </IconButton>
-          {isMended && <Mended find={mended} isStale={isStale} />}
-          {find === null && !isMended && <p>{isStale ? said.waits : said.nothing}</p>}
-          {find !== null && (
+          {isFixed && <FixedNotice counterexample={fixed} isStale={isStale} />}
+          {counterexample === null && !isFixed && <p>{isStale ? backgroundWords.waits : backgroundWords.nothing}</p>}
+          {counterexample !== null && (
             <>
-              <h2>{plainText(words.title(find))}</h2>
-              <p>{words.blame(find) ?? <Said text={words.harm(find)} still />}</p>
-              {find.blame !== null && find.moments.every(({ event, divergence }) => event.id !== find.event || divergence !== null) && (
-                <p className={styles.harm}>
-                  <Said text={words.harm(find)} still />
-                </p>
-              )}
-              {(isStale || still) && <p className={styles.still}>{isStale ? said.checking : said.still}</p>}
+              <h2>{plainText(words.title(counterexample))}</h2>
+              <p>{words.blame(counterexample) ?? <Said text={words.harm(counterexample)} still />}</p>
+              {counterexample.blame !== null &&
+                counterexample.moments.every(({ event, divergence }) => event.id !== counterexample.event || divergence !== null) && (
+                  <p className={styles.harm}>
+                    <Said text={words.harm(counterexample)} still />
+                  </p>
+                )}
+              {(isStale || stillFails) && <p className={styles.still}>{isStale ? backgroundWords.checking : backgroundWords.still}</p>}
             </>
           )}
         </header>
-        {find !== null && <Found find={find} />}
-        {newest !== null && newest !== find && (
+        {counterexample !== null && <CounterexampleDetails counterexample={counterexample} />}
+        {newest !== null && newest !== counterexample && (
           <div className={styles.buttons}>
-            <Button onClick={() => void openFound(page, words)}>{isMended ? said.next(newest) : said.better(newest)}</Button>
+            <Button onClick={() => void openCounterexampleRail(page, words)}>
+              {isFixed ? backgroundWords.next(newest) : backgroundWords.better(newest)}
+            </Button>
           </div>
         )}
       </div>
       <footer className={styles.foot}>
         {staged !== null && <Button onClick={() => void leave()}>{words.find.back}</Button>}
-        {find !== null && <PlayFind find={find} />}
+        {counterexample !== null && <PlayCounterexampleButton counterexample={counterexample} />}
       </footer>
     </div>
   );
 }
 
-function Mended({ find, isStale }: { find: FuzzCounterexample; isStale: boolean }) {
-  const words = useHuntWords();
+function FixedNotice({ counterexample, isStale }: { counterexample: FuzzCounterexample; isStale: boolean }) {
+  const words = useFuzzWords();
   return (
     <>
       <h2 className={styles.mended}>
         {!isStale && <Check size={18} aria-hidden />} {isStale ? words.background.changed : words.background.mended}
       </h2>
-      <p>{isStale ? words.background.checking : words.background.isMended(find)}</p>
-      <p className={styles.harm}>{words.background.was(plainText(words.title(find)))}</p>
+      <p>{isStale ? words.background.checking : words.background.isMended(counterexample)}</p>
+      <p className={styles.harm}>{words.background.was(plainText(words.title(counterexample)))}</p>
       <div className={styles.after}>
-        <KeepTest find={find} />
+        <SaveAsTestButton counterexample={counterexample} />
       </div>
     </>
   );
 }
 
-function Found({ find }: { find: FuzzCounterexample }) {
-  const words = useHuntWords();
-  const isWithout = useHunt(({ staged }) => staged?.isWithout === true);
-  const isCurrent = useDesk(({ text }) => text === find.run.cluster.code?.text);
+function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzWords();
+  const usesPaperRules = useFuzzStore(({ staged }) => staged?.usesPaperRules === true);
+  const isCurrent = useDesk(({ text }) => text === counterexample.run.cluster.code?.text);
   useEffect(() => {
     // Mark lines only while the source is unchanged, because any edit may move them.
     if (!isCurrent) return undefined;
-    markLines(RAIL, { lines: lineMarks(find), head: <MarksHead find={find} /> });
+    markLines(RAIL, { lines: lineMarks(counterexample), head: <LineMarksLegend counterexample={counterexample} /> });
     return () => markLines(RAIL, null);
-  }, [find, isCurrent]);
+  }, [counterexample, isCurrent]);
   return (
     <>
-      <Moments find={find} />
+      <KeyMomentList counterexample={counterexample} />
       <div className={styles.buttons}>
-        <PaperButtons find={find} />
-        <KeepTest find={find} />
-        <KeepMenu find={find} label={words.find.share} />
+        <CompareWithPaperButtons counterexample={counterexample} />
+        <SaveAsTestButton counterexample={counterexample} />
+        <ExportCounterexampleMenu counterexample={counterexample} label={words.find.share} />
       </div>
-      {isWithout && <p className={styles.without}>{words.find.isWithout}</p>}
-      <FindNotes find={find} />
+      {usesPaperRules && <p className={styles.without}>{words.find.isWithout}</p>}
+      <CounterexampleNotes counterexample={counterexample} />
     </>
   );
 }
 
-function KeepTest({ find }: { find: FuzzCounterexample }) {
-  const words = useHuntWords();
+function SaveAsTestButton({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzWords();
   const name = useDesk(({ open }) => open?.name ?? '');
-  const isKept = useKeptTests(name).some((test) => isSameTest(test, find.kept));
-  const toggle = (): void => (isKept ? dropTest(name, find.kept) : keepTest(name, { name: words.testName(find), find: find.kept }));
+  const isSaved = useKeptTests(name).some((test) => isSameTest(test, counterexample.kept));
+  const toggle = (): void =>
+    isSaved ? dropTest(name, counterexample.kept) : keepTest(name, { name: words.testName(counterexample), find: counterexample.kept });
   return (
-    <Button aria-pressed={isKept} icon={isKept && <Check size={13} />} title={isKept ? words.find.keptTitle : undefined} onClick={toggle}>
-      {isKept ? words.find.kept : words.find.keepTest}
+    <Button
+      aria-pressed={isSaved}
+      icon={isSaved && <Check size={13} />}
+      title={isSaved ? words.find.keptTitle : undefined}
+      onClick={toggle}
+    >
+      {isSaved ? words.find.kept : words.find.keepTest}
     </Button>
   );
 }
@@ -208,12 +229,12 @@ function lineMarks({ moments, blame }: FuzzCounterexample): LineMark[] {
   });
 }
 
-function MarksHead({ find }: { find: FuzzCounterexample }) {
-  const words = useHuntWords().find;
+function LineMarksLegend({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzWords().find;
   return (
     <span className={styles.marksHead}>
       <strong>{words.ran}</strong>
-      {find.moments.map(({ part, line }, i) =>
+      {counterexample.moments.map(({ part, line }, i) =>
         line === null ? null : (
           <Fragment key={i}>
             <MomentNumber number={i + 1} small />

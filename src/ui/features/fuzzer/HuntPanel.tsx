@@ -20,16 +20,31 @@ import { Segmented } from '../../components/Controls.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
 import { useIsStale } from '../../state/editor/staleness.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { FindNotes, KeepMenu, Moments, PaperButtons, PlayFind, useHuntWords } from './FindParts.tsx';
-import { backToOwnRun, cancelHunt, type HuntChoice, huntStore, type PanelHunt, startHunt, useHunt } from './huntStore.ts';
+import {
+  CounterexampleNotes,
+  ExportCounterexampleMenu,
+  KeyMomentList,
+  CompareWithPaperButtons,
+  PlayCounterexampleButton,
+  useFuzzWords,
+} from './FindParts.tsx';
+import {
+  returnToPreviousRun,
+  cancelFuzzTest,
+  type FuzzFormValues,
+  fuzzStore,
+  type FuzzTestState,
+  startFuzzTest,
+  useFuzzStore,
+} from './huntStore.ts';
 import styles from './HuntPanel.module.css';
 
-const KINDS = ['bug', 'run', 'core'] as const;
+const TARGET_KINDS = ['bug', 'run', 'core'] as const;
 
-export function HuntPanel() {
-  const hunt = useHunt((state) => state.hunt);
+export function FuzzPanel() {
+  const test = useFuzzStore((state) => state.test);
   const root = useRef<HTMLDivElement>(null);
-  const isChoosing = hunt === null;
+  const isChoosing = test === null;
   const wasChoosing = useRef(isChoosing);
   useEffect(() => {
     // The button that had the focus disappeared with the previous view, so move the focus to the new one.
@@ -38,23 +53,23 @@ export function HuntPanel() {
   }, [isChoosing]);
   return (
     <div ref={root} className={styles.panel} data-testid="hunt">
-      {hunt === null ? <Choosing /> : <Hunting hunt={hunt} />}
+      {test === null ? <FuzzTestForm /> : <FuzzTestView test={test} />}
     </div>
   );
 }
 
-function Choosing() {
-  const words = useHuntWords().panel;
+function FuzzTestForm() {
+  const words = useFuzzWords().panel;
   const setup = useClusterState((state) => state.setup);
-  const chosen = useHunt((state) => state.choice);
+  const chosen = useFuzzStore((state) => state.choice);
   const { bugs, code, nodes } = setup.cluster;
-  const bugOnShow = findBug(bugs[0] ?? '')?.name;
-  const choice = chosen ?? { kind: code === undefined ? 'bug' : 'run', bug: bugOnShow ?? 'clears-its-vote', faults: FAULT_CATEGORIES };
-  const change = (part: Partial<HuntChoice>): void => huntStore.setState({ choice: { ...choice, ...part } });
+  const currentBug = findBug(bugs[0] ?? '')?.name;
+  const choice = chosen ?? { kind: code === undefined ? 'bug' : 'run', bug: currentBug ?? 'clears-its-vote', faults: FAULT_CATEGORIES };
+  const change = (part: Partial<FuzzFormValues>): void => fuzzStore.setState({ choice: { ...choice, ...part } });
   useEffect(() => {
     // Preselect the known bug of the current run, since that is most likely the one that the user wants to fuzz.
-    if (bugOnShow !== undefined) huntStore.setState((state) => ({ choice: state.choice && { ...state.choice, bug: bugOnShow } }));
-  }, [bugOnShow]);
+    if (currentBug !== undefined) fuzzStore.setState((state) => ({ choice: state.choice && { ...state.choice, bug: currentBug } }));
+  }, [currentBug]);
   return (
     <div className={styles.form}>
       <header>
@@ -65,7 +80,7 @@ function Choosing() {
         <Segmented
           label={words.what}
           value={choice.kind}
-          options={KINDS.map((value) => ({ value, label: words.kinds[value] }))}
+          options={TARGET_KINDS.map((value) => ({ value, label: words.kinds[value] }))}
           onChange={(kind) => change({ kind })}
         />
         {choice.kind === 'bug' && (
@@ -97,7 +112,7 @@ function Choosing() {
         })}
       </fieldset>
       <div>
-        <Button look="strong" onClick={() => void startHunt(choice, setup)}>
+        <Button look="strong" onClick={() => void startFuzzTest(choice, setup)}>
           {words.start}
         </Button>
       </div>
@@ -105,27 +120,27 @@ function Choosing() {
   );
 }
 
-function Hunting({ hunt }: { hunt: PanelHunt }) {
-  const all = useHuntWords();
+function FuzzTestView({ test }: { test: FuzzTestState }) {
+  const all = useFuzzWords();
   const words = all.panel;
-  const { choice, progress, end, seed } = hunt;
+  const { choice, progress, end, seed } = test;
   const page = usePage();
-  const find = progress?.counterexample ?? null;
-  const evidence = progress ?? ZERO_RUN_COUNTS;
+  const counterexample = progress?.counterexample ?? null;
+  const runCounts = progress ?? ZERO_RUN_COUNTS;
   const ended = end && {
-    done: all.noFind(evidence),
-    cancelled: words.cancelled(evidence, progress?.phase === 'shrinking'),
+    done: all.noFind(runCounts),
+    cancelled: words.cancelled(runCounts, progress?.phase === 'shrinking'),
     stuck: words.stuck,
     failed: words.failed(end.is === 'failed' ? end.error : ''),
   };
   const share = Math.min(99, Math.floor((100 * (progress?.events ?? 0)) / DEFAULT_FUZZ_EVENT_BUDGET));
-  const going = progress?.phase === 'shrinking' ? words.phases.shrinking : words.share(share);
-  const sentence = find === null ? (ended?.[end?.is ?? 'done'] ?? going) : plainText(all.title(find));
-  const isStale = useIsStale(hunt);
-  const isClean = find === null && end?.is === 'done' && isConclusive(evidence) && !isStale;
-  const again = (): void => {
-    const { staged, left } = huntStore.getState();
-    void startHunt(choice, (staged && left?.setup) ?? page.first.store.getState().setup);
+  const progressText = progress?.phase === 'shrinking' ? words.phases.shrinking : words.share(share);
+  const sentence = counterexample === null ? (ended?.[end?.is ?? 'done'] ?? progressText) : plainText(all.title(counterexample));
+  const isStale = useIsStale(test);
+  const isClean = counterexample === null && end?.is === 'done' && isConclusive(runCounts) && !isStale;
+  const restart = (): void => {
+    const { staged, previousRun } = fuzzStore.getState();
+    void startFuzzTest(choice, (staged && previousRun?.setup) ?? page.first.store.getState().setup);
   };
   return (
     <>
@@ -134,28 +149,30 @@ function Hunting({ hunt }: { hunt: PanelHunt }) {
           <p className={styles.kicker}>
             {choice.kind === 'bug' ? words.bugDoes(findBug(choice.bug)?.does ?? '') : words.kinds[choice.kind]}
           </p>
-          <h2 data-tone={isStale ? 'stale' : find === null ? isClean && 'good' : 'bad'}>
+          <h2 data-tone={isStale ? 'stale' : counterexample === null ? isClean && 'good' : 'bad'}>
             {isClean && <Check size={18} aria-hidden />}
             {sentence}
           </h2>
           <Spoken text={end === null ? '' : sentence} quietMs={0} />
         </div>
         <div className={styles.buttons}>
-          <Button onClick={end === null ? cancelHunt : again}>{end === null ? words.cancel : words.again}</Button>
-          {end !== null && <Button onClick={() => huntStore.setState({ hunt: null })}>{words.change}</Button>}
+          <Button onClick={end === null ? cancelFuzzTest : restart}>{end === null ? words.cancel : words.again}</Button>
+          {end !== null && <Button onClick={() => fuzzStore.setState({ test: null })}>{words.change}</Button>}
         </div>
       </header>
       {isStale && <p className={styles.text}>{words.earlier}</p>}
       {isClean && <p className={styles.text}>{words.noProof}</p>}
-      {find !== null && <Found find={find} note={end === null ? words.phases.polishing : null} />}
-      {find === null && <Figures hunt={hunt} />}
-      <details className={styles.tried} open={find === null}>
+      {counterexample !== null && (
+        <CounterexampleDetails counterexample={counterexample} note={end === null ? words.phases.polishing : null} />
+      )}
+      {counterexample === null && <FuzzStatistics test={test} />}
+      <details className={styles.tried} open={counterexample === null}>
         <summary>{words.tried}</summary>
-        {find !== null && <Figures hunt={hunt} />}
-        {progress !== null && <Arms progress={progress} />}
+        {counterexample !== null && <FuzzStatistics test={test} />}
+        {progress !== null && <ArmTable progress={progress} />}
         {choice.kind !== 'run' && (
           <p className={styles.command}>
-            {words.command} <code>{commandOf(choice, seed)}</code>
+            {words.command} <code>{commandLineFor(choice, seed)}</code>
           </p>
         )}
       </details>
@@ -163,41 +180,41 @@ function Hunting({ hunt }: { hunt: PanelHunt }) {
   );
 }
 
-function commandOf({ kind, bug, faults }: HuntChoice, seed: number): string {
-  const trouble = faults.length < FAULT_CATEGORIES.length ? ` --faults ${faults.join() || 'none'}` : '';
-  return `npx raft-playground hunt ${kind === 'bug' ? bug : '--core'}${trouble} --seed ${seed}`;
+function commandLineFor({ kind, bug, faults }: FuzzFormValues, seed: number): string {
+  const faultsOption = faults.length < FAULT_CATEGORIES.length ? ` --faults ${faults.join() || 'none'}` : '';
+  return `npx raft-playground hunt ${kind === 'bug' ? bug : '--core'}${faultsOption} --seed ${seed}`;
 }
 
-function Found({ find, note }: { find: FuzzCounterexample; note: string | null }) {
+function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzCounterexample; note: string | null }) {
   const page = usePage();
-  const words = useHuntWords();
-  const staged = useHunt((state) => state.staged);
-  const blame = words.blame(find);
+  const words = useFuzzWords();
+  const staged = useFuzzStore((state) => state.staged);
+  const blame = words.blame(counterexample);
   return (
     <>
       <p className={styles.text}>
-        <strong>{words.label(find)}.</strong> <Said text={words.harm(find)} still /> {blame}
+        <strong>{words.label(counterexample)}.</strong> <Said text={words.harm(counterexample)} still /> {blame}
       </p>
       <div className={styles.acts}>
-        <PlayFind find={find} />
-        <PaperButtons find={find} />
-        <KeepMenu find={find} label={words.find.keep} />
+        <PlayCounterexampleButton counterexample={counterexample} />
+        <CompareWithPaperButtons counterexample={counterexample} />
+        <ExportCounterexampleMenu counterexample={counterexample} label={words.find.keep} />
         {staged !== null && (
-          <Button look="quiet" onClick={() => void backToOwnRun(page)}>
+          <Button look="quiet" onClick={() => void returnToPreviousRun(page)}>
             {words.find.back}
           </Button>
         )}
       </div>
-      {staged?.isWithout === true && <p className={styles.text}>{words.find.isWithout}</p>}
-      <Moments find={find} />
-      <FindNotes find={find} />
+      {staged?.usesPaperRules === true && <p className={styles.text}>{words.find.isWithout}</p>}
+      <KeyMomentList counterexample={counterexample} />
+      <CounterexampleNotes counterexample={counterexample} />
       {note !== null && <p className={styles.text}>{note}</p>}
     </>
   );
 }
 
-function Figures({ hunt: { progress, seconds } }: { hunt: PanelHunt }) {
-  const words = useHuntWords().panel.figures;
+function FuzzStatistics({ test: { progress, seconds } }: { test: FuzzTestState }) {
+  const words = useFuzzWords().panel.figures;
   const { runs = 0, events = 0 } = progress ?? {};
   const figures = [
     [words.seconds, seconds.toFixed(1)],
@@ -217,10 +234,10 @@ function Figures({ hunt: { progress, seconds } }: { hunt: PanelHunt }) {
   );
 }
 
-function Arms({ progress: { arms } }: { progress: FuzzProgress }) {
-  const words = useHuntWords().panel;
+function ArmTable({ progress: { arms } }: { progress: FuzzProgress }) {
+  const words = useFuzzWords().panel;
   const all = arms.reduce((sum, { events }) => sum + events, 0) || 1;
-  const departs = arms.some(({ departed }) => departed > 0);
+  const hasDivergences = arms.some(({ departed }) => departed > 0);
   return (
     <table className={styles.arms}>
       <thead>
@@ -228,7 +245,7 @@ function Arms({ progress: { arms } }: { progress: FuzzProgress }) {
           <th scope="col">{words.columns.arm}</th>
           <th scope="col">{words.columns.share}</th>
           <th scope="col">{words.columns.runs}</th>
-          {departs && (
+          {hasDivergences && (
             <th scope="col" title={words.departedTitle}>
               {words.columns.departed}
             </th>
@@ -251,7 +268,7 @@ function Arms({ progress: { arms } }: { progress: FuzzProgress }) {
                 <span className={styles.share}>{share} %</span>
               </td>
               <td>{formatWithCommas(runs)}</td>
-              {departs && <td>{formatWithCommas(departed)}</td>}
+              {hasDivergences && <td>{formatWithCommas(departed)}</td>}
             </tr>
           );
         })}

@@ -10,55 +10,62 @@ import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
 import { type AboutText, useIsStale } from '../../state/editor/staleness.ts';
-import { restage, sameFind } from './huntStore.ts';
+import { updateStagedCounterexample, reuseIfSameCounterexample } from './huntStore.ts';
 
 /** The fuzzer works in rounds of a few seconds, each with its own seed, so that little work is lost when it is interrupted. */
 const ROUND_EVENTS = 300_000;
 const ROUNDS = 8;
 /** The delay after a code change, which lets the visible run and the tests go first. */
-const QUIET_MS = 700;
+const START_DELAY_MS = 700;
 /** The fuzzer gives up after this many stuck rounds. One isn't enough, because on a busy machine a healthy round may be taken for stuck. */
-const MOST_STUCK = 2;
+const MAX_STUCK_ROUNDS = 2;
 
 /** The background fuzzer's results, together with the source code that they apply to. */
-interface BackgroundState extends AboutText {
+interface BackgroundFuzzState extends AboutText {
   /**
    * `checking`: the current or last fixed counterexample is being replayed with changed code. `resting`: the budget is spent, or
    * a counterexample was found.
    */
   readonly phase: 'waiting' | 'checking' | 'searching' | 'shrinking' | 'resting' | 'stuck';
-  readonly evidence: FuzzRunCounts;
-  readonly find: FuzzCounterexample | null;
+  readonly runCounts: FuzzRunCounts;
+  readonly counterexample: FuzzCounterexample | null;
   /** True if the counterexample was found before the last change to the code, and still fails. */
-  readonly still: boolean;
+  readonly stillFails: boolean;
   /** The previous counterexample, if a change to the code has fixed it. */
-  readonly mended: FuzzCounterexample | null;
+  readonly fixed: FuzzCounterexample | null;
 }
 
-const fresh: BackgroundState = { text: null, phase: 'waiting', evidence: ZERO_RUN_COUNTS, find: null, still: false, mended: null };
-export const backgroundStore = createStore<BackgroundState>(() => fresh);
+const initialState: BackgroundFuzzState = {
+  text: null,
+  phase: 'waiting',
+  runCounts: ZERO_RUN_COUNTS,
+  counterexample: null,
+  stillFails: false,
+  fixed: null,
+};
+export const backgroundFuzzStore = createStore<BackgroundFuzzState>(() => initialState);
 
 /** Returns the background fuzzer's state. `isStale` is true if the editor's code has changed since these results. */
-export function useBackground(): BackgroundState & { readonly isStale: boolean } {
-  const state = useStore(backgroundStore);
+export function useBackgroundFuzz(): BackgroundFuzzState & { readonly isStale: boolean } {
+  const state = useStore(backgroundFuzzStore);
   return { ...state, isStale: useIsStale(state) };
 }
 
-class BackgroundHunt {
+class BackgroundFuzzer {
   #name: string | null = null;
   #code: ClusterCode | null = null;
   /** The last source for which a whole round found no failure. Lines that differ from it are the first suspects for blame. */
-  #clean: string | null = null;
+  #lastPassingSource: string | null = null;
   #round = 0;
   #rounds = 0;
   /** The totals of the rounds that have finished. */
-  #evidence = ZERO_RUN_COUNTS;
-  #work = new AbortController();
+  #runCounts = ZERO_RUN_COUNTS;
+  #controller = new AbortController();
 
   constructor() {
     document.addEventListener('visibilitychange', () => {
-      if (document.hidden) this.#work.abort();
-      else this.#begin(0);
+      if (document.hidden) this.#controller.abort();
+      else this.#restart(0);
     });
   }
 
@@ -66,43 +73,48 @@ class BackgroundHunt {
    * Sets the code to fuzz and restarts the fuzzer, or stops it if `code` is null. `name` identifies the saved source; a new name
    * clears the results. If `isUnchanged` is true, the code is still as the page provided it, so one round is enough.
    */
-  follow(name: string | null, code: ClusterCode | null, isOurs: boolean): void {
+  setCode(name: string | null, code: ClusterCode | null, isUnchanged: boolean): void {
     if (name === this.#name && JSON.stringify(code) === JSON.stringify(this.#code)) return;
     if (name !== null && name !== this.#name) {
       this.#name = name;
-      this.#clean = null;
-      backgroundStore.setState(fresh);
+      this.#lastPassingSource = null;
+      backgroundFuzzStore.setState(initialState);
     }
     this.#code = code;
-    [this.#round, this.#rounds, this.#evidence] = [0, isOurs ? 1 : ROUNDS, ZERO_RUN_COUNTS];
-    backgroundStore.setState(({ text, find, mended }) => {
-      if (code === null || code.text === text) return { phase: 'waiting', evidence: ZERO_RUN_COUNTS };
-      return (find ?? mended) === null
-        ? { text: code.text, phase: 'waiting', evidence: ZERO_RUN_COUNTS }
-        : { phase: 'checking', evidence: ZERO_RUN_COUNTS };
+    [this.#round, this.#rounds, this.#runCounts] = [0, isUnchanged ? 1 : ROUNDS, ZERO_RUN_COUNTS];
+    backgroundFuzzStore.setState(({ text, counterexample, fixed }) => {
+      if (code === null || code.text === text) return { phase: 'waiting', runCounts: ZERO_RUN_COUNTS };
+      return (counterexample ?? fixed) === null
+        ? { text: code.text, phase: 'waiting', runCounts: ZERO_RUN_COUNTS }
+        : { phase: 'checking', runCounts: ZERO_RUN_COUNTS };
     });
-    this.#begin(QUIET_MS);
+    this.#restart(START_DELAY_MS);
   }
 
   keepLooking(): void {
     this.#rounds = this.#round + ROUNDS;
-    this.#begin(0);
+    this.#restart(0);
   }
 
-  #begin(afterMs: number): void {
-    this.#work.abort();
-    this.#work = new AbortController();
+  #restart(afterMs: number): void {
+    this.#controller.abort();
+    this.#controller = new AbortController();
     const code = this.#code;
-    if (code !== null && !document.hidden && isCodeTrusted(code.text)) void this.#hunt(code, afterMs, this.#work.signal);
+    if (code !== null && !document.hidden && isCodeTrusted(code.text)) void this.#fuzz(code, afterMs, this.#controller.signal);
   }
 
-  async #hunt(code: ClusterCode, afterMs: number, signal: AbortSignal): Promise<void> {
-    if (backgroundStore.getState().phase === 'checking') await this.#check(code, signal);
+  async #fuzz(code: ClusterCode, afterMs: number, signal: AbortSignal): Promise<void> {
+    if (backgroundFuzzStore.getState().phase === 'checking') await this.#recheck(code, signal);
     await new Promise((resolve) => setTimeout(resolve, afterMs));
     let stuck = 0;
-    while (!signal.aborted && backgroundStore.getState().find === null && this.#round < this.#rounds && stuck < MOST_STUCK) {
-      const onProgress = (progress: FuzzProgress): void => this.#tell(progress);
-      const order = { target: { code }, seed: this.#round + 1, budget: { events: ROUND_EVENTS }, clean: this.#clean };
+    while (
+      !signal.aborted &&
+      backgroundFuzzStore.getState().counterexample === null &&
+      this.#round < this.#rounds &&
+      stuck < MAX_STUCK_ROUNDS
+    ) {
+      const onProgress = (progress: FuzzProgress): void => this.#publishProgress(progress);
+      const order = { target: { code }, seed: this.#round + 1, budget: { events: ROUND_EVENTS }, clean: this.#lastPassingSource };
       const end = await startJob('hunt', order, { signal, onProgress, queue: LANE });
       if (signal.aborted) return;
       this.#round += 1;
@@ -110,49 +122,53 @@ class BackgroundHunt {
         stuck += 1;
         continue;
       }
-      this.#tell(end.result);
-      this.#evidence = addRunCounts(this.#evidence, end.result);
-      if (end.result.counterexample === null) this.#clean = code.text;
+      this.#publishProgress(end.result);
+      this.#runCounts = addRunCounts(this.#runCounts, end.result);
+      if (end.result.counterexample === null) this.#lastPassingSource = code.text;
     }
-    if (!signal.aborted) backgroundStore.setState({ phase: stuck < MOST_STUCK ? 'resting' : 'stuck' });
+    if (!signal.aborted) backgroundFuzzStore.setState({ phase: stuck < MAX_STUCK_ROUNDS ? 'resting' : 'stuck' });
   }
 
-  #tell(progress: FuzzProgress): void {
+  #publishProgress(progress: FuzzProgress): void {
     const { phase, counterexample } = progress;
-    backgroundStore.setState((state) => ({
+    backgroundFuzzStore.setState((state) => ({
       phase: phase === 'searching' || counterexample !== null ? 'searching' : phase === 'shrinking' ? 'shrinking' : state.phase,
-      evidence: addRunCounts(this.#evidence, progress),
-      find: sameFind(state.find, counterexample),
-      still: false,
+      runCounts: addRunCounts(this.#runCounts, progress),
+      counterexample: reuseIfSameCounterexample(state.counterexample, counterexample),
+      stillFails: false,
     }));
   }
 
-  async #check(code: ClusterCode, signal: AbortSignal): Promise<void> {
-    const known = backgroundStore.getState();
+  async #recheck(code: ClusterCode, signal: AbortSignal): Promise<void> {
+    const known = backgroundFuzzStore.getState();
     // Also replay a fixed counterexample, because a later change can break it again.
-    const find = known.find ?? known.mended;
-    if (find === null) return;
-    const end = await startJob('findAgain', { kept: find.kept, origin: find.origin, code, clean: this.#clean }, { signal, queue: LANE });
+    const counterexample = known.counterexample ?? known.fixed;
+    if (counterexample === null) return;
+    const end = await startJob(
+      'findAgain',
+      { kept: counterexample.kept, origin: counterexample.origin, code, clean: this.#lastPassingSource },
+      { signal, queue: LANE },
+    );
     if (signal.aborted) return;
     const result = end.is === 'done' ? end.result : 'unknown';
-    const again = result === 'unknown' ? null : result;
+    const rechecked = result === 'unknown' ? null : result;
     // Steps that couldn't be checked to their end don't count as fixed. The search that follows will show what is wrong with the code.
-    backgroundStore.setState({
+    backgroundFuzzStore.setState({
       text: code.text,
       phase: 'waiting',
-      find: again,
-      still: again !== null && known.find !== null,
-      mended: result === null ? find : null,
+      counterexample: rechecked,
+      stillFails: rechecked !== null && known.counterexample !== null,
+      fixed: result === null ? counterexample : null,
     });
-    restage(again);
+    updateStagedCounterexample(rechecked);
   }
 }
 
 /** A job lane of its own, so that a fuzz test started in the panel doesn't have to wait for the background fuzzer. */
 const LANE = 'background hunt';
 
-let one: BackgroundHunt | null = null;
+let instance: BackgroundFuzzer | null = null;
 
-export function backgroundHunt(): BackgroundHunt {
-  return (one ??= new BackgroundHunt());
+export function getBackgroundFuzzer(): BackgroundFuzzer {
+  return (instance ??= new BackgroundFuzzer());
 }

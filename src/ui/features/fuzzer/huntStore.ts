@@ -20,15 +20,15 @@ import type { RunSetup } from '../../../trace/run.ts';
 import type { AboutText } from '../../state/editor/staleness.ts';
 import { timelineStore } from '../../state/timelineStore.ts';
 
-export interface HuntChoice {
+export interface FuzzFormValues {
   readonly kind: 'bug' | 'run' | 'core';
   readonly bug: string;
   readonly faults: readonly FaultCategory[];
 }
 
 /** A running or finished fuzz test that was started from the panel. */
-export interface PanelHunt extends AboutText {
-  readonly choice: HuntChoice;
+export interface FuzzTestState extends AboutText {
+  readonly choice: FuzzFormValues;
   readonly seed: number;
   /** The latest progress report. Null until the first one arrives. */
   readonly progress: FuzzProgress | null;
@@ -37,94 +37,101 @@ export interface PanelHunt extends AboutText {
   readonly end: JobOutcome<FuzzProgress> | null;
 }
 
-interface HuntState {
+interface FuzzStoreState {
   /** The values in the panel's form. Null to derive them from the current run. */
-  readonly choice: HuntChoice | null;
+  readonly choice: FuzzFormValues | null;
   /** The fuzz test that the panel shows. Null while the panel shows its form. */
-  readonly hunt: PanelHunt | null;
+  readonly test: FuzzTestState | null;
   /** The counterexample that is open on the stage, and whether its steps are shown with the paper's rules instead of the faulty ones. */
-  readonly staged: { readonly find: FuzzCounterexample; readonly isWithout: boolean } | null;
+  readonly staged: { readonly counterexample: FuzzCounterexample; readonly usesPaperRules: boolean } | null;
   /** The run that was open before the first counterexample, for the user to return to. */
-  readonly left: SavedRun | null;
+  readonly previousRun: SavedRun | null;
 }
 
-export const huntStore = createStore<HuntState>(() => ({ choice: null, hunt: null, staged: null, left: null }));
+export const fuzzStore = createStore<FuzzStoreState>(() => ({ choice: null, test: null, staged: null, previousRun: null }));
 
-export function useHunt<T>(selector: (state: HuntState) => T): T {
-  return useStore(huntStore, selector);
+export function useFuzzStore<T>(selector: (state: FuzzStoreState) => T): T {
+  return useStore(fuzzStore, selector);
 }
 
-let calledOff = new AbortController();
+let controller = new AbortController();
 /**
  * The last seed used for each target. The first test uses seed 1, like the command line, and each repetition takes the next seed
  * to try other runs.
  */
-const seeds = new Map<string, number>();
+const lastSeeds = new Map<string, number>();
 
-function targetOf({ kind, bug, faults }: HuntChoice, { seed: _seed, ...setup }: RunSetup): FuzzTargetSpec {
-  const trouble = faults.length < FAULT_CATEGORIES.length ? { faults } : {};
-  if (kind === 'run') return { setup, ...trouble };
-  return kind === 'bug' ? { bugs: [bug], ...trouble } : trouble;
+function targetSpecOf({ kind, bug, faults }: FuzzFormValues, { seed: _seed, ...setup }: RunSetup): FuzzTargetSpec {
+  const faultOption = faults.length < FAULT_CATEGORIES.length ? { faults } : {};
+  if (kind === 'run') return { setup, ...faultOption };
+  return kind === 'bug' ? { bugs: [bug], ...faultOption } : faultOption;
 }
 
 /**
  * Cancels the panel's current fuzz test and runs a new one, publishing its progress in `fuzzStore`. `setup` is that of the
  * current run; its code is already running, so it is trusted.
  */
-export async function startHunt(choice: HuntChoice, setup: RunSetup): Promise<void> {
-  calledOff.abort();
-  calledOff = new AbortController();
-  const { signal } = calledOff;
-  const target = targetOf(choice, setup);
-  const seed = (seeds.get(JSON.stringify(target)) ?? 0) + 1;
-  seeds.set(JSON.stringify(target), seed);
+export async function startFuzzTest(choice: FuzzFormValues, setup: RunSetup): Promise<void> {
+  controller.abort();
+  controller = new AbortController();
+  const { signal } = controller;
+  const target = targetSpecOf(choice, setup);
+  const seed = (lastSeeds.get(JSON.stringify(target)) ?? 0) + 1;
+  lastSeeds.set(JSON.stringify(target), seed);
   const began = performance.now();
   const text = target.setup?.cluster.code?.text ?? null;
-  let hunt: PanelHunt = { text, choice, seed, progress: null, seconds: 0, end: null };
-  const tell = (news: Partial<PanelHunt>): void => {
-    hunt = { ...hunt, ...news, seconds: (performance.now() - began) / 1000 };
-    if (signal === calledOff.signal) huntStore.setState({ choice, hunt });
+  let test: FuzzTestState = { text, choice, seed, progress: null, seconds: 0, end: null };
+  const update = (change: Partial<FuzzTestState>): void => {
+    test = { ...test, ...change, seconds: (performance.now() - began) / 1000 };
+    if (signal === controller.signal) fuzzStore.setState({ choice, test });
   };
-  const withFind = (progress: FuzzProgress): FuzzProgress => ({
+  const withStableCounterexample = (progress: FuzzProgress): FuzzProgress => ({
     ...progress,
-    counterexample: sameFind(hunt.progress?.counterexample ?? null, progress.counterexample),
+    counterexample: reuseIfSameCounterexample(test.progress?.counterexample ?? null, progress.counterexample),
   });
-  tell({});
-  const end = await startJob('hunt', { target, seed, budget: {} }, { signal, onProgress: (now) => tell({ progress: withFind(now) }) });
-  tell({ end, ...(end.is === 'done' && { progress: withFind(end.result) }) });
+  update({});
+  const end = await startJob(
+    'hunt',
+    { target, seed, budget: {} },
+    { signal, onProgress: (now) => update({ progress: withStableCounterexample(now) }) },
+  );
+  update({ end, ...(end.is === 'done' && { progress: withStableCounterexample(end.result) }) });
 }
 
 /**
  * Returns `known` if `reported` is the same counterexample, otherwise `reported`. Every progress report carries a new copy, and
  * this keeps the object's identity stable.
  */
-export function sameFind(known: FuzzCounterexample | null, told: FuzzCounterexample | null): FuzzCounterexample | null {
-  return known !== null && known.origin.run === told?.origin.run ? known : told;
+export function reuseIfSameCounterexample(
+  known: FuzzCounterexample | null,
+  reported: FuzzCounterexample | null,
+): FuzzCounterexample | null {
+  return known !== null && known.origin.run === reported?.origin.run ? known : reported;
 }
 
-export function cancelHunt(): void {
-  calledOff.abort();
+export function cancelFuzzTest(): void {
+  controller.abort();
 }
 
 // Showing a counterexample on the stage.
 
-const watched = new WeakSet<Page>();
+const watchedPages = new WeakSet<Page>();
 /** True while this module opens a run itself. Opening any other run clears the staged counterexample. */
-let opening = false;
+let isOpeningOwnRun = false;
 
-function stage(staged: HuntState['staged']): void {
-  huntStore.setState({ staged });
-  timelineStore.setState({ numbered: staged?.isWithout === false ? staged.find.moments.map(({ event }) => event) : [] });
+function setStaged(staged: FuzzStoreState['staged']): void {
+  fuzzStore.setState({ staged });
+  timelineStore.setState({ numbered: staged?.usesPaperRules === false ? staged.counterexample.moments.map(({ event }) => event) : [] });
 }
 
-async function opened(page: Page, open: () => Promise<boolean>): Promise<boolean> {
-  if (!watched.has(page)) page.watchRuns({ beforeSwitch: () => opening || stage(null) });
-  watched.add(page);
-  opening = true;
+async function openKeepingStaged(page: Page, open: () => Promise<boolean>): Promise<boolean> {
+  if (!watchedPages.has(page)) page.watchRuns({ beforeSwitch: () => isOpeningOwnRun || setStaged(null) });
+  watchedPages.add(page);
+  isOpeningOwnRun = true;
   try {
     return await open();
   } finally {
-    opening = false;
+    isOpeningOwnRun = false;
   }
 }
 
@@ -132,22 +139,23 @@ async function opened(page: Page, open: () => Promise<boolean>): Promise<boolean
  * Opens a counterexample's run on the stage, paused at the failure, and remembers the user's previous run. Resolves to whether it
  * was opened.
  */
-export async function showFind(page: Page, find: FuzzCounterexample, title: string): Promise<boolean> {
-  const before = huntStore.getState().staged === null ? page.toSavedRun() : huntStore.getState().left;
-  const { code } = find.run.cluster;
+export async function showCounterexample(page: Page, counterexample: FuzzCounterexample, title: string): Promise<boolean> {
+  const before = fuzzStore.getState().staged === null ? page.toSavedRun() : fuzzStore.getState().previousRun;
+  const { code } = counterexample.run.cluster;
   if (code !== undefined) trustCode(code.text);
   page.endComparison();
-  if (!(await opened(page, async () => (await page.openSavedRun(counterexampleToSavedRun(find, title))) === null))) return false;
-  huntStore.setState({ left: before });
-  stage({ find, isWithout: false });
+  if (!(await openKeepingStaged(page, async () => (await page.openSavedRun(counterexampleToSavedRun(counterexample, title))) === null)))
+    return false;
+  fuzzStore.setState({ previousRun: before });
+  setStaged({ counterexample, usesPaperRules: false });
   return true;
 }
 
 /** Replays the steps of the counterexample on the stage with the paper's rules, in place of the bug or the user's code. */
-export async function showWithout(page: Page, find: FuzzCounterexample, title: string): Promise<void> {
+export async function showWithPaperRules(page: Page, counterexample: FuzzCounterexample, title: string): Promise<void> {
   page.endComparison();
-  if (!(await opened(page, () => page.rerun({ bugs: [], core: true }, title)))) return;
-  stage({ find, isWithout: true });
+  if (!(await openKeepingStaged(page, () => page.rerun({ bugs: [], core: true }, title)))) return;
+  setStaged({ counterexample, usesPaperRules: true });
   page.seekEnd();
 }
 
@@ -155,17 +163,20 @@ export async function showWithout(page: Page, find: FuzzCounterexample, title: s
  * Updates the counterexample on the stage after the editor has rerun it with changed code. Null means that its steps no longer
  * fail, which removes its key moments.
  */
-export function restage(find: FuzzCounterexample | null): void {
-  const { staged } = huntStore.getState();
-  if (staged !== null) stage(find === null ? { ...staged, find: { ...staged.find, moments: [] } } : { ...staged, find });
+export function updateStagedCounterexample(counterexample: FuzzCounterexample | null): void {
+  const { staged } = fuzzStore.getState();
+  if (staged !== null)
+    setStaged(
+      counterexample === null ? { ...staged, counterexample: { ...staged.counterexample, moments: [] } } : { ...staged, counterexample },
+    );
 }
 
 /** Reopens the run that the user had before a counterexample was put on the stage. */
-export async function backToOwnRun(page: Page): Promise<void> {
-  const { left } = huntStore.getState();
-  if (left === null) return;
+export async function returnToPreviousRun(page: Page): Promise<void> {
+  const { previousRun } = fuzzStore.getState();
+  if (previousRun === null) return;
   page.endComparison();
-  if ((await page.openSavedRun(left)) !== null || left.setup.cluster.code === undefined) return;
+  if ((await page.openSavedRun(previousRun)) !== null || previousRun.setup.cluster.code === undefined) return;
   // The user may have edited the code in the meantime, so rerun with the editor's current source.
   (await import('../../state/editor/writing.ts')).writingOf(page).runText();
 }

@@ -17,20 +17,20 @@ import styles from './Handout.module.css';
  */
 export function Handout() {
   const printing = useMediaQuery('print');
-  return printing ? createPortal(<Sheet />, document.body) : null;
+  return printing ? createPortal(<HandoutSheet />, document.body) : null;
 }
 
-function Sheet() {
+function HandoutSheet() {
   const { store } = useCluster();
   const { handout: words, story: storyWords } = useAllWords();
-  usePaperColours();
+  useLightTheme();
   const state = store.getState();
   const { story, frame, title } = state;
-  const told = story !== null && isOnStoryBranch(story, frame) && story.chapters.length > 0 ? story : null;
+  const printedStory = story !== null && isOnStoryBranch(story, frame) && story.chapters.length > 0 ? story : null;
   const pictures: readonly { event: EventId; letter: string | null; name: string; text: readonly string[] }[] =
-    told === null
+    printedStory === null
       ? [{ event: frame.eventCount, letter: null, name: words.now(frame.time, frame.eventCount), text: [] }]
-      : told.chapters.map(({ until, name, text }, i) => ({
+      : printedStory.chapters.map(({ until, name, text }, i) => ({
           event: until.event,
           letter: storyWords.letter(String.fromCharCode(97 + i)),
           name,
@@ -39,8 +39,8 @@ function Sheet() {
   return (
     <article className={styles.sheet} data-print>
       <header>
-        <h1>{told?.name ?? title ?? words.untitled}</h1>
-        {told !== null && told.description !== null && <p>{told.description}</p>}
+        <h1>{printedStory?.name ?? title ?? words.untitled}</h1>
+        {printedStory !== null && printedStory.description !== null && <p>{printedStory.description}</p>}
       </header>
       <div className={styles.pictures}>
         {pictures.map(({ event, letter, name, text }) => {
@@ -76,7 +76,9 @@ function Sheet() {
           <p>{words.numbers}</p>
         </section>
       </div>
-      {told !== null && told.ending !== null && told.ending.saw !== null && <p className={styles.saw}>{told.ending.saw}</p>}
+      {printedStory !== null && printedStory.ending !== null && printedStory.ending.saw !== null && (
+        <p className={styles.saw}>{printedStory.ending.saw}</p>
+      )}
       <section className={styles.notes} aria-label={words.notes}>
         <h2>{words.notes}</h2>
         {Array.from({ length: 4 }, (_, i) => (
@@ -84,14 +86,14 @@ function Sheet() {
         ))}
       </section>
       <footer>
-        <strong>{words.from}</strong> {told?.cites.join(', ')}
+        <strong>{words.from}</strong> {printedStory?.cites.join(', ')}
       </footer>
     </article>
   );
 }
 
 /** Switches to the light theme while the component is mounted. */
-function usePaperColours(): void {
+function useLightTheme(): void {
   useLayoutEffect(() => {
     const { dataset } = document.documentElement;
     const { theme } = dataset;

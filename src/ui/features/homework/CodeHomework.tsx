@@ -93,7 +93,7 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
 const VERSION = String(import.meta.env.PLAYGROUND_VERSION);
 
 /** Shows a batch of submitted code as a table, with controls for grading it and exporting the results as CSV. */
-export function CodeAnswers({ batch }: { batch: CodeAnswerBatch }) {
+export function CodeSubmissionsTable({ batch }: { batch: CodeAnswerBatch }) {
   const { answers } = useHomeworkWords();
   const words = useWriteWords().homework;
   const { progress } = useAnswers();
@@ -185,7 +185,7 @@ export function CodeAnswers({ batch }: { batch: CodeAnswerBatch }) {
         </thead>
         <tbody>
           {rows.map((row, i) => (
-            <AnswerRow key={i} row={row} retry={retry && (() => retry(batch.rows[i] ?? row))} />
+            <SubmissionRow key={i} row={row} retry={retry && (() => retry(batch.rows[i] ?? row))} />
           ))}
         </tbody>
       </table>
@@ -194,7 +194,7 @@ export function CodeAnswers({ batch }: { batch: CodeAnswerBatch }) {
 }
 
 /** Renders one submission. `retry` grades it again, and is null while that isn't possible. */
-function AnswerRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void) | null }) {
+function SubmissionRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void) | null }) {
   const page = usePage();
   const words = useWriteWords().homework;
   const { verdict, answer, link } = row;

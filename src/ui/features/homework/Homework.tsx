@@ -85,10 +85,10 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
           onChange={({ target }) => changeDraft({ text: target.value })}
         />
       </label>
-      <Start draft={draft} />
-      <Goals goals={draft.goals} />
-      <Allowed draft={draft} />
-      <Limits draft={draft} />
+      <StartField draft={draft} />
+      <GoalsField goals={draft.goals} />
+      <AllowedActionsField draft={draft} />
+      <LimitsField draft={draft} />
       <label className={styles.check}>
         <input
           type="checkbox"
@@ -126,7 +126,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
 }
 
 /** Shows the task's starting point. It stays fixed when the run advances, so that the teacher can play on to find goals. */
-function Start({ draft: { start } }: { draft: TaskDraft }) {
+function StartField({ draft: { start } }: { draft: TaskDraft }) {
   const page = usePage();
   const words = useHomeworkWords().form;
   const { frame, setup } = page.first.store.getState();
@@ -144,7 +144,7 @@ function Start({ draft: { start } }: { draft: TaskDraft }) {
   );
 }
 
-function Goals({ goals }: { goals: readonly TaskGoal[] }) {
+function GoalsField({ goals }: { goals: readonly TaskGoal[] }) {
   const { first } = usePage();
   const { form: words, goal: textOf } = useHomeworkWords();
   const id = useId();
@@ -204,7 +204,7 @@ function Goals({ goals }: { goals: readonly TaskGoal[] }) {
   );
 }
 
-function Allowed({ draft: { allowed } }: { draft: TaskDraft }) {
+function AllowedActionsField({ draft: { allowed } }: { draft: TaskDraft }) {
   const { form: words, actionNames } = useHomeworkWords();
   return (
     <fieldset className={styles.allowed}>
@@ -226,7 +226,7 @@ function Allowed({ draft: { allowed } }: { draft: TaskDraft }) {
   );
 }
 
-function Limits({ draft: { actions, seconds } }: { draft: TaskDraft }) {
+function LimitsField({ draft: { actions, seconds } }: { draft: TaskDraft }) {
   const words = useHomeworkWords().form;
   return (
     <fieldset className={styles.limits}>
@@ -342,10 +342,10 @@ function Row({ judged }: { judged: GradedRow }) {
 }
 
 /** Lets the teacher paste the students' answers, grades them on this device, and shows the results as a table. */
-function HandedAnswers() {
+function SubmittedAnswers() {
   const { answers: words } = useHomeworkWords();
   const { batch, tookMs, progress } = useAnswers();
-  const isJudged = batch !== null && batch.rows.length > 0;
+  const isGraded = batch !== null && batch.rows.length > 0;
   return (
     <main className={styles.answers}>
       <header className={styles.answersHead}>
@@ -353,18 +353,18 @@ function HandedAnswers() {
         <p role="status">
           {progress !== null
             ? words.judging(progress.done, progress.of)
-            : isJudged
+            : isGraded
               ? words.judged(batch.rows.length, batch.task?.title ?? null, (tookMs / 1000).toFixed(1))
               : words.detail}
         </p>
-        {isJudged && (
+        {isGraded && (
           <div className={styles.buttons}>
             <Button onClick={() => answersStore.setState({ batch: null })}>{words.other}</Button>
             <SaveButton batch={batch} />
           </div>
         )}
       </header>
-      {isJudged ? <AnswerTable batch={batch} /> : progress === null && <Paste isNone={batch !== null} />}
+      {isGraded ? <AnswerTable batch={batch} /> : progress === null && <PasteAnswersForm isNone={batch !== null} />}
     </main>
   );
 }
@@ -375,7 +375,7 @@ function SaveButton({ batch }: { batch: GradedBatch }) {
 }
 
 /** Renders the form for pasting answers. `isNone` is true if the last paste contained no answer. */
-function Paste({ isNone }: { isNone: boolean }) {
+function PasteAnswersForm({ isNone }: { isNone: boolean }) {
   const { answers: words } = useHomeworkWords();
   const [text, setText] = useState(() => answersStore.getState().text);
   const id = useId();
@@ -410,13 +410,13 @@ function Paste({ isNone }: { isNone: boolean }) {
 }
 
 const CodeTaskForm = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeTaskForm);
-const CodeAnswers = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeAnswers);
+const CodeAnswers = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeSubmissionsTable);
 
 /** The kind of form shown last, so that the teacher returns to it after trying a task. */
 let lastKind: 'run' | 'code' = 'run';
 
 /** Renders the teacher's page: the task form and, beside it, the students' answers. */
-export function Homework() {
+export function HomeworkPage() {
   const page = usePage();
   const draft = useDraft();
   const words = useHomeworkWords().form;
@@ -435,7 +435,7 @@ export function Homework() {
       <Late fallback={<div aria-busy="true" />}>
         {kind === 'code' ? <CodeTaskForm kinds={kinds} /> : draft !== null && <TaskForm draft={draft} kinds={kinds} />}
       </Late>
-      <Late>{codeBatch === null ? <HandedAnswers /> : <CodeAnswers key={text} batch={codeBatch} />}</Late>
+      <Late>{codeBatch === null ? <SubmittedAnswers /> : <CodeAnswers key={text} batch={codeBatch} />}</Late>
     </div>
   );
 }

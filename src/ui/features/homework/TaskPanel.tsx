@@ -34,7 +34,7 @@ import styles from './TaskPanel.module.css';
  * Shows the open homework task: its description, the progress towards its goals, and the button for handing it in. Renders
  * nothing if the run isn't homework.
  */
-export function TaskPanel() {
+export function HomeworkTaskPanel() {
   const view = useTask();
   return view === null ? null : <OpenTask view={view} />;
 }
@@ -64,9 +64,9 @@ function OpenTask({ view }: { view: TaskView }) {
         {answer !== null ? (
           <AnswerView answer={answer} />
         ) : mark.name === null ? (
-          <Begin view={view} />
+          <StudentNameForm view={view} />
         ) : (
-          <Doing view={view} name={mark.name} />
+          <TaskInProgress view={view} name={mark.name} />
         )}
       </div>
     </div>
@@ -74,7 +74,7 @@ function OpenTask({ view }: { view: TaskView }) {
 }
 
 /** Asks for the student's name, from which the run's seed is derived. */
-function Begin({ view: { mark } }: { view: TaskView }) {
+function StudentNameForm({ view: { mark } }: { view: TaskView }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
   const [name, setName] = useState('');
@@ -144,7 +144,7 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
   );
 }
 
-interface HandedIn {
+interface GradedSubmission {
   readonly link: string;
   readonly verdict: TaskVerdict;
   /** A key made of the task, the student's name and their actions. Unlike the link, it doesn't change when only time passes. */
@@ -152,7 +152,7 @@ interface HandedIn {
 }
 
 /** Encodes the current run as an answer link, with the verdict that the teacher will get from it. Null if there is no run yet. */
-function answerNow(page: Page, task: HomeworkTask, name: string): HandedIn | null {
+function buildSubmission(page: Page, task: HomeworkTask, name: string): GradedSubmission | null {
   const run = runNow(page);
   if (run === null) return null;
   const link = writeAnswerLink({ task, name, run });
@@ -167,7 +167,7 @@ function answerNow(page: Page, task: HomeworkTask, name: string): HandedIn | nul
  * which goals hold (`ticks`), the commands, the branch, the cluster's settings, whether the time limit has passed and, while
  * paused, the current event. It is also repeated at each hand-in, which is compared with the result.
  */
-function useAnswerSoFar(task: HomeworkTask, name: string, ticks: string, handed: unknown): HandedIn | null {
+function useCurrentSubmission(task: HomeworkTask, name: string, ticks: string, submitted: unknown): GradedSubmission | null {
   const page = usePage();
   const { start, most } = task;
   const isPlaying = usePageState(({ playing }) => playing);
@@ -183,7 +183,7 @@ function useAnswerSoFar(task: HomeworkTask, name: string, ticks: string, handed:
   );
   return useMemo(() => {
     try {
-      return answerNow(page, task, name);
+      return buildSubmission(page, task, name);
     } catch (error) {
       // A run that is too large for a link has no verdict.
       if (error instanceof LinkError) return null;
@@ -191,15 +191,15 @@ function useAnswerSoFar(task: HomeworkTask, name: string, ticks: string, handed:
     }
     // `deciding`, `ticks` and `submitted` signal changes to the run, which is read from the page.
     // oxlint-disable-next-line react/exhaustive-deps
-  }, [page, task, name, deciding, ticks, handed]);
+  }, [page, task, name, deciding, ticks, submitted]);
 }
 
 /** Shows a task in progress: its goals, the actions and time used and, after handing in, the answer link with its verdict. */
-function Doing({ view, name }: { view: TaskView; name: string }) {
+function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const { task } = view;
   const page = usePage();
   const { task: words, goal, summary } = useHomeworkWords();
-  const [last, setLast] = useState<HandedIn | 'outdated' | null>(null);
+  const [last, setLast] = useState<GradedSubmission | 'outdated' | null>(null);
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
     useClusterState((state) =>
@@ -211,21 +211,21 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
     useMemo(() => task.goals.map(goalToCondition), [task]),
     isDone,
   );
-  const now = useAnswerSoFar(task, name, goals.map(({ reached }) => reached).join(), last);
+  const now = useCurrentSubmission(task, name, goals.map(({ reached }) => reached).join(), last);
   const verdict = now?.verdict ?? null;
-  const handed = last === 'outdated' ? null : last;
+  const submitted = last === 'outdated' ? null : last;
   // Withdraw the link once it no longer matches the run's actions and verdict.
-  if (handed !== null && (now?.work !== handed.work || summary(now.verdict) !== summary(handed.verdict))) setLast('outdated');
+  if (submitted !== null && (now?.work !== submitted.work || summary(now.verdict) !== summary(submitted.verdict))) setLast('outdated');
   const result = useRef<HTMLDivElement>(null);
   // Newer browsers return a promise here, which React would call as the effect's cleanup.
-  useEffect(() => void result.current?.scrollIntoView({ block: 'nearest' }), [handed]);
+  useEffect(() => void result.current?.scrollIntoView({ block: 'nearest' }), [submitted]);
   const rejection = verdict === null || verdict.kind === 'passed' || verdict.kind === 'notYet' ? null : summary(verdict);
   const isPassed = verdict?.kind === 'passed';
   const isBefore = useClusterState(({ frame }) => frame.eventCount < view.mark.begins.event);
   return (
     <>
       <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
-      <Used view={view} />
+      <BudgetUsage view={view} />
       {isBefore && <p className={styles.warning}>{words.before}</p>}
       {rejection !== null && !isBefore && (
         <div className={styles.rejected} role="status">
@@ -237,18 +237,18 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
           )}
         </div>
       )}
-      {isPassed && handed === null && <p role="status">{isDone ? words.done : words.doneEarlier}</p>}
+      {isPassed && submitted === null && <p role="status">{isDone ? words.done : words.doneEarlier}</p>}
       {last === 'outdated' && (
         <p className={styles.small} role="status">
           {words.outdated}
         </p>
       )}
-      {handed !== null && (
+      {submitted !== null && (
         <div ref={result} className={styles.handed} role="status">
           <p>
-            <strong>{summary(handed.verdict)}</strong>
+            <strong>{summary(submitted.verdict)}</strong>
           </p>
-          <LinkField link={withHash(handed.link)} />
+          <LinkField link={withHash(submitted.link)} />
           <p className={styles.small}>{words.handed}</p>
         </div>
       )}
@@ -256,7 +256,7 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
         <Button
           look={isPassed ? 'strong' : 'plain'}
           disabledReason={isBefore ? words.before : rejection}
-          onClick={() => setLast(answerNow(page, task, name))}
+          onClick={() => setLast(buildSubmission(page, task, name))}
         >
           {last === null ? words.handIn : words.handInAgain}
         </Button>
@@ -266,7 +266,7 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
 }
 
 /** Shows the actions and time used so far, and their limits. */
-function Used({ view: { task, mark } }: { view: TaskView }) {
+function BudgetUsage({ view: { task, mark } }: { view: TaskView }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
   const { allowed, most, start } = task;

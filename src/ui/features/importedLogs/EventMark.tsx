@@ -21,18 +21,18 @@ import textColumnStyles from './TextColumn.module.css';
  * Renders an imported event's icon, using the same symbols as the stage and the timeline. `term` is the node's term after the
  * event, or null if unknown.
  */
-export function EventMark({ event, message, term }: { event: ImportedEvent; message: ImportedMessage | null; term: number | null }) {
+export function EventIcon({ event, message, term }: { event: ImportedEvent; message: ImportedMessage | null; term: number | null }) {
   const { fill, line, on } = term === null ? { fill: 'var(--n-2)', line: 'var(--n-5)', on: 'var(--n-8)' } : termColours(term);
   const { says } = event;
   if (says.tally !== undefined) return <span className={styles.tally}>{`${says.tally.granted}:${says.tally.refused}`}</span>;
-  if (says.role !== undefined && event.kind === 'role') return <RoleGlyph role={says.role} term={term} />;
+  if (says.role !== undefined && event.kind === 'role') return <ImportedRoleIcon role={says.role} term={term} />;
   return (
     <svg className={styles.mark} width="16" height="16" viewBox="-8 -8 16 16" fill="none" stroke={line} strokeWidth="1.4" aria-hidden>
       {message === null ? (
-        ofNode(event.kind, fill, on)
+        nodeEventShape(event.kind, fill, on)
       ) : (
         <g transform="scale(.75)" style={termVars(term ?? 0)}>
-          <MessageShape kind={kindOfMessage(message)} />
+          <MessageShape kind={messageIconKindOf(message)} />
         </g>
       )}
     </svg>
@@ -40,7 +40,7 @@ export function EventMark({ event, message, term }: { event: ImportedEvent; mess
 }
 
 /** Renders a small icon for a node's role, or a dotted circle if the logs don't reveal the role. */
-export function RoleGlyph({ role, term }: { role: Role | null; term: number | null }) {
+export function ImportedRoleIcon({ role, term }: { role: Role | null; term: number | null }) {
   if (role === null) {
     return (
       <svg className={styles.mark} width="15" height="15" viewBox="-7.5 -7.5 15 15" aria-hidden>
@@ -56,7 +56,7 @@ export function RoleGlyph({ role, term }: { role: Role | null; term: number | nu
 }
 
 /** The icon for each message type. For a reply, the second icon stands for a rejection. */
-const kinds: Readonly<Record<ImportedMessage['type'], readonly [MessageKind, MessageKind?]>> = {
+const iconsByMessageType: Readonly<Record<ImportedMessage['type'], readonly [MessageKind, MessageKind?]>> = {
   RequestVote: ['request'],
   RequestVoteReply: ['granted', 'denied'],
   PreVote: ['preRequest'],
@@ -70,13 +70,13 @@ const kinds: Readonly<Record<ImportedMessage['type'], readonly [MessageKind, Mes
 };
 
 /** Returns the icon kind for an imported message. A reply whose result isn't logged is drawn as a plain ring. */
-export function kindOfMessage({ type, granted }: ImportedMessage): MessageKind {
-  const [yes, no] = kinds[type];
+export function messageIconKindOf({ type, granted }: ImportedMessage): MessageKind {
+  const [yes, no] = iconsByMessageType[type];
   if (no === undefined || granted === true) return yes;
   return granted === false ? no : 'ack';
 }
 
-function ofNode(kind: ImportedEvent['kind'], fill: string, on: string) {
+function nodeEventShape(kind: ImportedEvent['kind'], fill: string, on: string) {
   switch (kind) {
     case 'start':
       return <path d={power} stroke="var(--n-8)" />;
@@ -115,7 +115,7 @@ function ofNode(kind: ImportedEvent['kind'], fill: string, on: string) {
  * Renders a link that selects a log line, labelled like `n1.log:163` unless `children` are given. On a phone it also switches to
  * the text tab.
  */
-export function PlaceLink({ to, children }: { to: LineRef; children?: ReactNode }) {
+export function LogLineLink({ to, children }: { to: LineRef; children?: ReactNode }) {
   const words = useForeignWords();
   const { trace } = useLogs().read;
   const isPhone = useLayout() === 'mobile';
@@ -131,7 +131,7 @@ export function PlaceLink({ to, children }: { to: LineRef; children?: ReactNode 
 }
 
 /** The state of an imported cluster at the selected log line. */
-export interface ForeignMoment {
+export interface StateAtLine {
   /** The index of the last event at or before the selected line, in the merged order of all files. -1 if there is none. */
   readonly event: number;
   /** The known state of each lane's node at that point. */
@@ -142,7 +142,7 @@ export interface ForeignMoment {
 }
 
 /** Returns the cluster's state as far as the logs reveal it at the selected line. */
-export function useMoment(): ForeignMoment {
+export function useStateAtSelectedLine(): StateAtLine {
   const logs = useLogs();
   const place = useForeign((state) => state.place);
   const event = logs.momentAt(place);
@@ -172,7 +172,7 @@ interface TextSpan {
 }
 
 /** Replaces node ids, which can be sixteen hex digits long, with readable names such as those of the log files. */
-interface Names {
+interface NodeNames {
   /** Returns a node's display name. */
   readonly label: (node: string) => string;
   /** Splits a log line into spans, replacing node ids with display names and dropping the leading date. */
@@ -181,9 +181,9 @@ interface Names {
 
 const DATE = /^(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]/;
 /** Longer lines are truncated, since no row is wide enough to show more. */
-const LOOKED_AT = 600;
+const MAX_LINE_LENGTH = 600;
 
-function namesOf({ lanes, why }: Pick<ImportedTrace, 'lanes' | 'why'>): Names {
+function buildNodeNames({ lanes, why }: Pick<ImportedTrace, 'lanes' | 'why'>): NodeNames {
   const labels = new Map(lanes.map(({ node, label }) => [node, label]));
   // Lines also refer to members by other ids, and mention members whose logs weren't imported.
   for (const { name, ids } of why.flatMap(({ members }) => members))
@@ -194,25 +194,25 @@ function namesOf({ lanes, why }: Pick<ImportedTrace, 'lanes' | 'why'>): Names {
   return {
     label: (node) => labels.get(node) ?? node,
     inLine: (line) => {
-      const text = line.slice(0, LOOKED_AT).replace(DATE, '');
-      const stretches: TextSpan[] = [];
+      const text = line.slice(0, MAX_LINE_LENGTH).replace(DATE, '');
+      const spans: TextSpan[] = [];
       let from = 0;
       for (const found of any === null ? [] : text.matchAll(any)) {
-        if (found.index > from) stretches.push({ text: text.slice(from, found.index), isName: false });
-        stretches.push({ text: labels.get(found[0]) ?? found[0], isName: true });
+        if (found.index > from) spans.push({ text: text.slice(from, found.index), isName: false });
+        spans.push({ text: labels.get(found[0]) ?? found[0], isName: true });
         from = found.index + found[0].length;
       }
-      return from < text.length ? [...stretches, { text: text.slice(from), isName: false }] : stretches;
+      return from < text.length ? [...spans, { text: text.slice(from), isName: false }] : spans;
     },
   };
 }
 
-const known = new WeakMap<ImportedTrace, Names>();
+const known = new WeakMap<ImportedTrace, NodeNames>();
 
 /** Returns the display names of the nodes in the open logs. */
-export function useNames(): Names {
+export function useNodeNames(): NodeNames {
   const { trace } = useLogs().read;
-  const names = known.get(trace) ?? namesOf(trace);
+  const names = known.get(trace) ?? buildNodeNames(trace);
   known.set(trace, names);
   return names;
 }

@@ -25,26 +25,26 @@ import {
 } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useLayout } from '../../state/roomStore.ts';
-import { PlaceLink, RoleGlyph, useMoment, useNames, useSelectedTime } from './EventMark.tsx';
-import { HistoryPicture, HistoryProof, HistoryView, useHistory } from './HistoryView.tsx';
-import { LanesPicture } from './LanesPicture.tsx';
-import { LeaderAnswer, LinesBehind } from './leader/LeaderAnswer.tsx';
-import { Headline, LogsTold, NodesPicture } from './NodesPicture.tsx';
-import { timeText } from './paintForeignLanes.ts';
-import { PlayButton } from './PlayedRun.tsx';
-import { TextColumn } from './TextColumn.tsx';
+import { LogLineLink, ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
+import { HistoryChartSection, LinearizabilityResult, ClientHistoryView, useSelectedHistory } from './HistoryView.tsx';
+import { LogTimeline } from './LanesPicture.tsx';
+import { LeaderReportView, EvidenceLines } from './leader/LeaderAnswer.tsx';
+import { EventHeadline, InferredRaftLogs, ClusterAtLine } from './NodesPicture.tsx';
+import { formatLogTime } from './paintForeignLanes.ts';
+import { ReplayElectionsButton } from './PlayedRun.tsx';
+import { LogTextPanel } from './TextColumn.tsx';
 import styles from './ForeignView.module.css';
 import tabStyles from './TextColumn.module.css';
 
-const OWN_KEYS = 'input, textarea, select, [role=dialog], [role=menu], [role=radiogroup], [data-run]';
+const KEY_HANDLING_ELEMENTS = 'input, textarea, select, [role=dialog], [role=menu], [role=radiogroup], [data-run]';
 
 /** Installs the view's shortcuts: ↑ and ↓ move by line, ← and → move by event, 1–9 select a file, and / focuses the search. */
 function useLogKeys(): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
-      if (event.target instanceof Element && event.target.closest(OWN_KEYS) !== null) return;
-      if (!actInAnswer(event) && !act(event.key)) return;
+      if (event.target instanceof Element && event.target.closest(KEY_HANDLING_ELEMENTS) !== null) return;
+      if (!handleReportKey(event) && !handleLogKey(event.key)) return;
       event.preventDefault();
       // Some of these keys have other bindings on the page.
       event.stopPropagation();
@@ -58,7 +58,7 @@ function useLogKeys(): void {
  * Handles keys in the leader report: ↑ and ↓ select a leader change, 1–9 select a statement, and Enter or A shows the surrounding
  * lines. Returns whether the key was handled.
  */
-function actInAnswer({ key, target }: KeyboardEvent): boolean {
+function handleReportKey({ key, target }: KeyboardEvent): boolean {
   const { answer, tab, beside } = foreignStore.getState();
   if (answer === null || tab !== 'leader' || beside) return false;
   const { changes } = answer.report;
@@ -73,7 +73,7 @@ function actInAnswer({ key, target }: KeyboardEvent): boolean {
   return true;
 }
 
-function act(key: string): boolean {
+function handleLogKey(key: string): boolean {
   switch (key) {
     case 'ArrowDown':
     case 'ArrowUp':
@@ -93,13 +93,13 @@ function act(key: string): boolean {
   }
 }
 
-const KEY = ['leader', 'candidate', 'follower', null] as const;
+const LEGEND_ROLES = ['leader', 'candidate', 'follower', null] as const;
 
 /** Renders the controls for stepping through the events of all files, the current event's time, and the legend of roles. */
-function Steps() {
+function EventStepper() {
   const logs = useLogs();
   const words = useForeignWords();
-  const { event: at, cluster } = useMoment();
+  const { event: at, cluster } = useStateAtSelectedLine();
   // On a phone, the simulated run has a separate tab.
   const hasRun = useLayout() === 'mobile';
   const isBeside = useForeign((state) => state.beside);
@@ -113,7 +113,7 @@ function Steps() {
       <IconButton label={words.steps.on} shortcut="→" onClick={() => stepEvent(1)}>
         <ChevronRight size={18} />
       </IconButton>
-      {time !== null && <p className={styles.stepsTime}>{timeText(logs, time, axis.resolution < 1000)}</p>}
+      {time !== null && <p className={styles.stepsTime}>{formatLogTime(logs, time, axis.resolution < 1000)}</p>}
       <p className={styles.count}>{words.steps.event(at + 1, trace.events.length)}</p>
       {trace.clusters.length > 1 && (
         <select aria-label={words.lanes.cluster} value={cluster} onChange={({ target }) => showCluster(Number(target.value))}>
@@ -126,16 +126,16 @@ function Steps() {
       )}
       {!isBeside && !hasRun && (
         <div className={styles.run}>
-          <PlayButton />
+          <ReplayElectionsButton />
           <Button icon={<Columns2 size={14} />} title={words.played.besideTitle} onClick={() => showBeside(true)}>
             {words.played.beside}
           </Button>
         </div>
       )}
       <ul className={styles.key}>
-        {KEY.map((role) => (
+        {LEGEND_ROLES.map((role) => (
           <li key={role}>
-            <RoleGlyph role={role} term={null} /> {words.role(role)}
+            <ImportedRoleIcon role={role} term={null} /> {words.role(role)}
           </li>
         ))}
       </ul>
@@ -147,7 +147,7 @@ function Steps() {
  * Lists the checks that were run on the logs with their results, then the checks that the logs have no data for, then any import
  * warnings.
  */
-function Verdicts() {
+function CheckResults() {
   const words = useForeignWords();
   const { verdicts, trace } = useLogs().read;
   const asked = verdicts
@@ -162,7 +162,7 @@ function Verdicts() {
       <p className={styles.trouble}>{words.lostEntries(verdicts)}</p>
       <ul>
         {asked.map((verdict) => (
-          <Asked key={verdict.check} verdict={verdict} />
+          <CheckResultRow key={verdict.check} verdict={verdict} />
         ))}
       </ul>
       <h2 className={styles.head}>
@@ -183,12 +183,12 @@ function Verdicts() {
         <>
           <h2 className={styles.head}>{words.troubles}</h2>
           <ul>
-            {trace.troubles.map((trouble, i) => (
+            {trace.troubles.map((warning, i) => (
               <li key={i} className={styles.trouble}>
-                {words.trouble(trace, trouble)}{' '}
-                {trace.files[trouble.file]?.format !== null && <PlaceLink to={trouble}>{words.showLine}</PlaceLink>}
-                {trouble.kind === 'unknownFormat' && (
-                  <button type="button" className={styles.express} onClick={() => showReading(trouble.file)}>
+                {words.trouble(trace, warning)}{' '}
+                {trace.files[warning.file]?.format !== null && <LogLineLink to={warning}>{words.showLine}</LogLineLink>}
+                {warning.kind === 'unknownFormat' && (
+                  <button type="button" className={styles.express} onClick={() => showReading(warning.file)}>
                     {words.reading.express}
                   </button>
                 )}
@@ -201,7 +201,7 @@ function Verdicts() {
   );
 }
 
-function Asked({ verdict }: { verdict: CheckVerdict }) {
+function CheckResultRow({ verdict }: { verdict: CheckVerdict }) {
   const words = useForeignWords();
   const isViolated = verdict.result === 'violated';
   const Icon = isViolated ? CircleAlert : verdict.result === 'holds' ? Check : Minus;
@@ -216,14 +216,14 @@ function Asked({ verdict }: { verdict: CheckVerdict }) {
       {(verdict.result === 'undecided' || (verdict.result === 'holds' && (verdict.isPartial ?? verdict.initial) !== undefined)) && (
         <p className={styles.found}>{words.verdict(verdict)}</p>
       )}
-      {isViolated && verdict.found.map((found, i) => <Found key={i} found={found} />)}
+      {isViolated && verdict.found.map((found, i) => <ViolationItem key={i} found={found} />)}
       {more > 0 && <p className={styles.found}>{words.asked.more(more)}</p>}
     </li>
   );
 }
 
 /** Describes one violation, with links to the lines that prove it. */
-function Found({ found }: { found: LogViolation }) {
+function ViolationItem({ found }: { found: LogViolation }) {
   const words = useForeignWords();
   const { trace } = useLogs().read;
   return (
@@ -231,7 +231,7 @@ function Found({ found }: { found: LogViolation }) {
       <p>{words.violation(trace, found)}</p>
       <p className={styles.places}>
         {linesOfViolation(trace, found).map((place, i) => (
-          <PlaceLink key={i} to={place} />
+          <LogLineLink key={i} to={place} />
         ))}
       </p>
     </div>
@@ -242,15 +242,15 @@ function Found({ found }: { found: LogViolation }) {
  * Shows imported logs: their text, the nodes at the selected line, the check results and a timeline. `run` is the playground's
  * simulated run, which the user can show beside the logs.
  */
-export function ForeignView({ run }: { run: ReactNode }) {
+export function ImportedLogsView({ run }: { run: ReactNode }) {
   const layout = useLayout();
   const { trace } = useLogs().read;
   useLogKeys();
   const isHistory = trace.lanes.length + trace.why.length === 0;
   return (
     <div className={styles.page}>
-      {!isHistory && <Finding />}
-      {layout === 'mobile' ? <Tabs run={run} /> : isHistory ? <HistoryView /> : <Wide run={run} />}
+      {!isHistory && <ViolationBanner />}
+      {layout === 'mobile' ? <PhoneLayout run={run} /> : isHistory ? <ClientHistoryView /> : <WideLayout run={run} />}
     </div>
   );
 }
@@ -259,7 +259,7 @@ export function ForeignView({ run }: { run: ReactNode }) {
  * Shows a banner with the main violation and its lines, or with the reason why there is no verdict. The client history view has
  * its own headline instead.
  */
-function Finding() {
+function ViolationBanner() {
   const words = useForeignWords();
   const { trace, verdicts } = useLogs().read;
   const main = firstLogViolation(verdicts);
@@ -272,14 +272,14 @@ function Finding() {
       ) : (
         <>
           <h2>{words.broken(main.check)}</h2>
-          <Found found={main.found} />
+          <ViolationItem found={main.found} />
         </>
       )}
     </section>
   );
 }
 
-function Wide({ run }: { run: ReactNode }) {
+function WideLayout({ run }: { run: ReactNode }) {
   const words = useForeignWords().tabs;
   const hasNodes = useLogs().read.trace.lanes.length > 0;
   const answer = useForeign((state) => state.answer);
@@ -288,12 +288,12 @@ function Wide({ run }: { run: ReactNode }) {
   if (useForeign((state) => state.beside)) {
     return (
       <main className={styles.beside}>
-        <TextColumn />
+        <LogTextPanel />
         <div className={styles.nodes}>
-          <NodesPicture />
+          <ClusterAtLine />
         </div>
         {run}
-        <Time />
+        <TimelineSection />
       </main>
     );
   }
@@ -307,26 +307,26 @@ function Wide({ run }: { run: ReactNode }) {
             </button>
           ))}
         </div>
-        {view === 'leader' && answer !== null && <LeaderAnswer choice={answer} />}
-        {view === 'text' && <NodesPicture />}
-        {view === 'verdicts' && <Verdicts />}
+        {view === 'leader' && answer !== null && <LeaderReportView choice={answer} />}
+        {view === 'text' && <ClusterAtLine />}
+        {view === 'verdicts' && <CheckResults />}
       </div>
-      {view === 'leader' && answer !== null ? <LinesBehind choice={answer} /> : <TextColumn />}
+      {view === 'leader' && answer !== null ? <EvidenceLines choice={answer} /> : <LogTextPanel />}
       {view === 'text' && (
         <div className={styles.side}>
-          <LogsTold />
-          <Verdicts />
+          <InferredRaftLogs />
+          <CheckResults />
         </div>
       )}
-      {hasNodes && <Time />}
+      {hasNodes && <TimelineSection />}
     </main>
   );
 }
 
 /** Renders the phone layout, which shows one tab at a time. */
-function Tabs({ run }: { run: ReactNode }) {
+function PhoneLayout({ run }: { run: ReactNode }) {
   const words = useForeignWords().tabs;
-  const shown = useHistory();
+  const shown = useSelectedHistory();
   const { trace } = useLogs().read;
   const hasNodes = trace.lanes.length > 0;
   const answer = useForeign((state) => state.answer);
@@ -343,25 +343,25 @@ function Tabs({ run }: { run: ReactNode }) {
           onChange={(next) => (next === 'run' ? showBeside(true) : showTabOfLogs(next))}
         />
       </div>
-      {hasNodes && (tab === 'text' || tab === 'lanes') && <Headline />}
-      {tab === 'leader' && answer !== null && <LeaderAnswer choice={answer} />}
-      {tab === 'text' && <TextColumn />}
-      {tab === 'picture' && <NodesPicture />}
-      {tab === 'lanes' && <Time />}
+      {hasNodes && (tab === 'text' || tab === 'lanes') && <EventHeadline />}
+      {tab === 'leader' && answer !== null && <LeaderReportView choice={answer} />}
+      {tab === 'text' && <LogTextPanel />}
+      {tab === 'picture' && <ClusterAtLine />}
+      {tab === 'lanes' && <TimelineSection />}
       {tab === 'run' && run}
-      {tab === 'history' && shown !== null && <HistoryPicture {...shown} />}
-      {tab === 'verdicts' && (hasNodes || shown === null ? <Verdicts /> : <HistoryProof history={shown.history} />)}
+      {tab === 'history' && shown !== null && <HistoryChartSection {...shown} />}
+      {tab === 'verdicts' && (hasNodes || shown === null ? <CheckResults /> : <LinearizabilityResult history={shown.history} />)}
     </main>
   );
 }
 
-function Time() {
+function TimelineSection() {
   const words = useForeignWords().lanes;
   const { axis } = useLogs().read;
   return (
     <div className={styles.time}>
-      <Steps />
-      <LanesPicture />
+      <EventStepper />
+      <LogTimeline />
       <p className={styles.note}>{axis.of === 'order' ? words.order : axis.resolution >= 1000 ? words.seconds : words.keys}</p>
     </div>
   );
@@ -371,7 +371,7 @@ function Time() {
  * Renders the top bar for imported logs: the file names, the term, leader and commit index at the selected line, and the overall
  * check result.
  */
-export function ForeignBar({ short = false }: { short?: boolean }) {
+export function ImportedLogsBar({ short = false }: { short?: boolean }) {
   const logs = useLogs();
   const words = useForeignWords();
   const { trace, verdicts } = logs.read;
@@ -383,7 +383,7 @@ export function ForeignBar({ short = false }: { short?: boolean }) {
       <p className={`${styles.title} clip`} title={title}>
         {title} {!short && <span>{words.observed}</span>}
       </p>
-      {!short && trace.lanes.length > 0 && <Facts />}
+      {!short && trace.lanes.length > 0 && <ClusterSummary />}
       <p className={styles.pill} data-outcome={outcome} title={words.summary(trace, verdicts).join('\n')}>
         <Icon size={14} aria-hidden /> {words.pill(verdicts, outcome, short)}
       </p>
@@ -391,13 +391,13 @@ export function ForeignBar({ short = false }: { short?: boolean }) {
   );
 }
 
-function Facts() {
+function ClusterSummary() {
   const { facts: words } = useForeignWords();
   const { trace } = useLogs().read;
-  const { known, lanes } = useMoment();
+  const { known, lanes } = useStateAtSelectedLine();
   const terms = lanes.flatMap((lane) => known[lane]?.term ?? []);
   const term = terms.length === 0 ? null : Math.max(...terms);
-  const names = useNames();
+  const names = useNodeNames();
   const leading = lanes.find((lane) => known[lane]?.role === 'leader' && known[lane].term === term);
   // Fall back on the leader that followers name, since the leader's own log may be missing or start later.
   const followed = lanes.flatMap((lane) => (known[lane]?.term === term ? (known[lane].leader ?? []) : []));

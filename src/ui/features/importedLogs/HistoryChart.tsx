@@ -19,9 +19,9 @@ import { chevron } from '../../viz/glyphPaths.ts';
 import { fitted } from '../../viz/labels/settle.ts';
 import styles from './HistoryChart.module.css';
 
-const AXIS = 30;
-const BAR = 18;
-const HELD = 24;
+const AXIS_HEIGHT = 30;
+const BAR_HEIGHT = 18;
+const VALUE_ROW_HEIGHT = 24;
 
 /** Draws the operations near the selected line and, under them, the values that the register could hold. */
 export function HistoryChart({ history }: { history: ImportedHistory }) {
@@ -36,18 +36,18 @@ export function HistoryChart({ history }: { history: ImportedHistory }) {
   const clients = sortedClientNames(shown);
   const spans = found === null ? [] : possibleValueSpans(found).filter(({ from, to }) => from <= scale.to && to >= scale.from);
   const depth = Math.max(0, ...spans.map(({ values }) => Math.min(values.length, 4)));
-  const heldHeight = depth === 0 ? 0 : depth * HELD + 20;
-  const pitch = Math.max(34, Math.min(72, (box.height - AXIS - heldHeight) / Math.max(1, clients.length)));
-  const height = AXIS + pitch * clients.length + heldHeight;
+  const heldHeight = depth === 0 ? 0 : depth * VALUE_ROW_HEIGHT + 20;
+  const pitch = Math.max(34, Math.min(72, (box.height - AXIS_HEIGHT - heldHeight) / Math.max(1, clients.length)));
+  const height = AXIS_HEIGHT + pitch * clients.length + heldHeight;
   const playhead = scale.x(place.line);
   return (
     <div ref={area} className={styles.area}>
       <svg className={styles.chart} width={box.width} height={Math.max(height, box.height)} role="group" aria-label={words.intervals}>
         {scale.ticks.map((line) => (
           <g key={line} transform={`translate(${scale.x(line)} 0)`}>
-            <line y1={AXIS - 6} y2={height - heldHeight} className={styles.grid} />
+            <line y1={AXIS_HEIGHT - 6} y2={height - heldHeight} className={styles.grid} />
             {Math.abs(scale.x(line) - playhead) > 36 && (
-              <text y={AXIS - 13} className={styles.tick}>
+              <text y={AXIS_HEIGHT - 13} className={styles.tick}>
                 {line}
               </text>
             )}
@@ -56,14 +56,14 @@ export function HistoryChart({ history }: { history: ImportedHistory }) {
         {found !== null && (
           <rect
             x={scale.x(found.line)}
-            y={AXIS - 6}
+            y={AXIS_HEIGHT - 6}
             width={Math.max(0, box.width - scale.x(found.line))}
-            height={height - AXIS}
+            height={height - AXIS_HEIGHT}
             className={styles.after}
           />
         )}
         {clients.map((client, row) => (
-          <g key={client} transform={`translate(0 ${AXIS + row * pitch})`}>
+          <g key={client} transform={`translate(0 ${AXIS_HEIGHT + row * pitch})`}>
             <line x1={scale.left} x2={box.width} y1={pitch / 2 + 7} y2={pitch / 2 + 7} className={styles.grid} />
             <text x={16} y={pitch / 2 + 11} className={styles.client}>
               {fitted(words.client(client), scale.left - 22, { size: 13, strong: true })}
@@ -71,7 +71,7 @@ export function HistoryChart({ history }: { history: ImportedHistory }) {
             {shown
               .filter((operation) => operation.client === client)
               .map((operation) => (
-                <Interval
+                <OperationBar
                   key={operation.id}
                   operation={operation}
                   history={history}
@@ -83,10 +83,10 @@ export function HistoryChart({ history }: { history: ImportedHistory }) {
           </g>
         ))}
         {found !== null && (
-          <Order
+          <OrderArrows
             part={found.part.flatMap((id) => shown.find((each) => each.id === id) ?? [])}
             scale={scale}
-            yOf={(client) => AXIS + clients.indexOf(client) * pitch + pitch / 2 + 7}
+            yOf={(client) => AXIS_HEIGHT + clients.indexOf(client) * pitch + pitch / 2 + 7}
           />
         )}
         {spans.length > 0 && (
@@ -98,21 +98,21 @@ export function HistoryChart({ history }: { history: ImportedHistory }) {
               values
                 .slice(0, 4)
                 .map((value, i) => (
-                  <Held
+                  <RegisterValue
                     key={`${from} ${i}`}
                     scale={scale}
                     from={from}
                     to={to}
                     value={value}
-                    y={i * HELD}
+                    y={i * VALUE_ROW_HEIGHT}
                     isOnly={values.length === 1 && to === found?.line}
                   />
                 )),
             )}
           </g>
         )}
-        <line x1={playhead} x2={playhead} y1={AXIS - 6} y2={height} className={styles.playhead} />
-        <g transform={`translate(${Math.min(box.width - 32, Math.max(scale.left, playhead))} ${AXIS - 17})`}>
+        <line x1={playhead} x2={playhead} y1={AXIS_HEIGHT - 6} y2={height} className={styles.playhead} />
+        <g transform={`translate(${Math.min(box.width - 32, Math.max(scale.left, playhead))} ${AXIS_HEIGHT - 17})`}>
           <rect x={-30} y={-9} width={60} height={18} rx={3} className={styles.pill} />
           <text y={4} className={styles.pillText}>
             {words.line(place.line)}
@@ -131,7 +131,7 @@ function endOf({ answered }: HistoryOperation, { lastLine }: ImportedHistory): n
   return answered?.line ?? lastLine + 1;
 }
 
-function Interval({
+function OperationBar({
   operation,
   history,
   scale,
@@ -149,7 +149,7 @@ function Interval({
   const width = Math.max(8, scale.x(endOf(operation, history)) - from);
   const { found } = history;
   const part = found === null || !found.part.includes(operation.id) ? undefined : found.operation === operation.id ? 'misfit' : 'part';
-  const said = words.operation(operation);
+  const label = words.operation(operation);
   return (
     <g
       className={styles.operation}
@@ -168,17 +168,19 @@ function Interval({
       }}
     >
       <title>{words.spoken(operation)}</title>
-      <rect x={from} y={y} width={width} height={BAR} rx={3} />
-      {displayedOutcomeOf(operation) === 'refused' && <line x1={from + 4} x2={from + width - 4} y1={y + BAR / 2} y2={y + BAR / 2} />}
+      <rect x={from} y={y} width={width} height={BAR_HEIGHT} rx={3} />
+      {displayedOutcomeOf(operation) === 'refused' && (
+        <line x1={from + 4} x2={from + width - 4} y1={y + BAR_HEIGHT / 2} y2={y + BAR_HEIGHT / 2} />
+      )}
       <text x={Math.max(scale.left + 2, from)} y={y - 5}>
-        {said}
+        {label}
       </text>
     </g>
   );
 }
 
 /** Draws an arrow from each operation of the counterexample to the next, if that one was invoked after the first had returned. */
-function Order({ part, scale, yOf }: { part: readonly HistoryOperation[]; scale: LineScale; yOf: (client: string) => number }) {
+function OrderArrows({ part, scale, yOf }: { part: readonly HistoryOperation[]; scale: LineScale; yOf: (client: string) => number }) {
   return part.slice(1).map((next, i) => {
     const before = part[i];
     if (before === undefined || before.answered === null || before.answered.line >= next.asked.line) return null;
@@ -194,7 +196,7 @@ function Order({ part, scale, yOf }: { part: readonly HistoryOperation[]; scale:
   });
 }
 
-function Held({
+function RegisterValue({
   scale,
   from,
   to,
@@ -216,7 +218,7 @@ function Held({
   const text = fitted(words.value(value), x1 - x0 - 6, { size: 12, data: true });
   return (
     <g className={styles.held} data-only={isOnly || undefined}>
-      <rect x={x0 + 1} y={y} width={x1 - x0 - 2} height={HELD - 4} rx={3} />
+      <rect x={x0 + 1} y={y} width={x1 - x0 - 2} height={VALUE_ROW_HEIGHT - 4} rx={3} />
       <text x={(x0 + x1) / 2} y={y + 14}>
         {text}
       </text>

@@ -15,14 +15,14 @@ import { useForeignWords } from '../../state/language.tsx';
 import { pointIn } from '../../state/pointing.ts';
 import { useBox } from '../../state/useBox.ts';
 import { HistoryChart } from './HistoryChart.tsx';
-import { TextColumn } from './TextColumn.tsx';
+import { LogTextPanel } from './TextColumn.tsx';
 import styles from './HistoryView.module.css';
 
 /**
  * Shows the linearizability result: a small set of operations that no order can explain, if there is one, and how much of the
  * history was checked.
  */
-export function HistoryProof({ history }: { history: ImportedHistory }) {
+export function LinearizabilityResult({ history }: { history: ImportedHistory }) {
   const { history: words, ...all } = useForeignWords();
   const { verdicts } = useLogs().read;
   const { found, operations, lastLine } = history;
@@ -40,7 +40,7 @@ export function HistoryProof({ history }: { history: ImportedHistory }) {
             {found.part
               .flatMap((id) => operations.find((each) => each.id === id) ?? [])
               .map((operation) => (
-                <Part key={operation.id} operation={operation} isMisfit={operation.id === found.operation} />
+                <CounterexampleOperation key={operation.id} operation={operation} isMisfit={operation.id === found.operation} />
               ))}
           </ol>
         </>
@@ -78,7 +78,7 @@ export function HistoryProof({ history }: { history: ImportedHistory }) {
   );
 }
 
-function Part({ operation, isMisfit }: { operation: HistoryOperation; isMisfit: boolean }) {
+function CounterexampleOperation({ operation, isMisfit }: { operation: HistoryOperation; isMisfit: boolean }) {
   const { history: words } = useForeignWords();
   const line = useForeign((state) => state.place.line);
   const { asked, answered } = operation;
@@ -103,7 +103,7 @@ const LEFT = 16;
 const ROW = 7;
 
 /** Draws an overview of the whole history, with one stroke per operation. A click selects the log line at that position. */
-function WholeHistory({ history }: { history: ImportedHistory }) {
+function HistoryOverview({ history }: { history: ImportedHistory }) {
   const words = useForeignWords().history;
   const area = useRef<HTMLDivElement>(null);
   const box = useBox(area);
@@ -152,13 +152,13 @@ function WholeHistory({ history }: { history: ImportedHistory }) {
 }
 
 /** The client history being shown, and all histories in the logs. */
-export interface ShownHistory {
+export interface SelectedHistory {
   readonly all: readonly ImportedHistory[];
   readonly history: ImportedHistory;
 }
 
 /** Returns the client history that the selected line belongs to, or null if the logs contain no client operations. */
-export function useHistory(): ShownHistory | null {
+export function useSelectedHistory(): SelectedHistory | null {
   const { read } = useLogs();
   const place = useForeign((state) => state.place);
   const all = useMemo(() => groupClientHistories(read), [read]);
@@ -167,23 +167,23 @@ export function useHistory(): ShownHistory | null {
 }
 
 /** Shows a client history in the wide layout: its chart, the linearizability result, the log text and an overview. */
-export function HistoryView() {
-  const shown = useHistory();
+export function ClientHistoryView() {
+  const shown = useSelectedHistory();
   if (shown === null) return null;
   return (
     <main className={styles.view}>
-      <HistoryPicture {...shown} />
+      <HistoryChartSection {...shown} />
       <div className={styles.side}>
-        <HistoryProof history={shown.history} />
-        <TextColumn />
+        <LinearizabilityResult history={shown.history} />
+        <LogTextPanel />
       </div>
-      <WholeHistory history={shown.history} />
+      <HistoryOverview history={shown.history} />
     </main>
   );
 }
 
 /** Renders a history's chart with a headline that states the result, a selector for the key and a legend. */
-export function HistoryPicture({ all, history }: ShownHistory) {
+export function HistoryChartSection({ all, history }: SelectedHistory) {
   const words = useForeignWords();
   const { trace, verdicts } = useLogs().read;
   const { found } = history;

@@ -7,81 +7,83 @@ import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { useBox } from '../../state/useBox.ts';
 import { onTheme, readPalette } from '../../viz/canvasPalette.ts';
-import { RoleGlyph, useMoment, useNames, useSelectedTime } from './EventMark.tsx';
+import { ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
 import {
-  atOf,
-  type AxisView,
-  eventUnder,
-  inside,
-  type LaneScene,
-  logLayout,
-  paintScene,
-  revealing,
+  xToAxis,
+  type AxisRange,
+  findEventNear,
+  clampRange,
+  type LogTimelineScene,
+  logTimelineLayout,
+  paintLogTimeline,
+  scrollRangeTo,
   rowY,
-  wholeView,
-  zoomed,
+  fullAxisRange,
+  zoomRange,
 } from './paintForeignLanes.ts';
 import styles from './LanesPicture.module.css';
 
-const STEP = 1.5;
+const ZOOM_STEP = 1.5;
 /** A pointer that moves no further than this counts as a click rather than a drag. */
 const CLICK_PX = 4;
 
 /** Shows one lane per node over time. A click selects the log line of the nearest event. */
-export function LanesPicture() {
+export function LogTimeline() {
   const logs = useLogs();
   const words = useForeignWords();
-  const { label } = useNames();
+  const { label } = useNodeNames();
   const time = useSelectedTime();
-  const { known, lanes, event: moment, cluster } = useMoment();
+  const { known, lanes, event: moment, cluster } = useStateAtSelectedLine();
   const area = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const box = useBox(area);
-  const whole = useMemo(() => wholeView(logs, lanes), [logs, lanes]);
-  const [chosen, setChosen] = useState<{ readonly cluster: number; readonly view: AxisView } | null>(null);
+  const whole = useMemo(() => fullAxisRange(logs, lanes), [logs, lanes]);
+  const [chosen, setChosen] = useState<{ readonly cluster: number; readonly view: AxisRange } | null>(null);
   const at = logs.read.axis.at[moment] ?? whole.from;
   const view = chosen === null || chosen.cluster !== cluster ? whole : chosen.view;
-  const setView = (next: AxisView): void => setChosen({ cluster, view: next });
+  const setView = (next: AxisRange): void => setChosen({ cluster, view: next });
   // Scroll to an event that was selected in another view.
   const [last, setLast] = useState(moment);
   if (last !== moment) {
     setLast(moment);
-    const shown = revealing(view, at, whole);
+    const shown = scrollRangeTo(view, at, whole);
     if (shown !== view) setView(shown);
   }
   const answer = useForeign((state) => (logs.read.axis.of === 'time' && state.answer?.report.cluster === cluster ? state.answer : null));
-  const scene = useMemo<LaneScene | null>(() => {
+  const scene = useMemo<LogTimelineScene | null>(() => {
     const names = lanes.map((lane) => label(logs.read.trace.lanes[lane]?.node ?? ''));
-    return box === null ? null : { logs, lanes, names, view, layout: logLayout(box.width, box.height, names), moment, time, answer };
+    return box === null
+      ? null
+      : { logs, lanes, names, view, layout: logTimelineLayout(box.width, box.height, names), moment, time, answer };
   }, [box, logs, lanes, label, view, moment, time, answer]);
 
   useEffect(() => {
     const [at2d, surface] = [canvas.current?.getContext('2d'), canvas.current];
     if (scene === null || surface === null || at2d === null || at2d === undefined) return;
-    let takeBack = (): void => undefined;
+    let cancelPaint = (): void => undefined;
     const paint = (): void => {
-      takeBack();
-      takeBack = frameLoop.onFrame('paint', () => {
+      cancelPaint();
+      cancelPaint = frameLoop.onFrame('paint', () => {
         const ratio = pixelRatio();
         surface.width = Math.round(scene.layout.width * ratio);
         surface.height = Math.round(scene.layout.height * ratio);
         at2d.setTransform(ratio, 0, 0, ratio, 0, 0);
-        paintScene({ ctx: at2d, palette: readPalette(surface), words }, scene);
+        paintLogTimeline({ ctx: at2d, palette: readPalette(surface), words }, scene);
       });
     };
     paint();
     const stop = onTheme(paint);
     return () => {
       stop();
-      takeBack();
+      cancelPaint();
     };
   }, [scene, words]);
 
-  const drag = useRef<{ readonly x: number; readonly view: AxisView; moved: boolean } | null>(null);
+  const drag = useRef<{ readonly x: number; readonly view: AxisRange; moved: boolean } | null>(null);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.key === '+' || event.key === '=') setView(zoomed(view, STEP, at, whole));
-    else if (event.key === '-') setView(zoomed(view, 1 / STEP, at, whole));
+    if (event.key === '+' || event.key === '=') setView(zoomRange(view, ZOOM_STEP, at, whole));
+    else if (event.key === '-') setView(zoomRange(view, 1 / ZOOM_STEP, at, whole));
     else if (event.key === '0') setView(whole);
     else return;
     event.preventDefault();
@@ -96,7 +98,8 @@ export function LanesPicture() {
       tabIndex={0}
       onKeyDown={onKeyDown}
       onWheel={(event) => {
-        if (scene !== null) setView(zoomed(view, Math.exp(-event.deltaY / 300), atOf(scene, pointIn(event.currentTarget, event).x), whole));
+        if (scene !== null)
+          setView(zoomRange(view, Math.exp(-event.deltaY / 300), xToAxis(scene, pointIn(event.currentTarget, event).x), whole));
       }}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
@@ -108,13 +111,13 @@ export function LanesPicture() {
         const { x } = pointIn(event.currentTarget, event);
         if (Math.abs(x - drag.current.x) > CLICK_PX) drag.current.moved = true;
         if (!drag.current.moved) return;
-        const by = atOf(scene, drag.current.x) - atOf(scene, x);
-        setView(inside({ from: drag.current.view.from + by, to: drag.current.view.to + by }, whole));
+        const by = xToAxis(scene, drag.current.x) - xToAxis(scene, x);
+        setView(clampRange({ from: drag.current.view.from + by, to: drag.current.view.to + by }, whole));
       }}
       onPointerCancel={() => (drag.current = null)}
       onPointerUp={(event) => {
         const { x, y } = pointIn(event.currentTarget, event);
-        if (drag.current?.moved === false && scene !== null) selectEvent(eventUnder(scene, x, y));
+        if (drag.current?.moved === false && scene !== null) selectEvent(findEventNear(scene, x, y));
         drag.current = null;
       }}
     >
@@ -125,7 +128,7 @@ export function LanesPicture() {
           const { pitch, left } = scene.layout;
           return (
             <p key={lane} className={styles.head} style={{ top: rowY(scene, row) - pitch / 2, height: pitch, width: left - 14 }}>
-              {pitch > 13 && <RoleGlyph role={state?.role ?? null} term={state?.term ?? null} />}
+              {pitch > 13 && <ImportedRoleIcon role={state?.role ?? null} term={state?.term ?? null} />}
               <span className="clip" title={scene.names[row]}>
                 {scene.names[row]}
               </span>

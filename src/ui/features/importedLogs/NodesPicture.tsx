@@ -14,15 +14,15 @@ import { NAME } from '../../viz/labels/nodeLabels.ts';
 import { fitted, fittedName, textWidth } from '../../viz/labels/settle.ts';
 import type { Point } from '../../viz/plane.ts';
 import { type NodePlace, pointOn, stageGeometry, type StageGeometry, trackBetween } from '../../viz/ring.ts';
-import { kindOfMessage, RoleGlyph, useMoment, useNames } from './EventMark.tsx';
+import { messageIconKindOf, ImportedRoleIcon, useStateAtSelectedLine, useNodeNames } from './EventMark.tsx';
 import styles from './NodesPicture.module.css';
 
 /** Describes the event on the selected line, or the last event before it. */
-export function Headline() {
+export function EventHeadline() {
   const logs = useLogs();
   const words = useForeignWords();
-  const { label } = useNames();
-  const { event: at, known } = useMoment();
+  const { label } = useNodeNames();
+  const { event: at, known } = useStateAtSelectedLine();
   const event = logs.event(at);
   if (event === null) return <h2 className={styles.headline}>{words.noEvent}</h2>;
   const node = label(logs.read.trace.lanes[event.lane]?.node ?? '');
@@ -35,13 +35,13 @@ export function Headline() {
 }
 
 /** Draws every node in its state at the selected line, and the messages of that line. Anything that the logs don't reveal is dotted. */
-export function NodesPicture() {
+export function ClusterAtLine() {
   const area = useRef<HTMLDivElement>(null);
   const box = useBox(area);
   const logs = useLogs();
   const words = useForeignWords();
-  const names = useNames();
-  const { known, lanes } = useMoment();
+  const names = useNodeNames();
+  const { known, lanes } = useStateAtSelectedLine();
   const place = useForeign((state) => state.place);
   const all = logs.read.trace.lanes;
   const geometry =
@@ -59,7 +59,7 @@ export function NodesPicture() {
     event === null ? [] : [...event.sends, ...(event.receives === null ? [] : [event.receives])].flatMap((id) => messages[id] ?? []);
   return (
     <div className={styles.picture}>
-      <Headline />
+      <EventHeadline />
       <div ref={area} className={styles.area}>
         {geometry !== null && (
           <svg width="100%" height="100%" viewBox={`0 0 ${geometry.width} ${geometry.height}`} role="group" aria-label={words.picture}>
@@ -81,7 +81,7 @@ export function NodesPicture() {
                   place={node}
                   known={state}
                   geometry={geometry}
-                  isSpeaking={event?.lane === lane}
+                  wroteSelectedLine={event?.lane === lane}
                   voteOf={state.vote === null || state.vote === undefined ? null : names.label(state.vote)}
                 />
               );
@@ -99,11 +99,11 @@ interface NodeProps {
   known: KnownNodeState;
   geometry: StageGeometry;
   /** True if this node wrote the selected line. */
-  isSpeaking: boolean;
+  wroteSelectedLine: boolean;
   voteOf: string | null;
 }
 
-function Node({ place, known, geometry, isSpeaking, voteOf }: NodeProps) {
+function Node({ place, known, geometry, wroteSelectedLine, voteOf }: NodeProps) {
   const words = useForeignWords();
   const { role, term } = known;
   const tally = known.tally ?? null;
@@ -116,7 +116,7 @@ function Node({ place, known, geometry, isSpeaking, voteOf }: NodeProps) {
   return (
     <g data-form={role ?? 'unknown'} style={termVars(term ?? 0)} role="img" aria-label={words.node(place.id, known)}>
       <g transform={`translate(${place.x} ${place.y})`}>
-        {isSpeaking && <circle r={disc + 12} className={styles.speaking} />}
+        {wroteSelectedLine && <circle r={disc + 12} className={styles.speaking} />}
         <NodeShape form={role ?? 'unknown'} radius={disc} numeral={term ?? words.unknownTerm} />
       </g>
       <text x={label.x} y={label.nameY} textAnchor={label.anchor}>
@@ -164,7 +164,7 @@ function MessageLine({
       <path d={chevron} transform={`translate(${track.b.x} ${track.b.y}) rotate(${track.angle})`} />
       <g transform={`translate(${middle.x} ${middle.y})`}>
         <circle r="12" className={styles.around} />
-        <MessageShape kind={kindOfMessage(message)} />
+        <MessageShape kind={messageIconKindOf(message)} />
       </g>
     </g>
   );
@@ -177,10 +177,10 @@ const COLUMNS = 12;
  * Shows the nodes' Raft logs as inferred from the log files. An entry shows its term if a line names it, and is dotted if it is
  * only known to exist.
  */
-export function LogsTold() {
+export function InferredRaftLogs() {
   const words = useForeignWords().logs;
   const { trace } = useLogs().read;
-  const { known, lanes } = useMoment();
+  const { known, lanes } = useStateAtSelectedLine();
   const last = Math.max(0, ...lanes.map((lane) => known[lane]?.log.last ?? 0));
   const digits = String(Math.max(last, ...lanes.map((lane) => known[lane]?.term ?? 0))).length;
   const first = Math.max(1, last - Math.floor((COLUMNS * 3) / Math.max(3, digits)) + 1);
@@ -223,7 +223,7 @@ function Row({ label, node, columns }: { label: string; node: KnownNodeState; co
     <tr>
       <th scope="row">
         <span className={styles.toldName}>
-          <RoleGlyph role={node.role} term={node.term} />
+          <ImportedRoleIcon role={node.role} term={node.term} />
           <span className="clip" title={label}>
             {label}
           </span>

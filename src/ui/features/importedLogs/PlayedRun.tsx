@@ -19,11 +19,11 @@ import {
 import { useForeignWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useLayout } from '../../state/roomStore.ts';
-import { PlaceLink } from './EventMark.tsx';
+import { LogLineLink } from './EventMark.tsx';
 import styles from './PlayedRun.module.css';
 
 /** Returns the replay details if the current run is a replay of the open logs, and null otherwise. */
-function usePlayed(): FollowedLogs | null {
+function useElectionReplay(): FollowedLogs | null {
   const played = useForeign((state) => state.played);
   const logs = useForeign((state) => state.logs);
   const document = useClusterState((state) => state.story?.document ?? null);
@@ -31,13 +31,13 @@ function usePlayed(): FollowedLogs | null {
 }
 
 /** Renders the button that makes simulated nodes replay the elections in the logs. */
-export function PlayButton() {
+export function ReplayElectionsButton() {
   const page = usePage();
   const words = useForeignWords();
   const { lanes } = useLogs().read.trace;
-  const isPlayed = usePlayed() !== null;
+  const isPlayed = useElectionReplay() !== null;
   const [isBusy, setBusy] = useState(false);
-  const isTold = lanes.some(({ spans }) => spans.some(({ role }) => role === 'candidate' || role === 'leader'));
+  const hasElection = lanes.some(({ spans }) => spans.some(({ role }) => role === 'candidate' || role === 'leader'));
   const play = (): void => {
     setBusy(true);
     void playHere(page, words).finally(() => setBusy(false));
@@ -48,7 +48,7 @@ export function PlayButton() {
       icon={<Play size={13} />}
       title={words.played.playTitle}
       disabled={isBusy}
-      disabledReason={isTold ? null : words.played.noElection}
+      disabledReason={hasElection ? null : words.played.noElection}
       onClick={play}
     >
       {isPlayed ? words.played.again : words.played.play}
@@ -57,9 +57,9 @@ export function PlayButton() {
 }
 
 /** Lists the replayed elections. A click shows an election both in the logs and in the simulated run. */
-export function PlayedStory() {
-  const played = usePlayed();
-  return played === null ? null : <Story played={played} />;
+export function ReplayedElections() {
+  const played = useElectionReplay();
+  return played === null ? null : <ElectionList played={played} />;
 }
 
 /** Scrolls the current election into view. */
@@ -67,7 +67,7 @@ function reveal(item: HTMLElement | null): void {
   item?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }
 
-function Story({ played }: { played: FollowedLogs }) {
+function ElectionList({ played }: { played: FollowedLogs }) {
   const page = usePage();
   const logs = useLogs();
   const words = useForeignWords();
@@ -86,27 +86,27 @@ function Story({ played }: { played: FollowedLogs }) {
     <div className={styles.story}>
       <ol aria-label={words.played.story}>
         {followed.ends.map((_, i) => {
-          const told = story.elections[i];
-          if (told === undefined) return null;
+          const replayed = story.elections[i];
+          if (replayed === undefined) return null;
           return (
-            <li key={told.term} ref={i === now ? reveal : null}>
+            <li key={replayed.term} ref={i === now ? reveal : null}>
               <button
                 type="button"
                 className={styles.election}
-                style={termVars(told.term)}
+                style={termVars(replayed.term)}
                 aria-current={i === now ? 'step' : undefined}
-                aria-label={words.played.chapter(story, told)}
+                aria-label={words.played.chapter(story, replayed)}
                 title={words.played.show}
                 onClick={() => show(i)}
               >
-                <b>{told.term}</b> {told.hasWinner ? story.nodes[told.candidates[0] ?? -1] : '–'}
+                <b>{replayed.term}</b> {replayed.hasWinner ? story.nodes[replayed.candidates[0] ?? -1] : '–'}
               </button>
             </li>
           );
         })}
       </ol>
       <p className={styles.text} role="status">
-        {election === undefined ? words.played.ending : words.played.text(story, now, followed)} {at !== null && <PlaceLink to={at} />}
+        {election === undefined ? words.played.ending : words.played.text(story, now, followed)} {at !== null && <LogLineLink to={at} />}
       </p>
       {stopped !== null && <p className={styles.stopped}>{stopped}</p>}
       {story.before + story.after > 0 && <p className={styles.stopped}>{words.played.leftOut(story.before, story.after)}</p>}
@@ -115,7 +115,7 @@ function Story({ played }: { played: FollowedLogs }) {
 }
 
 /** Renders the header of the simulated run that is shown beside the logs. `children` are status details about that run. */
-export function RunHead({ children }: { children: ReactNode }) {
+export function SimulatedRunHeader({ children }: { children: ReactNode }) {
   const words = useForeignWords().played;
   const title = useClusterState((state) => state.title) ?? words.own;
   const isPhone = useLayout() === 'mobile';
@@ -125,7 +125,7 @@ export function RunHead({ children }: { children: ReactNode }) {
         {title}
       </h2>
       {children}
-      <PlayButton />
+      <ReplayElectionsButton />
       {!isPhone && (
         <IconButton label={words.alone} onClick={() => showBeside(false)}>
           <X size={15} />

@@ -55,7 +55,7 @@ function RangeForm({ whole, offered }: OversizedLogs) {
 const EXPRESSION_FORM = 'log-expression';
 
 /** The initial expression. It matches many logs unchanged, and serves as an example of how to write one. */
-const FIRST = [
+const DEFAULT_EXPRESSION = [
   String.raw`(?<time>(?:\d{4}.\d\d.\d\d.)?\d\d:\d\d:\d\d(?:[.,]\d+)?)`,
   String.raw`\b(?<node>[Ss]\d+|[Nn]ode\W?\d+)\b`,
   String.raw`\b(?:became|becomes|now) (?:a )?(?<role>leader|candidate|follower)`,
@@ -63,9 +63,9 @@ const FIRST = [
 ].join('|');
 
 /** How much of a file the live preview reads. */
-const TRIED_BYTES = 1 << 18;
+const PREVIEW_BYTES = 1 << 18;
 /** How long the preview waits after the last keystroke, in real ms. */
-const TRIED_AFTER = 150;
+const PREVIEW_DELAY_MS = 150;
 
 /**
  * Asks for a regular expression, and previews its matches in the file's first lines.
@@ -73,9 +73,9 @@ const TRIED_AFTER = 150;
  */
 function ExpressionForm({ file, before, onDone }: { file: File; before: string | undefined; onDone: (expression: string) => void }) {
   const words = useForeignWords();
-  const [source, setSource] = useState(() => before ?? lastExpression.read() ?? FIRST);
+  const [source, setSource] = useState(() => before ?? lastExpression.read() ?? DEFAULT_EXPRESSION);
   const fault = validateExpression(source);
-  const { trial, slowAt } = useTrial(file, fault === null ? source : null);
+  const { trial, slowAt } = useExpressionPreview(file, fault === null ? source : null);
   const { expression } = words.reading;
   const state =
     fault !== null
@@ -84,7 +84,7 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
         ? words.slowExpression(`${file.name}:${slowAt}`)
         : trial === null
           ? expression.trying
-          : expression.found(trial.parsedLines, trial.lines, file.size <= TRIED_BYTES);
+          : expression.found(trial.parsedLines, trial.lines, file.size <= PREVIEW_BYTES);
   const isWrong = fault !== null || slowAt !== null;
   return (
     <form
@@ -125,20 +125,20 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
   );
 }
 
-interface TriedExpression {
+interface PreviewState {
   /** The result of the last expression that finished in time. */
   readonly trial: ExpressionPreview | null;
   readonly slowAt: number | null;
 }
 
 /** Tries an expression on the start of a file, in a worker, shortly after it changes. Does nothing while `source` is null. */
-function useTrial(file: File, source: string | null): TriedExpression {
-  const [tried, setTried] = useState<TriedExpression & { readonly of: string | null }>({ of: null, trial: null, slowAt: null });
+function useExpressionPreview(file: File, source: string | null): PreviewState {
+  const [tried, setTried] = useState<PreviewState & { readonly of: string | null }>({ of: null, trial: null, slowAt: null });
   useEffect(() => {
     if (source === null) return;
     let cancel = (): void => undefined;
     const timer = setTimeout(() => {
-      const trying = previewExpression(file.slice(0, TRIED_BYTES), source);
+      const trying = previewExpression(file.slice(0, PREVIEW_BYTES), source);
       ({ cancel } = trying);
       trying.done
         .then((result) =>
@@ -148,7 +148,7 @@ function useTrial(file: File, source: string | null): TriedExpression {
         )
         // Without a worker there is no preview. The import itself will report the error.
         .catch(() => undefined);
-    }, TRIED_AFTER);
+    }, PREVIEW_DELAY_MS);
     return () => {
       clearTimeout(timer);
       cancel();
@@ -182,7 +182,7 @@ function Preview({ trial: { sampleLines } }: { trial: ExpressionPreview }) {
 }
 
 /** Shows the state of an import: each file's format and progress, or why it couldn't be read. Lets the user choose another format. */
-export function ReadingDialog() {
+export function ImportDialog() {
   const intake = useForeign((state) => state.intake);
   const words = useForeignWords();
   if (intake === null) return null;
@@ -246,7 +246,7 @@ export function ReadingDialog() {
           <FileState key={i} intake={intake} number={i} />
         ))}
       </ul>
-      {typeof state === 'object' && 'unread' in state && state.heads.some((lines) => lines.length > 0) && <Tried />}
+      {typeof state === 'object' && 'unread' in state && state.heads.some((lines) => lines.length > 0) && <TriedFormats />}
     </Dialog>
   );
 }
@@ -265,7 +265,7 @@ function headOf(
   return { title: 'unread' in state ? words.unread : words.stopped, detail: words.unreadDetail };
 }
 
-function Tried() {
+function TriedFormats() {
   const { formats, reading } = useForeignWords();
   const tried = Object.entries(formats).flatMap(([id, label]) => (id === 'expression' ? [] : [label]));
   return <p className={styles.tried}>{reading.tried(tried)}</p>;
@@ -277,12 +277,12 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
   const { reading } = words;
   const file = files[number];
   if (file === undefined) return null;
-  const sign = signs?.[number] ?? null;
+  const signature = signs?.[number] ?? null;
   const { format: chosen, expression } = choices[number] ?? {};
-  const format = expression === undefined ? (chosen ?? sign?.format ?? null) : 'expression';
+  const format = expression === undefined ? (chosen ?? signature?.format ?? null) : 'expression';
   const share = done[number] ?? 0;
   const unread = typeof state === 'object' && 'unread' in state ? state : null;
-  const trouble = unread?.unread.trace.troubles.find((each) => each.file === number);
+  const warning = unread?.unread.trace.troubles.find((each) => each.file === number);
   const heads = unread?.heads[number] ?? [];
   return (
     <li className={styles.file}>
@@ -294,24 +294,24 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
           <div style={{ width: `${share * 100}%` }} />
         </div>
       )}
-      {signs !== null && trouble?.kind !== 'archive' && (
+      {signs !== null && warning?.kind !== 'archive' && (
         <div className={styles.sign}>
-          <Format
+          <FormatSelect
             name={file.name}
             format={format}
             onChange={(next) => (next === 'expression' ? express(number) : readAs(number, { format: next }))}
           />
-          {sign !== null && sign.format === format && (
+          {signature !== null && signature.format === format && (
             <>
-              <span>{reading.line(sign.line)}</span>
+              <span>{reading.line(signature.line)}</span>
               <code className="clip">
-                {sign.text.slice(Math.max(0, sign.from - 30), sign.from)}
-                <strong>{sign.text.slice(sign.from, sign.to)}</strong>
-                {sign.text.slice(sign.to, sign.to + 120)}
+                {signature.text.slice(Math.max(0, signature.from - 30), signature.from)}
+                <strong>{signature.text.slice(signature.from, signature.to)}</strong>
+                {signature.text.slice(signature.to, signature.to + 120)}
               </code>
             </>
           )}
-          {format === null && trouble?.kind !== 'empty' && <span>{reading.unknown}</span>}
+          {format === null && warning?.kind !== 'empty' && <span>{reading.unknown}</span>}
           {(format === null || format === 'expression') && (
             <button type="button" className={styles.express} onClick={() => express(number)}>
               {reading.express}
@@ -319,7 +319,7 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
           )}
         </div>
       )}
-      {unread !== null && trouble !== undefined && trouble.kind !== 'unknownFormat' && <p>{words.trouble(unread.unread.trace, trouble)}</p>}
+      {unread !== null && warning !== undefined && warning.kind !== 'unknownFormat' && <p>{words.trouble(unread.unread.trace, warning)}</p>}
       {heads.length > 0 && (
         <>
           <p className={styles.begins}>{reading.begins}</p>
@@ -330,7 +330,7 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
   );
 }
 
-function Format({ name, format, onChange }: { name: string; format: LogFormatId | null; onChange: (format: LogFormatId) => void }) {
+function FormatSelect({ name, format, onChange }: { name: string; format: LogFormatId | null; onChange: (format: LogFormatId) => void }) {
   const { formats, reading } = useForeignWords();
   return (
     <select

@@ -8,13 +8,13 @@ import { Segmented } from '../../components/Controls.tsx';
 import { showReading } from '../../state/importedLogs/bringLogs.ts';
 import { foreignStore, selectLine, showFile, showOnlyTold, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
-import { EventMark, PlaceLink, useNames } from './EventMark.tsx';
+import { EventIcon, LogLineLink, useNodeNames } from './EventMark.tsx';
 import styles from './TextColumn.module.css';
 
 const LINE_PX = 23;
 
 /** Shows the lines of the selected log file, each preceded by the icon of its event. */
-export function TextColumn() {
+export function LogTextPanel() {
   const logs = useLogs();
   const words = useForeignWords();
   const place = useForeign((state) => state.place);
@@ -53,7 +53,7 @@ export function TextColumn() {
         )}
       </div>
       <Lines key={place.file} logs={logs} file={place.file} selected={place.line} onlyTold={onlyTold} />
-      {events.length > 0 && <Causes />}
+      {events.length > 0 && <MessageEndLinks />}
     </section>
   );
 }
@@ -61,16 +61,16 @@ export function TextColumn() {
 function Lines({ logs, file, selected, onlyTold }: { logs: ImportedLogs; file: number; selected: number; onlyTold: boolean }) {
   const words = useForeignWords();
   const scroller = useRef<HTMLDivElement>(null);
-  const told = onlyTold ? logs.parsedLines(file) : null;
-  const count = told?.length ?? logs.lineCount(file);
+  const recognizedLines = onlyTold ? logs.parsedLines(file) : null;
+  const count = recognizedLines?.length ?? logs.lineCount(file);
   const list = useVirtualizer({ count, getScrollElement: () => scroller.current, estimateSize: () => LINE_PX, overscan: 12 });
   const first = logs.firstLine(file);
-  const at = told === null ? selected - first : logs.countParsedBefore(file, selected + 1) - 1;
+  const at = recognizedLines === null ? selected - first : logs.countParsedBefore(file, selected + 1) - 1;
   const isFirst = useRef(true);
   useEffect(() => {
     if (at >= 0) list.scrollToIndex(at, { align: isFirst.current ? 'center' : 'auto' });
     isFirst.current = false;
-  }, [list, at, told]);
+  }, [list, at, recognizedLines]);
   const items = list.getVirtualItems();
   const isShown = items.some(({ index }) => index === at);
   return (
@@ -85,7 +85,7 @@ function Lines({ logs, file, selected, onlyTold }: { logs: ImportedLogs; file: n
     >
       <div role="presentation" style={{ height: list.getTotalSize() }}>
         {items.map(({ index, start }) => {
-          const line = told === null ? first + index : (told[index] ?? 0);
+          const line = recognizedLines === null ? first + index : (recognizedLines[index] ?? 0);
           return <Line key={line} logs={logs} file={file} line={line} isSelected={line === selected} top={start} />;
         })}
       </div>
@@ -94,7 +94,7 @@ function Lines({ logs, file, selected, onlyTold }: { logs: ImportedLogs; file: n
 }
 
 function Line({ logs, file, line, isSelected, top }: { logs: ImportedLogs; file: number; line: number; isSelected: boolean; top: number }) {
-  const names = useNames();
+  const names = useNodeNames();
   const text = logs.text({ file, line });
   const at = logs.eventAt({ file, line });
   const event = logs.event(at);
@@ -112,7 +112,7 @@ function Line({ logs, file, line, isSelected, top }: { logs: ImportedLogs; file:
     >
       <span className={styles.number}>{line}</span>
       <span className={styles.mark}>
-        {event !== null && <EventMark event={event} message={logs.messageOf(event)} term={logs.termAt(at)} />}
+        {event !== null && <EventIcon event={event} message={logs.messageOf(event)} term={logs.termAt(at)} />}
       </span>
       <span className={styles.text}>
         {names
@@ -124,9 +124,9 @@ function Line({ logs, file, line, isSelected, top }: { logs: ImportedLogs; file:
 }
 
 /** Links to the lines where the selected line's messages were sent or received. */
-function Causes() {
+function MessageEndLinks() {
   const logs = useLogs();
-  const names = useNames();
+  const names = useNodeNames();
   const { text: words } = useForeignWords();
   const place = useForeign((state) => state.place);
   const event = logs.event(logs.eventAt(place));
@@ -142,7 +142,7 @@ function Causes() {
       );
     return (
       <span key={key}>
-        {isArrival ? words.sentAt(message.type) : words.arrivedAt(message.type)} <PlaceLink to={other} />.{' '}
+        {isArrival ? words.sentAt(message.type) : words.arrivedAt(message.type)} <LogLineLink to={other} />.{' '}
       </span>
     );
   };
@@ -171,8 +171,8 @@ function FindField() {
     const number = (search.current += 1);
     if (query === '') return;
     const byId = logs.read.trace.lanes.reduce((text, { node, label }) => text.replaceAll(label, node), query);
-    const pieces = searchLogLines(logs, [query, byId], foreignStore.getState().place, step);
-    for (let next = pieces.next(); ; next = pieces.next()) {
+    const searchSteps = searchLogLines(logs, [query, byId], foreignStore.getState().place, step);
+    for (let next = searchSteps.next(); ; next = searchSteps.next()) {
       if (number !== search.current) return;
       if (next.done === true) {
         if (next.value !== null) selectLine(next.value);

@@ -27,19 +27,19 @@ import {
   TRIANGLE_UP,
 } from '../../viz/lanePicture.ts';
 
-interface LogBrush extends LaneBrush {
+interface LogPaintContext extends LaneBrush {
   readonly words: ImportedLogWords;
 }
 
-const TICK_ROOM = 90;
+const TICK_SPACING_PX = 90;
 /** The drawn length, in px, of a message of which only one end was logged. */
-const STUB = 16;
+const STUB_LENGTH_PX = 16;
 
 /** Draws the whole timeline of imported logs, including its axis and playhead. */
-export function paintScene(brush: LogBrush, scene: LaneScene): void {
+export function paintLogTimeline(brush: LogPaintContext, scene: LogTimelineScene): void {
   const { ctx, palette } = brush;
   const { logs, layout, view } = scene;
-  const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_ROOM));
+  const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_SPACING_PX));
   const ticks = ticksOf(logs, view, count).map((tick) => ({ ...tick, px: xOf(scene, tick.at) }));
   const playhead = playheadOf(scene);
   ctx.save();
@@ -61,19 +61,22 @@ export function paintScene(brush: LogBrush, scene: LaneScene): void {
   paintAxis(brush, layout, ticks, playhead);
 }
 
-function playheadOf(scene: LaneScene): AxisPlayhead | null {
+function playheadOf(scene: LogTimelineScene): AxisPlayhead | null {
   const { logs, moment, time } = scene;
   const { axis } = logs.read;
   const at = axis.at[moment];
   if (axis.of === 'order' || time === null) return at === undefined ? null : { px: xOf(scene, at), text: `#${moment + 1}` };
-  return { px: xOf(scene, time === logs.event(moment)?.time ? (at ?? time) : time), text: timeText(logs, time, axis.resolution < 1000) };
+  return {
+    px: xOf(scene, time === logs.event(moment)?.time ? (at ?? time) : time),
+    text: formatLogTime(logs, time, axis.resolution < 1000),
+  };
 }
 
 /**
  * Shades each second that contains events, if timestamps have only whole seconds. Within a shaded second, positions show order
  * rather than time.
  */
-function paintWholeSeconds({ ctx, palette }: LaneBrush, scene: LaneScene): void {
+function paintWholeSeconds({ ctx, palette }: LaneBrush, scene: LogTimelineScene): void {
   const { of, at, resolution } = scene.logs.read.axis;
   const { left, lanesTop, lanesBottom } = scene.layout;
   const cell = xOf(scene, scene.view.from + resolution) - left;
@@ -84,12 +87,12 @@ function paintWholeSeconds({ ctx, palette }: LaneBrush, scene: LaneScene): void 
 }
 
 /** Marks the periods without a leader: red if the leader was lost, grey if the change was intended. The selected change gets a label. */
-function paintGaps(brush: LogBrush, scene: LaneScene): void {
+function paintGaps(brush: LogPaintContext, scene: LogTimelineScene): void {
   const { ctx, palette, words } = brush;
   const { left, right, lanesTop, lanesBottom } = scene.layout;
   for (const change of scene.answer?.report.changes ?? []) {
-    const [least = 0] = change.withoutLeaderMs ?? [];
-    const from = Math.max(left, xOf(scene, Math.min(change.at, change.until - least)));
+    const [min = 0] = change.withoutLeaderMs ?? [];
+    const from = Math.max(left, xOf(scene, Math.min(change.at, change.until - min)));
     const to = Math.min(right, xOf(scene, change.until));
     if (to < from) continue;
     const colour = change.wanted ? palette.text2 : palette.bad;
@@ -105,7 +108,7 @@ function paintGaps(brush: LogBrush, scene: LaneScene): void {
 }
 
 /** Draws each slow operation as a bar under its node's lane, from the time at which it started. */
-function paintDelays(brush: LogBrush, scene: LaneScene): void {
+function paintDelays(brush: LogPaintContext, scene: LogTimelineScene): void {
   const { ctx, palette, words } = brush;
   const labelledTo = new Map<number, number>();
   for (const { kind, who, at, ms, count } of scene.answer === null ? [] : numberedOf(scene.answer)) {
@@ -123,7 +126,7 @@ function paintDelays(brush: LogBrush, scene: LaneScene): void {
   }
 }
 
-function paintLane(brush: LogBrush, scene: LaneScene, row: number): void {
+function paintLane(brush: LogPaintContext, scene: LogTimelineScene, row: number): void {
   const { logs, layout, view } = scene;
   const { spans = [], lives = [] } = logs.read.trace.lanes[scene.lanes[row] ?? -1] ?? {};
   const { at } = logs.read.axis;
@@ -146,7 +149,7 @@ function paintLane(brush: LogBrush, scene: LaneScene, row: number): void {
 }
 
 /** Draws starts, stops, timeouts, leadership transfers and violations. */
-function paintMarks(brush: LaneBrush, scene: LaneScene): void {
+function paintMarks(brush: LaneBrush, scene: LogTimelineScene): void {
   const { logs, lanes, layout } = scene;
   logs.read.trace.events.forEach((event, i) => {
     const [x, row] = [xOf(scene, logs.read.axis.at[i] ?? 0), lanes.indexOf(event.lane)];
@@ -161,14 +164,14 @@ function paintMarks(brush: LaneBrush, scene: LaneScene): void {
 }
 
 /** Draws messages: a solid line if both ends were logged, and a dotted stub if only one was. */
-function paintMessages(brush: LaneBrush, scene: LaneScene): void {
+function paintMessages(brush: LaneBrush, scene: LogTimelineScene): void {
   const { trace } = scene.logs.read;
   const rows = new Map(scene.lanes.map((lane, row) => [trace.lanes[lane]?.node, row]));
   for (const isWhole of [false, true]) {
     const ways = new Map<string, MessageWay>();
     const selected: MessageWay[] = [];
     for (const message of trace.messages) {
-      const way = isWhole === (message.sent !== null && message.received !== null) ? wayOf(scene, message, rows) : null;
+      const way = isWhole === (message.sent !== null && message.received !== null) ? messageLineOf(scene, message, rows) : null;
       if (way === null) continue;
       if (message.sent === scene.moment || message.received === scene.moment) selected.push(way);
       // Draw messages that fall on the same pixels only once.
@@ -181,8 +184,8 @@ function paintMessages(brush: LaneBrush, scene: LaneScene): void {
 }
 
 /** Returns a message's line in px, or null if the message is out of view or belongs to another cluster. */
-function wayOf(
-  scene: LaneScene,
+function messageLineOf(
+  scene: LogTimelineScene,
   { from, to, term, sent, received }: ImportedMessage,
   rows: ReadonlyMap<string | undefined, number>,
 ): MessageWay | null {
@@ -195,24 +198,24 @@ function wayOf(
     rowY(scene, fromRow),
     rowY(scene, toRow),
   ];
-  if (x1 + STUB < scene.layout.left || x0 > scene.layout.width) return null;
+  if (x1 + STUB_LENGTH_PX < scene.layout.left || x0 > scene.layout.width) return null;
   const way = { term: term ?? 0, x0, y0, x1, y1 };
-  if (sent === null) return { ...way, x0: x0 - STUB, y0: y1 + (y0 - y1) * 0.7 };
-  return received === null ? { ...way, x1: x1 + STUB, y1: y0 + (y1 - y0) * 0.7 } : way;
+  if (sent === null) return { ...way, x0: x0 - STUB_LENGTH_PX, y0: y1 + (y0 - y1) * 0.7 };
+  return received === null ? { ...way, x1: x1 + STUB_LENGTH_PX, y1: y0 + (y1 - y0) * 0.7 } : way;
 }
 
 /** The visible range of the timeline's axis. */
-export interface AxisView {
+export interface AxisRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Everything needed to draw the timeline of imported logs once. */
-export interface LaneScene {
+export interface LogTimelineScene {
   readonly logs: ImportedLogs;
   /** The indexes of one cluster's lanes, from top to bottom. */
   readonly lanes: readonly number[];
-  readonly view: AxisView;
+  readonly view: AxisRange;
   readonly layout: Layout;
   readonly names: readonly string[];
   /** The leader report whose leaderless periods are marked, if any. */
@@ -224,22 +227,22 @@ export interface LaneScene {
 }
 
 /** Returns the main timeline's layout, with a wider left margin for long node names. */
-export function logLayout(width: number, height: number, names: readonly string[]): Layout {
-  const longest = names.reduce((most, name) => Math.max(most, name.length), 0);
+export function logTimelineLayout(width: number, height: number, names: readonly string[]): Layout {
+  const longest = names.reduce((max, name) => Math.max(max, name.length), 0);
   return { ...layoutOf(width, height, Math.max(1, names.length)), left: Math.max(84, Math.min(width / 5, 44 + 7.5 * longest)) };
 }
 
 /** Returns the y position of the centre of the lane in row `row`, in px. */
-export function rowY({ layout }: LaneScene, row: number): number {
+export function rowY({ layout }: LogTimelineScene, row: number): number {
   return layout.lanes[row] ?? -100;
 }
 
-function xOf({ view, layout: { left, right } }: LaneScene, at: number): number {
+function xOf({ view, layout: { left, right } }: LogTimelineScene, at: number): number {
   return left + ((at - view.from) / (view.to - view.from)) * (right - left);
 }
 
 /** Converts an x position in px to a position on the timeline's axis. */
-export function atOf({ view, layout: { left, right } }: LaneScene, x: number): number {
+export function xToAxis({ view, layout: { left, right } }: LogTimelineScene, x: number): number {
   return view.from + ((x - left) / (right - left)) * (view.to - view.from);
 }
 
@@ -251,42 +254,42 @@ function endOf(logs: ImportedLogs, { until }: ProcessLifetime): number {
 }
 
 /** Returns the axis range that covers all events of the given lanes, with a small margin. */
-export function wholeView(logs: ImportedLogs, lanes: readonly number[]): AxisView {
+export function fullAxisRange(logs: ImportedLogs, lanes: readonly number[]): AxisRange {
   const { axis, trace } = logs.read;
   const lives = lanes.flatMap((lane) => trace.lanes[lane]?.lives ?? []);
   // The cause of a lost leader can be logged before Raft's first line.
   const report = axis.of === 'time' ? trace.why.find(({ cluster }) => cluster === trace.lanes[lanes[0] ?? 0]?.cluster) : undefined;
   const causes = report?.changes[0]?.went.filter(({ kind }) => kind !== 'led') ?? report?.closeCalls ?? [];
-  const from = lives.reduce((least, life) => Math.min(least, axis.at[life.from] ?? 0), causes[0]?.at ?? Infinity);
-  const to = lives.reduce((most, life) => Math.max(most, endOf(logs, life)), -Infinity);
+  const from = lives.reduce((min, life) => Math.min(min, axis.at[life.from] ?? 0), causes[0]?.at ?? Infinity);
+  const to = lives.reduce((max, life) => Math.max(max, endOf(logs, life)), -Infinity);
   if (!Number.isFinite(from) || !Number.isFinite(to)) return { from: 0, to: 1 };
-  const room = Math.max(axis.of === 'time' ? 1 : 2, to - from) * 0.02;
-  return { from: from - room, to: to + room };
+  const margin = Math.max(axis.of === 'time' ? 1 : 2, to - from) * 0.02;
+  return { from: from - margin, to: to + margin };
 }
 
 /** Zooms a view around the axis position `at`, which stays in place. A `factor` above 1 zooms in. */
-export function zoomed({ from, to }: AxisView, factor: number, at: number, whole: AxisView): AxisView {
-  const least = (whole.to - whole.from) / 1e6;
-  const span = Math.min(whole.to - whole.from, Math.max(least, (to - from) / factor));
+export function zoomRange({ from, to }: AxisRange, factor: number, at: number, whole: AxisRange): AxisRange {
+  const min = (whole.to - whole.from) / 1e6;
+  const span = Math.min(whole.to - whole.from, Math.max(min, (to - from) / factor));
   const start = at - ((at - from) / (to - from)) * span;
-  return inside({ from: start, to: start + span }, whole);
+  return clampRange({ from: start, to: start + span }, whole);
 }
 
 /** Shifts a view so that it lies within `whole`. */
-export function inside({ from, to }: AxisView, whole: AxisView): AxisView {
+export function clampRange({ from, to }: AxisRange, whole: AxisRange): AxisRange {
   const move = Math.max(0, whole.from - from) - Math.max(0, to - whole.to);
   return { from: from + move, to: to + move };
 }
 
 /** Returns the view unchanged if it contains the axis position `at`, and otherwise centres it there. */
-export function revealing(view: AxisView, at: number, whole: AxisView): AxisView {
+export function scrollRangeTo(view: AxisRange, at: number, whole: AxisRange): AxisRange {
   if (at >= view.from && at <= view.to) return view;
   const half = (view.to - view.from) / 2;
-  return inside({ from: at - half, to: at + half }, whole);
+  return clampRange({ from: at - half, to: at + half }, whole);
 }
 
 /** Returns the index of the event nearest to a pointer, on the nearest lane. Null if none is within 40 px. */
-export function eventUnder(scene: LaneScene, x: number, y: number): number | null {
+export function findEventNear(scene: LogTimelineScene, x: number, y: number): number | null {
   const { logs, lanes } = scene;
   const row = lanes.reduce((best, _, i) => (Math.abs(rowY(scene, i) - y) < Math.abs(rowY(scene, best) - y) ? i : best), 0);
   let found: number | null = null;
@@ -312,7 +315,7 @@ export interface AxisTick {
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 
-function ticksOf(logs: ImportedLogs, { from, to }: AxisView, count: number): AxisTick[] {
+function ticksOf(logs: ImportedLogs, { from, to }: AxisRange, count: number): AxisTick[] {
   const { axis } = logs.read;
   if (axis.of === 'order')
     return ticks(from, to, count)
@@ -320,8 +323,8 @@ function ticksOf(logs: ImportedLogs, { from, to }: AxisView, count: number): Axi
       .map((at) => ({ at, label: `#${at + 1}`, isStrong: false }));
   if (!isDated(logs)) {
     const places = ticks(from, to, count).filter((at) => at >= 0);
-    const isFine = (places[1] ?? 0) - (places[0] ?? 0) < SECOND;
-    return places.map((at) => ({ at, label: timeText(logs, at, isFine), isStrong: false }));
+    const withMillis = (places[1] ?? 0) - (places[0] ?? 0) < SECOND;
+    return places.map((at) => ({ at, label: formatLogTime(logs, at, withMillis), isStrong: false }));
   }
   const scale = scaleUtc([from, to], [0, 1]);
   const near = scale.ticks(2 * count);
@@ -329,10 +332,10 @@ function ticksOf(logs: ImportedLogs, { from, to }: AxisView, count: number): Axi
   const places = (near.length > 1.75 * count ? scale.ticks(count) : near).map(Number);
   const step = (places[1] ?? 0) - (places[0] ?? 0);
   if (step >= MINUTE || step < SECOND)
-    return places.filter((_, i) => i % 2 === 0).map((at) => ({ at, label: timeText(logs, at, step < SECOND), isStrong: false }));
+    return places.filter((_, i) => i % 2 === 0).map((at) => ({ at, label: formatLogTime(logs, at, step < SECOND), isStrong: false }));
   return places.map((at) => {
     const isStrong = at % (5 * step) === 0;
-    return { at, label: timeText(logs, at, false).slice(isStrong ? 0 : 6), isStrong };
+    return { at, label: formatLogTime(logs, at, false).slice(isStrong ? 0 : 6), isStrong };
   });
 }
 
@@ -340,9 +343,9 @@ function ticksOf(logs: ImportedLogs, { from, to }: AxisView, count: number): Axi
  * Formats a timestamp as a time of day (`17:44:34`), or as seconds since the start if the logs have no wall clock. `withMillis`
  * adds milliseconds.
  */
-export function timeText(logs: ImportedLogs, ms: number, isFine: boolean): string {
-  if (isDated(logs) || clockKindOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, isFine ? 23 : 19);
-  return `${(ms / SECOND).toFixed(isFine ? 3 : 0)} s`;
+export function formatLogTime(logs: ImportedLogs, ms: number, withMillis: boolean): string {
+  if (isDated(logs) || clockKindOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, withMillis ? 23 : 19);
+  return `${(ms / SECOND).toFixed(withMillis ? 3 : 0)} s`;
 }
 
 function isDated({ read }: ImportedLogs): boolean {

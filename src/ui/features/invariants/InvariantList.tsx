@@ -7,7 +7,7 @@ import { useCluster, useClusterState, usePage } from '../../state/PageProvider.t
 import { pageTranslation, useAllWords } from '../../state/language.tsx';
 import styles from './InvariantList.module.css';
 
-function Line({ invariant, onGo }: { invariant: InvariantStatus; onGo: () => void }) {
+function InvariantRow({ invariant, onGo }: { invariant: InvariantStatus; onGo: () => void }) {
   const page = usePage();
   const cluster = useCluster();
   const { breach, invariants: words, sections } = useAllWords();
@@ -61,7 +61,7 @@ function Group({ title, of, onGo }: { title: string; of: readonly InvariantStatu
       <h2 className={styles.head}>{title}</h2>
       <ol>
         {of.map((invariant) => (
-          <Line key={invariant.property} invariant={invariant} onGo={onGo} />
+          <InvariantRow key={invariant.property} invariant={invariant} onGo={onGo} />
         ))}
       </ol>
     </section>

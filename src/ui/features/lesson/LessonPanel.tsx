@@ -43,9 +43,9 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { present } from '../../state/roomStore.ts';
 import { hurry } from '../../state/storyWalk.ts';
 import { showOverRun } from '../../state/uiStore.ts';
-import { Prediction } from './Prediction.tsx';
-import { Reveal } from './Reveal.tsx';
-import { type LessonView, useDrawing, useLesson } from './useLesson.ts';
+import { PredictionStepView } from './Prediction.tsx';
+import { RevealStepView } from './Reveal.tsx';
+import { type LessonView, useDrawnLogOverlay, useLesson } from './useLesson.ts';
 import styles from './LessonPanel.module.css';
 import body from './StepBody.module.css';
 
@@ -102,7 +102,7 @@ function LessonFoot({ view }: { view: LessonView }) {
   const again = !useCalm() && 'until' in step && !asks && !plays;
   const open = asks ? answer === null : !plays && !sawAhead && !done;
   const last = at + 1 === lesson.steps.length && !sawAhead;
-  const goOn = (): void => {
+  const proceed = (): void => {
     if (asks) void findOut(page, lesson, at);
     else if (sawAhead) changeAttempt(lesson.id, at, { looks: true });
     else void nextStep(page, lesson, at, true);
@@ -128,7 +128,7 @@ function LessonFoot({ view }: { view: LessonView }) {
         ready={plays || (asks && !open)}
         disabledReason={open ? words.whyNotYet[asks ? 'answer' : looks ? 'saw' : 'goal'] : null}
         onClick={({ detail }) => {
-          if (!plays) goOn();
+          if (!plays) proceed();
           // Ignore the second click of a double click, which would skip the playback that the first one started.
           else if (detail < 2) page.seekEnd();
         }}
@@ -154,7 +154,7 @@ function useDone({ lesson, at, step }: LessonView): boolean {
 }
 
 /** Renders the summary at the end of a lesson: the starting situation, the result and the rule. */
-function LessonCard({ lesson: { card } }: { lesson: CourseLesson }) {
+function LessonSummary({ lesson: { card } }: { lesson: CourseLesson }) {
   const page = usePage();
   const all = useWords();
   const words = useLessonWords().card;
@@ -217,7 +217,7 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
 }
 
 /** Renders a hands-on step: goals that are ticked as the user reaches them, the number of actions taken, and buttons for help. */
-function Practice({ view: { lesson, at }, step }: { view: LessonView; step: TaskStep }) {
+function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: TaskStep }) {
   const page = usePage();
   const words = useLessonWords();
   const { help } = useAttempt(lesson.id, at);
@@ -230,12 +230,12 @@ function Practice({ view: { lesson, at }, step }: { view: LessonView; step: Task
   const done = useClusterState((state) => isPracticeStepDone(step, conditionContextOf(state)));
   const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
   useGhosts(wanted, done);
-  const byHand = done && !help.includes('solve');
+  const solvedByUser = done && !help.includes('solve');
   useEffect(() => {
-    if (byHand) keepProgress(lesson.id, { done: at, actions });
+    if (solvedByUser) keepProgress(lesson.id, { done: at, actions });
     // `actions` is left out on purpose: actions taken after reaching the goal don't count.
     // oxlint-disable-next-line react/exhaustive-deps
-  }, [byHand, lesson, at]);
+  }, [solvedByUser, lesson, at]);
   const ask = (kind: Help): void => {
     if (kind === 'solve') void solve(page, lesson, at);
     else changeAttempt(lesson.id, at, { help: [...help.filter((each) => each !== kind), kind] });
@@ -285,11 +285,11 @@ function StepBody({ view }: { view: LessonView }) {
   const { step } = view;
   switch (step.kind) {
     case 'predict':
-      return <Prediction view={view} step={step} />;
+      return <PredictionStepView view={view} step={step} />;
     case 'reveal':
-      return <Reveal view={view} step={step} />;
+      return <RevealStepView view={view} step={step} />;
     case 'do':
-      return <Practice view={view} step={step} />;
+      return <PracticeStep view={view} step={step} />;
     case 'show':
     case 'play':
       return (
@@ -311,7 +311,7 @@ export function LessonPanel() {
   const folded = useFolded();
   const words = useLessonWords();
   if (view === null) return null;
-  if (!folded) return <OpenLesson view={view} />;
+  if (!folded) return <LessonContent view={view} />;
   return (
     <div className={styles.folded}>
       <IconButton label={words.unfold} onClick={() => foldLesson(false)}>
@@ -325,12 +325,12 @@ export function LessonPanel() {
 }
 
 /** Renders the current step's text and buttons. In the calm layout, the top bar replaces the lesson's header. */
-export function OpenLesson({ view }: { view: LessonView }) {
+export function LessonContent({ view }: { view: LessonView }) {
   const page = usePage();
   const { lesson, at } = view;
   const card = useCard(lesson.id);
   const phase = usePhase(lesson.id, at);
-  useDrawing(view);
+  useDrawnLogOverlay(view);
   const { looks } = useAttempt(lesson.id, at);
   const words = useLessonWords();
   const calm = useCalm();
@@ -347,7 +347,7 @@ export function OpenLesson({ view }: { view: LessonView }) {
         foot={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
         onClick={() => hurry(page)}
       >
-        {card ? <LessonCard lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
+        {card ? <LessonSummary lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
       </Reading>
     </div>
   );

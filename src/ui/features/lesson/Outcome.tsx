@@ -8,7 +8,7 @@ import { useLessonWords } from '../../state/language.tsx';
 import stepBodyStyles from './StepBody.module.css';
 import styles from './Outcome.module.css';
 
-interface OutcomeProps {
+interface PredictionOutcomeProps {
   readonly asked: PredictStep;
   /** The user's answer, or null if they gave none. */
   readonly answer: LessonAnswer | null;
@@ -20,13 +20,16 @@ interface OutcomeProps {
 }
 
 /** Shows a question with the user's answer and, once the run has played to the result, whether the answer was right and why. */
-export function Outcome({ asked, answer, plays, title, children }: OutcomeProps) {
+export function PredictionOutcome({ asked, answer, plays, title, children }: PredictionOutcomeProps) {
   const words = useLessonWords();
   const right = useMemo(() => correctAnswerOf(asked), [asked]);
-  const given = answer === null ? null : sayAnswer(answer, asked, words);
-  const said = sayAnswer(right, asked, words);
+  const given = answer === null ? null : formatAnswer(answer, asked, words);
+  const rightAnswer = formatAnswer(right, asked, words);
   // A title already describes the right answer, so don't repeat its text.
-  const verdict = words.verdict(answer !== null && isSameAnswer(answer, right), title === undefined ? said : { ...said, text: '' });
+  const verdict = words.verdict(
+    answer !== null && isSameAnswer(answer, right),
+    title === undefined ? rightAnswer : { ...rightAnswer, text: '' },
+  );
   return (
     <>
       <div className={stepBodyStyles.asked}>
@@ -58,7 +61,7 @@ export function Outcome({ asked, answer, plays, title, children }: OutcomeProps)
 }
 
 /** Formats an answer for display: a multiple-choice answer as its letter and text, and any other answer as its value. */
-function sayAnswer(answer: LessonAnswer, { asks }: PredictStep, words: LessonWords): { readonly mark: string; readonly text: string } {
+function formatAnswer(answer: LessonAnswer, { asks }: PredictStep, words: LessonWords): { readonly mark: string; readonly text: string } {
   if (answer.by === 'choice')
     return { mark: words.letter(answer.option), text: (asks.by === 'choice' ? asks.options[answer.option]?.text : null) ?? '' };
   if (answer.by === 'node') return { mark: answer.node ?? words.nobody, text: '' };
@@ -66,16 +69,16 @@ function sayAnswer(answer: LessonAnswer, { asks }: PredictStep, words: LessonWor
 }
 
 /** One option of a multiple-choice question. */
-export interface OptionRow {
+export interface AnswerOptionRow {
   /** The letter or number shown before the option. */
   readonly mark: string;
   readonly text: string;
 }
 
-interface OptionsProps {
+interface AnswerOptionsProps {
   /** The id of the element that contains the question. */
   readonly label: string;
-  readonly options: readonly OptionRow[];
+  readonly options: readonly AnswerOptionRow[];
   readonly chosen: number | null;
   readonly onChoose: (option: number) => void;
   readonly small?: boolean;
@@ -85,7 +88,7 @@ interface OptionsProps {
  * Renders the options of a multiple-choice question as radio buttons. The lesson panel also selects one when its letter or number
  * is pressed.
  */
-export function Options({ label, options, chosen, onChoose, small = false }: OptionsProps) {
+export function AnswerOptions({ label, options, chosen, onChoose, small = false }: AnswerOptionsProps) {
   const name = useId();
   return (
     <div role="radiogroup" aria-labelledby={label} className={styles.options} data-small={small || undefined}>

@@ -11,7 +11,7 @@ import { termColours, termVars } from '../../components/termInk.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { changeAttempt, useAttempt, usePhase } from '../../state/lessons/walk.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { Options, Outcome } from './Outcome.tsx';
+import { AnswerOptions, PredictionOutcome } from './Outcome.tsx';
 import type { LessonView } from './useLesson.ts';
 import styles from './Prediction.module.css';
 import stepBodyStyles from './StepBody.module.css';
@@ -23,7 +23,7 @@ interface NumbersProps {
 }
 
 /** Renders one small field per number. Reports an answer once all fields are filled in. */
-function Numbers({ labels, numbers, onChange }: NumbersProps) {
+function NumberInputs({ labels, numbers, onChange }: NumbersProps) {
   const [typed, setTyped] = useState(() => labels.map((_, i) => String(numbers?.[i] ?? '')));
   const type = (at: number, text: string): void => {
     const next = typed.map((each, i) => (i === at ? text.replace(/\D/g, '').slice(0, 4) : each));
@@ -58,7 +58,7 @@ function Cells({ terms, next = false }: { terms: readonly number[]; next?: boole
 }
 
 /** The most entries that a lesson's log has space for. */
-const LENGTH_MAX = 14;
+const MAX_LOG_LENGTH = 14;
 
 interface DrawingProps {
   readonly node: NodeId;
@@ -67,7 +67,7 @@ interface DrawingProps {
 }
 
 /** Lets the user enter the log that they expect, as a sequence of terms. A digit appends an entry, and Backspace removes the last one. */
-function Drawing({ node, drawn, onDraw }: DrawingProps) {
+function LogInput({ node, drawn, onDraw }: DrawingProps) {
   const words = useLessonWords();
   const highest = useClusterState(({ frame }) => highestTerm(frame));
   const own = useTerms(node);
@@ -75,7 +75,7 @@ function Drawing({ node, drawn, onDraw }: DrawingProps) {
   const led = useTerms(leader ?? node);
   const cells = drawn ?? [];
   const add = (term: number): void => {
-    if (cells.length < LENGTH_MAX) onDraw([...cells, term]);
+    if (cells.length < MAX_LOG_LENGTH) onDraw([...cells, term]);
   };
   const remove = (): void => onDraw(cells.slice(0, -1));
   const starts = [
@@ -136,12 +136,12 @@ function useTerms(id: NodeId): readonly number[] {
 }
 
 /** Shows a prediction question and, once the run plays on, its outcome. */
-export function Prediction({ view: { lesson, at }, step }: { view: LessonView; step: PredictStep }) {
+export function PredictionStepView({ view: { lesson, at }, step }: { view: LessonView; step: PredictStep }) {
   const { answer } = useAttempt(lesson.id, at);
   const phase = usePhase(lesson.id, at);
   const heading = useId();
   const answered = (given: LessonAnswer): void => changeAttempt(lesson.id, at, { answer: given });
-  if (phase !== 'asks') return <Outcome asked={step} answer={answer} plays={phase === 'plays'} />;
+  if (phase !== 'asks') return <PredictionOutcome asked={step} answer={answer} plays={phase === 'plays'} />;
   return (
     <>
       {step.words !== '' && (
@@ -152,12 +152,12 @@ export function Prediction({ view: { lesson, at }, step }: { view: LessonView; s
       <h2 id={heading} className={stepBodyStyles.question} data-heading tabIndex={-1}>
         {step.question}
       </h2>
-      <Asked step={step} answer={answer} heading={heading} onAnswer={answered} />
+      <AnswerInput step={step} answer={answer} heading={heading} onAnswer={answered} />
     </>
   );
 }
 
-interface AskedProps {
+interface AnswerInputProps {
   readonly step: PredictStep;
   readonly answer: LessonAnswer | null;
   /** The id of the question's heading element. */
@@ -165,13 +165,13 @@ interface AskedProps {
   readonly onAnswer: (answer: LessonAnswer) => void;
 }
 
-function Asked({ step: { asks, run }, answer, heading, onAnswer }: AskedProps): ReactNode {
+function AnswerInput({ step: { asks, run }, answer, heading, onAnswer }: AnswerInputProps): ReactNode {
   const words = useLessonWords();
   const numbers = answer !== null && 'numbers' in answer ? answer.numbers : null;
   switch (asks.by) {
     case 'choice':
       return (
-        <Options
+        <AnswerOptions
           label={heading}
           options={asks.options.map(({ text }, i) => ({ mark: words.letter(i), text }))}
           chosen={answer?.by === 'choice' ? answer.option : null}
@@ -189,14 +189,14 @@ function Asked({ step: { asks, run }, answer, heading, onAnswer }: AskedProps): 
       );
     case 'numbers':
       return (
-        <Numbers
+        <NumberInputs
           labels={asks.numbers.map(({ label }) => label)}
           numbers={numbers}
           onChange={(given) => onAnswer({ by: 'numbers', numbers: given })}
         />
       );
     case 'drawing':
-      return <Drawing node={asks.node} drawn={numbers} onDraw={(given) => onAnswer({ by: 'drawing', numbers: given })} />;
+      return <LogInput node={asks.node} drawn={numbers} onDraw={(given) => onAnswer({ by: 'drawing', numbers: given })} />;
   }
 }
 
@@ -227,7 +227,7 @@ function NodeChoice({ label, nodes, chosen, onChoose }: NodeChoiceProps) {
   return (
     <>
       <p className={stepBodyStyles.words}>{words.pickNode}</p>
-      <Options
+      <AnswerOptions
         label={label}
         options={all.map((node, i) => ({ mark: String(i + 1), text: node ?? words.nobody }))}
         chosen={chosen === undefined ? null : all.indexOf(chosen)}

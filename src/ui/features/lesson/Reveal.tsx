@@ -22,17 +22,17 @@ import { useLessonWords } from '../../state/language.tsx';
 import { changeAttempt, playAgain, useAttempt, usePhase, useRevealed } from '../../state/lessons/walk.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
-import { Options, Outcome } from './Outcome.tsx';
+import { AnswerOptions, PredictionOutcome } from './Outcome.tsx';
 import type { LessonView } from './useLesson.ts';
 import styles from './Reveal.module.css';
 import body from './StepBody.module.css';
 
 /** The size range of the timeline markers, in px. They shrink when the lanes are close together. */
-const LARGEST = 18;
-const SMALLEST = 14;
+const MAX_MARKER_PX = 18;
+const MIN_MARKER_PX = 14;
 
 /** Places each rule's number on the timeline, at the event that the rule decided. A click seeks to that event. */
-function Moments({ rules }: { rules: readonly RevealedRule[] }) {
+function RuleMarkers({ rules }: { rules: readonly RevealedRule[] }) {
   const cluster = useCluster();
   const words = useLessonWords();
   const picture = useTimelineState((state) => state.picture);
@@ -40,7 +40,7 @@ function Moments({ rules }: { rules: readonly RevealedRule[] }) {
   if (picture === null) return null;
   const { axis, lanes } = timelineOf(cluster);
   const { left, right, width, pitch } = picture.layout;
-  const size = Math.max(SMALLEST, Math.min(LARGEST, pitch));
+  const size = Math.max(MIN_MARKER_PX, Math.min(MAX_MARKER_PX, pitch));
   return createPortal(
     <div className={styles.moments} style={{ clipPath: `inset(0 ${width - right - size / 2}px 0 ${left - size / 2}px)` }}>
       {moments.map((moment, i) => {
@@ -79,7 +79,7 @@ function Moments({ rules }: { rules: readonly RevealedRule[] }) {
 }
 
 /** Shows the outcome of the preceding prediction and then, on a separate page, asks what the user observed. */
-export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step: RevealStep }) {
+export function RevealStepView({ view: { lesson, at }, step }: { view: LessonView; step: RevealStep }) {
   const asked = lesson.steps[at - 1];
   const { answer } = useAttempt(lesson.id, at - 1);
   const plays = usePhase(lesson.id, at) === 'plays';
@@ -89,9 +89,9 @@ export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step:
   return (
     <>
       {looks ? (
-        <Saw lesson={lesson.id} at={at} step={step} />
+        <ObservationQuestion lesson={lesson.id} at={at} step={step} />
       ) : (
-        <Outcome asked={asked} answer={answer} plays={plays} title={step.title}>
+        <PredictionOutcome asked={asked} answer={answer} plays={plays} title={step.title}>
           {step.words !== '' && (
             <p>
               <Glossed text={step.words} />
@@ -102,20 +102,20 @@ export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step:
               <Rule key={rule.number} rule={rule} />
             ))}
           </ol>
-        </Outcome>
+        </PredictionOutcome>
       )}
-      {!plays && <Revealed rules={rules} step={step} asked={asked} />}
+      {!plays && <RevealHighlights rules={rules} step={step} asked={asked} />}
     </>
   );
 }
 
 /** Highlights, in the other views, where the rules decided and which log entries were removed. */
-function Revealed({ rules, step, asked }: { rules: readonly RevealedRule[]; step: RevealStep; asked: PredictStep }) {
+function RevealHighlights({ rules, step, asked }: { rules: readonly RevealedRule[]; step: RevealStep; asked: PredictStep }) {
   // If the user drew a log, it is shown beside the actual log, which says more than marking removed entries.
   const isDrawn = asked.asks.by === 'drawing';
   const gone = useMemo(() => (isDrawn ? [] : findRemovedEntries(step)), [step, isDrawn]);
   useRevealed(rules, gone);
-  return <Moments rules={rules} />;
+  return <RuleMarkers rules={rules} />;
 }
 
 function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: RevealedRule }) {
@@ -135,7 +135,7 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
       </button>
       <p className={styles.numbers}>
         <strong>
-          <Compared value={left} isTerm={terms[0]} /> {sign} <Compared value={right} isTerm={terms[1]} />
+          <ComparedValue value={left} isTerm={terms[0]} /> {sign} <ComparedValue value={right} isTerm={terms[1]} />
         </strong>{' '}
         <span>{names}</span>
       </p>
@@ -147,12 +147,12 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
 }
 
 /** Renders a compared value, in its term's colour if it is a term. */
-function Compared({ value, isTerm }: { value: RevealedRule['left']; isTerm: boolean }) {
+function ComparedValue({ value, isTerm }: { value: RevealedRule['left']; isTerm: boolean }) {
   return <span style={isTerm && typeof value === 'number' ? { color: termColours(value).ink } : undefined}>{value ?? '–'}</span>;
 }
 
 /** Asks what the user observed, answered with one click. A wrong choice replays the segment and explains what contradicts it. */
-function Saw({ lesson, at, step }: { lesson: string; at: number; step: RevealStep }) {
+function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number; step: RevealStep }) {
   const page = usePage();
   const words = useLessonWords();
   const label = useId();
@@ -172,7 +172,7 @@ function Saw({ lesson, at, step }: { lesson: string; at: number; step: RevealSte
       <h2 id={label} className={body.question} data-heading tabIndex={-1}>
         {words.whatSeen}
       </h2>
-      <Options
+      <AnswerOptions
         label={label}
         options={open.map((option, i) => ({ mark: String(i + 1), text: step.saw[option]?.text ?? '' }))}
         chosen={last === null ? null : open.indexOf(last)}

@@ -28,7 +28,7 @@ export function useLesson(): LessonView | null {
  * Mirrors the log that the user draws as an answer into the Logs panel, under the node's real log. It stays there after the
  * reveal, for comparison.
  */
-export function useDrawing({ lesson, at, step }: LessonView): void {
+export function useDrawnLogOverlay({ lesson, at, step }: LessonView): void {
   const question = step.kind === 'reveal' ? at - 1 : at;
   const asked = lesson.steps[question];
   const node = asked?.kind === 'predict' && asked.asks.by === 'drawing' ? asked.asks.node : null;

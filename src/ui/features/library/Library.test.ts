@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { neighbour } from './Library.tsx';
+import { findNeighbourCard } from './Library.tsx';
 
 it('goes through two steps with two columns, the first of which ends with one card', () => {
   const boxes = [
@@ -9,7 +9,7 @@ it('goes through two steps with two columns, the first of which ends with one ca
     [0, 200],
     [300, 200],
   ].map(([left = 0, top = 0]) => ({ left, top }));
-  const from = (at: number) => ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'].map((key) => neighbour(boxes, at, key));
+  const from = (at: number) => ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'].map((key) => findNeighbourCard(boxes, at, key));
   expect(from(0)).toEqual([null, 1, null, 2]);
   expect(from(1)).toEqual([0, 2, null, 2]);
   expect(from(2)).toEqual([1, 3, 0, 3]);

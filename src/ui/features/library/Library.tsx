@@ -12,23 +12,23 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { useLayout } from '../../state/roomStore.ts';
 import { type Bookmarks, useBookmarks } from '../../state/storyWalk.ts';
 import { showOverRun } from '../../state/uiStore.ts';
-import { Level, LibraryCard, type OpenItem } from './LibraryCard.tsx';
-import { Aside, GoOn, Nav } from './LibrarySides.tsx';
-import { type LibraryItem, type LibraryStep, stepsOf } from './librarySteps.ts';
-import { Recent, useKept } from './Recent.tsx';
+import { DifficultyLevel, LibraryCard, type OpenItemHandler } from './LibraryCard.tsx';
+import { LibrarySuggestions, ContinueCard, LibraryNav } from './LibrarySides.tsx';
+import { type LibraryItem, type LibrarySection, buildLibrarySections } from './librarySteps.ts';
+import { RecentRuns, useSavedRuns } from './Recent.tsx';
 import styles from './Library.module.css';
 
-interface StepSectionProps {
-  readonly step: Pick<LibraryStep, 'id' | 'number' | 'title' | 'detail'>;
+interface CardSectionProps {
+  readonly step: Pick<LibrarySection, 'id' | 'number' | 'title' | 'detail'>;
   readonly items: readonly LibraryItem[];
   readonly marks: Bookmarks;
   /** The key of the card that is in the tab order. */
   readonly current: string | null;
-  readonly onOpen: OpenItem;
+  readonly onOpen: OpenItemHandler;
 }
 
 /** Renders one section of the library, or the search results. */
-function StepSection({ step: { id, number, title, detail }, items, marks, current, onOpen }: StepSectionProps) {
+function CardSection({ step: { id, number, title, detail }, items, marks, current, onOpen }: CardSectionProps) {
   return (
     <section className={styles.step} aria-label={title} data-step={id}>
       <h3 className={styles.sectionTitle}>
@@ -112,24 +112,24 @@ function Search({ query, onChange, onEnter, onDown, onLeave }: SearchProps) {
 }
 
 /** A section counts as current once it starts within this many px of the top. */
-const HEAD = 120;
+const SCROLL_OFFSET_PX = 120;
 
 /** Lists all built-in runs. The user can search and filter them, and resume one where they left it. */
-export function Library({ onFile }: { onFile: () => void }) {
+export function LibraryPage({ onFile }: { onFile: () => void }) {
   const page = usePage();
   const words = useLibraryWords();
   const { vocabulary } = useAskedWords().find;
   const layout = useLayout();
   const marks = useBookmarks();
-  const steps = useMemo(() => stepsOf(words), [words]);
-  const { keeping, rows } = useKept();
+  const steps = useMemo(() => buildLibrarySections(words), [words]);
+  const { keeping, rows } = useSavedRuns();
   const [query, setQuery] = useState('');
   const [filter, setFilter] = useState(noFilter);
   const [chosen, setChosen] = useState<string | null>(null);
   const [shown, setShown] = useState(steps[0]?.id ?? null);
   const list = useRef<HTMLElement>(null);
 
-  const asked = query.trim();
+  const searchText = query.trim();
   const search = useMemo(
     () =>
       createSearch(
@@ -138,15 +138,17 @@ export function Library({ onFile }: { onFile: () => void }) {
       ),
     [steps, vocabulary],
   );
-  const hits = useMemo(() => (asked === '' ? null : search(asked)), [search, asked]);
+  const hits = useMemo(() => (searchText === '' ? null : search(searchText)), [search, searchText]);
   const { nearest, found } = words.library;
-  const sections = (hits === null ? steps : [foundStep(hits.guessed ? nearest(asked) : found(hits.items.length, asked), hits.items)])
-    .map((step) => ({ step, items: step.items.filter((item) => passes(filter, item, marks)) }))
+  const sections = (
+    hits === null ? steps : [searchResultsSection(hits.guessed ? nearest(searchText) : found(hits.items.length, searchText), hits.items)]
+  )
+    .map((step) => ({ step, items: step.items.filter((item) => matchesFilter(filter, item, marks)) }))
     .filter(({ items }) => items.length > 0);
   const cards = sections.flatMap(({ items }) => items);
   const current = cards.find(({ key }) => key === chosen) ?? cards[0] ?? null;
 
-  const open = useMemo<OpenItem>(() => (item, resume) => void openOffered(page, words, item.offered, resume), [page, words]);
+  const open = useMemo<OpenItemHandler>(() => (item, resume) => void openOffered(page, words, item.offered, resume), [page, words]);
   const focusCard = () => list.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus({ preventScroll: true });
   // Focus a card, so that the arrow keys work immediately.
   useEffect(focusCard, []);
@@ -167,12 +169,19 @@ export function Library({ onFile }: { onFile: () => void }) {
           onDown={focusCard}
           onLeave={() => showOverRun(null)}
         />
-        <Nav steps={steps} kept={rows.length} marks={marks} shown={hits === null ? shown : null} onGo={go} onFile={onFile} />
+        <LibraryNav
+          steps={steps}
+          savedRunCount={rows.length}
+          marks={marks}
+          currentSection={hits === null ? shown : null}
+          onGo={go}
+          onFile={onFile}
+        />
       </div>
       <main
         ref={list}
         className={styles.list}
-        onScroll={(event) => setShown(stepInView(event.currentTarget))}
+        onScroll={(event) => setShown(sectionInView(event.currentTarget))}
         onFocus={({ target }) => target.dataset.card !== undefined && setChosen(target.dataset.card)}
         onKeyDown={(event) => {
           const card = (event.target as Element).closest('[data-card]');
@@ -187,12 +196,12 @@ export function Library({ onFile }: { onFile: () => void }) {
         </header>
         {layout !== 'desktop' && hits === null && (
           <div className={styles.goOn}>
-            <GoOn steps={steps} marks={marks} onOpen={open} />
+            <ContinueCard steps={steps} marks={marks} onOpen={open} />
           </div>
         )}
-        <Recent keeping={keeping} rows={rows} query={asked} />
+        <RecentRuns keeping={keeping} rows={rows} query={searchText} />
         {sections.map(({ step, items }) => (
-          <StepSection key={step.id} step={step} items={items} marks={marks} current={current?.key ?? null} onOpen={open} />
+          <CardSection key={step.id} step={step} items={items} marks={marks} current={current?.key ?? null} onOpen={open} />
         ))}
         {cards.length === 0 && (
           <div className={styles.nothing} role="status">
@@ -203,14 +212,14 @@ export function Library({ onFile }: { onFile: () => void }) {
       </main>
       {layout === 'desktop' && (
         <aside className={styles.aside} aria-label={words.library.goOn.title}>
-          <Aside steps={steps} marks={marks} onOpen={open} onGo={go} />
+          <LibrarySuggestions steps={steps} marks={marks} onOpen={open} onGo={go} />
         </aside>
       )}
     </div>
   );
 }
 
-function foundStep(title: string, items: LibraryStep['items']): LibraryStep {
+function searchResultsSection(title: string, items: LibrarySection['items']): LibrarySection {
   return { id: 'found', title, number: null, detail: null, items };
 }
 
@@ -218,8 +227,8 @@ function foundStep(title: string, items: LibraryStep['items']): LibraryStep {
  * Returns the id of the last section that starts near the top. At the end of the list, returns the final section, which may never
  * reach the top.
  */
-function stepInView(list: HTMLElement): string | null {
-  const top = list.getBoundingClientRect().top + HEAD;
+function sectionInView(list: HTMLElement): string | null {
+  const top = list.getBoundingClientRect().top + SCROLL_OFFSET_PX;
   const steps = [...list.querySelectorAll<HTMLElement>('[data-step]')];
   if (list.scrollTop + list.clientHeight >= list.scrollHeight - 1) return steps.at(-1)?.dataset.step ?? null;
   return (steps.findLast((step) => step.getBoundingClientRect().top <= top) ?? steps[0])?.dataset.step ?? null;
@@ -232,7 +241,7 @@ interface Filter {
 
 const noFilter: Filter = { notSeen: false, level: null };
 
-function passes({ notSeen, level }: Filter, item: LibraryItem, marks: Bookmarks): boolean {
+function matchesFilter({ notSeen, level }: Filter, item: LibraryItem, marks: Bookmarks): boolean {
   return (level === null || item.level === level) && !(notSeen && marks[item.key]?.seen === true);
 }
 
@@ -257,7 +266,7 @@ function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filt
         value={String(filter.level ?? 'any')}
         options={[
           { value: 'any', label: level.any },
-          ...levels.map((each) => ({ value: String(each), label: <Level level={each} />, title: level.named[each] })),
+          ...levels.map((each) => ({ value: String(each), label: <DifficultyLevel level={each} />, title: level.named[each] })),
         ]}
         onChange={(chosen) => onChange({ ...filter, level: levels.find((each) => String(each) === chosen) ?? null })}
       />
@@ -273,31 +282,31 @@ interface CardCorner {
 }
 
 /** Cards whose tops differ by at most this many px are in the same row. */
-const SAME = 4;
+const SAME_ROW_PX = 4;
 
 /**
  * Returns the index of the card that an arrow key leads to from card `at`, or null if there is none. Left and right wrap between
  * rows; up and down stay in the column.
  */
-export function neighbour(boxes: readonly CardCorner[], at: number, key: string): number | null {
+export function findNeighbourCard(boxes: readonly CardCorner[], at: number, key: string): number | null {
   const from = boxes[at];
   if (from === undefined) return null;
   if (key === 'ArrowLeft') return at > 0 ? at - 1 : null;
   if (key === 'ArrowRight') return at < boxes.length - 1 ? at + 1 : null;
   const down = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
   const beyond = boxes.flatMap((box, i) =>
-    (box.top - from.top) * down > SAME ? [{ i, away: Math.abs(box.top - from.top), aside: Math.abs(box.left - from.left) }] : [],
+    (box.top - from.top) * down > SAME_ROW_PX ? [{ i, away: Math.abs(box.top - from.top), aside: Math.abs(box.left - from.left) }] : [],
   );
   const nearest = Math.min(...beyond.map(({ away }) => away));
-  const row = beyond.filter(({ away }) => away <= nearest + SAME);
+  const row = beyond.filter(({ away }) => away <= nearest + SAME_ROW_PX);
   return row.sort((a, b) => a.aside - b.aside)[0]?.i ?? null;
 }
 
 /** Moves the focus among the cards in `container`. Returns whether the key was an arrow key. */
-function moveFocus(within: HTMLElement, card: Element, key: string): boolean {
+function moveFocus(container: HTMLElement, card: Element, key: string): boolean {
   if (!key.startsWith('Arrow')) return false;
-  const cards = [...within.querySelectorAll<HTMLElement>('[data-card]')];
-  const next = neighbour(
+  const cards = [...container.querySelectorAll<HTMLElement>('[data-card]')];
+  const next = findNeighbourCard(
     cards.map((each) => each.getBoundingClientRect()),
     cards.findIndex((each) => each === card),
     key,

@@ -14,7 +14,7 @@ import type { LibraryItem } from './librarySteps.ts';
 import styles from './LibraryCard.module.css';
 
 /** Shows a difficulty level as one to three filled squares, with a label for screen readers. */
-export function Level({ level }: { level: StoryLevel }) {
+export function DifficultyLevel({ level }: { level: StoryLevel }) {
   const { named } = useLibraryWords().library.level;
   return (
     <span className={styles.level} title={named[level]}>
@@ -26,7 +26,7 @@ export function Level({ level }: { level: StoryLevel }) {
   );
 }
 
-interface PictureProps {
+interface TimelineThumbnailProps {
   readonly paths: readonly ThumbnailPath[];
   readonly small?: boolean;
   /** The cursor's position as a fraction of the width. Null draws no cursor, as for a run that hasn't been opened. */
@@ -34,7 +34,7 @@ interface PictureProps {
 }
 
 /** Renders a thumbnail of a run's timeline. It is hidden from screen readers, since the text beside it describes the run. */
-export const Picture = memo(function Picture({ paths, small = false, playhead = null }: PictureProps) {
+export const TimelineThumbnail = memo(function Picture({ paths, small = false, playhead = null }: TimelineThumbnailProps) {
   const { terms } = colorTermsInOrder(paths.flatMap(([mark, term]) => (mark === 'leader' || mark === 'oldLeader' ? [term] : [])));
   return (
     <svg className={small ? styles.small : styles.picture} viewBox={`0 0 ${thumbnailSize.width} ${thumbnailSize.height}`} aria-hidden>
@@ -55,14 +55,14 @@ export const Picture = memo(function Picture({ paths, small = false, playhead = 
 });
 
 /** Opens a library item, either from the start or, with `resume`, where the user left it. */
-export type OpenItem = (item: LibraryItem, resume: boolean) => void;
+export type OpenItemHandler = (item: LibraryItem, resume: boolean) => void;
 
 interface CardProps {
   readonly item: LibraryItem;
   readonly mark: Bookmark | undefined;
   /** True for the one card that is in the tab order. The arrow keys lead to the others. */
   readonly current: boolean;
-  readonly onOpen: OpenItem;
+  readonly onOpen: OpenItemHandler;
 }
 
 /** Renders a run's card: its thumbnail, summary, difficulty and duration, and how much of it the user has seen. */
@@ -79,21 +79,22 @@ export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: C
         tabIndex={current ? 0 : -1}
         onClick={(event) => onOpen(item, event.shiftKey)}
       >
-        <Picture paths={sketches[item.key]?.paths ?? []} />
+        <TimelineThumbnail paths={sketches[item.key]?.paths ?? []} />
         <span className={styles.text}>
           <span className={styles.name}>
             {item.number !== null && <span className={styles.number}>{item.number} </span>}
             {item.name}
           </span>{' '}
           <span className={styles.description} title={item.description}>
-            {item.point}
+            {item.summary}
           </span>{' '}
           {item.breaks.map((property) => (
-            <Breaks key={property} property={property} />
+            <ViolatedPropertyTag key={property} property={property} />
           ))}
           <span className={styles.meta}>
-            <Level level={item.level} /> {minutes !== undefined && <span title={library.minutesTitle}>{library.minutes(minutes)}</span>}{' '}
-            <SectionTag sections={item.cites} /> <Seen mark={mark} />
+            <DifficultyLevel level={item.level} />{' '}
+            {minutes !== undefined && <span title={library.minutesTitle}>{library.minutes(minutes)}</span>}{' '}
+            <SectionTag sections={item.cites} /> <ProgressBadge mark={mark} />
           </span>
           {item.seenIn !== null && <span className={styles.seenIn}>{zoo.seenIn(item.seenIn)}</span>}
         </span>
@@ -102,7 +103,7 @@ export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: C
   );
 });
 
-export function Breaks({ property }: { property: string }) {
+export function ViolatedPropertyTag({ property }: { property: string }) {
   const words = useLibraryWords().library;
   return (
     <span className={styles.breaks}>
@@ -113,7 +114,7 @@ export function Breaks({ property }: { property: string }) {
 }
 
 /** Shows that a run has been seen to its end, or which chapter was reached. Renders nothing if it was never opened. */
-export function Seen({ mark }: { mark: Bookmark | undefined }) {
+export function ProgressBadge({ mark }: { mark: Bookmark | undefined }) {
   const words = useLibraryWords().library;
   if (mark === undefined) return null;
   if (!mark.seen) return <span className={styles.seen}>{words.chapter(mark.chapter, mark.of)}</span>;

@@ -11,20 +11,20 @@ import { useLibraryWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import type { Bookmarks } from '../../state/storyWalk.ts';
 import { showOverRun } from '../../state/uiStore.ts';
-import { Breaks, Level, type OpenItem, Picture, Seen } from './LibraryCard.tsx';
-import { daysAgo, lastLeft, type LibraryItem, type LibraryStep, nextOfCourse } from './librarySteps.ts';
+import { ViolatedPropertyTag, DifficultyLevel, type OpenItemHandler, TimelineThumbnail, ProgressBadge } from './LibraryCard.tsx';
+import { daysAgo, findLastUnfinished, type LibraryItem, type LibrarySection, findNextUnseen } from './librarySteps.ts';
 import styles from './LibrarySides.module.css';
 
 const levels: readonly StoryLevel[] = [1, 2, 3];
 const icons: Readonly<Record<string, typeof Bug>> = { zoo: Bug, sideBySide: Columns2 };
 
-interface NavProps {
-  readonly steps: readonly LibraryStep[];
+interface LibraryNavProps {
+  readonly steps: readonly LibrarySection[];
   /** The number of runs saved in this browser. */
-  readonly kept: number;
+  readonly savedRunCount: number;
   readonly marks: Bookmarks;
   /** The id of the section that is in view. */
-  readonly shown: string | null;
+  readonly currentSection: string | null;
   readonly onGo: (id: string) => void;
   readonly onFile: () => void;
 }
@@ -33,24 +33,24 @@ interface NavProps {
  * Renders the table of contents: each section with how many of its runs have been seen, then links to files, experiments and
  * imported logs.
  */
-export function Nav({ steps, kept, marks, shown, onGo, onFile }: NavProps) {
+export function LibraryNav({ steps, savedRunCount, marks, currentSection, onGo, onFile }: LibraryNavProps) {
   const { library: words, recent, app } = useLibraryWords();
   const page = usePage();
   const hasLogs = useForeign((state) => state.logs !== null) || hasKeptLogs();
-  const rows = (some: readonly LibraryStep[]) =>
-    some.map((step) => <Row key={step.id} step={step} marks={marks} shown={step.id === shown} onGo={onGo} />);
+  const rows = (some: readonly LibrarySection[]) =>
+    some.map((step) => <Row key={step.id} step={step} marks={marks} shown={step.id === currentSection} onGo={onGo} />);
   return (
     <nav className={styles.nav} aria-label={words.course}>
-      {kept > 0 && (
+      {savedRunCount > 0 && (
         <button
           type="button"
           className={`${styles.row} ${styles.recent}`}
-          aria-current={shown === 'recent' || undefined}
+          aria-current={currentSection === 'recent' || undefined}
           onClick={() => onGo('recent')}
         >
           <History size={15} aria-hidden />
           <span className={styles.title}>{recent.title}</span>
-          <span className={styles.count}>{kept}</span>
+          <span className={styles.count}>{savedRunCount}</span>
         </button>
       )}
       <h2 className={styles.head}>{words.course}</h2>
@@ -75,7 +75,7 @@ export function Nav({ steps, kept, marks, shown, onGo, onFile }: NavProps) {
       <ul className={styles.levels} aria-label={words.level.label}>
         {levels.map((level) => (
           <li key={level}>
-            <Level level={level} /> <span aria-hidden>{words.level.named[level]}</span>
+            <DifficultyLevel level={level} /> <span aria-hidden>{words.level.named[level]}</span>
           </li>
         ))}
       </ul>
@@ -94,7 +94,7 @@ function Row({
   shown,
   onGo,
 }: {
-  step: LibraryStep;
+  step: LibrarySection;
   marks: Bookmarks;
   shown: boolean;
   onGo: (id: string) => void;
@@ -121,21 +121,21 @@ function Row({
  * Offers to resume the most recent unfinished story, or else to open the next unseen run of the course. Renders nothing if all
  * have been seen.
  */
-export function GoOn({ steps, marks, onOpen }: { steps: readonly LibraryStep[]; marks: Bookmarks; onOpen: OpenItem }) {
+export function ContinueCard({ steps, marks, onOpen }: { steps: readonly LibrarySection[]; marks: Bookmarks; onOpen: OpenItemHandler }) {
   const words = useLibraryWords().library.goOn;
-  const left = lastLeft(steps, marks);
-  const item = left?.item ?? nextOfCourse(steps, marks);
+  const left = findLastUnfinished(steps, marks);
+  const item = left?.item ?? findNextUnseen(steps, marks);
   if (item === null) return null;
   const title = left !== null ? words.title : Object.keys(marks).length === 0 ? words.first : words.next;
   return (
     <section aria-label={title}>
       <h3 className={styles.onTitle}>{title}</h3>
       <div className={styles.card}>
-        <Picture small paths={sketches[item.key]?.paths ?? []} />
+        <TimelineThumbnail small paths={sketches[item.key]?.paths ?? []} />
         <div className={styles.text}>
           <p className={styles.name}>{item.name}</p>
           <p className={styles.description}>
-            {left === null ? item.point : words.stopped(left.mark.chapter, left.mark.of, daysAgo(left.mark.at, Date.now()))}
+            {left === null ? item.summary : words.stopped(left.mark.chapter, left.mark.of, daysAgo(left.mark.at, Date.now()))}
           </p>
           <p className={styles.buttons}>
             <Button look="strong" onClick={() => onOpen(item, true)}>
@@ -153,24 +153,24 @@ export function GoOn({ steps, marks, onOpen }: { steps: readonly LibraryStep[]; 
   );
 }
 
-const BUGS = 3;
-const PAIRS = 2;
+const SUGGESTED_BUGS = 3;
+const SUGGESTED_COMPARISONS = 2;
 
-interface AsideProps {
-  readonly steps: readonly LibraryStep[];
+interface LibrarySuggestionsProps {
+  readonly steps: readonly LibrarySection[];
   readonly marks: Bookmarks;
-  readonly onOpen: OpenItem;
+  readonly onOpen: OpenItemHandler;
   readonly onGo: (id: string) => void;
 }
 
 /** Suggests what to open next: a run to continue with, and a few known bugs and comparisons, unseen ones first. */
-export function Aside({ steps, marks, onOpen, onGo }: AsideProps) {
+export function LibrarySuggestions({ steps, marks, onOpen, onGo }: LibrarySuggestionsProps) {
   const words = useLibraryWords().library;
-  const few = (id: string, most: number, detail: ((count: number) => string) | null) => {
+  const few = (id: string, maxItems: number, detail: ((count: number) => string) | null) => {
     const step = steps.find((each) => each.id === id);
     if (step === undefined) return null;
     const { title, items } = step;
-    const next = [...items.filter(({ key }) => marks[key]?.seen !== true), ...items].slice(0, most);
+    const next = [...items.filter(({ key }) => marks[key]?.seen !== true), ...items].slice(0, maxItems);
     return (
       <div className={styles.part}>
         <h3 className={styles.asideTitle}>
@@ -178,7 +178,7 @@ export function Aside({ steps, marks, onOpen, onGo }: AsideProps) {
         </h3>
         <ul className={styles.list}>
           {next.map((item) => (
-            <Short key={item.key} item={item} marks={marks} onOpen={onOpen} />
+            <CompactCard key={item.key} item={item} marks={marks} onOpen={onOpen} />
           ))}
         </ul>
         <button type="button" className={styles.all} aria-label={`${title}: ${words.all(items.length)}`} onClick={() => onGo(id)}>
@@ -189,26 +189,27 @@ export function Aside({ steps, marks, onOpen, onGo }: AsideProps) {
   };
   return (
     <>
-      <GoOn steps={steps} marks={marks} onOpen={onOpen} />
-      {few('zoo', BUGS, words.mistakes)}
-      {few('sideBySide', PAIRS, null)}
+      <ContinueCard steps={steps} marks={marks} onOpen={onOpen} />
+      {few('zoo', SUGGESTED_BUGS, words.mistakes)}
+      {few('sideBySide', SUGGESTED_COMPARISONS, null)}
     </>
   );
 }
 
-function Short({ item, marks, onOpen }: { item: LibraryItem; marks: Bookmarks; onOpen: OpenItem }) {
+function CompactCard({ item, marks, onOpen }: { item: LibraryItem; marks: Bookmarks; onOpen: OpenItemHandler }) {
   return (
     <li>
       <button type="button" className={styles.short} onClick={(event) => onOpen(item, event.shiftKey)}>
-        <Picture small paths={sketches[item.key]?.paths ?? []} />
+        <TimelineThumbnail small paths={sketches[item.key]?.paths ?? []} />
         <span className={styles.asideText}>
           <span className={styles.asideName}>
             {item.number} {item.name}
           </span>{' '}
           {item.breaks.map((property) => (
-            <Breaks key={property} property={property} />
+            <ViolatedPropertyTag key={property} property={property} />
           ))}
-          {item.breaks.length === 0 && <span className={styles.asideDescription}>{item.point}</span>} <Seen mark={marks[item.key]} />
+          {item.breaks.length === 0 && <span className={styles.asideDescription}>{item.summary}</span>}{' '}
+          <ProgressBadge mark={marks[item.key]} />
         </span>
       </button>
     </li>

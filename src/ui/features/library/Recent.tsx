@@ -14,12 +14,12 @@ import { saveScenario, scenarioFileName } from '../../state/files.ts';
 import { useLibraryWords, useNoticeWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { showOverRun } from '../../state/uiStore.ts';
-import { Picture } from './LibraryCard.tsx';
+import { TimelineThumbnail } from './LibraryCard.tsx';
 import { daysAgo } from './librarySteps.ts';
 import styles from './Recent.module.css';
 
 /** Downloads a saved run as a file, which the page can open like a scenario. */
-async function saveKept(keeping: Autosaver, id: string, name: string): Promise<void> {
+async function downloadSavedRun(keeping: Autosaver, id: string, name: string): Promise<void> {
   const text = await keeping.runs.exportText(id);
   if (text !== null) saveScenario(text, scenarioFileName(name, 0));
 }
@@ -53,7 +53,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedR
         setRenaming(true);
       }}
     >
-      <Picture paths={picture?.paths ?? []} playhead={picture?.playhead ?? null} />
+      <TimelineThumbnail paths={picture?.paths ?? []} playhead={picture?.playhead ?? null} />
       <div className={styles.text}>
         {renaming ? (
           <NameField name={row.name ?? row.title ?? ''} label={words.newName} onDone={rename} />
@@ -72,7 +72,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedR
           <p className={styles.warning} role="alert">
             {failure === 'gone' ? words.gone : words.broken(notices.failed(failure))}{' '}
             {failure !== 'gone' && (
-              <Button onClick={() => void saveKept(keeping, id, row.name ?? row.title ?? 'kept run')}>{words.save}</Button>
+              <Button onClick={() => void downloadSavedRun(keeping, id, row.name ?? row.title ?? 'kept run')}>{words.save}</Button>
             )}
           </p>
         )}
@@ -123,7 +123,7 @@ function NameField({ name, label, onDone }: { name: string; label: string; onDon
 }
 
 /** Renders a saved run that another version of the page wrote and this version can't read. */
-function UnreadRecentRow({
+function UnreadableRunRow({
   keeping,
   row: { id, title, newer },
   onDelete,
@@ -136,11 +136,11 @@ function UnreadRecentRow({
   const name = title ?? words.unnamed;
   return (
     <li className={styles.row}>
-      <Picture paths={[]} />
+      <TimelineThumbnail paths={[]} />
       <div className={styles.text}>
         <p className={`${styles.head} ${styles.called}`}>{name}</p>
         <p className={styles.warning}>
-          {newer ? words.newer : words.unread} <Button onClick={() => void saveKept(keeping, id, name)}>{words.save}</Button>
+          {newer ? words.newer : words.unread} <Button onClick={() => void downloadSavedRun(keeping, id, name)}>{words.save}</Button>
         </p>
       </div>
       <div className={styles.tools}>
@@ -153,10 +153,10 @@ function UnreadRecentRow({
 }
 
 /** The number of runs shown until the user asks for all, so that the course below stays in view. */
-const FIRST = 4;
+const INITIAL_ROW_COUNT = 4;
 
 /** Returns the runs saved in this browser, most recently used first. Reloads them when the component mounts. */
-export function useKept(): { readonly keeping: Autosaver; readonly rows: readonly SavedRunRow[] } {
+export function useSavedRuns(): { readonly keeping: Autosaver; readonly rows: readonly SavedRunRow[] } {
   const keeping = getAutosaver(usePage());
   const rows = useStore(keeping.runs.store, (state) => state.rows);
   useEffect(() => void keeping.runs.refresh(), [keeping]);
@@ -164,7 +164,7 @@ export function useKept(): { readonly keeping: Autosaver; readonly rows: readonl
 }
 
 /** Renders the library's first section, the user's saved runs. A non-empty `query` filters them by name. */
-export function Recent({ keeping, rows, query }: { keeping: Autosaver; rows: readonly SavedRunRow[]; query: string }) {
+export function RecentRuns({ keeping, rows, query }: { keeping: Autosaver; rows: readonly SavedRunRow[]; query: string }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
   const refused = useStore(keeping.runs.store, (state) => state.refused);
@@ -173,9 +173,9 @@ export function Recent({ keeping, rows, query }: { keeping: Autosaver; rows: rea
   const [deleted, setDeleted] = useState<{ readonly at: number; readonly name: string; readonly run: RemovedRun } | null>(null);
   const isFound = (name: string): boolean => name.toLowerCase().includes(query.toLowerCase());
   const found = rows.filter((row) => isFound(notices.runName(row)));
-  const strange = unread.filter(({ title }) => isFound(title ?? words.unnamed));
-  if (found.length + strange.length === 0 && (query !== '' || (deleted === null && refused === null))) return null;
-  const shown = all || query !== '' ? found : found.slice(0, FIRST);
+  const unreadableMatches = unread.filter(({ title }) => isFound(title ?? words.unnamed));
+  if (found.length + unreadableMatches.length === 0 && (query !== '' || (deleted === null && refused === null))) return null;
+  const shown = all || query !== '' ? found : found.slice(0, INITIAL_ROW_COUNT);
   const remove = async (id: string, name: string, at: number) => {
     const run = await keeping.runs.remove(id);
     if (run !== null) setDeleted({ at, name, run });
@@ -184,8 +184,8 @@ export function Recent({ keeping, rows, query }: { keeping: Autosaver; rows: rea
     ...shown.map((row, at) => (
       <RecentRow key={row.id} keeping={keeping} row={row} onDelete={() => void remove(row.id, notices.runName(row), at)} />
     )),
-    ...strange.map((row, i) => (
-      <UnreadRecentRow
+    ...unreadableMatches.map((row, i) => (
+      <UnreadableRunRow
         key={row.id}
         keeping={keeping}
         row={row}

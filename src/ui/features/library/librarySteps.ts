@@ -23,7 +23,7 @@ export interface LibraryItem {
   readonly title: string;
   readonly description: string;
   /** The first sentence of the description, which says what the run shows. It fits on a card in full. */
-  readonly point: string;
+  readonly summary: string;
   readonly cites: readonly string[];
   readonly level: StoryLevel;
   /** The properties that the run violates. */
@@ -31,11 +31,11 @@ export interface LibraryItem {
   /** The real implementations that had the bug. */
   readonly seenIn: string | null;
   /** The texts to search, most relevant first. */
-  readonly texts: readonly string[];
+  readonly searchTexts: readonly string[];
 }
 
 /** A titled group of runs in the library. */
-export interface LibraryStep {
+export interface LibrarySection {
   readonly id: string;
   readonly title: string;
   /** The section's position in the course, from 1. Null if it isn't part of the course. */
@@ -56,16 +56,29 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
     chapters = [],
     ending,
   } = JSON.parse(translateStory(text, pageTranslation)) as ScenarioDocument;
-  const called = number === null ? name : words.library.bugName(name);
+  const displayName = number === null ? name : words.library.bugName(name);
   const sections = cites.flatMap((section) => [section, ...words.sections(section).map(({ label }) => label)]);
-  const told = [...chapters.flatMap((chapter) => [chapter.name, ...[chapter.text].flat()]), ending?.saw ?? ''];
-  const texts = [called, [...sections, ...breaks, keyOf(offered), also].join(' '), description, told.join(' ')];
+  const chapterTexts = [...chapters.flatMap((chapter) => [chapter.name, ...[chapter.text].flat()]), ending?.saw ?? ''];
+  const texts = [displayName, [...sections, ...breaks, keyOf(offered), also].join(' '), description, chapterTexts.join(' ')];
   const [point = ''] = description.split(/(?<=[.?!]) /);
-  return { key: keyOf(offered), offered, number, name: called, title: name, description, point, cites, level, breaks, seenIn, texts };
+  return {
+    key: keyOf(offered),
+    offered,
+    number,
+    name: displayName,
+    title: name,
+    description,
+    summary: point,
+    cites,
+    level,
+    breaks,
+    seenIn,
+    searchTexts: texts,
+  };
 }
 
 /** Builds the library's sections: the nine of the course, then the known bugs and the comparisons. */
-export function stepsOf(words: LibraryWords): LibraryStep[] {
+export function buildLibrarySections(words: LibraryWords): LibrarySection[] {
   const { zoo, zooDetail, sideBySide, sideBySideDetail } = words.library;
   const course = libraryGroups.map(({ title, scenarios }, i) => ({
     id: title,
@@ -95,7 +108,10 @@ export function stepsOf(words: LibraryWords): LibraryStep[] {
 }
 
 /** Returns the most recently visited run that wasn't seen to its end, or null if there is none. */
-export function lastLeft(steps: readonly LibraryStep[], marks: Bookmarks): { readonly item: LibraryItem; readonly mark: Bookmark } | null {
+export function findLastUnfinished(
+  steps: readonly LibrarySection[],
+  marks: Bookmarks,
+): { readonly item: LibraryItem; readonly mark: Bookmark } | null {
   const left = steps.flatMap(({ items }) =>
     items.flatMap((item) => {
       const mark = marks[item.key];
@@ -106,7 +122,7 @@ export function lastLeft(steps: readonly LibraryStep[], marks: Bookmarks): { rea
 }
 
 /** Returns the first run of the course that hasn't been seen to its end, or null if all have. */
-export function nextOfCourse(steps: readonly LibraryStep[], marks: Bookmarks): LibraryItem | null {
+export function findNextUnseen(steps: readonly LibrarySection[], marks: Bookmarks): LibraryItem | null {
   const course = steps.flatMap(({ number, items }) => (number === null ? [] : items));
   return course.find(({ key }) => marks[key]?.seen !== true) ?? null;
 }

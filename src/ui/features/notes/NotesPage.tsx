@@ -15,11 +15,11 @@ type TeacherWords = PresenterWords['teacher'];
  * the presentation window.
  */
 function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
-  const [told, setTold] = useState<ToNotes | null>(null);
+  const [message, setMessage] = useState<ToNotes | null>(null);
   const [line, setLine] = useState<ReturnType<typeof notesEnd> | null>(null);
-  const lost = useRoomLost(told);
+  const lost = usePresentationClosed(message);
   useEffect(() => {
-    const end = notesEnd(id, setTold);
+    const end = notesEnd(id, setMessage);
     setLine(end);
     const stop = new AbortController();
     window.addEventListener('keydown', (event) => onKey(event, end.press), { signal: stop.signal });
@@ -28,7 +28,7 @@ function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
       end.close();
     };
   }, [id]);
-  const notes = told?.is === 'notes' && !lost ? told.notes : null;
+  const notes = message?.is === 'notes' && !lost ? message.notes : null;
   useEffect(() => {
     document.title = notes === null ? words.title : `${words.title}: ${notes.name}`;
     if (notes !== null) document.documentElement.dataset['theme'] = notes.theme;
@@ -36,15 +36,15 @@ function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
   if (notes === null || line === null) {
     return (
       <main className={styles.alone} role="status">
-        {told === null ? words.waiting : words.gone}
+        {message === null ? words.waiting : words.gone}
       </main>
     );
   }
   return (
     <div className={styles.page}>
       <Head notes={notes} words={words} />
-      <Say notes={notes} words={words} />
-      <Beside notes={notes} words={words} />
+      <SpeakerNotes notes={notes} words={words} />
+      <NotesSidebar notes={notes} words={words} />
       <footer className={styles.foot}>
         <Button onClick={() => line.press('PageUp')}>{words.back}</Button>
         <Button aria-pressed={notes.blank} onClick={() => line.press('b')}>
@@ -68,9 +68,9 @@ function Head({ notes: { name, plan, since, began }, words }: { notes: Notes; wo
       {plan !== null && <p className={styles.plan}>{plan}</p>}
       <dl>
         <dt>{words.inMoment}</dt>
-        <dd>{lasted(now - since)}</dd>
+        <dd>{formatDuration(now - since)}</dd>
         <dt>{words.sinceStart}</dt>
-        <dd>{lasted(now - began)}</dd>
+        <dd>{formatDuration(now - began)}</dd>
         <dt>{words.now}</dt>
         <dd>{new Date(now).toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' })}</dd>
       </dl>
@@ -78,7 +78,7 @@ function Head({ notes: { name, plan, since, began }, words }: { notes: Notes; wo
   );
 }
 
-function Say({ notes: { title, say, advice, answers, votes }, words }: { notes: Notes; words: TeacherWords }) {
+function SpeakerNotes({ notes: { title, say, advice, answers, votes }, words }: { notes: Notes; words: TeacherWords }) {
   return (
     <main className={styles.say}>
       {title !== null && <h2>{title}</h2>}
@@ -114,7 +114,7 @@ function Answer({ answer: { mark, text, heard, right }, words }: { answer: Noted
   );
 }
 
-function Beside({ notes: { moments, at }, words }: { notes: Notes; words: TeacherWords }) {
+function NotesSidebar({ notes: { moments, at }, words }: { notes: Notes; words: TeacherWords }) {
   return (
     <aside className={styles.beside}>
       <h3>{words.moments}</h3>
@@ -151,16 +151,16 @@ function useNow(): number {
 }
 
 /** Polls whether the presentation window has closed, since it can do so without sending a message. */
-function useRoomLost(told: ToNotes | null): boolean {
+function usePresentationClosed(message: ToNotes | null): boolean {
   const [lost, setLost] = useState(false);
   useEffect(() => {
     const timer = setInterval(() => setLost((window.opener as Window | null)?.closed === true), 1000);
     return () => clearInterval(timer);
   }, []);
-  return useMemo(() => lost && told !== null, [lost, told]);
+  return useMemo(() => lost && message !== null, [lost, message]);
 }
 
-function lasted(ms: number): string {
+function formatDuration(ms: number): string {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
@@ -178,7 +178,7 @@ function onKey(event: KeyboardEvent, press: (key: string) => void): void {
 }
 
 /** Renders the speaker notes into `root`, for the presentation with the given id. */
-export async function startNotes(root: Root, id: string): Promise<void> {
+export async function startSpeakerNotes(root: Root, id: string): Promise<void> {
   const { teacher } = (await loadWords('teaching')).presenter;
   root.render(<NotesPage id={id} words={teacher} />);
 }

@@ -16,12 +16,12 @@ import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { roomStore } from '../../state/roomStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import {
-  changedSettings,
-  type CheckedRunForm,
-  formFrom,
-  presetOf,
-  presets,
-  type RunBasis,
+  countChangedSettings,
+  type RunFormValidation,
+  initialRunForm,
+  findMatchingPreset,
+  timingPresets,
+  type RunFormSource,
   type RunField,
   type RunForm,
   validateRunForm,
@@ -31,17 +31,17 @@ import styles from './NewRun.module.css';
 /** The props that every section of the New run form receives. */
 export interface RunFormPartProps {
   form: RunForm;
-  checked: CheckedRunForm;
+  checked: RunFormValidation;
   change: (is: Partial<RunForm>) => void;
 }
 
-const remarksOn = ({ errors, warnings }: CheckedRunForm, field: RunField): Remarks => ({
+const remarksOn = ({ errors, warnings }: RunFormValidation, field: RunField): Remarks => ({
   errors: errors.filter((remark) => remark.field === field),
   warnings: warnings.filter((remark) => remark.field === field),
 });
 
 /** Returns a random seed. The seed is recorded with the run, so the run stays reproducible. */
-function freshSeed(): string {
+function randomSeed(): string {
   return String(crypto.getRandomValues(new Uint32Array(1))[0] ?? 1);
 }
 
@@ -55,7 +55,7 @@ function SeedPart({ form, checked, change }: RunFormPartProps) {
         remarks={remarksOn(checked, 'seed')}
         onChange={(seed) => change({ seed })}
         extra={
-          <IconButton label={anotherSeed} onClick={() => change({ seed: freshSeed() })}>
+          <IconButton label={anotherSeed} onClick={() => change({ seed: randomSeed() })}>
             <Dices size={16} />
           </IconButton>
         }
@@ -66,9 +66,9 @@ function SeedPart({ form, checked, change }: RunFormPartProps) {
 
 /** Renders the timing presets and the individual timing fields. */
 function TimingPart({ form, checked, change }: RunFormPartProps) {
-  const preset = presetOf(form);
+  const preset = findMatchingPreset(form);
   const { run: words } = useAskedWords();
-  const names = [...presets.map(({ name }) => name), 'custom'] as const;
+  const names = [...timingPresets.map(({ name }) => name), 'custom'] as const;
   const shown = preset?.name ?? 'custom';
   return (
     <section className={styles.part}>
@@ -77,7 +77,7 @@ function TimingPart({ form, checked, change }: RunFormPartProps) {
           label={words.timingPreset}
           value={shown}
           options={names.map((name) => ({ value: name, label: words.presets[name].label }))}
-          onChange={(name) => change(presets.find((each) => each.name === name)?.timing ?? {})}
+          onChange={(name) => change(timingPresets.find((each) => each.name === name)?.timing ?? {})}
         />
       </ChoiceField>
       <RangeField
@@ -196,29 +196,29 @@ const sizes = Array.from({ length: 9 }, (_, i) => ({ value: String(i + 1), label
 let lastForm: RunForm | null = null;
 
 /** Renders the New run dialog with all settings expanded and filled in from the current run. */
-export function ChangeRun({ onClose }: { onClose: () => void }) {
-  return <NewRun onClose={onClose} basis="present" />;
+export function ChangeRunDialog({ onClose }: { onClose: () => void }) {
+  return <NewRunDialog onClose={onClose} basis="present" />;
 }
 
 /** Asks for the number of nodes and, on request, for all other settings. The old run stays until the new one has started. */
-export function NewRun({ onClose, basis }: { onClose: () => void; basis?: RunBasis }) {
+export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: RunFormSource }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords();
   const asked = useAskedWords();
   const { run } = asked;
   const { newRun } = words.moments;
-  const kept = basis === undefined ? lastForm : null;
+  const previousForm = basis === undefined ? lastForm : null;
   const [more, setMore] = useState(basis !== undefined);
-  const [beginning, setBeginning] = useState<RunBasis | ''>(kept === null ? (basis ?? 'defaults') : '');
-  const [form, setForm] = useState(() => kept ?? formFrom(basis ?? 'defaults', cluster.store.getState().setup));
+  const [beginning, setBeginning] = useState<RunFormSource | ''>(previousForm === null ? (basis ?? 'defaults') : '');
+  const [form, setForm] = useState(() => previousForm ?? initialRunForm(basis ?? 'defaults', cluster.store.getState().setup));
   const stays = useStore(
     getAutosaver(page).runs.store,
     ({ currentRunId, rows, refused }) => refused === null && rows.some(({ id }) => id === currentRunId),
   );
-  const beginFrom = (chosen: RunBasis) => {
+  const beginFrom = (chosen: RunFormSource) => {
     setBeginning(chosen);
-    setForm(formFrom(chosen, cluster.store.getState().setup));
+    setForm(initialRunForm(chosen, cluster.store.getState().setup));
   };
   const checked = validateRunForm(form, { ...words, ...asked });
   const change = (is: Partial<RunForm>) => setForm((before) => ({ ...before, ...is }));
@@ -229,7 +229,7 @@ export function NewRun({ onClose, basis }: { onClose: () => void; basis?: RunBas
     lastForm = { ...form, bugs: [] };
     onClose();
     // The raftos lab is about the nodes' terminals, for which the calm layout has no tab, so open that panel.
-    const lab = presetOf(form)?.name === 'raftos' && !roomStore.getState().everything;
+    const lab = findMatchingPreset(form)?.name === 'raftos' && !roomStore.getState().everything;
     page
       .newRun(checked.setup)
       .then(() => lab && showTab('right', 'console'))
@@ -238,7 +238,7 @@ export function NewRun({ onClose, basis }: { onClose: () => void; basis?: RunBas
       });
   };
   const broken = checked.errors.length;
-  const changed = changedSettings(form);
+  const changed = countChangedSettings(form);
   return (
     <BarWindow anchor="newRun" title={run.title} width={392} onClose={onClose}>
       <form className={styles.form} onSubmit={start} noValidate>

@@ -3,7 +3,7 @@ import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { defaultRaftOptions } from '../../../trace/run.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import { draftOf } from '../../state/formDrafts.ts';
-import { formFrom, formOfSetup, presetOf, presets, type RunForm, validateRunForm } from './runForm.ts';
+import { initialRunForm, formOfSetup, findMatchingPreset, timingPresets, type RunForm, validateRunForm } from './runForm.ts';
 
 const ms = (low: number, high: number) => ({ low: String(low), high: String(high) });
 const good: RunForm = {
@@ -34,8 +34,8 @@ test('a new run begins from the defaults whatever run is at hand, or like that o
     englishWords,
   );
   if (setup === null) throw new Error('the form is good');
-  expect(formFrom('defaults', setup)).toEqual(formOfSetup(firstVisitSetup));
-  expect(formFrom('present', setup)).toEqual({ ...formOfSetup(setup), bugs: [] });
+  expect(initialRunForm('defaults', setup)).toEqual(formOfSetup(firstVisitSetup));
+  expect(initialRunForm('present', setup)).toEqual({ ...formOfSetup(setup), bugs: [] });
 });
 
 test('a good form becomes a setup, and the setup the same form again', () => {
@@ -100,11 +100,11 @@ test('each number of nodes says what it gives you', () => {
 });
 
 test('every preset is valid without a warning, and is recognised again', () => {
-  for (const preset of presets) {
+  for (const preset of timingPresets) {
     const form = { ...good, ...preset.timing };
     expect(validateRunForm(form, englishWords)).toMatchObject({ errors: [], warnings: [] });
-    expect(presetOf(form)).toBe(preset);
+    expect(findMatchingPreset(form)).toBe(preset);
   }
-  expect(presetOf(formOfSetup(firstVisitSetup))?.name).toBe('playground');
-  expect(presetOf({ ...good, heartbeat: '51' })).toBeNull();
+  expect(findMatchingPreset(formOfSetup(firstVisitSetup))?.name).toBe('playground');
+  expect(findMatchingPreset({ ...good, heartbeat: '51' })).toBeNull();
 });

@@ -16,7 +16,7 @@ import {
 } from '../../state/formDrafts.ts';
 
 /** The timing fields that a preset sets together, all in ms. */
-export interface Timing {
+export interface TimingFields {
   readonly election: TextRange;
   readonly heartbeat: string;
   readonly latency: TextRange;
@@ -24,7 +24,7 @@ export interface Timing {
 }
 
 /** The fields of the New run form as typed, before validation. */
-export interface RunForm extends Timing {
+export interface RunForm extends TimingFields {
   readonly size: string;
   readonly seed: string;
   /** Message loss, in percent. */
@@ -44,10 +44,10 @@ const range = ([low, high]: readonly [number, number]): TextRange => ({ low: Str
 const percent = (probability: number): string => String(Math.round(probability * 10_000) / 100);
 
 /** The source of the form's initial values: the page's default run, which follows the paper, or the current run (`'present'`). */
-export type RunBasis = 'defaults' | 'present';
+export type RunFormSource = 'defaults' | 'present';
 
 /** Returns the initial form. Bugs always start disabled, so that nobody carries one into a new run unawares. */
-export function formFrom(beginning: RunBasis, present: RunSetup): RunForm {
+export function initialRunForm(beginning: RunFormSource, present: RunSetup): RunForm {
   return { ...formOfSetup(beginning === 'present' ? present : firstVisitSetup), bugs: [] };
 }
 
@@ -73,7 +73,7 @@ export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm
  * Counts the settings, other than the cluster size, that differ from the defaults. The dialog shows this count because those
  * settings may be collapsed.
  */
-export function changedSettings(form: RunForm): number {
+export function countChangedSettings(form: RunForm): number {
   const settings = ({ options, ...rest }: RunForm): Record<string, unknown> => ({ ...rest, ...options, size: null });
   const usual = settings(formOfSetup(firstVisitSetup));
   return Object.entries(settings(form)).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name])).length;
@@ -81,14 +81,14 @@ export function changedSettings(form: RunForm): number {
 
 // A named set of timings that suit each other.
 
-export interface Preset {
+export interface TimingPreset {
   readonly name: Exclude<keyof OnDemandWords['run']['presets'], 'custom'>;
-  readonly timing: Timing;
+  readonly timing: TimingFields;
 }
 
 const msRange = (low: number, high: number) => ({ low: String(low), high: String(high) });
 
-export const presets: readonly Preset[] = [
+export const timingPresets: readonly TimingPreset[] = [
   {
     name: 'playground',
     timing: { election: msRange(150, 300), heartbeat: '50', latency: msRange(20, 40), fsync: msRange(2, 6) },
@@ -103,13 +103,13 @@ export const presets: readonly Preset[] = [
   },
 ];
 
-const same = (a: Timing, b: Timing): boolean =>
+const sameTiming = (a: TimingFields, b: TimingFields): boolean =>
   a.heartbeat === b.heartbeat &&
   (['election', 'latency', 'fsync'] as const).every((key) => a[key].low === b[key].low && a[key].high === b[key].high);
 
 /** Returns the preset that matches the form's timings, or null if they are custom. */
-export function presetOf(form: RunForm): Preset | null {
-  return presets.find((preset) => same(preset.timing, form)) ?? null;
+export function findMatchingPreset(form: RunForm): TimingPreset | null {
+  return timingPresets.find((preset) => sameTiming(preset.timing, form)) ?? null;
 }
 
 // An error or warning about one field of the New run form.
@@ -117,7 +117,7 @@ export function presetOf(form: RunForm): Preset | null {
 export type RunFormRemark = Remark<RunField>;
 
 /** The result of validating the New run form. */
-export interface CheckedRunForm {
+export interface RunFormValidation {
   /** The parsed setup, or null if there are errors. */
   readonly setup: RunSetup | null;
   readonly errors: readonly RunFormRemark[];
@@ -125,21 +125,21 @@ export interface CheckedRunForm {
   readonly warnings: readonly RunFormRemark[];
 }
 
-export const SIZE_MAX = 9;
-export const SEED_MAX = Number.MAX_SAFE_INTEGER;
+export const MAX_CLUSTER_SIZE = 9;
+export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 /** The largest duration that the form accepts. A minute is longer than anyone would wait for a timeout in front of a screen. */
-export const MS_MAX = 60_000;
+export const MAX_DURATION_MS = 60_000;
 
 const count = (high: number): NumberBounds => ({ low: 1, high, whole: true, unit: '' });
-const msFrom = (low: number): NumberBounds => ({ low, high: MS_MAX, whole: false, unit: ' ms' });
+const msFrom = (low: number): NumberBounds => ({ low, high: MAX_DURATION_MS, whole: false, unit: ' ms' });
 const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %' };
 
 /** Validates every field and, if there are no errors, returns the new run's setup. */
-export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords): CheckedRunForm {
+export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords): RunFormValidation {
   const remarks = new FormRemarks<RunField>(words.forms);
   const { fields } = words.run;
-  const size = remarks.number('size', fields.size.label, form.size, count(SIZE_MAX));
-  const seed = remarks.number('seed', fields.seed.label, form.seed, { low: 0, high: SEED_MAX, whole: true, unit: '' });
+  const size = remarks.number('size', fields.size.label, form.size, count(MAX_CLUSTER_SIZE));
+  const seed = remarks.number('seed', fields.seed.label, form.seed, { low: 0, high: MAX_SEED, whole: true, unit: '' });
   const election = remarks.range('election', fields.election.label, form.election, msFrom(1));
   const heartbeat = remarks.number('heartbeat', fields.heartbeat.label, form.heartbeat, msFrom(1));
   const latency = remarks.range('latency', fields.latency.label, form.latency, msFrom(0));

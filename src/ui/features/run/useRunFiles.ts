@@ -11,15 +11,15 @@ import { chooseFiles, saveScenario, scenarioFileName, toClipboard } from '../../
 import { useWords } from '../../state/language.tsx';
 
 /** A size limit above that of any accepted document. Larger files aren't read, and larger pastes aren't parsed. */
-const SIZE_MAX = 20_000_000;
+const MAX_FILE_SIZE = 20_000_000;
 
 /** The most characters of a file name to quote in a message. */
-const NAME_SHOWN = 60;
+const MAX_NAME_LENGTH = 60;
 
 type FileWords = FirstWords['files'];
 
 async function openText(page: Page, words: FileWords, name: string, size: number, text: () => Promise<string>): Promise<void> {
-  if (size > SIZE_MAX) {
+  if (size > MAX_FILE_SIZE) {
     page.notify('bad', words.tooLarge(name, size));
     return;
   }
@@ -42,21 +42,21 @@ async function openFiles(page: Page, words: FileWords, given: readonly File[], e
   const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
   const [file] = files;
   if (file === undefined || (await others?.bringOthers(page, files).catch(() => false)) === true) return;
-  await openText(page, words, escapeAndTruncate(file.name, NAME_SHOWN), file.size, () => others?.fileText(file) ?? file.text());
+  await openText(page, words, escapeAndTruncate(file.name, MAX_NAME_LENGTH), file.size, () => others?.fileText(file) ?? file.text());
 }
 
 /** Opens the files of a drop or paste, or else its text. Returns whether there was anything to open. */
-function openCarried(page: Page, words: FileWords, carried: DataTransfer): boolean {
-  const text = carried.getData('text/plain');
-  const files = carried.files.length > 0 ? [...carried.files] : text === '' ? [] : [new File([text], words.pasted)];
+function openDataTransfer(page: Page, words: FileWords, dataTransfer: DataTransfer): boolean {
+  const text = dataTransfer.getData('text/plain');
+  const files = dataTransfer.files.length > 0 ? [...dataTransfer.files] : text === '' ? [] : [new File([text], words.pasted)];
   if (files.length === 0) return false;
   // Folder entries are only available during the drop event.
-  const entries = Array.from(carried.items).flatMap((item) => item.webkitGetAsEntry() ?? []);
+  const entries = Array.from(dataTransfer.items).flatMap((item) => item.webkitGetAsEntry() ?? []);
   void openFiles(page, words, files, entries);
   return true;
 }
 
-async function exported(page: Page, cluster: Cluster, words: FileWords): Promise<string | null> {
+async function tryExportScenario(page: Page, cluster: Cluster, words: FileWords): Promise<string | null> {
   try {
     return await cluster.exportScenario();
   } catch (error) {
@@ -67,7 +67,7 @@ async function exported(page: Page, cluster: Cluster, words: FileWords): Promise
 }
 
 async function download(page: Page, cluster: Cluster, words: FileWords): Promise<void> {
-  const text = await exported(page, cluster, words);
+  const text = await tryExportScenario(page, cluster, words);
   if (text === null) return;
   const { title, setup } = cluster.store.getState();
   saveScenario(text, scenarioFileName(title, setup.seed));
@@ -75,7 +75,9 @@ async function download(page: Page, cluster: Cluster, words: FileWords): Promise
 
 /** Copies the run to the clipboard, as a scenario or as an equivalent Playwright test. */
 async function copy(page: Page, cluster: Cluster, words: FileWords, form: 'scenario' | 'test'): Promise<void> {
-  const text = exported(page, cluster, words).then((scenario) => (scenario === null || form === 'scenario' ? scenario : testOf(scenario)));
+  const text = tryExportScenario(page, cluster, words).then((scenario) =>
+    scenario === null || form === 'scenario' ? scenario : testOf(scenario),
+  );
   try {
     await toClipboard(text.then((made) => made ?? Promise.reject(new Error('there is nothing to copy'))));
     page.notify('good', words.copied[form]);
@@ -91,18 +93,18 @@ async function testOf(scenario: string): Promise<string> {
 }
 
 /** The actions for opening files and for exporting the current run. Failures are shown as notices. */
-export interface RunFiles {
+export interface RunFileActions {
   /** Shows the file picker, and opens the chosen files. */
   open(): void;
   openFiles(files: readonly File[]): void;
-  openCarried(carried: DataTransfer): boolean;
+  openDataTransfer(dataTransfer: DataTransfer): boolean;
   download(): void;
   copy(): void;
   /** Copies the run to the clipboard as a Playwright test. */
   copyTest(): void;
 }
 
-export function useRunFiles(): RunFiles {
+export function useRunFiles(): RunFileActions {
   const page = usePage();
   const cluster = useCluster();
   const { files: words } = useWords();
@@ -110,7 +112,7 @@ export function useRunFiles(): RunFiles {
     () => ({
       open: () => chooseFiles((files) => void openFiles(page, words, files)),
       openFiles: (files) => void openFiles(page, words, files),
-      openCarried: (carried) => openCarried(page, words, carried),
+      openCarried: (dataTransfer) => openDataTransfer(page, words, dataTransfer),
       download: () => void download(page, cluster, words),
       copy: () => void copy(page, cluster, words, 'scenario'),
       copyTest: () => void copy(page, cluster, words, 'test'),

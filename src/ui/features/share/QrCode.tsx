@@ -8,19 +8,19 @@ import { roomStore } from '../../state/roomStore.ts';
 import styles from './QrCode.module.css';
 
 /** The target size of the small code beside the link, in px. Modules are whole px and at least 2 px, so a long link's code is larger. */
-const BESIDE = 134;
+const SMALL_SIZE_PX = 134;
 /** The margin around the enlarged code, in px. */
 const MARGIN = 48;
 
 /** Shows a link as a QR code, with a button that enlarges it to fill the page, for example in a lecture room. */
-export function Code({ link }: { link: string }) {
+export function QrCode({ link }: { link: string }) {
   const { code: words, length } = useAskedWords().share;
   const [large, setLarge] = useState(false);
-  const code = useMemo(() => (link.length > CODE_MAX ? null : codeOf(link)), [link]);
+  const code = useMemo(() => (link.length > MAX_QR_BYTES ? null : encodeQrCode(link)), [link]);
   if (code === null) return <p className={styles.none}>{length.noCode(link.length)}</p>;
   return (
     <figure className={styles.figure}>
-      <Drawing code={code} label={words.label} module={Math.max(2, Math.floor(BESIDE / code.size))} />
+      <QrCodeSvg code={code} label={words.label} module={Math.max(2, Math.floor(SMALL_SIZE_PX / code.size))} />
       <figcaption className={styles.caption}>
         {words.scan}
         <button type="button" className={styles.larger} onClick={() => setLarge(true)}>
@@ -29,7 +29,7 @@ export function Code({ link }: { link: string }) {
       </figcaption>
       {large && (
         <Dialog title={words.title} onClose={() => setLarge(false)} over="page">
-          <Drawing code={code} label={words.label} module={largest(code)} />
+          <QrCodeSvg code={code} label={words.label} module={maxModuleSize(code)} />
         </Dialog>
       )}
     </figure>
@@ -40,12 +40,12 @@ export function Code({ link }: { link: string }) {
  * Returns the largest module size at which the code fits under the dialog's title. It is a whole number of px, so that all
  * modules are equal.
  */
-function largest({ size }: DrawnCode): number {
+function maxModuleSize({ size }: QrCodePath): number {
   return Math.max(1, Math.floor(Math.min(innerWidth - MARGIN, innerHeight - 2 * MARGIN) / roomStore.getState().scale / size));
 }
 
 /** Draws the code dark on light in every theme, because not every camera can read an inverted code. */
-function Drawing({ code: { size, path }, label, module }: { code: DrawnCode; label: string; module: number }) {
+function QrCodeSvg({ code: { size, path }, label, module }: { code: QrCodePath; label: string; module: number }) {
   return (
     <svg
       className={styles.code}
@@ -61,20 +61,20 @@ function Drawing({ code: { size, path }, label, module }: { code: DrawnCode; lab
 }
 
 /** The capacity of the largest QR code at error correction level L, in bytes. */
-export const CODE_MAX = 2953;
+export const MAX_QR_BYTES = 2953;
 /** The width of the light border, in modules, that cameras need to find the code. */
-const QUIET = 4;
+const QUIET_ZONE = 4;
 
 /** A QR code as an SVG path. */
-export interface DrawnCode {
+export interface QrCodePath {
   /** The number of modules per side, including the light border. */
   readonly size: number;
   /** The outline of the dark modules, for a viewBox of `size` by `size`. */
   readonly path: string;
 }
 
-export function codeOf(text: string): DrawnCode {
-  const { size, data } = encode(text, { ecc: 'L', border: QUIET });
+export function encodeQrCode(text: string): QrCodePath {
+  const { size, data } = encode(text, { ecc: 'L', border: QUIET_ZONE });
   const path = data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : ''))).join('');
   return { size, path };
 }

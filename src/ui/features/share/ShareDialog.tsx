@@ -19,27 +19,27 @@ import { useAskedWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { roomStore } from '../../state/roomStore.ts';
 import { panelOnShow } from '../../state/uiStore.ts';
-import { PicturePart } from './picture/PicturePart.tsx';
-import type { PictureParts } from './picture/Sheet.tsx';
-import { Code, CODE_MAX } from './QrCode.tsx';
+import { ImageExport } from './picture/PicturePart.tsx';
+import type { ExportableViews } from './picture/Sheet.tsx';
+import { QrCode, MAX_QR_BYTES } from './QrCode.tsx';
 import styles from './ShareDialog.module.css';
 
 /** The longest link that every chat and mail program accepts. */
-const LENGTH_MAX = 2000;
+const MAX_LINK_LENGTH = 2000;
 
 /**
  * Shows the link's length against the limit. `withoutBranches` is its length without the other branches, or null if there are
  * none to leave out.
  */
-function Length({ link, withoutBranches }: { link: string; withoutBranches: number | null }) {
+function LinkLengthMeter({ link, withoutBranches }: { link: string; withoutBranches: number | null }) {
   const words = useAskedWords().share.length;
-  const long = link.length > LENGTH_MAX;
-  const said = long ? words.tooLong : link.length <= CODE_MAX ? words.fits : null;
+  const long = link.length > MAX_LINK_LENGTH;
+  const said = long ? words.tooLong : link.length <= MAX_QR_BYTES ? words.fits : null;
   return (
     <p className={styles.length} data-long={long || undefined}>
-      <meter className={styles.bar} aria-label={words.label} min={0} max={LENGTH_MAX} value={Math.min(LENGTH_MAX, link.length)} />
+      <meter className={styles.bar} aria-label={words.label} min={0} max={MAX_LINK_LENGTH} value={Math.min(MAX_LINK_LENGTH, link.length)} />
       <span>
-        <strong>{formatWithCommas(link.length)}</strong> {words.of(LENGTH_MAX)}
+        <strong>{formatWithCommas(link.length)}</strong> {words.of(MAX_LINK_LENGTH)}
         {said !== null && `: ${said}`}
         {long && withoutBranches !== null && `; ${words.without(withoutBranches)}`}
       </span>
@@ -48,7 +48,7 @@ function Length({ link, withoutBranches }: { link: string; withoutBranches: numb
 }
 
 /** Shows the HTML that embeds this run in another page, and lets the user choose its panels. */
-function EmbedLines({ link }: { link: string }) {
+function EmbedSnippet({ link }: { link: string }) {
   const { app } = useWords();
   const words = useAskedWords().embed;
   const title = useClusterState((state) => state.title) ?? app.name;
@@ -95,9 +95,9 @@ function EmbedLines({ link }: { link: string }) {
 }
 
 const order = ['branches', 'moment', 'view'] as const satisfies readonly (keyof LinkParts)[];
-const nothing: LinkParts = { branches: false, moment: false, view: false };
+const noParts: LinkParts = { branches: false, moment: false, view: false };
 
-interface HeldPartsProps {
+interface LinkPartsTableProps {
   readonly held: LinkParts;
   readonly onChange: (held: LinkParts) => void;
   /** True if the link names a built-in run, whose contents can't differ between versions. */
@@ -110,17 +110,17 @@ interface HeldPartsProps {
  * Lists the parts of the run that the link can include, each with its cost in characters. The included costs add up to the link's
  * length.
  */
-function HeldParts({ held, onChange, named, lengthOf }: HeldPartsProps) {
+function LinkPartsTable({ held, onChange, named, lengthOf }: LinkPartsTableProps) {
   const page = usePage();
   const words = useWords();
   const { share } = useAskedWords();
   const { frame } = page.first.store.getState();
-  const contents = contentsOf(page, words, share);
+  const contents = describeLinkParts(page, words, share);
   const rows = order.filter((part) => part !== 'branches' || frame.branches.length > 1);
   /** Returns the characters that a part adds: to the rows above it if it is included, and to the whole link if it isn't. */
   const costOf = (part: keyof LinkParts): number => {
     const above = held[part]
-      ? { ...nothing, ...Object.fromEntries(order.slice(0, order.indexOf(part)).map((each) => [each, held[each]])) }
+      ? { ...noParts, ...Object.fromEntries(order.slice(0, order.indexOf(part)).map((each) => [each, held[each]])) }
       : held;
     return lengthOf({ ...above, [part]: true }) - lengthOf(above);
   };
@@ -133,7 +133,7 @@ function HeldParts({ held, onChange, named, lengthOf }: HeldPartsProps) {
         </tr>
       </thead>
       <tbody>
-        <Row name={share.parts.run} content={contents.run} cost={formatWithCommas(lengthOf(nothing))} checked why={share.always} />
+        <Row name={share.parts.run} content={contents.run} cost={formatWithCommas(lengthOf(noParts))} checked why={share.always} />
         {rows.map((part) => (
           <Row
             key={part}
@@ -150,7 +150,7 @@ function HeldParts({ held, onChange, named, lengthOf }: HeldPartsProps) {
   );
 }
 
-interface HeldPartProps {
+interface LinkPartRowProps {
   readonly name: string;
   readonly content: string;
   readonly cost: string;
@@ -160,7 +160,7 @@ interface HeldPartProps {
   readonly onChange?: (checked: boolean) => void;
 }
 
-function Row({ name, content, cost, checked, why, onChange }: HeldPartProps) {
+function Row({ name, content, cost, checked, why, onChange }: LinkPartRowProps) {
   return (
     <tr data-held={checked}>
       <td>
@@ -184,13 +184,18 @@ function Row({ name, content, cost, checked, why, onChange }: HeldPartProps) {
 
 // Describes each part of the link in a few words.
 
-function contentsOf(page: Page, { app }: FirstWords, words: OnDemandWords['share']): Readonly<Record<keyof LinkParts | 'run', string>> {
+function describeLinkParts(
+  page: Page,
+  { app }: FirstWords,
+  words: OnDemandWords['share'],
+): Readonly<Record<keyof LinkParts | 'run', string>> {
   const { setup, title, selection, frame } = page.first.store.getState();
   const { speed, second } = page.store.getState();
-  const acts = page.toSavedRun()?.branches.find(({ id }) => id === frame.branch)?.commands.length ?? 0;
+  const commandCount = page.toSavedRun()?.branches.find(({ id }) => id === frame.branch)?.commands.length ?? 0;
   const panel = Object.entries(app.panels).find(([id]) => id === panelOnShow())?.[1].label ?? null;
   return {
-    run: namedOnShow(page) !== null && title !== null ? words.offered(title) : words.run(setup.seed, setup.cluster.nodes.length, acts),
+    run:
+      namedOnShow(page) !== null && title !== null ? words.offered(title) : words.run(setup.seed, setup.cluster.nodes.length, commandCount),
     branches: words.branches(frame.branches, frame.branch),
     moment: words.moment(frame.eventCount, setup.network.mode === 'manual' ? null : frame.time),
     view: words.view(panel, selection === null ? null : selectedText(selection, words.selected), speed, second !== null),
@@ -216,7 +221,7 @@ function selectedText(selection: Selection, words: OnDemandWords['share']['selec
 const WIDTH = 648;
 
 /** Returns the bounds of the right column, or null on a phone, which has none. */
-function roomAtRight(): DialogRoom | null {
+function rightColumnBounds(): DialogRoom | null {
   const column = document.querySelector('[data-region=right]');
   if (column === null) return null;
   const { scale } = roomStore.getState();
@@ -225,10 +230,10 @@ function roomAtRight(): DialogRoom | null {
 }
 
 /** Shares the current run as a link. The dialog covers the right column, so that the stage stays visible. */
-export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictured: PictureParts }) {
+export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictured: ExportableViews }) {
   const page = usePage();
   const { share: words } = useAskedWords();
-  const [room] = useState(roomAtRight);
+  const [bounds] = useState(rightColumnBounds);
   const [held, setHeld] = useState<LinkParts>(() => ({ branches: true, moment: true, view: namedOnShow(page) === null }));
   const linkOf = useMemo(() => {
     const [base = ''] = location.href.split('#');
@@ -239,20 +244,25 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
   useEffect(() => addressBar.rename(new URL(link).hash), [link]);
   const several = page.first.store.getState().frame.branches.length > 1;
   return (
-    <Dialog title={words.title} detail={words.detail} onClose={onClose} {...(room === null ? {} : { over: room })}>
+    <Dialog title={words.title} detail={words.detail} onClose={onClose} {...(bounds === null ? {} : { over: bounds })}>
       <div className={styles.top}>
         <LinkField link={link} />
         <div>
-          <Length link={link} withoutBranches={several && held.branches ? linkOf({ ...held, branches: false }).length : null} />
-          <HeldParts held={held} onChange={setHeld} named={!isLinkHash(new URL(link).hash)} lengthOf={(parts) => linkOf(parts).length} />
+          <LinkLengthMeter link={link} withoutBranches={several && held.branches ? linkOf({ ...held, branches: false }).length : null} />
+          <LinkPartsTable
+            held={held}
+            onChange={setHeld}
+            named={!isLinkHash(new URL(link).hash)}
+            lengthOf={(parts) => linkOf(parts).length}
+          />
         </div>
-        <Code link={link} />
+        <QrCode link={link} />
       </div>
       <Late>
-        <PicturePart link={link} held={held} parts={pictured} />
+        <ImageExport link={link} held={held} parts={pictured} />
       </Late>
       <Late>
-        <EmbedLines link={link} />
+        <EmbedSnippet link={link} />
       </Late>
     </Dialog>
   );

@@ -12,28 +12,28 @@ import { Said } from '../../components/Said.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { nextInStory, previousInStory, tellAgain } from '../../state/storyWalk.ts';
-import { ChapterText, Ending, StoryFoot, StoryHead, StoryText, type StoryView, useStory } from './StoryText.tsx';
+import { ChapterText, StoryEnding, StoryFoot, StoryHead, StoryText, type StoryView, useStory } from './StoryText.tsx';
 import styles from './StoryPage.module.css';
 
 /** The distance that a finger must travel to count as a swipe, in px. */
-const SWIPE = 48;
+const MIN_SWIPE_PX = 48;
 
 /** Shows a story one chapter at a time in the calm layout. A sideways swipe changes the chapter. */
 export function StoryPage({ view }: { view: StoryView }) {
   const page = usePage();
   const { story, place, open, ended } = view;
   const pressed = useRef(0);
-  const lifted = ({ clientX, pointerType }: PointerEvent): void => {
+  const onPointerUp = ({ clientX, pointerType }: PointerEvent): void => {
     if (pointerType !== 'touch') return;
-    if (clientX < pressed.current - SWIPE) nextInStory(page);
-    else if (clientX > pressed.current + SWIPE) previousInStory(page);
+    if (clientX < pressed.current - MIN_SWIPE_PX) nextInStory(page);
+    else if (clientX > pressed.current + MIN_SWIPE_PX) previousInStory(page);
   };
   return (
-    <div className={styles.page} onPointerDown={({ clientX }) => (pressed.current = clientX)} onPointerUp={lifted}>
-      <Reading page={[story.name, place.is, open?.at.event, ended].join()} foot={<Turning view={view} />}>
+    <div className={styles.page} onPointerDown={({ clientX }) => (pressed.current = clientX)} onPointerUp={onPointerUp}>
+      <Reading page={[story.name, place.is, open?.at.event, ended].join()} foot={<PageButtons view={view} />}>
         <div className={styles.text} aria-live="polite">
           <PageText view={view} />
-          <Broken view={view} />
+          <ChapterViolations view={view} />
         </div>
       </Reading>
     </div>
@@ -50,7 +50,7 @@ function PageText({ view }: { view: StoryView }) {
         <p>{words[place.is].text}</p>
       </>
     );
-  if (ended && story.ending !== null) return <Ending ending={story.ending} />;
+  if (ended && story.ending !== null) return <StoryEnding ending={story.ending} />;
   const chapter = open?.kind === 'chapter' ? open.chapter : ended ? story.chapters.at(-1) : undefined;
   if (chapter === undefined) return <StoryHead view={view} />;
   return (
@@ -62,7 +62,7 @@ function PageText({ view }: { view: StoryView }) {
 }
 
 /** Lists the properties violated so far in this chapter, or in the whole run if it has no chapters. */
-function Broken({ view: { story, place, open } }: { view: StoryView }) {
+function ChapterViolations({ view: { story, place, open } }: { view: StoryView }) {
   const { first } = usePage();
   const { story: words, breach } = useAllWords();
   const before = open?.kind === 'chapter' ? story.chapters[story.chapters.indexOf(open.chapter) - 1] : story.chapters.at(-1);
@@ -82,13 +82,13 @@ function Broken({ view: { story, place, open } }: { view: StoryView }) {
   ));
 }
 
-function Turning({ view: { place, toldOut, ended, story } }: { view: StoryView }) {
+function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view: StoryView }) {
   const page = usePage();
   const words = useAllWords().story;
   const playing = usePageState((state) => state.playing);
   if (place.is === 'off' || place.is === 'changed')
     return <OnButton onClick={() => nextInStory(page)}>{place.is === 'off' ? words.off.back(null) : words.changed.back}</OnButton>;
-  const over = toldOut && (ended || story.ending === null);
+  const over = reachedLastStop && (ended || story.ending === null);
   return (
     <>
       {place.is !== 'begin' && <Button onClick={() => previousInStory(page)}>{words.back}</Button>}
@@ -111,14 +111,14 @@ export function StoryStrip() {
   const [open, setOpen] = useState(false);
   const pressed = useRef<{ x: number; y: number } | null>(null);
   if (view === null) return null;
-  const { letter, name, line } = briefly(view, all);
-  const lifted = ({ clientX, clientY }: PointerEvent) => {
+  const { letter, name, line } = summarizePosition(view, all);
+  const onPointerUp = ({ clientX, clientY }: PointerEvent) => {
     const from = pressed.current ?? { x: clientX, y: clientY };
     pressed.current = null;
     const [right, up] = [clientX - from.x, from.y - clientY];
-    if (up > SWIPE && up > Math.abs(right)) setOpen(true);
-    else if (right < -SWIPE) nextInStory(page);
-    else if (right > SWIPE) previousInStory(page);
+    if (up > MIN_SWIPE_PX && up > Math.abs(right)) setOpen(true);
+    else if (right < -MIN_SWIPE_PX) nextInStory(page);
+    else if (right > MIN_SWIPE_PX) previousInStory(page);
   };
   return (
     <>
@@ -128,7 +128,7 @@ export function StoryStrip() {
         title={words.open}
         onClick={() => setOpen(true)}
         onPointerDown={({ clientX: x, clientY: y }) => (pressed.current = { x, y })}
-        onPointerUp={lifted}
+        onPointerUp={onPointerUp}
       >
         {letter !== null && (
           <span className={styles.letter} aria-hidden>
@@ -154,7 +154,7 @@ export function StoryStrip() {
 }
 
 /** Returns the strip's contents for the current position: a chapter letter, a name and one line of text. */
-function briefly(
+function summarizePosition(
   { open, place, ended, story }: StoryView,
   { story: words, breach }: Words,
 ): { letter: string | null; name: string; line: string } {

@@ -6,7 +6,7 @@ import { present, useMediaQuery } from '../../state/roomStore.ts';
 import { foldStory, storyRail } from '../../state/storyWalk.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
-import { StoryFoot, StoryHead, StoryText, type StoryView, Ticks, useStory } from './StoryText.tsx';
+import { StoryFoot, StoryHead, StoryText, type StoryView, StoryProgress, useStory } from './StoryText.tsx';
 import styles from './StoryRail.module.css';
 
 /** Shows the story to the left of the stage, or a narrow strip with the progress if the rail is folded. */
@@ -17,7 +17,7 @@ export function StoryRail() {
   const compared = usePageState((state) => state.second !== null);
   const folded = useStore(storyRail, (state) => state.folded) ?? (narrow || compared);
   if (view === null) return null;
-  if (folded) return <Folded view={view} />;
+  if (folded) return <FoldedRail view={view} />;
   return (
     <div className={styles.rail}>
       {/* The key resets the scroll position when another story opens. */}
@@ -38,7 +38,7 @@ export function StoryRail() {
   );
 }
 
-function Folded({ view }: { view: StoryView }) {
+function FoldedRail({ view }: { view: StoryView }) {
   const words = useAllWords().story;
   const { rows, open, story } = view;
   const name = open?.kind === 'chapter' ? open.chapter.name : (open?.violation.property ?? story.name ?? words.untitled);
@@ -47,7 +47,7 @@ function Folded({ view }: { view: StoryView }) {
       <IconButton label={words.unfold} onClick={() => foldStory(false)}>
         <ChevronRight size={16} />
       </IconButton>
-      <Ticks view={view} upright />
+      <StoryProgress view={view} upright />
       <p className={styles.spine}>
         {open !== null && <span className={styles.count}>{words.progress(rows.indexOf(open) + 1, rows.length)}</span>}
         <strong>{name}</strong>

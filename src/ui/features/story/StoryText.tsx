@@ -66,7 +66,7 @@ export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapt
 }
 
 /** Renders a story's ending: a summary of what happened, and runs to try next. */
-export function Ending({ ending }: { ending: NonNullable<StoryDocument['ending']> }) {
+export function StoryEnding({ ending }: { ending: NonNullable<StoryDocument['ending']> }) {
   const page = usePage();
   const words = useAllWords();
   const start = useRef<HTMLDivElement>(null);
@@ -87,7 +87,7 @@ export function Ending({ ending }: { ending: NonNullable<StoryDocument['ending']
           <ul>
             {ending.try.map((each, i) => (
               <li key={i}>
-                <button type="button" className={styles.endingLink} onClick={() => void openTry(page, words, each)}>
+                <button type="button" className={styles.endingLink} onClick={() => void openSuggestedRun(page, words, each)}>
                   <span>{each.text}</span>
                 </button>
               </li>
@@ -101,7 +101,7 @@ export function Ending({ ending }: { ending: NonNullable<StoryDocument['ending']
 
 // Opens a run that the ending suggests.
 
-async function openTry(page: Page, words: FirstWords, chosen: NextRun): Promise<void> {
+async function openSuggestedRun(page: Page, words: FirstWords, chosen: NextRun): Promise<void> {
   if ('withoutBug' in chosen) await withoutBugs(page, page.first, words.zoo);
   else await openOffered(page, words, chosen);
 }
@@ -116,7 +116,7 @@ export interface StoryView {
   /** The row that the Next button leads to, or null if none is left. */
   readonly next: StoryRow | null;
   /** True if the story has no further stop to play to. */
-  readonly toldOut: boolean;
+  readonly reachedLastStop: boolean;
   /** True if the story's ending is being shown. */
   readonly ended: boolean;
 }
@@ -134,7 +134,7 @@ export function useStory(): StoryView | null {
   const asked = useStore(storyRail, ({ ending }) => ending === story);
   if (story === null || place === null) return null;
   const ended = isEndingOpen(place, toldOut, asked);
-  return { story, rows, place, next, toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };
+  return { story, rows, place, next, reachedLastStop: toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };
 }
 
 /**
@@ -146,7 +146,7 @@ export function StoryText({ view }: { view: StoryView }) {
   const words = useAllWords().story;
   return (
     <>
-      <Elsewhere view={view} />
+      <OffStoryNotice view={view} />
       {rows.length > 0 && place.is !== 'changed' && (
         <ol className={styles.rows} aria-label={words.chapters}>
           {rows.map((row, i) => (
@@ -154,7 +154,7 @@ export function StoryText({ view }: { view: StoryView }) {
           ))}
         </ol>
       )}
-      {ended && story.ending !== null && <Ending ending={story.ending} />}
+      {ended && story.ending !== null && <StoryEnding ending={story.ending} />}
     </>
   );
 }
@@ -197,7 +197,7 @@ function Row({ row, open }: { row: StoryRow; open: boolean }) {
 }
 
 /** Shows a notice if the current run has diverged from the story, with a button to return. */
-function Elsewhere({ view: { place } }: { view: StoryView }) {
+function OffStoryNotice({ view: { place } }: { view: StoryView }) {
   const page = usePage();
   const words = useAllWords().story;
   if (place.is !== 'off' && place.is !== 'changed') return null;
@@ -215,14 +215,14 @@ function Elsewhere({ view: { place } }: { view: StoryView }) {
 }
 
 /** Shows the progress through a story as one tick per chapter or violation: passed, current or ahead. */
-export function Ticks({ view: { rows, open, place, next, ended }, upright = false }: { view: StoryView; upright?: boolean }) {
+export function StoryProgress({ view: { rows, open, place, next, ended }, upright = false }: { view: StoryView; upright?: boolean }) {
   if (rows.length === 0) return null;
-  const told = place.is === 'in' || place.is === 'over' || place.is === 'between';
+  const isOnStory = place.is === 'in' || place.is === 'over' || place.is === 'between';
   const ahead = next === null ? rows.length : rows.indexOf(next);
   return (
     <div className={styles.ticks} data-upright={upright || undefined} aria-hidden>
       {rows.map((row, i) => (
-        <span key={i} data-is={row === open ? 'here' : told && (ended || i < ahead) ? 'behind' : 'ahead'} />
+        <span key={i} data-is={row === open ? 'here' : isOnStory && (ended || i < ahead) ? 'behind' : 'ahead'} />
       ))}
     </div>
   );
@@ -254,14 +254,14 @@ export function StoryHead({ view, titled = true }: { view: StoryView; titled?: b
         )}
       </p>
       {titled && <h2 className={styles.title}>{story.name ?? words.untitled}</h2>}
-      {!calm && <Ticks view={view} />}
+      {!calm && <StoryProgress view={view} />}
       {intro && story.description !== null && <p className={styles.intro}>{story.description}</p>}
-      {bug !== null && rule !== null && intro && <Asked rule={pageTranslation(rule.sentence)} seenIn={bug.seenIn} />}
+      {bug !== null && rule !== null && intro && <PaperRule rule={pageTranslation(rule.sentence)} seenIn={bug.seenIn} />}
     </div>
   );
 }
 
-function Asked({ rule, seenIn }: { rule: string; seenIn: string }) {
+function PaperRule({ rule, seenIn }: { rule: string; seenIn: string }) {
   const { story: words, zoo } = useAllWords();
   return (
     <div className={styles.asked}>
@@ -275,13 +275,13 @@ function Asked({ rule, seenIn }: { rule: string; seenIn: string }) {
 }
 
 /** Renders a story's buttons: back, and the next chapter by name or, at the end, replay. */
-export function StoryFoot({ view: { place, next, toldOut, ended, story } }: { view: StoryView }) {
+export function StoryFoot({ view: { place, next, reachedLastStop, ended, story } }: { view: StoryView }) {
   const page = usePage();
   const words = useAllWords().story;
   const playing = usePageState((state) => state.playing);
   if (place.is === 'off' || place.is === 'changed') return null;
-  const over = toldOut && (ended || story.ending === null);
-  const label = toldOut ? words.ending : playing ? words.skip : next === null ? words.goOn : words.next(next);
+  const over = reachedLastStop && (ended || story.ending === null);
+  const label = reachedLastStop ? words.ending : playing ? words.skip : next === null ? words.goOn : words.next(next);
   return (
     <div className={styles.foot}>
       {place.is !== 'begin' && <Button onClick={() => previousInStory(page)}>{words.back}</Button>}

@@ -13,7 +13,7 @@ import { showTab } from '../../state/uiStore.ts';
 import styles from './BugList.module.css';
 
 /** Names the enabled bugs. A click opens their descriptions, with buttons to rerun without them, compare both runs or fuzz the cluster. */
-export function BugList() {
+export function EnabledBugsChip() {
   const page = usePage();
   const cluster = useCluster();
   const [open, setOpen] = useState(false);
@@ -48,25 +48,25 @@ export function BugList() {
     >
       {names.map((name) => {
         const bug = findBug(name);
-        return bug === null ? null : <About key={name} bug={bug} />;
+        return bug === null ? null : <BugDescription key={name} bug={bug} />;
       })}
       <div className={styles.buttons}>
         <Button look="strong" onClick={then(() => void withoutBugs(page, cluster, words))}>
           {words.without(names.length)}
         </Button>
         {!compared && <Button onClick={then(() => void sideBySide(page))}>{words.sideBySide}</Button>}
-        {!compared && <Button onClick={then(showHunt)}>{words.hunt}</Button>}
+        {!compared && <Button onClick={then(showFuzzPanel)}>{words.hunt}</Button>}
       </div>
     </Popover>
   );
 }
 
-function showHunt(): void {
+function showFuzzPanel(): void {
   showTab('right', 'hunt');
   showTab('phone', 'hunt');
 }
 
-function About({ bug: { number, does, breaks, seenIn, rule } }: { bug: Bug }) {
+function BugDescription({ bug: { number, does, breaks, seenIn, rule } }: { bug: Bug }) {
   const { zoo: words } = useWords();
   const paper = rule in ruleDescriptions ? ruleDescriptions[rule as RuleId] : null;
   return (

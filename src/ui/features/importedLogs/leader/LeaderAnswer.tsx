@@ -21,9 +21,9 @@ import {
 } from '../../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../../state/language.tsx';
 import { useLayout } from '../../../state/roomStore.ts';
-import { EventMark, useNames } from '../EventMark.tsx';
-import { timeText } from '../paintForeignLanes.ts';
-import { TextColumn } from '../TextColumn.tsx';
+import { EventIcon, useNodeNames } from '../EventMark.tsx';
+import { formatLogTime } from '../paintForeignLanes.ts';
+import { LogTextPanel } from '../TextColumn.tsx';
 import styles from './LeaderAnswer.module.css';
 
 const ROWS = 8;
@@ -94,7 +94,7 @@ function ChangeRow({ choice, group }: { choice: LeaderChoice; group: readonly Le
       aria-pressed={change === choice.change}
       onClick={() => chooseInAnswer({ change, sentence: null })}
     >
-      <span className={styles.when}>{choice.report.isTimed ? timeText(logs, change.at, false) : ''}</span>{' '}
+      <span className={styles.when}>{choice.report.isTimed ? formatLogTime(logs, change.at, false) : ''}</span>{' '}
       <span className={styles.fromTo}>{words.fromTo(change)}</span> <span>{group.length > 1 ? words.group(group) : words.why(change)}</span>{' '}
       <span className={styles.gap} data-lost={!change.wanted || undefined}>
         {words.gap(change)}
@@ -104,13 +104,13 @@ function ChangeRow({ choice, group }: { choice: LeaderChoice; group: readonly Le
 }
 
 /** With more changes than this, the strip's segments would be too narrow to see on a phone. */
-const STRIP_MAX = 200;
+const MAX_STRIP_CHANGES = 200;
 
 /** Shows the successive leaders as one strip. Used on phones, where the timeline is in another tab. */
 function LeaderStrip({ report: { changes, firstLeader, until } }: { report: LeaderReport }) {
   // The strip can't represent a period for which the logs don't say who led.
   const hasUnknownTime = changes.some(({ isDated, went }) => !isDated || went.some(({ kind }) => kind === 'termsSkipped'));
-  if (changes.length > STRIP_MAX || hasUnknownTime) return null;
+  if (changes.length > MAX_STRIP_CHANGES || hasUnknownTime) return null;
   const led = (key: string, name: string | null | undefined, term: number | null, ms: number) =>
     typeof name === 'string' && (
       <span key={key} style={{ ...termVars(term ?? 0), flexGrow: Math.max(0, ms) }}>
@@ -129,7 +129,7 @@ function LeaderStrip({ report: { changes, firstLeader, until } }: { report: Lead
 }
 
 /** Shows the log lines that support each numbered statement of the report, or the full log text around the selected one. */
-export function LinesBehind({ choice }: { choice: LeaderChoice }) {
+export function EvidenceLines({ choice }: { choice: LeaderChoice }) {
   const logs = useLogs();
   const words = useForeignWords().lostLeader.lines;
   const { files } = logs.read.trace;
@@ -149,7 +149,7 @@ export function LinesBehind({ choice }: { choice: LeaderChoice }) {
         />
       </header>
       {choice.isAround ? (
-        <TextColumn />
+        <LogTextPanel />
       ) : (
         <>
           <ol>
@@ -161,7 +161,7 @@ export function LinesBehind({ choice }: { choice: LeaderChoice }) {
                 data-chosen={statement === choice.sentence || undefined}
               >
                 <span className={styles.number}>{i + 1}</span>
-                <LinesOfSentence statement={statement} />
+                <StatementLines statement={statement} />
               </li>
             ))}
           </ol>
@@ -172,10 +172,10 @@ export function LinesBehind({ choice }: { choice: LeaderChoice }) {
   );
 }
 
-function LinesOfSentence({ statement }: { statement: LogStatement }) {
+function StatementLines({ statement }: { statement: LogStatement }) {
   const logs = useLogs();
   const words = useForeignWords();
-  const names = useNames();
+  const names = useNodeNames();
   const { trace } = logs.read;
   const more = statement.count - statement.lines.length;
   return (
@@ -191,9 +191,9 @@ function LinesOfSentence({ statement }: { statement: LogStatement }) {
         };
         return (
           <button key={i} type="button" className={styles.line} title={text.slice(0, 2000)} onClick={choose}>
-            <span>{time === null ? '' : timeText(logs, time, time % 1000 !== 0)}</span> <span>{words.place(trace, line)}</span>{' '}
+            <span>{time === null ? '' : formatLogTime(logs, time, time % 1000 !== 0)}</span> <span>{words.place(trace, line)}</span>{' '}
             <span className={styles.mark}>
-              {event !== null && <EventMark event={event} message={logs.messageOf(event)} term={logs.termAt(at)} />}
+              {event !== null && <EventIcon event={event} message={logs.messageOf(event)} term={logs.termAt(at)} />}
             </span>
             <span className={styles.text}>
               {names.inLine(summarizeLogLine(text)).map((span, k) => (span.isName ? <strong key={k}>{span.text}</strong> : span.text))}
@@ -207,7 +207,7 @@ function LinesOfSentence({ statement }: { statement: LogStatement }) {
 }
 
 /** Shows the leader report: a summary, every leader change, and the statements that explain the selected change. */
-export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {
+export function LeaderReportView({ choice }: { choice: LeaderChoice }) {
   const { lostLeader: words, lostEntries } = useForeignWords();
   const { verdicts } = useLogs().read;
   const isPhone = useLayout() === 'mobile';
@@ -218,7 +218,7 @@ export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {
       <>
         <h3>{title}</h3>
         {statements.map((each, i) => (
-          <Sentence key={i} choice={choice} statement={each} />
+          <StatementItem key={i} choice={choice} statement={each} />
         ))}
       </>
     );
@@ -232,20 +232,20 @@ export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {
       </header>
       {isPhone && change !== undefined && <LeaderStrip report={report} />}
       {change !== undefined && <LeaderChanges choice={choice} />}
-      {change === undefined && twoLeaders.length === 0 && firstLeader !== null && <Sentence choice={choice} statement={firstLeader} />}
+      {change === undefined && twoLeaders.length === 0 && firstLeader !== null && <StatementItem choice={choice} statement={firstLeader} />}
       {section(words.sections.twoLeaders, twoLeaders)}
       {section(words.sections.went, change?.went ?? [])}
       {section(words.sections.wasnt, change?.wasnt ?? [])}
       {closeCalls.length > 0 && <CloseCalls choice={choice} />}
       {section(words.sections.looked, report.remarks)}
-      <Unsaid choice={choice} />
-      <OtherTimeout choice={choice} />
+      <OpenQuestions choice={choice} />
+      <TimeoutExperimentOffer choice={choice} />
     </section>
   );
 }
 
 /** Renders one numbered statement. On a phone, selecting it shows its log lines underneath. */
-function Sentence({ choice, statement, children }: { choice: LeaderChoice; statement: LogStatement; children?: ReactNode }) {
+function StatementItem({ choice, statement, children }: { choice: LeaderChoice; statement: LogStatement; children?: ReactNode }) {
   const words = useForeignWords().lostLeader;
   const isPhone = useLayout() === 'mobile';
   const isChosen = choice.sentence === statement;
@@ -266,7 +266,7 @@ function Sentence({ choice, statement, children }: { choice: LeaderChoice; state
       >
         <span className={styles.number}>{numberedOf(choice).indexOf(statement) + 1}</span> {children ?? words.statement(statement)}
       </button>
-      {isPhone && isChosen && <LinesOfSentence statement={statement} />}
+      {isPhone && isChosen && <StatementLines statement={statement} />}
     </div>
   );
 }
@@ -284,15 +284,15 @@ function CloseCalls({ choice }: { choice: LeaderChoice }) {
       {closeCalls.map((call, i) => {
         const ms = call.ms ?? 0;
         return (
-          <Sentence key={i} choice={choice} statement={call}>
+          <StatementItem key={i} choice={choice} statement={call}>
             <span className={styles.call} data-longest={ms === longest || undefined} title={words.statement(call)}>
-              <span>{timeText(logs, call.at, false)}</span> <span>{words.length(ms)}</span>{' '}
+              <span>{formatLogTime(logs, call.at, false)}</span> <span>{words.length(ms)}</span>{' '}
               <span className={styles.gauge}>
                 <span style={{ width: `${Math.min(100, (100 * ms) / electionTimeout.ms)}%` }} />
               </span>
               <span>{words.left(electionTimeout.ms - ms)}</span>
             </span>
-          </Sentence>
+          </StatementItem>
         );
       })}
     </>
@@ -300,7 +300,7 @@ function CloseCalls({ choice }: { choice: LeaderChoice }) {
 }
 
 /** Offers to run an experiment on the election timeout, using figures from this cluster's logs. */
-function OtherTimeout({ choice: { report, change } }: { choice: LeaderChoice }) {
+function TimeoutExperimentOffer({ choice: { report, change } }: { choice: LeaderChoice }) {
   const words = useForeignWords().lostLeader.otherTimeout(report, change);
   const ask = (): void => void import('../../../state/experiments/askStore.ts').then(({ askAboutLogs }) => askAboutLogs(report));
   return (
@@ -310,7 +310,7 @@ function OtherTimeout({ choice: { report, change } }: { choice: LeaderChoice }) 
   );
 }
 
-function Unsaid({ choice: { report, change } }: { choice: LeaderChoice }) {
+function OpenQuestions({ choice: { report, change } }: { choice: LeaderChoice }) {
   const words = useForeignWords().lostLeader;
   const open = words.open(report, change);
   const absent = words.absent(report, change);
@@ -319,7 +319,7 @@ function Unsaid({ choice: { report, change } }: { choice: LeaderChoice }) {
     <>
       <h3>{words.sections.open}</h3>
       {open !== null && <p className={styles.prose}>{open.text}</p>}
-      {open?.command !== undefined && <Command key={open.command} command={open.command} />}
+      {open?.command !== undefined && <CopyableCommand key={open.command} command={open.command} />}
       {absent !== '' && (
         <p
           className={styles.absent}
@@ -336,7 +336,7 @@ function Unsaid({ choice: { report, change } }: { choice: LeaderChoice }) {
 }
 
 /** Shows a shell command with a copy button. If the browser refuses to copy, a single click selects the command. */
-function Command({ command }: { command: string }) {
+function CopyableCommand({ command }: { command: string }) {
   const words = useForeignWords().lostLeader;
   const [isCopied, setCopied] = useState(false);
   const copy = (): void =>

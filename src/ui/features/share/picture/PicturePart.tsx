@@ -11,21 +11,29 @@ import { linkOfRun, type LinkParts } from '../../../state/address/shareable.ts';
 import { runFileName, saveFile, toClipboard } from '../../../state/files.ts';
 import { useAllWords, useAskedWords } from '../../../state/language.tsx';
 import { usePage } from '../../../state/PageProvider.tsx';
-import { codeFor, type PictureContent, type PictureParts, SHEET, Sheet, shown, type Theme } from './Sheet.tsx';
-import { traced } from './traceBoxes.ts';
+import {
+  fitQrCode,
+  type ImageContentKind,
+  type ExportableViews,
+  SHEET_WIDTHS,
+  ExportSheet,
+  imageContentKinds,
+  type Theme,
+} from './Sheet.tsx';
+import { domToSvg } from './traceBoxes.ts';
 import { svgElement } from '../../../viz/svgElement.ts';
 import styles from './PicturePart.module.css';
 
-interface ChoicesProps {
-  readonly choice: PictureChoice;
-  readonly onChange: (changed: Partial<PictureChoice>) => void;
+interface ImageSettingsFormProps {
+  readonly choice: ImageSettings;
+  readonly onChange: (changed: Partial<ImageSettings>) => void;
   /** The image's height in px, which follows from its width. Null until the image has been drawn. */
   readonly height: number | null;
 }
 
-function Choices({ choice, onChange, height }: ChoicesProps) {
+function ImageSettingsForm({ choice, onChange, height }: ImageSettingsFormProps) {
   const words = useAskedWords().pictures;
-  const isWidth = widthOf(choice) !== null;
+  const isWidth = parseWidth(choice) !== null;
   return (
     <div className={styles.choices}>
       <span>{words.shows}</span>
@@ -33,7 +41,7 @@ function Choices({ choice, onChange, height }: ChoicesProps) {
         label={words.shows}
         value={choice.shows}
         onChange={(shows) => onChange({ shows })}
-        options={shown.map((value) => ({ value, label: words.parts[value] }))}
+        options={imageContentKinds.map((value) => ({ value, label: words.parts[value] }))}
       />
       <span>{words.theme}</span>
       <Segmented
@@ -55,7 +63,7 @@ function Choices({ choice, onChange, height }: ChoicesProps) {
           onChange={(event) => onChange({ width: event.target.value })}
         />
         <span id="picture-height" data-wrong={!isWidth || undefined}>
-          {isWidth ? height !== null && words.height(height) : words.wrongWidth(LEAST, MOST)}
+          {isWidth ? height !== null && words.height(height) : words.wrongWidth(MIN_WIDTH, MAX_WIDTH)}
         </span>
       </div>
       <span>{words.format}</span>
@@ -76,53 +84,53 @@ function Choices({ choice, onChange, height }: ChoicesProps) {
 }
 
 /** The longest address that can be read from a slide, in characters. */
-const READABLE = 72;
+const MAX_READABLE_ADDRESS = 72;
 
-interface PicturePartProps {
+interface ImageExportProps {
   /** The link to encode in the QR code. */
   readonly link: string;
   readonly held: LinkParts;
-  readonly parts: PictureParts;
+  readonly parts: ExportableViews;
 }
 
 /** Lets the user preview, download or copy an image of the current moment, with the run embedded in it. */
-export function PicturePart({ link, held, parts }: PicturePartProps) {
+export function ImageExport({ link, held, parts }: ImageExportProps) {
   const words = useAskedWords().pictures;
-  const { run, name, time, describe, fileOf } = useTold(held);
-  const [choice, setChoice] = useState<PictureChoice>(usualChoice);
-  const [picture, setPicture] = useState<TracedPicture | null>(null);
-  const [said, setSaid] = useState<string | null>(null);
+  const { run, name, time, describe, fileOf } = useImageMetadata(held);
+  const [choice, setChoice] = useState<ImageSettings>(defaultImageSettings);
+  const [picture, setPicture] = useState<SvgImage | null>(null);
+  const [statusText, setStatusText] = useState<string | null>(null);
   const { shows, theme, format } = choice;
   // Keep the last valid width while the user types a new one.
-  const [width, setWidth] = useState(() => widthOf(choice) ?? 0);
-  const change = (changed: Partial<PictureChoice>): void => {
+  const [width, setWidth] = useState(() => parseWidth(choice) ?? 0);
+  const change = (changed: Partial<ImageSettings>): void => {
     const next = { ...choice, ...changed };
     setChoice(next);
-    setWidth(widthOf(next) ?? width);
-    setSaid(null);
+    setWidth(parseWidth(next) ?? width);
+    setStatusText(null);
   };
-  const code = useMemo(() => (choice.code ? codeFor(link, SHEET[shows], width) : null), [choice.code, link, shows, width]);
+  const code = useMemo(() => (choice.code ? fitQrCode(link, SHEET_WIDTHS[shows], width) : null), [choice.code, link, shows, width]);
   const onDrawn = useCallback(
     (sheet: HTMLElement) => {
-      const drawn = pictureOf(sheet, { width, run, description: describe(sheet.querySelector('h2')?.textContent ?? '') });
+      const drawn = captureSvgImage(sheet, { width, run, description: describe(sheet.querySelector('h2')?.textContent ?? '') });
       setPicture((before) => (before?.svg === drawn.svg ? before : drawn));
     },
     [width, run, describe],
   );
-  const make = (as: PictureFormat): Promise<Blob> => {
+  const make = (as: ImageFormat): Promise<Blob> => {
     if (picture === null) return Promise.reject(new Error('it isn’t drawn yet'));
     return as === 'svg' ? Promise.resolve(svgFile(picture)) : pngFile(picture);
   };
   const save = (): void => {
     make(format).then(
       (made) => saveFile(made, fileOf(format)),
-      () => setSaid(words.notMade),
+      () => setStatusText(words.notMade),
     );
   };
   const copy = (): void => {
     toClipboard(make('png'), 'image/png').then(
-      () => setSaid(words.copied),
-      () => setSaid(words.notCopied),
+      () => setStatusText(words.copied),
+      () => setStatusText(words.notCopied),
     );
   };
   return (
@@ -132,7 +140,7 @@ export function PicturePart({ link, held, parts }: PicturePartProps) {
         <span>{words.detail}</span>
       </header>
       <div className={styles.sides}>
-        <Choices choice={choice} onChange={change} height={picture?.height ?? null} />
+        <ImageSettingsForm choice={choice} onChange={change} height={picture?.height ?? null} />
         <div className={styles.buttons}>
           <Button icon={<Download size={14} />} disabled={picture === null} onClick={save}>
             {words.save}
@@ -142,20 +150,20 @@ export function PicturePart({ link, held, parts }: PicturePartProps) {
               {words.copy}
             </Button>
           )}
-          <p role="status">{said ?? (choice.code && code === null ? words.noCode : null)}</p>
+          <p role="status">{statusText ?? (choice.code && code === null ? words.noCode : null)}</p>
         </div>
         <figure className={styles.preview}>
-          {picture !== null && <img src={addressOfSvg(picture.svg)} alt={picture.description} />}
+          {picture !== null && <img src={svgDataUrl(picture.svg)} alt={picture.description} />}
           <figcaption>{fileOf(format)}</figcaption>
         </figure>
       </div>
-      <Sheet
+      <ExportSheet
         parts={parts}
         shows={shows}
         theme={theme}
         name={name}
         time={time}
-        address={placeIn(link, words.opensAt)}
+        address={shortAddressOf(link, words.opensAt)}
         code={code}
         onDrawn={onDrawn}
       />
@@ -164,16 +172,16 @@ export function PicturePart({ link, held, parts }: PicturePartProps) {
 }
 
 /** Returns an address short enough to read and type. For a long link, that is only the page's address. */
-function placeIn(link: string, opensAt: (address: string) => string): string {
+function shortAddressOf(link: string, opensAt: (address: string) => string): string {
   const address = link.replace(/^\w+:\/\//, '');
-  return address.length <= READABLE ? address : opensAt(address.replace(/#.*$/, '').replace(/\/$/, ''));
+  return address.length <= MAX_READABLE_ADDRESS ? address : opensAt(address.replace(/#.*$/, '').replace(/\/$/, ''));
 }
 
 /**
  * Returns the image's caption, alt text, file name and embedded run. `held` says which parts of the run to embed; the moment is
  * always included, since the image shows it.
  */
-function useTold(held: LinkParts) {
+function useImageMetadata(held: LinkParts) {
   const page = usePage();
   const all = useAllWords();
   const words = useAskedWords().pictures;
@@ -194,7 +202,7 @@ function useTold(held: LinkParts) {
 
 // An SVG image of the page, with the run to embed in its file.
 
-interface TracedPicture {
+interface SvgImage {
   readonly svg: string;
   readonly width: number;
   readonly height: number;
@@ -205,8 +213,8 @@ interface TracedPicture {
 }
 
 /** Converts the element `sheet`, as it is currently laid out, to an SVG image that is `width` px wide. */
-function pictureOf(sheet: HTMLElement, { width, run, description }: Pick<TracedPicture, 'width' | 'run' | 'description'>): TracedPicture {
-  const picture = traced(sheet);
+function captureSvgImage(sheet: HTMLElement, { width, run, description }: Pick<SvgImage, 'width' | 'run' | 'description'>): SvgImage {
+  const picture = domToSvg(sheet);
   // Rounding the height changes the aspect ratio slightly, so the image is stretched to leave no empty edge.
   const height = Math.round((width * sheet.offsetHeight) / sheet.offsetWidth);
   for (const [name, value] of Object.entries({ width, height, role: 'img', preserveAspectRatio: 'none' }))
@@ -215,18 +223,18 @@ function pictureOf(sheet: HTMLElement, { width, run, description }: Pick<TracedP
   return { svg: new XMLSerializer().serializeToString(picture), width, height, run, description };
 }
 
-function addressOfSvg(svg: string): string {
+function svgDataUrl(svg: string): string {
   return `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
 }
 
-function svgFile({ svg }: TracedPicture): Blob {
+function svgFile({ svg }: SvgImage): Blob {
   return new Blob([svg], { type: 'image/svg+xml' });
 }
 
 /** Rasterises the image as a PNG with the run embedded. Rejects if the browser can't allocate a canvas of that size. */
-async function pngFile({ svg, width, height, run, description }: TracedPicture): Promise<Blob> {
+async function pngFile({ svg, width, height, run, description }: SvgImage): Promise<Blob> {
   const image = new Image();
-  image.src = addressOfSvg(svg);
+  image.src = svgDataUrl(svg);
   await image.decode();
   const canvas = document.createElement('canvas');
   canvas.width = width;
@@ -238,29 +246,29 @@ async function pngFile({ svg, width, height, run, description }: TracedPicture):
 }
 
 const formats = ['png', 'svg'] as const;
-export type PictureFormat = (typeof formats)[number];
+export type ImageFormat = (typeof formats)[number];
 
 /** The settings of the image export form. */
-export interface PictureChoice {
-  readonly shows: PictureContent;
+export interface ImageSettings {
+  readonly shows: ImageContentKind;
   readonly theme: Theme;
   /** The width in px, as typed. */
   readonly width: string;
-  readonly format: PictureFormat;
+  readonly format: ImageFormat;
   readonly code: boolean;
 }
 
 /** The range of allowed image widths, in px. Some browsers can't draw larger images. */
-const [LEAST, MOST] = [400, 4000];
-const USUAL = 1600;
+const [MIN_WIDTH, MAX_WIDTH] = [400, 4000];
+const DEFAULT_WIDTH = 1600;
 
-function usualChoice(): PictureChoice {
+function defaultImageSettings(): ImageSettings {
   const theme = document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light';
-  return { shows: shown[0], theme, width: String(USUAL), format: 'png', code: true };
+  return { shows: imageContentKinds[0], theme, width: String(DEFAULT_WIDTH), format: 'png', code: true };
 }
 
 /** Parses the typed width, in px. Returns null if it isn't a whole number in the allowed range. */
-function widthOf({ width }: Pick<PictureChoice, 'width'>): number | null {
-  const wish = /^\s*\d{1,5}\s*$/.test(width) ? Number(width) : 0;
-  return wish >= LEAST && wish <= MOST ? wish : null;
+function parseWidth({ width }: Pick<ImageSettings, 'width'>): number | null {
+  const parsed = /^\s*\d{1,5}\s*$/.test(width) ? Number(width) : 0;
+  return parsed >= MIN_WIDTH && parsed <= MAX_WIDTH ? parsed : null;
 }

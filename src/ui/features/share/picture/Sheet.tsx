@@ -3,28 +3,28 @@
 import { type ComponentType, type CSSProperties, memo, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { Late } from '../../../components/lazyPart.tsx';
-import { CODE_MAX, codeOf, type DrawnCode } from '../QrCode.tsx';
+import { MAX_QR_BYTES, encodeQrCode, type QrCodePath } from '../QrCode.tsx';
 import styles from './Sheet.module.css';
 
-export interface SheetProps {
-  readonly parts: PictureParts;
-  readonly shows: PictureContent;
+export interface ExportSheetProps {
+  readonly parts: ExportableViews;
+  readonly shows: ImageContentKind;
   readonly theme: Theme;
   /** The run's name. The caption shows it with the `time` and the `address` at which the run can be opened. */
   readonly name: string;
   readonly time: string;
   readonly address: string;
   /** The QR code, or null for none. */
-  readonly code: PlacedCode | null;
+  readonly code: SizedQrCode | null;
   /** Called after each render, and whenever the sheet's DOM changes. */
   readonly onDrawn: (sheet: HTMLElement) => void;
 }
 
 /** The stage's size, in px. The width applies only when the stage is beside the logs. */
-const STAGE = { width: 700, height: 500 };
+const STAGE_SIZE = { width: 700, height: 500 };
 
 /** Renders the contents of an exported image off screen, so that the browser's layout can be converted to SVG. */
-export const Sheet = memo(function Sheet({ parts, shows, theme, name, time, address, code, onDrawn }: SheetProps) {
+export const ExportSheet = memo(function Sheet({ parts, shows, theme, name, time, address, code, onDrawn }: ExportSheetProps) {
   const sheet = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = sheet.current;
@@ -41,7 +41,7 @@ export const Sheet = memo(function Sheet({ parts, shows, theme, name, time, addr
       className={styles.sheet}
       data-theme={theme}
       data-shows={shows}
-      style={{ width: SHEET[shows], '--scale': 1 } as CSSProperties}
+      style={{ width: SHEET_WIDTHS[shows], '--scale': 1 } as CSSProperties}
       inert
       aria-hidden
     >
@@ -57,7 +57,7 @@ export const Sheet = memo(function Sheet({ parts, shows, theme, name, time, addr
         )}
       </header>
       <Late>
-        <Shows parts={parts} shows={shows} />
+        <SheetContent parts={parts} shows={shows} />
       </Late>
       <footer className={styles.foot}>
         <span>
@@ -70,13 +70,13 @@ export const Sheet = memo(function Sheet({ parts, shows, theme, name, time, addr
   );
 });
 
-function Shows({ parts: { Stage, Logs, Timeline }, shows }: Pick<SheetProps, 'parts' | 'shows'>) {
-  const width = SHEET[shows];
+function SheetContent({ parts: { Stage, Logs, Timeline }, shows }: Pick<ExportSheetProps, 'parts' | 'shows'>) {
+  const width = SHEET_WIDTHS[shows];
   switch (shows) {
     case 'stage':
       return (
         <div className={styles.stage} style={{ width }}>
-          <Stage widthPx={width} heightPx={STAGE.height} />
+          <Stage widthPx={width} heightPx={STAGE_SIZE.height} />
         </div>
       );
     case 'logs':
@@ -91,11 +91,11 @@ function Shows({ parts: { Stage, Logs, Timeline }, shows }: Pick<SheetProps, 'pa
       return (
         <>
           <div className={styles.beside}>
-            <div className={styles.stage} style={{ width: STAGE.width }}>
-              <Stage widthPx={STAGE.width} heightPx={STAGE.height} />
+            <div className={styles.stage} style={{ width: STAGE_SIZE.width }}>
+              <Stage widthPx={STAGE_SIZE.width} heightPx={STAGE_SIZE.height} />
             </div>
             <div className={styles.logs}>
-              <Logs width={width - STAGE.width - 40} />
+              <Logs width={width - STAGE_SIZE.width - 40} />
             </div>
           </div>
           <Timeline width={width} height={244} />
@@ -105,15 +105,15 @@ function Shows({ parts: { Stage, Logs, Timeline }, shows }: Pick<SheetProps, 'pa
 }
 
 /** The smallest module size in the exported file, in px. Few cameras can read smaller modules. */
-const MODULE = 2;
+const MIN_MODULE_PX = 2;
 /** The target size of the QR code on the sheet, in px. The actual size is rounded to whole px per module in the file. */
-const SIDE = 120;
+const QR_SIZE_PX = 120;
 /** The largest fraction of the image's width that the QR code may take. */
-const SHARE = 0.3;
+const MAX_QR_FRACTION = 0.3;
 
 /** A QR code with the size at which it is drawn on the sheet. */
-export interface PlacedCode {
-  readonly drawn: DrawnCode;
+export interface SizedQrCode {
+  readonly drawn: QrCodePath;
   /** The size of one module, in px of the sheet. */
   readonly module: number;
 }
@@ -122,12 +122,12 @@ export interface PlacedCode {
  * Encodes `link` as a QR code for a sheet that is `sheet` px wide and exported at `width` px. Modules are whole px in the file,
  * so that all are equal. Returns null if the code doesn't fit.
  */
-export function codeFor(link: string, sheet: number, width: number): PlacedCode | null {
-  if (link.length > CODE_MAX) return null;
-  const drawn = codeOf(link);
+export function fitQrCode(link: string, sheet: number, width: number): SizedQrCode | null {
+  if (link.length > MAX_QR_BYTES) return null;
+  const drawn = encodeQrCode(link);
   const scale = width / sheet;
-  const module = Math.max(MODULE, Math.floor((SIDE * scale) / drawn.size)) / scale;
-  return drawn.size * module > SHARE * sheet ? null : { drawn, module };
+  const module = Math.max(MIN_MODULE_PX, Math.floor((QR_SIZE_PX * scale) / drawn.size)) / scale;
+  return drawn.size * module > MAX_QR_FRACTION * sheet ? null : { drawn, module };
 }
 
 interface PictureSize {
@@ -137,7 +137,7 @@ interface PictureSize {
 }
 
 /** The components that an exported image can show. They belong to other features, so whoever opens the Share dialog passes them in. */
-export interface PictureParts {
+export interface ExportableViews {
   readonly Headline: ComponentType;
   readonly Stage: ComponentType<{ readonly widthPx: number; readonly heightPx: number }>;
   /** Takes only a width, since its height depends on the number of nodes. */
@@ -145,9 +145,9 @@ export interface PictureParts {
   readonly Timeline: ComponentType<PictureSize>;
 }
 
-export const shown = ['stage', 'logs', 'timeline', 'whole'] as const;
-export type PictureContent = (typeof shown)[number];
+export const imageContentKinds = ['stage', 'logs', 'timeline', 'whole'] as const;
+export type ImageContentKind = (typeof imageContentKinds)[number];
 export type Theme = 'light' | 'dark';
 
 /** The layout width for each kind of image, in CSS px. At these widths, the text is as large as on a slide. */
-export const SHEET: Readonly<Record<PictureContent, number>> = { stage: 800, logs: 800, timeline: 1200, whole: 1360 };
+export const SHEET_WIDTHS: Readonly<Record<ImageContentKind, number>> = { stage: 800, logs: 800, timeline: 1200, whole: 1360 };

@@ -10,23 +10,23 @@
  */
 import type { Box } from '../../../viz/plane.ts';
 import { type Attributes, svgElement } from '../../../viz/svgElement.ts';
-import { type Paint, paintOf, stripesOf, traceDrawing, typeOf } from './traceSvg.ts';
+import { type SvgPaint, parsePaint, parseStripes, copySvgElement, fontAttributesOf } from './traceSvg.ts';
 
 /** Converts `root` and its descendants to an SVG element whose viewBox is the size of `root` in px. */
-export function traced(root: HTMLElement): SVGElement {
+export function domToSvg(root: HTMLElement): SVGElement {
   const { left, top, width, height } = root.getBoundingClientRect();
   const { fontFamily } = getComputedStyle(root);
   const picture = svgElement('svg', { viewBox: `0 0 ${width} ${height}`, 'font-family': fontFamily });
   const defs = svgElement('defs');
   picture.append(defs);
-  new Tracer({ left, top }, defs, fontFamily).box(root, picture, { left: 0, top: 0, right: width, bottom: height });
+  new DomToSvgConverter({ left, top }, defs, fontFamily).box(root, picture, { left: 0, top: 0, right: width, bottom: height });
   const text = new XMLSerializer().serializeToString(picture);
   for (const named of picture.querySelectorAll('[id]')) if (!text.includes(`url(#${named.id})`)) named.remove();
   for (const empty of [...picture.querySelectorAll('defs, defs g')].reverse()) if (empty.childElementCount === 0) empty.remove();
   return picture;
 }
 
-class Tracer {
+class DomToSvgConverter {
   readonly #from: { readonly left: number; readonly top: number };
   readonly #defs: Element;
   readonly #family: string;
@@ -40,21 +40,21 @@ class Tracer {
   }
 
   /** Converts an element and its descendants. `clip` is the area that its ancestors leave visible. */
-  box(element: HTMLElement, into: Element, seen: Box): void {
+  box(element: HTMLElement, into: Element, clip: Box): void {
     const style = getComputedStyle(element);
     // Skip invisible elements. Text meant only for screen readers is hidden with a clip path.
     if (style.display === 'none' || style.visibility === 'hidden' || style.clipPath !== 'none' || style.opacity === '0') return;
     const place = this.#placeOf(element.getBoundingClientRect());
     const target = style.opacity === '1' ? into : svgElement('g', { opacity: style.opacity });
     if (target !== into) into.append(target);
-    const common = inner(place, seen);
-    if (common.left < common.right && common.top < common.bottom) this.#ground(place, style, target);
-    const within = style.overflowX === 'visible' ? seen : common;
+    const common = intersectBoxes(place, clip);
+    if (common.left < common.right && common.top < common.bottom) this.#background(place, style, target);
+    const childClip = style.overflowX === 'visible' ? clip : common;
     for (const child of element.childNodes) {
-      if (child instanceof Text) this.#text(child, style, target, within);
-      else if (child instanceof SVGSVGElement) this.#drawing(child, target);
-      else if (child instanceof HTMLCanvasElement) this.#pixels(child, target);
-      else if (child instanceof HTMLElement) this.box(child, target, within);
+      if (child instanceof Text) this.#text(child, style, target, childClip);
+      else if (child instanceof SVGSVGElement) this.#inlineSvg(child, target);
+      else if (child instanceof HTMLCanvasElement) this.#canvas(child, target);
+      else if (child instanceof HTMLElement) this.box(child, target, childClip);
     }
   }
 
@@ -63,79 +63,79 @@ class Tracer {
     return { left: left - x, top: top - y, right: right - x, bottom: bottom - y };
   }
 
-  #ground(place: Box, style: CSSStyleDeclaration, into: Element): void {
+  #background(place: Box, style: CSSStyleDeclaration, into: Element): void {
     const round = radiusOf(place, style);
-    const ground = paintOf(style.backgroundColor);
-    if (ground !== null) into.append(svgElement('rect', { ...rectOf(place, 0), rx: round, ...fillOf(ground) }));
-    const stripes = stripesOf(style.backgroundImage);
+    const background = parsePaint(style.backgroundColor);
+    if (background !== null) into.append(svgElement('rect', { ...rectOf(place, 0), rx: round, ...fillOf(background) }));
+    const stripes = parseStripes(style.backgroundImage);
     if (stripes !== null) {
-      const { paint, width, pitch, turned } = stripes;
+      const { paint, width, pitch, rotation } = stripes;
       const id = `stripes-${this.#defs.childElementCount}`;
       const pattern = svgElement('pattern', {
         id,
         width: pitch,
         height: pitch,
         patternUnits: 'userSpaceOnUse',
-        patternTransform: `rotate(${turned})`,
+        patternTransform: `rotate(${rotation})`,
       });
       pattern.append(svgElement('rect', { width, height: pitch, ...fillOf(paint) }));
       this.#defs.append(pattern);
       into.append(svgElement('rect', { ...rectOf(place, 0), rx: round, fill: `url(#${id})` }));
     }
-    edge(place, style, round, into);
-    const outline = paintOf(style.outlineColor);
+    drawBorders(place, style, round, into);
+    const outline = parsePaint(style.outlineColor);
     const width = Number.parseFloat(style.outlineWidth);
     if (style.outlineStyle === 'none' || outline === null || width === 0) return;
     const out = Number.parseFloat(style.outlineOffset) + width / 2;
     into.append(svgElement('rect', { ...rectOf(place, -out), rx: round + out, fill: 'none', ...strokeOf(outline, width) }));
   }
 
-  #drawing(svg: SVGSVGElement, into: Element): void {
+  #inlineSvg(svg: SVGSVGElement, into: Element): void {
     const matrix = svg.getScreenCTM();
     if (matrix === null) return;
     const { a, b, c, d, e, f } = matrix;
     const numbers = [a, b, c, d, e - this.#from.left, f - this.#from.top].map((part) => Math.round(part * 1000) / 1000);
     const group = svgElement('g', { transform: `matrix(${numbers.join(' ')})` });
-    for (const child of svg.children) traceDrawing(child, group, this.#family);
+    for (const child of svg.children) copySvgElement(child, group, this.#family);
     if (group.childElementCount > 0) into.append(group);
   }
 
   /** Embeds a canvas as a bitmap. The page draws large numbers of messages on a canvas. */
-  #pixels(canvas: HTMLCanvasElement, into: Element): void {
+  #canvas(canvas: HTMLCanvasElement, into: Element): void {
     into.append(svgElement('image', { ...rectOf(this.#placeOf(canvas.getBoundingClientRect()), 0), href: canvas.toDataURL() }));
   }
 
-  #text(node: Text, style: CSSStyleDeclaration, into: Element, seen: Box): void {
+  #text(node: Text, style: CSSStyleDeclaration, into: Element, clip: Box): void {
     for (const { from, to, place } of linesOf(node)) {
       const box = this.#placeOf(place);
       const middle = (box.top + box.bottom) / 2;
-      if (middle < seen.top || middle > seen.bottom || box.left >= seen.right || box.right <= seen.left) continue;
-      const ink = paintOf(style.color);
-      const written = node.data.slice(from, this.#endInSight(node, from, to, style, seen.right)).trimEnd();
+      if (middle < clip.top || middle > clip.bottom || box.left >= clip.right || box.right <= clip.left) continue;
+      const color = parsePaint(style.color);
+      const written = node.data.slice(from, this.#visibleEnd(node, from, to, style, clip.right)).trimEnd();
       const first = written.search(/\S/);
-      if (ink === null || first < 0) continue;
+      if (color === null || first < 0) continue;
       // SVG drops leading and trailing spaces and collapses repeated ones.
       const text =
-        written.slice(first).replace(/\s(?=\s)/g, '\u00A0') + (box.right > seen.right + 1 && style.textOverflow === 'ellipsis' ? '…' : '');
+        written.slice(first).replace(/\s(?=\s)/g, '\u00A0') + (box.right > clip.right + 1 && style.textOverflow === 'ellipsis' ? '…' : '');
       const type: Attributes = {
         x: first === 0 ? box.left : this.#rightOf(node, from, from + first),
         y: box.top + this.#ascentOf(style),
-        ...typeOf(style, this.#family),
+        ...fontAttributesOf(style, this.#family),
       };
-      const halo = paintOf(style.webkitTextStrokeColor);
+      const halo = parsePaint(style.webkitTextStrokeColor);
       const around = Number.parseFloat(style.webkitTextStrokeWidth);
       if (halo !== null && around > 0)
         into.append(svgElement('text', { ...type, fill: 'none', ...strokeOf(halo, around), 'stroke-linejoin': 'round' }, text));
-      into.append(svgElement('text', { ...type, ...fillOf(ink) }, text));
+      into.append(svgElement('text', { ...type, ...fillOf(color) }, text));
     }
   }
 
   /** Returns the offset at which a line of text must be cut to end before `right`. */
-  #endInSight(node: Text, from: number, to: number, style: CSSStyleDeclaration, right: number): number {
+  #visibleEnd(node: Text, from: number, to: number, style: CSSStyleDeclaration, right: number): number {
     if (this.#rightOf(node, from, to) <= right + 1) return to;
-    const room = right - (style.textOverflow === 'ellipsis' ? Number.parseFloat(style.fontSize) * 0.8 : 0);
+    const limit = right - (style.textOverflow === 'ellipsis' ? Number.parseFloat(style.fontSize) * 0.8 : 0);
     let end = to;
-    while (end > from + 1 && this.#rightOf(node, from, end) > room) end -= 1;
+    while (end > from + 1 && this.#rightOf(node, from, end) > limit) end -= 1;
     return end;
   }
 
@@ -188,7 +188,7 @@ function linesOf(node: Text): TextLine[] {
 
 const sides = ['Top', 'Right', 'Bottom', 'Left'] as const;
 
-function edge(place: Box, style: CSSStyleDeclaration, round: number, into: Element): void {
+function drawBorders(place: Box, style: CSSStyleDeclaration, round: number, into: Element): void {
   const edges = sides.map((side) => ({
     side,
     look: style[`border${side}Style`],
@@ -198,7 +198,7 @@ function edge(place: Box, style: CSSStyleDeclaration, round: number, into: Eleme
   const [first] = edges;
   if (first === undefined || edges.every(({ width }) => width === 0)) return;
   if (edges.every(({ look, colour, width }) => look === first.look && colour === first.colour && width === first.width)) {
-    const paint = paintOf(first.colour);
+    const paint = parsePaint(first.colour);
     const { width, look } = first;
     if (paint === null) return;
     const dash = look === 'dashed' ? { 'stroke-dasharray': `${2 * width} ${1.6 * width}` } : {};
@@ -214,7 +214,7 @@ function edge(place: Box, style: CSSStyleDeclaration, round: number, into: Eleme
     return;
   }
   for (const { side, look, colour, width } of edges) {
-    const paint = paintOf(colour);
+    const paint = parsePaint(colour);
     if (paint === null || width === 0) continue;
     // A double border is two thin lines with an equally thin gap.
     const lines = look === 'double' ? [width / 6, (5 * width) / 6] : [width / 2];
@@ -245,7 +245,7 @@ function radiusOf({ left, right }: Box, style: CSSStyleDeclaration): number {
   return Number.parseFloat(radius) * (radius.endsWith('%') ? (right - left) / 100 : 1);
 }
 
-function inner(a: Box, b: Box): Box {
+function intersectBoxes(a: Box, b: Box): Box {
   return {
     left: Math.max(a.left, b.left),
     top: Math.max(a.top, b.top),
@@ -258,10 +258,10 @@ function rectOf({ left, top, right, bottom }: Box, inset: number): Attributes {
   return { x: left + inset, y: top + inset, width: Math.max(0, right - left - 2 * inset), height: Math.max(0, bottom - top - 2 * inset) };
 }
 
-function fillOf({ colour, opacity }: Paint): Attributes {
+function fillOf({ colour, opacity }: SvgPaint): Attributes {
   return { fill: colour, 'fill-opacity': opacity === 1 ? null : opacity };
 }
 
-function strokeOf({ colour, opacity }: Paint, width: number): Attributes {
+function strokeOf({ colour, opacity }: SvgPaint, width: number): Attributes {
   return { stroke: colour, 'stroke-width': width, 'stroke-opacity': opacity === 1 ? null : opacity };
 }

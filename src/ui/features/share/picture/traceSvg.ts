@@ -2,7 +2,7 @@
 
 /** The attributes that are copied from the original, most of which describe position and size. */
 import { type Attributes, svgElement } from '../../../viz/svgElement.ts';
-const PLACES = [
+const GEOMETRY_ATTRIBUTES = [
   'id',
   'd',
   'x',
@@ -26,49 +26,49 @@ const PLACES = [
   'patternTransform',
 ] as const;
 /** Elements that only define paints and clips for others. Browsers disagree on whether their `display` is `none`. */
-const MEANS: ReadonlySet<string> = new Set(['defs', 'pattern', 'clipPath']);
+const DEFINITION_ELEMENTS: ReadonlySet<string> = new Set(['defs', 'pattern', 'clipPath']);
 const SHAPES: ReadonlySet<string> = new Set(['path', 'line', 'rect', 'circle']);
 /** Selects the buttons inside a drawing, which are left out of the image. */
-const TOOLS = '[data-restart]';
+const BUTTON_SELECTOR = '[data-restart]';
 
 /** Appends a copy of an SVG element to `into`, with its computed styles as attributes. `family` is the image's default font family. */
-export function traceDrawing(element: Element, into: Element, family: string): void {
+export function copySvgElement(element: Element, into: Element, family: string): void {
   const { localName } = element;
   const style = getComputedStyle(element);
-  const isMeans = MEANS.has(localName);
-  if (element.matches(TOOLS) || (style.display === 'none' && !isMeans) || style.opacity === '0') return;
-  const given = { ...placesOf(element), opacity: style.opacity === '1' ? null : style.opacity };
-  if (isMeans || localName === 'g') {
+  const isDefinition = DEFINITION_ELEMENTS.has(localName);
+  if (element.matches(BUTTON_SELECTOR) || (style.display === 'none' && !isDefinition) || style.opacity === '0') return;
+  const given = { ...geometryAttributesOf(element), opacity: style.opacity === '1' ? null : style.opacity };
+  if (isDefinition || localName === 'g') {
     const group = svgElement(localName, given);
-    for (const child of element.children) traceDrawing(child, group, family);
+    for (const child of element.children) copySvgElement(child, group, family);
     if (group.childElementCount > 0) into.append(group);
   } else if (style.visibility === 'hidden') {
     return;
   } else if (SHAPES.has(localName)) {
-    const paints = { ...(localName === 'line' ? {} : filled(style)), ...stroked(style) };
+    const paints = { ...(localName === 'line' ? {} : fillAttributesOf(style)), ...strokeAttributesOf(style) };
     // Skip invisible shapes that only serve as pointer targets.
     if ('stroke' in paints || (paints.fill ?? 'none') !== 'none') into.append(svgElement(localName, { ...given, ...paints }));
   } else if (localName === 'text') {
     // Not every SVG viewer supports `paint-order`, so draw the halo as a separate text element.
-    if (style.paintOrder.startsWith('stroke') && 'stroke' in stroked(style))
-      into.append(lettered(element, { ...given, fill: 'none', ...stroked(style) }, family, false));
-    into.append(lettered(element, given, family, true));
+    if (style.paintOrder.startsWith('stroke') && 'stroke' in strokeAttributesOf(style))
+      into.append(copyTextElement(element, { ...given, fill: 'none', ...strokeAttributesOf(style) }, family, false));
+    into.append(copyTextElement(element, given, family, true));
   }
 }
 
-function lettered(element: Element, given: Attributes, family: string, inks: boolean): SVGElement {
+function copyTextElement(element: Element, given: Attributes, family: string, hasFill: boolean): SVGElement {
   const style = getComputedStyle(element);
-  const text = svgElement(element.localName, { ...given, ...typeOf(style, family), ...(inks ? filled(style) : {}) });
+  const text = svgElement(element.localName, { ...given, ...fontAttributesOf(style, family), ...(hasFill ? fillAttributesOf(style) : {}) });
   for (const child of element.childNodes) {
     if (child instanceof Element) {
-      if (child.localName === 'tspan') text.append(lettered(child, placesOf(child), family, inks));
+      if (child.localName === 'tspan') text.append(copyTextElement(child, geometryAttributesOf(child), family, hasFill));
     } else text.append(...svgElement('text', {}, child.textContent ?? '').childNodes);
   }
   return text;
 }
 
 /** Returns the SVG font attributes for a computed style. Default values, including the font `family`, are null. */
-export function typeOf(style: CSSStyleDeclaration, family: string): Attributes {
+export function fontAttributesOf(style: CSSStyleDeclaration, family: string): Attributes {
   return {
     'font-size': Number.parseFloat(style.fontSize),
     'font-weight': style.fontWeight === '400' ? null : style.fontWeight,
@@ -78,24 +78,24 @@ export function typeOf(style: CSSStyleDeclaration, family: string): Attributes {
   };
 }
 
-function placesOf(element: Element): Attributes {
+function geometryAttributesOf(element: Element): Attributes {
   return Object.fromEntries(
-    PLACES.map((name) => [
+    GEOMETRY_ATTRIBUTES.map((name) => [
       name,
       element.getAttribute(name)?.replace(/\d*\.\d{3,}/g, (long) => String(Number(Number(long).toFixed(2)))) ?? null,
     ]),
   );
 }
 
-function filled(style: CSSStyleDeclaration): { fill: string; 'fill-opacity'?: number } {
-  const paint = paintOf(style.fill);
+function fillAttributesOf(style: CSSStyleDeclaration): { fill: string; 'fill-opacity'?: number } {
+  const paint = parsePaint(style.fill);
   if (paint === null) return { fill: 'none' };
   const opacity = paint.opacity * Number(style.fillOpacity);
   return { fill: paint.colour, ...(opacity === 1 ? {} : { 'fill-opacity': opacity }) };
 }
 
-function stroked(style: CSSStyleDeclaration): Attributes {
-  const paint = paintOf(style.stroke);
+function strokeAttributesOf(style: CSSStyleDeclaration): Attributes {
+  const paint = parsePaint(style.stroke);
   const width = Number.parseFloat(style.strokeWidth);
   if (paint === null || width === 0) return {};
   const opacity = paint.opacity * Number(style.strokeOpacity);
@@ -112,24 +112,24 @@ function stroked(style: CSSStyleDeclaration): Attributes {
 
 // A colour or pattern, in a form that every SVG viewer understands.
 
-export interface Paint {
+export interface SvgPaint {
   /** Either `#rrggbb` or a pattern reference such as `url(#id)`. */
   readonly colour: string;
   readonly opacity: number;
 }
 
 /** Parses a computed CSS colour or pattern reference. Returns null if it paints nothing. */
-export function paintOf(computed: string): Paint | null {
+export function parsePaint(computed: string): SvgPaint | null {
   const named = /^url\(["']?#([^"')]+)["']?\)/.exec(computed);
   if (named !== null) return { colour: `url(#${named[1]})`, opacity: 1 };
   const numbers = (computed.match(/[\d.]+(?:e-\d+)?/g) ?? []).map(Number);
   if (numbers.length < 3) return null;
   const [red = 0, green = 0, blue = 0, opacity = 1] = numbers;
   // Mixed colours are computed as `color(…)`, with channels from 0 to 1.
-  const most = computed.startsWith('color(') ? 255 : 1;
+  const channelScale = computed.startsWith('color(') ? 255 : 1;
   const hex = [red, green, blue]
     .map((part) =>
-      Math.min(255, Math.round(part * most))
+      Math.min(255, Math.round(part * channelScale))
         .toString(16)
         .padStart(2, '0'),
     )
@@ -138,23 +138,23 @@ export function paintOf(computed: string): Paint | null {
 }
 
 /** A pattern of parallel stripes, each `width` px wide and repeating every `pitch` px. */
-export interface Stripes {
-  readonly paint: Paint;
+export interface StripePattern {
+  readonly paint: SvgPaint;
   readonly width: number;
   readonly pitch: number;
   /** The rotation from vertical, in degrees. */
-  readonly turned: number;
+  readonly rotation: number;
 }
 
 /**
  * Parses a computed background such as `repeating-linear-gradient(-45deg, rgb(1, 2, 3) 0px, rgb(1, 2, 3) 1.75px, rgba(0, 0, 0, 0)
  * 1.75px, …)` into a stripe pattern. Returns null for any other background.
  */
-export function stripesOf(background: string): Stripes | null {
+export function parseStripes(background: string): StripePattern | null {
   const [, angle = '180', inner = ''] = /^repeating-linear-gradient\((?:(-?[\d.]+)deg, ?)?(.*)\)/.exec(background) ?? [];
-  const paint = paintOf(/(?:rgba?|color)\([^)]*\)/.exec(inner)?.[0] ?? '');
+  const paint = parsePaint(/(?:rgba?|color)\([^)]*\)/.exec(inner)?.[0] ?? '');
   const stops = [...inner.matchAll(/([\d.]+)px/g)].map(([, px]) => Number(px));
   const [, width, ...others] = stops;
   const pitch = others.at(-1);
-  return paint === null || width === undefined || pitch === undefined ? null : { paint, width, pitch, turned: Number(angle) - 90 };
+  return paint === null || width === undefined || pitch === undefined ? null : { paint, width, pitch, rotation: Number(angle) - 90 };
 }
