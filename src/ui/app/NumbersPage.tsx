@@ -10,7 +10,7 @@ import { TrialProgress, ModelLimitations, ExperimentFields, ExperimentHeader } f
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { Transport } from '../features/transport/Transport.tsx';
 import { useNumbersWords, useWords } from '../state/language.tsx';
-import { attend, openOnStage, useAsk } from '../state/experiments/askStore.ts';
+import { attachExperimentPage, openTrialOnStage, useExperiment } from '../state/experiments/askStore.ts';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { useLayout } from '../state/roomStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';
@@ -26,9 +26,9 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
   const page = usePage();
   const words = useNumbersWords();
   const isPhone = useLayout() === 'mobile';
-  const hasRun = useAsk(({ played }) => played !== null);
-  const lanes = useAsk(({ plan }) => Math.min(TIME.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
-  useEffect(() => attend(page), [page]);
+  const hasRun = useExperiment(({ played }) => played !== null);
+  const lanes = useExperiment(({ plan }) => Math.min(TIME.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
+  useEffect(() => attachExperimentPage(page), [page]);
   // Esc closes the inspector before it leaves the page.
   const onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !hasRun || page.first.store.getState().selection === null) return;
@@ -79,8 +79,8 @@ const TIME = { frame: 118, lane: 22, lanes: 7 };
 function DotRun({ panels, transport, lanes, isPhone }: RunBesideProps & { readonly lanes: number; readonly isPhone: boolean }) {
   const words = useNumbersWords();
   const { parts } = useWords().app;
-  const plan = useAsk((state) => state.plan);
-  const played = useAsk((state) => state.played);
+  const plan = useExperiment((state) => state.plan);
+  const played = useExperiment((state) => state.played);
   // It has its height before a dot is chosen, so that no dot moves away from under the pointer.
   const height = { '--time': `${TIME.frame + TIME.lane * lanes}px` } as CSSProperties;
   return (
@@ -110,12 +110,12 @@ function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: bool
   const tools = usePageTools();
   const words = useNumbersWords();
   const { why } = useWords().app;
-  const plan = useAsk((state) => state.plan);
+  const plan = useExperiment((state) => state.plan);
   const playing = usePageState((state) => state.playing);
   const isAtEnd = useClusterState(({ frame }) => frame.eventCount === played.endEvents);
   const reason = words.why(played);
   const line = useRef<HTMLDivElement>(null);
-  const isChosen = useAsk(({ asking }) => asking.trial !== null);
+  const isChosen = useExperiment(({ input }) => input.trial !== null);
   useEffect(() => {
     if (isPhone && isChosen) line.current?.scrollIntoView({ block: 'nearest' });
   }, [played, isPhone, isChosen]);
@@ -136,7 +136,7 @@ function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: bool
           <StatusLine place={isPhone ? 'phone' : 'row'} />
         </div>
       )}
-      <Button onClick={() => void openOnStage(tools.page)}>{words.run.whole}</Button>
+      <Button onClick={() => void openTrialOnStage(tools.page)}>{words.run.whole}</Button>
       <Spoken text={isChosen ? plainText(reason) : ''} quietMs={0} />
     </div>
   );
@@ -145,7 +145,7 @@ function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: bool
 /** The stretches of the timeline that add up to the dot. */
 function MeasuredSpans({ played }: { played: ReplayableTrial }) {
   const words = useNumbersWords().run;
-  const plan = useAsk((state) => state.plan);
+  const plan = useExperiment((state) => state.plan);
   const picture = useTimelineState((state) => state.picture);
   if (picture === null) return null;
   const { left, right, width, lanes } = picture.layout;

@@ -84,7 +84,7 @@ async function bringQuestion(page: Page, file: File): Promise<boolean> {
   // A scenario has none of these keys, and a question with a slip in one still has another.
   if (!/^\s*(?:(?:```|~~~).*\s*)?\{/.test(text) || !/"(?:measure|vary|leavesOut)"\s*:/.test(text) || /"cluster"\s*:/.test(text))
     return false;
-  await (await import('./experiments/askStore.ts')).openQuestionFile(page, escapeAndTruncate(file.name, NAME_SHOWN), text);
+  await (await import('./experiments/askStore.ts')).openExperimentFile(page, escapeAndTruncate(file.name, NAME_SHOWN), text);
   return true;
 }
 

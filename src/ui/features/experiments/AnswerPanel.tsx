@@ -10,7 +10,7 @@ import { LinkField } from '../../components/LinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { Spoken } from '../../components/Said.tsx';
 import { useNumbersWords } from '../../state/language.tsx';
-import { askStore, setSystem, useAsk } from '../../state/experiments/askStore.ts';
+import { experimentStore, setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { RESULT_EXPORT_FORMATS, downloadResult } from './answerFiles.ts';
 import { DotPlot, StatisticsTable } from './DotPlot.tsx';
@@ -23,17 +23,17 @@ type ResultView = PlotForm | 'table';
 
 export function ExperimentResultPanel() {
   const words = useNumbersWords();
-  const { question } = useAsk((state) => state.asking);
-  const plan = useAsk((state) => state.plan);
-  const result = useAsk((state) => state.answer);
-  const count = useAsk((state) => state.count);
+  const { question } = useExperiment((state) => state.input);
+  const plan = useExperiment((state) => state.plan);
+  const result = useExperiment((state) => state.answer);
+  const count = useExperiment((state) => state.count);
   const [chosen, setChosen] = useState<{ readonly of: unknown; readonly view: ResultView } | null>(null);
   const hasCurves = plan.columns.length <= CURVE_DASHES.length;
   const views: readonly ResultView[] = hasCurves ? ['dots', 'curves', 'table'] : ['dots', 'table'];
   // Publications print cumulative curves, so an experiment that reproduces one opens in the same form.
   const defaultView = hasCurves && reproducesPublication(question) ? 'curves' : 'dots';
   const view = chosen?.of === question && views.includes(chosen.view) ? chosen.view : defaultView;
-  const invalid = useAsk((state) => question.fields.find(({ name }) => state.invalid.includes(name)));
+  const invalid = useExperiment((state) => question.fields.find(({ name }) => state.invalid.includes(name)));
   const { headline, detail } = invalid === undefined ? words.status(plan, result, count) : words.fields.invalid(invalid.label);
   const warnings = invalid === undefined && typeof count === 'string' ? words.warnings(plan, result) : [];
   const isBusy = count === 'counting' || count === 'waiting';
@@ -72,10 +72,10 @@ function ExportButtons({ form }: { form: PlotForm }) {
   const page = usePage();
   const words = useNumbersWords();
   const [open, setOpen] = useState<'flags' | { readonly link: string } | null>(null);
-  const isComplete = useAsk(({ count }) => count === 'complete' || count === 'stopped');
-  const hasFlags = useAsk(({ plan }) => advisesTimeout(plan.question));
-  const system = useAsk(({ plan }) => plan.system ?? 'etcd');
-  const isInvalid = useAsk(({ invalid }) => invalid.length > 0);
+  const isComplete = useExperiment(({ count }) => count === 'complete' || count === 'stopped');
+  const hasFlags = useExperiment(({ plan }) => advisesTimeout(plan.question));
+  const system = useExperiment(({ plan }) => plan.system ?? 'etcd');
+  const isInvalid = useExperiment(({ invalid }) => invalid.length > 0);
   const close = (): void => setOpen(null);
   return (
     <>
@@ -85,7 +85,7 @@ function ExportButtons({ form }: { form: PlotForm }) {
           title={words.flags.buttonTitle}
           disabled={isInvalid}
           onClick={() => {
-            setSystem(system);
+            setExperimentSystem(system);
             setOpen('flags');
           }}
         >
@@ -108,7 +108,7 @@ function ExportButtons({ form }: { form: PlotForm }) {
       <Button
         icon={<Link size={14} />}
         disabled={isInvalid}
-        onClick={() => setOpen({ link: location.origin + location.pathname + experimentLink(askStore.getState().asking) })}
+        onClick={() => setOpen({ link: location.origin + location.pathname + experimentLink(experimentStore.getState().input) })}
       >
         {words.link.button}
       </Button>

@@ -3,7 +3,7 @@ import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect,
 import type { TrialId } from '../../../session/experiments/dotCalls.ts';
 import { Spoken } from '../../components/Said.tsx';
 import { useNumbersWords } from '../../state/language.tsx';
-import { chooseDot, useAsk } from '../../state/experiments/askStore.ts';
+import { selectTrial, useExperiment } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio, useReducedMotion } from '../../state/roomStore.ts';
@@ -24,9 +24,9 @@ import styles from './Numbers.module.css';
 
 export function DotPlot({ form }: { form: PlotForm }) {
   const words = useNumbersWords();
-  const plan = useAsk((state) => state.plan);
-  const columns = useAsk((state) => state.columns);
-  const answer = useAsk((state) => state.answer);
+  const plan = useExperiment((state) => state.plan);
+  const columns = useExperiment((state) => state.columns);
+  const answer = useExperiment((state) => state.answer);
   const container = useRef<HTMLDivElement>(null);
   const box = useBox(container);
   const geometry = useMemo(() => {
@@ -54,7 +54,7 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
   const page = usePage();
   const words = useNumbersWords();
   const autoplay = !useReducedMotion();
-  const played = useAsk((state) => state.played?.dot ?? null);
+  const played = useExperiment((state) => state.played?.dot ?? null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const keys = useId();
   const [pointed, setPointed] = useState<(TrialId & { readonly byKey: boolean }) | null>(null);
@@ -76,7 +76,7 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
   const chosen = played && dotForTrial(geometry, played);
   const at = pointed && dotForTrial(geometry, pointed);
   const dotUnderPointer = (event: MouseEvent): PositionedDot | null => nearestDot(geometry, pointIn(event.currentTarget, event));
-  const choose = (found: PositionedDot | null): void => void (found && chooseDot(page, found.dot, autoplay));
+  const choose = (found: PositionedDot | null): void => void (found && selectTrial(page, found.dot, autoplay));
   const onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const next = dotAfterKeyPress(geometry, at ?? chosen, event.key, event.shiftKey);
@@ -148,10 +148,10 @@ function DotMarker({
 
 export function StatisticsTable() {
   const words = useNumbersWords();
-  const plan = useAsk((state) => state.plan);
+  const plan = useExperiment((state) => state.plan);
   const [heads = [], ...rows] = words.summaryTable(
     plan,
-    useAsk((state) => state.answer),
+    useExperiment((state) => state.answer),
   );
   return (
     <div className={styles.table} role="group" aria-label={words.measures[plan.question.measure].axis} tabIndex={0}>

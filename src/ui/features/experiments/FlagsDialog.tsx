@@ -11,15 +11,15 @@ import { Segmented } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useCopying } from '../../components/LinkField.tsx';
 import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
-import { setSystem, useAsk } from '../../state/experiments/askStore.ts';
+import { setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
 
 export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem; onClose: () => void }) {
   const words = useNumbersWords();
-  const plan = useAsk((state) => state.plan);
-  const result = useAsk((state) => state.answer);
-  const count = useAsk((state) => state.count);
-  const origins = useAsk(({ asking }) => asking.origins);
+  const plan = useExperiment((state) => state.plan);
+  const result = useExperiment((state) => state.answer);
+  const count = useExperiment((state) => state.count);
+  const origins = useExperiment(({ input }) => input.origins);
   // The advice can change until all trials have finished, so offer nothing to copy while they are running.
   const isBusy = count === 'counting' || count === 'waiting';
   const config = isBusy ? null : advisedSystemConfig(plan, result);
@@ -51,7 +51,7 @@ export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem
           label={words.flags.system}
           value={system}
           options={MODELLED_SYSTEMS.map((value) => ({ value, label: value }))}
-          onChange={setSystem}
+          onChange={setExperimentSystem}
         />
         <textarea ref={field} value={text} rows={Math.max(2, text.split('\n').length)} readOnly aria-label={words.flags.text} />
         <p aria-live="polite">

@@ -14,16 +14,25 @@ import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
-import { ask, askStore, countOn, markInvalid, setField, setSystem, stopCounting, useAsk } from '../../state/experiments/askStore.ts';
+import {
+  startExperiment,
+  experimentStore,
+  resumeTrials,
+  markFieldInvalid,
+  setExperimentField,
+  setExperimentSystem,
+  stopTrials,
+  useExperiment,
+} from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
 
 export function ExperimentHeader({ onFile }: { onFile: () => void }) {
   const words = useNumbersWords().questions;
-  const { source, question } = useAsk((state) => state.asking);
+  const { source, question } = useExperiment((state) => state.input);
   const entries = (): MenuEntry[] => {
     const all = Object.keys(experimentDocuments).flatMap((id) => {
       const other = assertDefined(builtInExperiment(id), id);
-      const run = (): void => ask(switchExperiment(askStore.getState().asking, id));
+      const run = (): void => startExperiment(switchExperiment(experimentStore.getState().input, id));
       return { published: reproducesPublication(other), label: pageTranslation(other.name), checked: id === source, run };
     });
     return [
@@ -58,9 +67,9 @@ export function ExperimentHeader({ onFile }: { onFile: () => void }) {
  */
 export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
   const words = useNumbersWords();
-  const { question, origins } = useAsk((state) => state.asking);
-  const values = useAsk((state) => state.plan.values);
-  const system = useAsk((state) => state.plan.system);
+  const { question, origins } = useExperiment((state) => state.input);
+  const values = useExperiment((state) => state.plan.values);
+  const system = useExperiment((state) => state.plan.system);
   if (question.fields.length === 0 && !advisesTimeout(question)) return null;
   const valueOf = (field: ExperimentField): SettingValue => values[field.name] ?? field.value;
   const fields = (
@@ -98,14 +107,14 @@ export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
 function SystemRow() {
   const words = useNumbersWords().fields.system;
   const id = useId();
-  const system = useAsk(({ plan }) => plan.system);
+  const system = useExperiment(({ plan }) => plan.system);
   return (
     <div className={styles.field}>
       <label htmlFor={id}>{words.label}</label>
       <select
         id={id}
         value={system ?? ''}
-        onChange={(event) => setSystem(MODELLED_SYSTEMS.find((each) => each === event.target.value) ?? null)}
+        onChange={(event) => setExperimentSystem(MODELLED_SYSTEMS.find((each) => each === event.target.value) ?? null)}
       >
         <option value="">{words.none}</option>
         {MODELLED_SYSTEMS.map((each) => (
@@ -122,13 +131,13 @@ const TYPING_DEBOUNCE_MS = 600;
 function FieldRow({ field, value }: { field: ExperimentField; value: SettingValue }) {
   const words = useNumbersWords();
   const id = useId();
-  const origin = useAsk(({ asking }) => asking.origins?.[field.name]);
+  const origin = useExperiment(({ input }) => input.origins?.[field.name]);
   /** The text being edited. Null while the field shows its current value. */
   const [typed, setTyped] = useState<string | null>(null);
   const [isValidated, setValidated] = useState(false);
   const applyText = (text: string): boolean => {
     const parsed = parseFieldInput(field, text);
-    if (parsed !== null) setField(field.name, parsed);
+    if (parsed !== null) setExperimentField(field.name, parsed);
     setValidated(true);
     return parsed !== null;
   };
@@ -139,8 +148,8 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
   }, [typed]);
   const finish = (): void => void (typed !== null && applyText(typed) && setTyped(null));
   const isWrong = isValidated && typed !== null && parseFieldInput(field, typed) === null;
-  useEffect(() => (isWrong ? markInvalid(field.name) : undefined), [isWrong, field.name]);
-  const onlyPauses = useAsk(({ plan }) => field.name === 'stallMs' && plan.columns[0]?.settings.timers === 'hashicorp');
+  useEffect(() => (isWrong ? markFieldInvalid(field.name) : undefined), [isWrong, field.name]);
+  const onlyPauses = useExperiment(({ plan }) => field.name === 'stallMs' && plan.columns[0]?.settings.timers === 'hashicorp');
   const defaultHint = onlyPauses ? words.fields.onlyPauses : words.fields.hints[field.name];
   const meaning = origin === 'logs' && field.name === 'roundTripMs' ? words.fields.loggedRoundTrip : defaultHint;
   const hint = isWrong ? words.fields.wrong(words.fieldTakes(field)) : meaning;
@@ -173,7 +182,11 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
           }}
         />
       ) : (
-        <select id={id} value={String(value)} onChange={(event) => setField(field.name, choices[event.target.selectedIndex] ?? value)}>
+        <select
+          id={id}
+          value={String(value)}
+          onChange={(event) => setExperimentField(field.name, choices[event.target.selectedIndex] ?? value)}
+        >
           {choices.map((choice) => (
             <option key={String(choice)} value={String(choice)}>
               {words.fields.choices[String(choice)] ?? words.value(field.name, choice)}
@@ -191,7 +204,7 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
 /** Lists what the experiment's model leaves out, compared with a real cluster. */
 export function ModelLimitations() {
   const words = useNumbersWords();
-  const leavesOut = words.leftOut(useAsk((state) => state.plan));
+  const leavesOut = words.leftOut(useExperiment((state) => state.plan));
   return (
     <section className={styles.leftOut}>
       <h3>{words.leavesOut}</h3>
@@ -204,11 +217,11 @@ export function ModelLimitations() {
 
 export function TrialProgress() {
   const words = useNumbersWords().count;
-  const plan = useAsk((state) => state.plan);
-  const count = useAsk((state) => state.count);
-  const finished = useAsk(({ columns }) => columns.reduce((sum, columnTrials) => sum + columnTrials.length, 0));
-  const tookMs = useAsk((state) => state.tookMs);
-  const wanted = useAsk(({ asking }) => asking.question.times);
+  const plan = useExperiment((state) => state.plan);
+  const count = useExperiment((state) => state.count);
+  const finished = useExperiment(({ columns }) => columns.reduce((sum, columnTrials) => sum + columnTrials.length, 0));
+  const tookMs = useExperiment((state) => state.tookMs);
+  const wanted = useExperiment(({ input }) => input.question.times);
   if (count === 'complete')
     return (
       <p className={styles.progress}>
@@ -223,7 +236,7 @@ export function TrialProgress() {
         {words.soFar(plan, finished)}
         <progress aria-label={words.label} value={finished} max={plan.question.times * plan.columns.length} />
       </span>
-      <Button onClick={isRunning ? stopCounting : countOn}>
+      <Button onClick={isRunning ? stopTrials : resumeTrials}>
         {isRunning ? words.stop : count === 'stopped' ? words.goOn : words.again}
       </Button>
     </div>

@@ -8,7 +8,7 @@ import { experimentLink } from '../../../session/experiments/asking.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { runFileName, saveFile, saveText } from '../../state/files.ts';
-import { type AskState, askStore } from '../../state/experiments/askStore.ts';
+import { type ExperimentState, experimentStore } from '../../state/experiments/askStore.ts';
 import { type Palette, type Pen, readPalette } from '../../viz/canvasPalette.ts';
 import { svgElement } from '../../viz/svgElement.ts';
 import { SvgPen } from '../../viz/svgPen.ts';
@@ -28,9 +28,9 @@ export async function downloadResult(
   form: PlotForm,
   words: WordsOf<'numbers'>,
 ): Promise<void> {
-  const state = askStore.getState();
-  const { asking, plan, columns, answer } = state;
-  const name = runFileName(asking.question.name, asking.question.seed, format).replace('.raft.', format === 'json' ? '.question.' : '.');
+  const state = experimentStore.getState();
+  const { input, plan, columns, answer } = state;
+  const name = runFileName(input.question.name, input.question.seed, format).replace('.raft.', format === 'json' ? '.question.' : '.');
   if (format === 'json') return saveText(`${JSON.stringify(experimentDocument(state), null, 2)}\n`, name, 'application/json');
   if (format === 'csv') {
     const { formatCsv: tableText } = await import('../../../session/homework/batch.ts');
@@ -41,7 +41,7 @@ export async function downloadResult(
   if (ctx === null) throw new Error('the browser has no canvas');
   const palette = lightPalette();
   const sheet = layOutSheet(state, form, { pen: ctx, palette, words });
-  const link = experimentLink(asking);
+  const link = experimentLink(input);
   const { headline } = words.advice(plan, answer);
   if (format === 'svg') {
     const pen = new SvgPen((text, font) => Object.assign(ctx, { font }).measureText(text).width);
@@ -57,7 +57,7 @@ export async function downloadResult(
 }
 
 /** Returns the experiment's JSON document with the user's values in its fields. */
-function experimentDocument({ asking: { source }, plan }: AskState): unknown {
+function experimentDocument({ input: { source }, plan }: ExperimentState): unknown {
   const document = (typeof source === 'string' ? experimentDocuments[source] : source) as { fields?: Record<string, Record<string, Json>> };
   const values: Readonly<Record<string, unknown>> = plan.values;
   const fields = Object.entries(document.fields ?? {}).map(([name, field]) => [name, { ...field, value: values[name] }] as const);
@@ -82,7 +82,7 @@ function lightPalette(): Palette {
  * it. `measuringContext` is only used to measure text.
  */
 function layOutSheet(
-  state: AskState,
+  state: ExperimentState,
   form: PlotForm,
   measuringContext: PlotPaintContext,
 ): { readonly height: number; draw(pen: Pen): void } {

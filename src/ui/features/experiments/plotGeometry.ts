@@ -5,11 +5,11 @@
 import { scaleLinear, scaleLog } from 'd3';
 import type { ExperimentTrial } from '../../../experiments/askDots.ts';
 import type { TrialId } from '../../../session/experiments/dotCalls.ts';
-import { advisedColumn, type AskState } from '../../state/experiments/askStore.ts';
+import { advisedColumn, type ExperimentState } from '../../state/experiments/askStore.ts';
 import type { Box, Point } from '../../viz/plane.ts';
 
 export type PlotForm = 'dots' | 'curves';
-export type PlotData = Pick<AskState, 'plan' | 'columns' | 'answer'>;
+export type PlotData = Pick<ExperimentState, 'plan' | 'columns' | 'answer'>;
 
 /** A plot's data together with its layout in px. */
 export interface PlotGeometry extends PlotData {

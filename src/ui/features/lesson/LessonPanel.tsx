@@ -177,7 +177,11 @@ function LessonSummary({ lesson: { card } }: { lesson: CourseLesson }) {
       {ask !== null && (
         <section className={`${styles.without} ${styles.ask}`}>
           <p>{ask.text}</p>
-          <Button onClick={() => void import('../../state/experiments/askStore.ts').then(({ askFromLesson }) => askFromLesson(ask))}>
+          <Button
+            onClick={() =>
+              void import('../../state/experiments/askStore.ts').then(({ openExperimentFromLesson: askFromLesson }) => askFromLesson(ask))
+            }
+          >
             {all.app.over.numbers}
           </Button>
         </section>

@@ -16,7 +16,7 @@ import { namedBy, namedOnShow } from './shareable.ts';
 /** Gives whether it is open; if not, the page says why (unless `hash` names nothing), and has what it had. */
 export async function openAddress(page: Page, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
-  if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/askStore.ts')).openAskAddress(page, hash);
+  if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/askStore.ts')).openExperimentHash(page, hash);
   if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomework(page, hash);
   if (isLinkHash(hash)) return openLink(page, hash);
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];

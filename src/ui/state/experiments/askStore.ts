@@ -35,8 +35,8 @@ import { loadWords } from '../language.tsx';
 import { timelineStore } from '../timelineStore.ts';
 import { showOverRun, uiStore } from '../uiStore.ts';
 
-export interface AskState {
-  readonly asking: ExperimentInput;
+export interface ExperimentState {
+  readonly input: ExperimentInput;
   readonly plan: ExperimentPlan;
   /** The finished trials of each column, sorted by time. Trials that never ended come last. */
   readonly columns: readonly (readonly ExperimentTrial[])[];
@@ -55,111 +55,115 @@ export interface AskState {
   readonly invalid: readonly ExperimentSettingName[];
 }
 
-function fresh(asking: ExperimentInput): Omit<AskState, 'invalid'> {
-  const plan = planForPage(asking);
-  return { asking, plan, ...resultOf(plan, []), count: 'waiting', tookMs: 0, played: null };
+function initialState(input: ExperimentInput): Omit<ExperimentState, 'invalid'> {
+  const plan = planForPage(input);
+  return { input, plan, ...resultOf(plan, []), count: 'waiting', tookMs: 0, played: null };
 }
 
-function resultOf(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): Pick<AskState, 'columns' | 'answer'> {
+function resultOf(plan: ExperimentPlan, trials: readonly ExperimentTrial[]): Pick<ExperimentState, 'columns' | 'answer'> {
   const columns = plan.columns.map((): ExperimentTrial[] => []);
-  for (const dot of dots) columns[dot.column]?.push(dot);
-  for (const own of columns) own.sort((a, b) => (a.ms ?? Number.MAX_VALUE) - (b.ms ?? Number.MAX_VALUE) || a.number - b.number);
-  return { columns, answer: summarizeTrials(plan, dots) };
+  for (const trial of trials) columns[trial.column]?.push(trial);
+  for (const columnTrials of columns)
+    columnTrials.sort((a, b) => (a.ms ?? Number.MAX_VALUE) - (b.ms ?? Number.MAX_VALUE) || a.number - b.number);
+  return { columns, answer: summarizeTrials(plan, trials) };
 }
 
-export const askStore = createStore<AskState>(() => ({ ...fresh(createExperimentInput(DEFAULT_EXPERIMENT_ID)), invalid: [] }));
+export const experimentStore = createStore<ExperimentState>(() => ({
+  ...initialState(createExperimentInput(DEFAULT_EXPERIMENT_ID)),
+  invalid: [],
+}));
 
-export function useAsk<T>(selector: (state: AskState) => T): T {
-  return useStore(askStore, selector);
+export function useExperiment<T>(selector: (state: ExperimentState) => T): T {
+  return useStore(experimentStore, selector);
 }
 
-let counter = new ExperimentRunner(askStore.getState().plan);
-const player = new TrialRunLoader();
+let runner = new ExperimentRunner(experimentStore.getState().plan);
+const runLoader = new TrialRunLoader();
 /** The page, while it shows the experiment. Null otherwise. */
-let shownOn: Page | null = null;
+let activePage: Page | null = null;
 /** The `performance.now()` up to which `tookMs` has been counted. The timer below publishes the next finished trials. */
-let since = 0;
+let lastUpdateAt = 0;
 let timer: ReturnType<typeof setTimeout> | undefined;
 /** The number of trial runs that are being opened. */
-let opening = 0;
+let pendingOpens = 0;
 /** True if an experiment was started while its page was hidden, so the URL hash doesn't name it yet. */
-let isNewer = false;
+let isHashOutdated = false;
 
 /**
  * Replaces the current experiment and discards its trials. The new trials start at once if the experiments page is visible,
  * otherwise when it opens.
  */
-export function ask(asking: ExperimentInput): void {
-  halt();
-  player.end();
-  askStore.setState(fresh(asking));
-  counter = new ExperimentRunner(askStore.getState().plan);
-  if (shownOn === null) isNewer = true;
-  else begin(shownOn);
+export function startExperiment(input: ExperimentInput): void {
+  stopRunner();
+  runLoader.end();
+  experimentStore.setState(initialState(input));
+  runner = new ExperimentRunner(experimentStore.getState().plan);
+  if (activePage === null) isHashOutdated = true;
+  else activate(activePage);
 }
 
-export function setField(name: ExperimentSettingName, value: SettingValue): void {
-  const { asking, plan } = askStore.getState();
+export function setExperimentField(name: ExperimentSettingName, value: SettingValue): void {
+  const { input, plan } = experimentStore.getState();
   if (JSON.stringify(plan.values[name]) === JSON.stringify(value)) return;
-  const origins = asking.origins && Object.fromEntries(Object.entries(asking.origins).filter(([field]) => field !== name));
-  ask({ ...asking, values: { ...asking.values, [name]: value }, origins, trial: null });
+  const origins = input.origins && Object.fromEntries(Object.entries(input.origins).filter(([field]) => field !== name));
+  startExperiment({ ...input, values: { ...input.values, [name]: value }, origins, trial: null });
 }
 
-export function setSystem(system: ModelledSystem | null): void {
-  const { system: before = null, ...asking } = askStore.getState().asking;
-  if (system !== before) ask({ ...asking, trial: null, ...(system && { system }) });
+export function setExperimentSystem(system: ModelledSystem | null): void {
+  const { system: before = null, ...input } = experimentStore.getState().input;
+  if (system !== before) startExperiment({ ...input, trial: null, ...(system && { system }) });
 }
 
 /** Marks a field as holding invalid text. Returns a function that removes the mark. */
-export function markInvalid(name: ExperimentSettingName): () => void {
-  askStore.setState(({ invalid }) => ({ invalid: [...invalid, name] }));
-  return () => askStore.setState(({ invalid }) => ({ invalid: invalid.filter((other) => other !== name) }));
+export function markFieldInvalid(name: ExperimentSettingName): () => void {
+  experimentStore.setState(({ invalid }) => ({ invalid: [...invalid, name] }));
+  return () => experimentStore.setState(({ invalid }) => ({ invalid: invalid.filter((other) => other !== name) }));
 }
 
-function begin(page: Page): void {
-  const { asking, count } = askStore.getState();
-  addressBar.rename(experimentHash(asking));
-  if (count === 'waiting') countOn();
-  if (asking.trial !== null) void showDot(page, asking.trial, false);
-  else if (count !== 'waiting') showExample();
+function activate(page: Page): void {
+  const { input, count } = experimentStore.getState();
+  addressBar.rename(experimentHash(input));
+  if (count === 'waiting') resumeTrials();
+  if (input.trial !== null) void showTrial(page, input.trial, false);
+  else if (count !== 'waiting') showExampleTrial();
 }
 
 /** The delay before newly finished trials are drawn. It grows with the number of trials. */
-const SHOWN_EVERY = { ms: 120, msPerDot: 0.012 };
+const REDRAW_INTERVAL = { ms: 120, msPerDot: 0.012 };
 
 /** Starts the trials of the current experiment, or continues them after a stop. */
-export function countOn(): void {
-  since = performance.now();
-  askStore.setState({ count: 'counting' });
-  counter.start({
+export function resumeTrials(): void {
+  lastUpdateAt = performance.now();
+  experimentStore.setState({ count: 'counting' });
+  runner.start({
     more(isComplete) {
       if (isComplete) {
-        showDots('complete');
-        showExample();
-      } else timer ??= setTimeout(() => showDots('counting'), SHOWN_EVERY.ms + SHOWN_EVERY.msPerDot * counter.size);
+        publishTrials('complete');
+        showExampleTrial();
+      } else timer ??= setTimeout(() => publishTrials('counting'), REDRAW_INTERVAL.ms + REDRAW_INTERVAL.msPerDot * runner.size);
     },
-    failed: (failed) => showDots({ failed }),
+    failed: (failed) => publishTrials({ failed }),
   });
 }
 
-function halt(): void {
-  counter.stop();
+function stopRunner(): void {
+  runner.stop();
   clearTimeout(timer);
   timer = undefined;
 }
 
-export function stopCounting(): void {
-  halt();
-  showDots('stopped');
+export function stopTrials(): void {
+  stopRunner();
+  publishTrials('stopped');
 }
 
-function showDots(count: AskState['count']): void {
+function publishTrials(count: ExperimentState['count']): void {
   clearTimeout(timer);
   timer = undefined;
-  const { plan, tookMs } = askStore.getState();
+  const { plan, tookMs } = experimentStore.getState();
   const now = performance.now();
-  askStore.setState({ ...resultOf(plan, counter.trials), count, tookMs: tookMs + now - since });
-  since = now;
+  experimentStore.setState({ ...resultOf(plan, runner.trials), count, tookMs: tookMs + now - lastUpdateAt });
+  lastUpdateAt = now;
 }
 
 /** Returns the index of the column that the advice recommends. Null if it recommends none. */
@@ -168,52 +172,52 @@ export function advisedColumn({ advice }: ExperimentResult): number | null {
 }
 
 /** Opens a slow trial from the most informative column, unless the user has selected one. This shows the user that each dot is a run. */
-function showExample(): void {
-  const { asking, answer, columns, plan } = askStore.getState();
-  if (shownOn === null || asking.trial !== null) return;
+function showExampleTrial(): void {
+  const { input, answer, columns, plan } = experimentStore.getState();
+  if (activePage === null || input.trial !== null) return;
   const { advice } = answer;
-  const telling = advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : advisedColumn(answer);
-  const own = columns[telling ?? (advice.kind === 'belowMinimum' ? advice.best : 0)] ?? [];
-  const dot = own[Math.floor(0.96 * own.length)];
+  const exampleColumn = advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : advisedColumn(answer);
+  const columnTrials = columns[exampleColumn ?? (advice.kind === 'belowMinimum' ? advice.best : 0)] ?? [];
+  const trial = columnTrials[Math.floor(0.96 * columnTrials.length)];
   // A trial that never ended has a run that is too long to open without being asked.
-  if (dot !== undefined && dot.ms !== null) void showDot(shownOn, dot, false);
+  if (trial !== undefined && trial.ms !== null) void showTrial(activePage, trial, false);
 }
 
 /** Selects a trial, records it in the URL hash and opens its run. With `autoplay`, a short run also starts playing. */
-export function chooseDot(page: Page, { column, number }: TrialId, plays: boolean): Promise<void> {
-  const asking = { ...askStore.getState().asking, dot: { column, number } };
-  askStore.setState({ asking });
-  addressBar.rename(experimentHash(asking));
-  return showDot(page, asking.dot, plays);
+export function selectTrial(page: Page, { column, number }: TrialId, autoplay: boolean): Promise<void> {
+  const input = { ...experimentStore.getState().input, trial: { column, number } };
+  experimentStore.setState({ input });
+  addressBar.rename(experimentHash(input));
+  return showTrial(page, input.trial, autoplay);
 }
 
 /** The wall-clock time that playing a selected trial should take. */
-const PLAYED_MS = 1500;
+const PLAYBACK_DURATION_MS = 1500;
 /** A run with more events than this is opened at its end instead of being played. */
-const PLAYED_EVENTS = 2000;
+const MAX_AUTOPLAY_EVENTS = 2000;
 
-function showDot(page: Page, place: TrialId, plays: boolean): Promise<void> {
-  const { plan } = askStore.getState();
-  const isWanted = (): boolean => shownOn !== null && askStore.getState().plan === plan;
+function showTrial(page: Page, trialId: TrialId, autoplay: boolean): Promise<void> {
+  const { plan } = experimentStore.getState();
+  const isWanted = (): boolean => activePage !== null && experimentStore.getState().plan === plan;
   return whileBusy(page.store, async () => {
     const words = await loadWords('numbers');
-    const played = await player.load(plan, place).catch((error: unknown) => {
+    const played = await runLoader.load(plan, trialId).catch((error: unknown) => {
       page.notify('bad', words.notPlayed(error instanceof Error ? error.message : String(error)));
       return null;
     });
     if (played === null || !isWanted()) return;
-    const title = words.runTitle(plan, place);
+    const title = words.runTitle(plan, trialId);
     const story = { ...emptyStory(title, { event: played.endEvents, time: played.endTime }, null), passing: true as const };
     uiStore.setState({ inSight: true });
-    timelineStore.setState({ stretch: stretchOf(played) });
-    opening += 1;
-    const isOpen = await open(page, { ...keptOf(played, title), story });
-    opening -= 1;
+    timelineStore.setState({ stretch: timelineRangeOf(played) });
+    pendingOpens += 1;
+    const isOpen = await openRun(page, { ...toSavedRun(played, title), story });
+    pendingOpens -= 1;
     if (!isOpen || !isWanted()) return;
-    askStore.setState({ played });
+    experimentStore.setState({ played });
     const [from = 0] = played.spans[0] ?? [];
-    if (!plays || played.endEvents > PLAYED_EVENTS || played.endTime <= from) return;
-    page.setSpeed(Number(((played.endTime - from) / PLAYED_MS).toPrecision(1)));
+    if (!autoplay || played.endEvents > MAX_AUTOPLAY_EVENTS || played.endTime <= from) return;
+    page.setSpeed(Number(((played.endTime - from) / PLAYBACK_DURATION_MS).toPrecision(1)));
     page.seekTime(from);
     page.play();
   });
@@ -223,20 +227,20 @@ function showDot(page: Page, place: TrialId, plays: boolean): Promise<void> {
  * Returns the time range for the timeline to show: the measured interval with a small margin on both sides, and at least a few
  * message latencies long.
  */
-function stretchOf({ spans, endTime, run }: ReplayableTrial): readonly [number, number] {
+function timelineRangeOf({ spans, endTime, run }: ReplayableTrial): readonly [number, number] {
   const [from = 0] = spans[0] ?? [];
   const length = Math.max(endTime - from, 4 * run.network.latencyMs[1]);
   return [Math.max(0, endTime - 1.06 * length), endTime + 0.07 * length];
 }
 
-function keptOf({ run: { version: _version, commands, ...setup }, endTime, endEvents }: ReplayableTrial, title: string): SavedRun {
+function toSavedRun({ run: { version: _version, commands, ...setup }, endTime, endEvents }: ReplayableTrial, title: string): SavedRun {
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands };
   return { setup, title, story: null, branches: [branch], branch: 0, time: endTime, events: endEvents };
 }
 
-async function open(page: Page, run: SavedRun): Promise<boolean> {
+async function openRun(page: Page, run: SavedRun): Promise<boolean> {
   const failure = await page.openSavedRun(run);
-  if (failure !== null && opening <= 1) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
+  if (failure !== null && pendingOpens <= 1) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
   return failure === null;
 }
 
@@ -244,44 +248,45 @@ async function open(page: Page, run: SavedRun): Promise<boolean> {
  * Leaves the experiments page and opens the selected trial's run as an ordinary run, at its current moment. The browser's Back
  * button returns to the experiment.
  */
-export async function openOnStage(page: Page): Promise<void> {
+export async function openTrialOnStage(page: Page): Promise<void> {
   const run = page.toSavedRun();
-  if (run !== null) await open(page, { ...run, story: null });
+  if (run !== null) await openRun(page, { ...run, story: null });
 }
 
 /**
  * Tells the store that the experiments page has become visible, and returns a function to call when it is hidden. Trials run only
  * while the page is visible.
  */
-export function attend(page: Page): () => void {
+export function attachExperimentPage(page: Page): () => void {
   // After Back, Forward or a reload, the URL hash may name a different experiment.
   const { hash } = addressBar;
-  if (!isNewer && isExperimentHash(hash) && hash !== experimentHash(askStore.getState().asking)) void askAt(page, hash);
-  isNewer = false;
-  shownOn = page;
-  begin(page);
+  if (!isHashOutdated && isExperimentHash(hash) && hash !== experimentHash(experimentStore.getState().input))
+    void startFromHash(page, hash);
+  isHashOutdated = false;
+  activePage = page;
+  activate(page);
   // If any other run is opened, leave the experiments page so that the user sees that run.
   const stop = page.first.store.subscribe((now, before) => {
-    if (now.setup === before.setup || opening > 0) return;
+    if (now.setup === before.setup || pendingOpens > 0) return;
     uiStore.setState({ inSight: false });
     showOverRun(null);
   });
   return () => {
     stop();
-    halt();
-    player.end();
-    shownOn = null;
-    if (askStore.getState().count === 'counting') showDots('waiting');
-    askStore.setState({ played: null });
+    stopRunner();
+    runLoader.end();
+    activePage = null;
+    if (experimentStore.getState().count === 'counting') publishTrials('waiting');
+    experimentStore.setState({ played: null });
     timelineStore.setState({ stretch: null });
     uiStore.setState({ inSight: false });
   };
 }
 
 /** Starts the experiment in a URL hash and returns true. If the hash is invalid, notifies the user and returns false. */
-async function askAt(page: Page, hash: string): Promise<boolean> {
+async function startFromHash(page: Page, hash: string): Promise<boolean> {
   try {
-    ask(parseExperimentHash(hash));
+    startExperiment(parseExperimentHash(hash));
     return true;
   } catch (error) {
     if (error instanceof LinkError) page.notify('bad', (await loadWords('asked')).share.trouble(error.reason));
@@ -295,31 +300,31 @@ async function askAt(page: Page, hash: string): Promise<boolean> {
  * Opens the experiments page with the experiment in a URL hash. Returns true if the hash is valid and the page already has a run
  * underneath.
  */
-export async function openAskAddress(page: Page, hash: string): Promise<boolean> {
-  if (!(await askAt(page, hash))) return false;
+export async function openExperimentHash(page: Page, hash: string): Promise<boolean> {
+  if (!(await startFromHash(page, hash))) return false;
   showOverRun('numbers');
   return page.toSavedRun() !== null;
 }
 
-function showQuestion(asking: ExperimentInput): void {
-  ask(asking);
+function showExperiment(input: ExperimentInput): void {
+  startExperiment(input);
   showOverRun('numbers');
 }
 
-export async function askAboutLogs(report: LeaderReport): Promise<void> {
-  showQuestion(experimentFromLogs(report, (await loadWords('numbers')).ofLogs(report)));
+export async function openExperimentFromLogs(report: LeaderReport): Promise<void> {
+  showExperiment(experimentFromLogs(report, (await loadWords('numbers')).ofLogs(report)));
 }
 
-export function askFromLesson(card: CardExperimentLink): void {
-  showQuestion(experimentFromLessonCard(card));
+export function openExperimentFromLesson(card: CardExperimentLink): void {
+  showExperiment(experimentFromLessonCard(card));
 }
 
 /** Opens the experiment defined in a file, or tells the user what is wrong with the file. */
-export async function openQuestionFile(page: Page, name: string, text: string): Promise<void> {
+export async function openExperimentFile(page: Page, name: string, text: string): Promise<void> {
   try {
     const document = parseExperimentJson(text);
     // A file that holds only a JSON string would be taken for the name of a built-in experiment. Wrap it so that it is rejected.
-    showQuestion(createExperimentInput(typeof document === 'string' ? [document] : document));
+    showExperiment(createExperimentInput(typeof document === 'string' ? [document] : document));
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     page.notify('bad', (await loadWords('numbers')).noQuestion(name, error.message));

@@ -302,7 +302,8 @@ function CloseCalls({ choice }: { choice: LeaderChoice }) {
 /** Offers to run an experiment on the election timeout, using figures from this cluster's logs. */
 function TimeoutExperimentOffer({ choice: { report, change } }: { choice: LeaderChoice }) {
   const words = useForeignWords().lostLeader.otherTimeout(report, change);
-  const ask = (): void => void import('../../../state/experiments/askStore.ts').then(({ askAboutLogs }) => askAboutLogs(report));
+  const ask = (): void =>
+    void import('../../../state/experiments/askStore.ts').then(({ openExperimentFromLogs: askAboutLogs }) => askAboutLogs(report));
   return (
     <p className={styles.otherTimeout}>
       {words.text} <Button onClick={ask}>{words.ask}</Button>
