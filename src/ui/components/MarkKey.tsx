@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { useWords } from '../state/language.tsx';
 import { type MarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';
-import { bolt } from '../viz/glyphPaths.ts';
+import { boltPath } from '../viz/glyphPaths.ts';
 import { Segmented } from './Controls.tsx';
 import { Explained } from './Glossed.tsx';
 import styles from './MarkKey.module.css';
@@ -101,7 +101,7 @@ const lines: readonly MarkKeyLine[] = [
     kinds: ['handover'],
     glyph: (
       <Sample width={9}>
-        <path d={bolt} transform="translate(4.5 7) scale(.6)" fill={grey} />
+        <path d={boltPath} transform="translate(4.5 7) scale(.6)" fill={grey} />
       </Sample>
     ),
   },

@@ -6,7 +6,7 @@ import { nodesForGlossaryTerm } from '../../session/facts/bookFacts.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { useAskedWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
-import { diamond } from '../viz/glyphPaths.ts';
+import { diamondPath } from '../viz/glyphPaths.ts';
 import { markGlyph } from './MarkKey.tsx';
 import { RoleMark, SectionTag } from './NodeMarks.tsx';
 import { Said } from './Said.tsx';
@@ -50,7 +50,7 @@ const pictures: Partial<Record<ExplainedTerm, ReactNode>> = {
   committed: cells(3, 2),
   vote: (
     <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden>
-      <path d={diamond(5.5)} fill="none" stroke="var(--n-6)" strokeWidth="1.5" />
+      <path d={diamondPath(5.5)} fill="none" stroke="var(--n-6)" strokeWidth="1.5" />
     </svg>
   ),
   heartbeat: (

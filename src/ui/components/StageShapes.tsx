@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../session/facts/messageKind.ts';
 import type { NodeAppearance } from '../../session/facts/stageFacts.ts';
-import { crashCross, glyphParts, notches } from '../viz/glyphPaths.ts';
+import { crashCrossPath, messageGlyphParts, leaderNotchesPath } from '../viz/glyphPaths.ts';
 import styles from './StageShapes.module.css';
 
 interface NodeShapeProps {
@@ -31,9 +31,9 @@ export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeS
         strokeDasharray={form === 'candidate' || form === 'preCandidate' ? `${dash * 0.59} ${dash * 0.41}` : undefined}
       />
       <circle r={radius + 6} className={styles.ring} />
-      <path d={notches(radius + 6.5)} className={styles.notches} />
+      <path d={leaderNotchesPath(radius + 6.5)} className={styles.notches} />
       {form === 'learner' && <circle r={radius - 4} className={styles.inner} />}
-      {form === 'crashed' && <path d={crashCross(radius)} className={styles.crash} />}
+      {form === 'crashed' && <path d={crashCrossPath(radius)} className={styles.crash} />}
       {numeral !== null && (
         <text
           data-mark="term"
@@ -58,7 +58,7 @@ function numeralSize(term: number | string, radius: number, paused: boolean): nu
 
 /** A message’s glyph around the origin: form is type, colour is the sender’s term. */
 export function MessageShape({ kind }: { kind: MessageKind }): ReactNode {
-  return glyphParts[kind].map(([look, shape]) =>
+  return messageGlyphParts[kind].map(([look, shape]) =>
     typeof shape === 'number' ? (
       <circle key={look} r={shape} className={styles[look]} />
     ) : (

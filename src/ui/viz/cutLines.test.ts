@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
-import { overlap, type Segment } from './plane.ts';
-import { allLinks, crossedBy, cutPicture, cutStates, gatedPieces } from './cutLines.ts';
-import { CUT_NOTE, cutNotes } from './labels/messageSides.ts';
-import { occupied, stageGeometry } from './ring.ts';
+import { boxesOverlap, type Segment } from './plane.ts';
+import { allLinks, linksCrossedBy, layoutCuts, cutStatesByLink, splitAtOpenLinks } from './cutLines.ts';
+import { CUT_CAPTION_SIZE, placeCutCaptions } from './labels/messageSides.ts';
+import { occupiedBoxes, layoutStage } from './ring.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];
-const geometry = stageGeometry(520, 520, ids);
+const geometry = layoutStage(520, 520, ids);
 const links = allLinks(geometry);
 
 function parted(...groups: string[][]): LinkEnd[] {
   const home = (id: string) => groups.findIndex((group) => group.includes(id));
   return ids.flatMap((from) => ids.filter((to) => home(from) !== home(to)).map((to) => ({ from, to })));
 }
-const picture = (cuts: LinkEnd[], ...drawn: Segment[]) => cutPicture(geometry, cutStates(links, cuts), drawn);
+const picture = (cuts: LinkEnd[], ...drawn: Segment[]) => layoutCuts(geometry, cutStatesByLink(links, cuts), drawn);
 const both = (a: string, b: string): LinkEnd[] => [
   { from: a, to: b },
   { from: b, to: a },
@@ -21,7 +21,7 @@ const both = (a: string, b: string): LinkEnd[] => [
 
 describe('cuts', () => {
   it('knows which directions of which links are cut', () => {
-    const states = cutStates(links, [...both('S1', 'S2'), { from: 'S3', to: 'S2' }, { from: 'S4', to: 'S5' }]);
+    const states = cutStatesByLink(links, [...both('S1', 'S2'), { from: 'S3', to: 'S2' }, { from: 'S4', to: 'S5' }]);
     expect(Object.fromEntries(states)).toEqual({ 'S1-S2': 'both', 'S2-S3': 'ba', 'S4-S5': 'ab' });
   });
 
@@ -37,7 +37,7 @@ describe('cuts', () => {
       expect(lines).toHaveLength(1);
       const [line] = lines;
       if (line === undefined) throw new Error('no line');
-      expect(crossedBy(line, links)).toEqual(line.crosses);
+      expect(linksCrossedBy(line, links)).toEqual(line.crosses);
       expect(line.crosses).toHaveLength(group.length === 1 ? 4 : 6);
     }
   });
@@ -49,7 +49,7 @@ describe('cuts', () => {
     expect(lines[0]?.crosses).toHaveLength(6);
     const [line] = lines;
     const open = links.filter((link) => link.key === 'S2-S3').map((link) => link.line);
-    expect(line === undefined ? [] : gatedPieces(line, open, 30)).toHaveLength(2);
+    expect(line === undefined ? [] : splitAtOpenLinks(line, open, 30)).toHaveLength(2);
   });
 
   it('draws several lines for several groups', () => {
@@ -69,7 +69,7 @@ describe('cuts', () => {
 
   it('keeps the user’s own line while its links are cut, but for one', () => {
     const drawn = { a: { x: 20, y: 400 }, b: { x: 500, y: 260 } };
-    const crossed = new Set(crossedBy(drawn, links));
+    const crossed = new Set(linksCrossedBy(drawn, links));
     const cuts = links.filter((link) => crossed.has(link.key)).flatMap((link) => both(link.a, link.b));
     expect(picture(cuts, drawn).lines).toMatchObject([drawn]);
     expect(picture([...cuts, ...both('S5', 'S1')], drawn)).toMatchObject({ lines: [drawn], strokes: ['S1-S5'] });
@@ -78,7 +78,7 @@ describe('cuts', () => {
   });
 
   it('keeps ends and notes of lines clear of labels and discs', () => {
-    const taken = occupied(geometry);
+    const taken = occupiedBoxes(geometry);
     for (const group of [
       ['S1', 'S2'],
       ['S2', 'S3'],
@@ -94,24 +94,26 @@ describe('cuts', () => {
       ).lines;
       if (line === undefined) throw new Error('no line');
       const stage = { left: 0, top: 0, right: geometry.width, bottom: geometry.height };
-      const [note] = cutNotes([line], { stage, taken, lines: [] });
+      const [note] = placeCutCaptions([line], { stage, taken, lines: [] });
       if (note === null || note === undefined) throw new Error('no note');
       const { x, y } = note;
       for (const box of taken) {
-        expect(overlap(box, { left: x, top: y, right: x + CUT_NOTE.width, bottom: y + CUT_NOTE.height })).toBe(false);
-        for (const end of [line.a, line.b]) expect(overlap(box, { left: end.x, top: end.y, right: end.x, bottom: end.y })).toBe(false);
+        expect(boxesOverlap(box, { left: x, top: y, right: x + CUT_CAPTION_SIZE.width, bottom: y + CUT_CAPTION_SIZE.height })).toBe(false);
+        for (const end of [line.a, line.b]) expect(boxesOverlap(box, { left: end.x, top: end.y, right: end.x, bottom: end.y })).toBe(false);
       }
     }
   });
 
   it('has a note beside a steep line between two nodes’ words', () => {
-    const wide = stageGeometry(791, 518, ids);
+    const wide = layoutStage(791, 518, ids);
     const stage = { left: 0, top: 0, right: wide.width, bottom: wide.height };
-    expect(cutNotes([{ a: { x: 386, y: 455 }, b: { x: 484, y: 153 } }], { stage, taken: occupied(wide), lines: [] })).not.toContain(null);
+    expect(
+      placeCutCaptions([{ a: { x: 386, y: 455 }, b: { x: 484, y: 153 } }], { stage, taken: occupiedBoxes(wide), lines: [] }),
+    ).not.toContain(null);
   });
 
   it('has nothing to draw for whole networks and lone nodes', () => {
     expect(picture([])).toEqual({ lines: [], strokes: [] });
-    expect(allLinks(stageGeometry(520, 520, ['S1']))).toEqual([]);
+    expect(allLinks(layoutStage(520, 520, ['S1']))).toEqual([]);
   });
 });

@@ -8,8 +8,8 @@
  */
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
-import { between, crossing, distance, overlap, type Point, type Segment } from './plane.ts';
-import { occupied, type StageGeometry } from './ring.ts';
+import { lerpPoint, segmentIntersection, distance, boxesOverlap, type Point, type Segment } from './plane.ts';
+import { occupiedBoxes, type StageGeometry } from './ring.ts';
 
 /** The link between two nodes, covering both directions. `a` comes before `b` in cluster order. */
 export interface NodePair {
@@ -30,7 +30,7 @@ export interface CutLine extends Segment {
 }
 
 /** The lines and strokes that together show all cut links. */
-export interface CutPicture {
+export interface CutDrawing {
   readonly lines: readonly CutLine[];
   /** The keys of the cut links that no line crosses. Each gets a short stroke. */
   readonly strokes: readonly string[];
@@ -48,7 +48,7 @@ export function allLinks(geometry: StageGeometry): NodePair[] {
 }
 
 /** Returns the cut directions of each cut link, by link key. Intact links are omitted. */
-export function cutStates(links: readonly NodePair[], cuts: readonly LinkEnd[]): Map<string, CutState> {
+export function cutStatesByLink(links: readonly NodePair[], cuts: readonly LinkEnd[]): Map<string, CutState> {
   const ends = new Set(cuts.map(({ from, to }) => linkKey(from, to)));
   const states = new Map<string, CutState>();
   for (const { key, a, b } of links) {
@@ -60,43 +60,43 @@ export function cutStates(links: readonly NodePair[], cuts: readonly LinkEnd[]):
 }
 
 /** Returns the keys of the links that `line` crosses. */
-export function crossedBy(line: Segment, links: readonly NodePair[]): string[] {
-  return links.filter((link) => crossing(link.line, line) !== null).map((link) => link.key);
+export function linksCrossedBy(line: Segment, links: readonly NodePair[]): string[] {
+  return links.filter((link) => segmentIntersection(link.line, line) !== null).map((link) => link.key);
 }
 
 /**
  * Chooses how to draw the cut links: first the user's `drawn` lines that still match (newest first), then lines between groups of
  * nodes, then strokes.
  */
-export function cutPicture(geometry: StageGeometry, cut: ReadonlyMap<string, CutState>, drawn: readonly Segment[]): CutPicture {
+export function layoutCuts(geometry: StageGeometry, cut: ReadonlyMap<string, CutState>, drawn: readonly Segment[]): CutDrawing {
   if (cut.size === 0) return { lines: [], strokes: [] };
   const links = allLinks(geometry);
   const left = new Set(cut.keys());
-  const own: CutLine[] = [];
+  const userLines: CutLine[] = [];
   for (const segment of drawn.toReversed()) {
-    const line = { ...segment, crosses: crossedBy(segment, links) };
-    if (!line.crosses.some((key) => left.has(key)) || !standsFor(line, cut)) continue;
-    own.push(line);
+    const line = { ...segment, crosses: linksCrossedBy(segment, links) };
+    if (!line.crosses.some((key) => left.has(key)) || !matchesCuts(line, cut)) continue;
+    userLines.push(line);
     for (const key of line.crosses) left.delete(key);
   }
-  if (left.size === 0) return { lines: own, strokes: [] };
+  if (left.size === 0) return { lines: userLines, strokes: [] };
   const candidates = groupLines(geometry, links);
-  const { lines, strokes } = cover(candidates, cut, left);
-  if (strokes.length === 0 || own.length > 0) return { lines: [...own, ...lines], strokes };
+  const { lines, strokes } = coverWithLines(candidates, cut, left);
+  if (strokes.length === 0 || userLines.length > 0) return { lines: [...userLines, ...lines], strokes };
   // If the cuts are one partition with a few links healed, keep its line. It is drawn with gaps.
-  const gated = candidates.filter((line) => line.crosses.length > 2 && parts(line, cut));
-  const best = gated.sort((x, y) => x.crosses.length - y.crosses.length)[0];
+  const partlyHealed = candidates.filter((line) => line.crosses.length > 2 && isPartlyHealedPartition(line, cut));
+  const best = partlyHealed.sort((x, y) => x.crosses.length - y.crosses.length)[0];
   return best === undefined ? { lines, strokes } : { lines: [best], strokes: [] };
 }
 
 /** Returns whether a user's line still matches the cuts: at most one of its links has been healed, and at least half are still cut. */
-function standsFor(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
-  const held = line.crosses.filter((key) => cut.has(key)).length;
-  return held >= 1 && held >= line.crosses.length - 1 && held * 2 >= line.crosses.length;
+function matchesCuts(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
+  const cutCount = line.crosses.filter((key) => cut.has(key)).length;
+  return cutCount >= 1 && cutCount >= line.crosses.length - 1 && cutCount * 2 >= line.crosses.length;
 }
 
 /** Returns whether the line crosses every cut link, and at least 60 % of the links that it crosses are cut. */
-function parts(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
+function isPartlyHealedPartition(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
   return cut.size >= 0.6 * line.crosses.length && [...cut.keys()].every((key) => line.crosses.includes(key));
 }
 
@@ -104,7 +104,7 @@ function parts(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
  * Greedily picks lines whose links are all cut in both directions, while a line covers at least two more links. The remaining
  * links become strokes.
  */
-function cover(candidates: readonly CutLine[], cut: ReadonlyMap<string, CutState>, uncovered: ReadonlySet<string>): CutPicture {
+function coverWithLines(candidates: readonly CutLine[], cut: ReadonlyMap<string, CutState>, uncovered: ReadonlySet<string>): CutDrawing {
   const left = new Set(uncovered);
   const lines: CutLine[] = [];
   for (;;) {
@@ -156,54 +156,56 @@ function groupLine(geometry: StageGeometry, links: readonly NodePair[], first: n
   const long = { a: at(-4), b: at(4) };
   const shares = links
     .filter((link) => crosses.includes(link.key))
-    .map((link) => crossing(long, link.line)?.t)
+    .map((link) => segmentIntersection(long, link.line)?.t)
     .filter((t) => t !== undefined);
   if (shares.length < crosses.length) return null;
   const length = distance(long.a, long.b);
-  const outermost = [Math.min(...shares), Math.max(...shares)].map((t) => between(long.a, long.b, t));
+  const outermost = [Math.min(...shares), Math.max(...shares)].map((t) => lerpPoint(long.a, long.b, t));
   const [a = centre, b = centre] = long.a.x <= long.b.x ? outermost : outermost.toReversed();
   const along = { x: (long.b.x - long.a.x) / length, y: (long.b.y - long.a.y) / length };
   const sign = along.x >= 0 ? 1 : -1;
-  const out = (from: Point, way: number) => endOf(from, { x: along.x * sign * way, y: along.y * sign * way }, geometry);
+  const out = (from: Point, way: number) => extendLineEnd(from, { x: along.x * sign * way, y: along.y * sign * way }, geometry);
   return { a: out(a, -1), b: out(b, 1), crosses };
 }
 
 /** Candidate lengths by which a line extends beyond its last link. The longest one whose end is clear of labels and nodes is used. */
-const RUN_ON: readonly number[] = [92, 70, 46, 28];
+const OVERHANG_LENGTHS: readonly number[] = [92, 70, 46, 28];
 
-function endOf(from: Point, direction: Point, geometry: StageGeometry): Point {
-  const taken = occupied(geometry);
-  const ends = RUN_ON.map((run) => inside({ x: from.x + direction.x * run, y: from.y + direction.y * run }, geometry));
-  const free = ends.find(({ x, y }) => !taken.some((box) => overlap(box, { left: x - 10, top: y - 10, right: x + 10, bottom: y + 10 })));
+function extendLineEnd(from: Point, direction: Point, geometry: StageGeometry): Point {
+  const taken = occupiedBoxes(geometry);
+  const ends = OVERHANG_LENGTHS.map((run) => clampToStage({ x: from.x + direction.x * run, y: from.y + direction.y * run }, geometry));
+  const free = ends.find(
+    ({ x, y }) => !taken.some((box) => boxesOverlap(box, { left: x - 10, top: y - 10, right: x + 10, bottom: y + 10 })),
+  );
   return free ?? ends.at(-1) ?? from;
 }
 
-function inside({ x, y }: Point, { width, height }: StageGeometry): Point {
+function clampToStage({ x, y }: Point, { width, height }: StageGeometry): Point {
   const edge = 14;
   return { x: Math.min(width - edge, Math.max(edge, x)), y: Math.min(height - edge, Math.max(edge, y)) };
 }
 
 /** Splits `line` into segments, leaving a gap of `gap` px wherever it crosses one of `openLinks`. */
-export function gatedPieces(line: Segment, openLinks: readonly Segment[], gate: number): Segment[] {
+export function splitAtOpenLinks(line: Segment, openLinks: readonly Segment[], gap: number): Segment[] {
   const length = distance(line.a, line.b);
   if (length === 0) return [];
-  const half = gate / 2 / length;
-  const gates = openLinks
-    .map((link) => crossing(line, link)?.t)
+  const half = gap / 2 / length;
+  const gapPositions = openLinks
+    .map((link) => segmentIntersection(line, link)?.t)
     .filter((t) => t !== undefined)
     .sort((x, y) => x - y);
-  const pieces: Segment[] = [];
+  const segments: Segment[] = [];
   let from = 0;
-  for (const t of gates) {
-    if (t - half > from) pieces.push({ a: between(line.a, line.b, from), b: between(line.a, line.b, t - half) });
+  for (const t of gapPositions) {
+    if (t - half > from) segments.push({ a: lerpPoint(line.a, line.b, from), b: lerpPoint(line.a, line.b, t - half) });
     from = Math.max(from, t + half);
   }
-  if (from < 1) pieces.push({ a: between(line.a, line.b, from), b: line.b });
-  return pieces;
+  if (from < 1) segments.push({ a: lerpPoint(line.a, line.b, from), b: line.b });
+  return segments;
 }
 
 /** Returns both directions of the link between two nodes. */
-export function bothWays(a: NodeId, b: NodeId): LinkEnd[] {
+export function bothDirections(a: NodeId, b: NodeId): LinkEnd[] {
   return [
     { from: a, to: b },
     { from: b, to: a },

@@ -6,8 +6,8 @@ import type { Entry, Term } from '../../raft/types.ts';
 import { type LegendMark, messageKind, type MessageKind } from '../../session/facts/messageKind.ts';
 
 /** Returns the path of a diamond whose corners are `radius` px from its centre. */
-export function diamond(reach: number): string {
-  return `M0 ${-reach}L${reach} 0L0 ${reach}L${-reach} 0Z`;
+export function diamondPath(radius: number): string {
+  return `M0 ${-radius}L${radius} 0L0 ${radius}L${-radius} 0Z`;
 }
 
 /** The corners of a 12 × 20 lightning bolt, the glyph of a TimeoutNow message. */
@@ -20,36 +20,36 @@ export const boltCorners = [
   [0.6, -2],
 ] as const;
 /** The lightning bolt of a TimeoutNow message, as path data. */
-export const bolt = `M${boltCorners.map((corner) => corner.join(' ')).join('L')}Z`;
+export const boltPath = `M${boltCorners.map((corner) => corner.join(' ')).join('L')}Z`;
 
 /** A 24 × 20 page, the glyph of a snapshot. With its spine it matches the snapshot cell in the log view. */
-export const page =
+export const snapshotPath =
   'M-10.5 -10H10.5A1.5 1.5 0 0 1 12 -8.5V8.5A1.5 1.5 0 0 1 10.5 10H-10.5A1.5 1.5 0 0 1 -12 8.5V-8.5A1.5 1.5 0 0 1 -10.5 -10Z';
 
 /** The two vertical lines along the left edge of the snapshot glyph. */
-export const spine = 'M-8.6 -6.5V6.5M-5.8 -6.5V6.5';
+export const snapshotSpinePath = 'M-8.6 -6.5V6.5M-5.8 -6.5V6.5';
 
 /** A smaller page, the glyph of one chunk of a snapshot. */
-export const chunkPage = 'M-7.5 -7.5H6.5A1.5 1.5 0 0 1 8 -6V7A1.5 1.5 0 0 1 6.5 8.5H-7.5A1.5 1.5 0 0 1 -9 7V-6A1.5 1.5 0 0 1 -7.5 -7.5Z';
+export const chunkPath = 'M-7.5 -7.5H6.5A1.5 1.5 0 0 1 8 -6V7A1.5 1.5 0 0 1 6.5 8.5H-7.5A1.5 1.5 0 0 1 -9 7V-6A1.5 1.5 0 0 1 -7.5 -7.5Z';
 /** The edges of further pages, drawn behind the chunk glyph. */
-export const chunkStack = 'M-6.4 -9.6H8.6A1.7 1.7 0 0 1 10.2 -8V5.8M-4 -11.6H10.6A1.7 1.7 0 0 1 12.2 -10V3.6';
+export const chunkStackPath = 'M-6.4 -9.6H8.6A1.7 1.7 0 0 1 10.2 -8V5.8M-4 -11.6H10.6A1.7 1.7 0 0 1 12.2 -10V3.6';
 
 /** A check mark, drawn for example on a granted vote. */
-export const check = 'M-3.1 .2L-.9 2.5L3.2 -2.3';
+export const checkMarkPath = 'M-3.1 .2L-.9 2.5L3.2 -2.3';
 
 /** Returns the path of an × whose arms extend `radius` px horizontally and vertically. */
-export function cross(reach: number): string {
-  return `M${-reach} ${-reach}L${reach} ${reach}M${-reach} ${reach}L${reach} ${-reach}`;
+export function crossPath(radius: number): string {
+  return `M${-radius} ${-radius}L${radius} ${radius}M${-radius} ${radius}L${radius} ${-radius}`;
 }
 
 /** A chevron that starts at the origin and points right. Rotated, it shows a message's direction of travel. */
-export const chevron = 'M0 -4.4L4.6 0L0 4.4';
+export const chevronPath = 'M0 -4.4L4.6 0L0 4.4';
 
 /**
  * Returns the path of a chevron `ahead` px in front of a glyph that travels in direction `angle` (degrees). The rotation is built
  * into the path, because a separate transform would cost time in every frame.
  */
-export function chevronAhead(ahead: number, angle: number): string {
+export function chevronAheadPath(ahead: number, angle: number): string {
   const cos = Math.cos((angle * Math.PI) / 180);
   const sin = Math.sin((angle * Math.PI) / 180);
   const at = (along: number, across: number) => `${round(along * cos - across * sin)} ${round(along * sin + across * cos)}`;
@@ -57,22 +57,22 @@ export function chevronAhead(ahead: number, angle: number): string {
 }
 
 /** A power symbol, which stands for restarting a node. */
-export const power = 'M0 -5.2V-.6M-3.4 -3.3A4.6 4.6 0 1 0 3.4 -3.3';
+export const powerIconPath = 'M0 -5.2V-.6M-3.4 -3.3A4.6 4.6 0 1 0 3.4 -3.3';
 
 /** A command prompt, drawn inside the 22 × 18 terminal icon of a client. */
-export const prompt = 'M-6.5 -3.4L-3 0L-6.5 3.4M-1 3.8H4.5';
+export const promptIconPath = 'M-6.5 -3.4L-3 0L-6.5 3.4M-1 3.8H4.5';
 
 /** Half an arrow with its tip at the origin, pointing left. It marks the direction that still works on a link that is cut one way. */
-export const halfArrow = 'M13 0H0L8.5 -6.6';
+export const halfArrowPath = 'M13 0H0L8.5 -6.6';
 
 /** Two vertical bars, which mark a frozen node. */
-export const pauseBars = 'M-4 -5V5M4 -5V5';
+export const pauseIconPath = 'M-4 -5V5M4 -5V5';
 
 /** A clock-like ring with a gap and a hand outside it, drawn around a message that is being held back. */
-export const heldRing = 'M-8.6 2.8A9.1 9.1 0 1 0 .6 -9.1M0 -11.5V-14.5';
+export const heldMessageRingPath = 'M-8.6 2.8A9.1 9.1 0 1 0 .6 -9.1M0 -11.5V-14.5';
 
 /** Returns the path of the three notches that mark a leader, pointing outwards from its ring of radius `ring`. */
-export function notches(ring: number): string {
+export function leaderNotchesPath(ring: number): string {
   return [-17, 0, 17]
     .map((degrees) => {
       const angle = (degrees * Math.PI) / 180;
@@ -88,7 +88,7 @@ export function notches(ring: number): string {
  * Returns the path of the cross on a crashed node of radius `disc`. Its arms run inwards from the edge and leave the centre free
  * for the node's number.
  */
-export function crashCross(disc: number): string {
+export function crashCrossPath(disc: number): string {
   const far = round(disc * Math.SQRT1_2);
   const near = round(disc * 0.4);
   const arm = (sx: number, sy: number) => `M${sx * far} ${sy * far}L${sx * near} ${sy * near}`;
@@ -103,43 +103,43 @@ function round(value: number): number {
  * How one part of a glyph is filled and stroked. Each value is a class in StageShapes.module.css; `unreal` is the dashed outline
  * of pre-votes.
  */
-export type GlyphLook = 'stroke' | 'hollow' | 'solid' | 'unreal' | 'spine' | 'onSolid';
+export type GlyphPartStyle = 'stroke' | 'hollow' | 'solid' | 'unreal' | 'spine' | 'onSolid';
 
 /** The parts of each message's glyph, in drawing order. A shape is either path data or the radius of a circle. */
 // prettier-ignore
-export const glyphParts: Readonly<Record<MessageKind, readonly (readonly [look: GlyphLook, shape: string | number])[]>> = {
-  request: [['hollow', diamond(7.5)]],
-  granted: [['solid', diamond(8.5)], ['onSolid', check]],
-  denied: [['hollow', diamond(8)], ['stroke', cross(2.2)]],
-  preRequest: [['unreal', diamond(7.5)]],
-  preGranted: [['unreal', diamond(8.5)], ['stroke', check]],
-  preDenied: [['unreal', diamond(8)], ['stroke', cross(2.2)]],
-  snapshot: [['solid', page], ['spine', spine]],
-  chunk: [['stroke', chunkStack], ['solid', chunkPage]],
-  timeoutNow: [['solid', bolt]],
+export const messageGlyphParts: Readonly<Record<MessageKind, readonly (readonly [look: GlyphPartStyle, shape: string | number])[]>> = {
+  request: [['hollow', diamondPath(7.5)]],
+  granted: [['solid', diamondPath(8.5)], ['onSolid', checkMarkPath]],
+  denied: [['hollow', diamondPath(8)], ['stroke', crossPath(2.2)]],
+  preRequest: [['unreal', diamondPath(7.5)]],
+  preGranted: [['unreal', diamondPath(8.5)], ['stroke', checkMarkPath]],
+  preDenied: [['unreal', diamondPath(8)], ['stroke', crossPath(2.2)]],
+  snapshot: [['solid', snapshotPath], ['spine', snapshotSpinePath]],
+  chunk: [['stroke', chunkStackPath], ['solid', chunkPath]],
+  timeoutNow: [['solid', boltPath]],
   entries: [['solid', 'M-4-5.5H4Q5.5-5.5 5.5-4V4Q5.5 5.5 4 5.5H-4Q-5.5 5.5-5.5 4V-4Q-5.5-5.5-4-5.5Z']],
   heartbeat: [['solid', 3.5]],
   ack: [['hollow', 4.5]],
-  refusal: [['hollow', 6.5], ['stroke', cross(2.5)]],
+  refusal: [['hollow', 6.5], ['stroke', crossPath(2.5)]],
 };
 
 /**
  * Returns the stacked squares that represent an AppendEntries message's entries, from back to front. There are at most three, for
  * the first, middle and last entry. Each is drawn at (x, −x).
  */
-export function stackedEntries(entries: readonly Entry[]): readonly { readonly term: Term; readonly x: number }[] {
+export function entrySquaresOf(entries: readonly Entry[]): readonly { readonly term: Term; readonly x: number }[] {
   const shown = entries.length <= 3 ? entries : entries.filter((_, i) => i === 0 || i === entries.length >> 1 || i === entries.length - 1);
   return shown.map(({ term }, i) => ({ term, x: (i - (shown.length - 1) / 2) * 3 }));
 }
 
 /** Returns the number printed on a message's glyph: its entry count, or a snapshot's last included index. Null if it has none. */
-export function glyphNumber(message: Message): number | null {
+export function glyphBadgeNumber(message: Message): number | null {
   if (message.type === 'AppendEntries') return message.entries.length === 0 ? null : message.entries.length;
   return message.type === 'InstallSnapshot' ? message.lastIncludedIndex : null;
 }
 
 /** The order of the legend. Diamonds are votes, dashed for pre-votes (thesis §9.6); hollow circles are replies; a page is a snapshot. */
-const order: readonly LegendMark[] = [
+const legendOrder: readonly LegendMark[] = [
   'request',
   'granted',
   'denied',
@@ -157,17 +157,17 @@ const order: readonly LegendMark[] = [
 ];
 
 /** Returns the legend entries for the messages on screen, in a fixed order. */
-export function legend(messages: readonly Message[], anyLost: boolean): readonly LegendMark[] {
+export function legendEntries(messages: readonly Message[], anyLost: boolean): readonly LegendMark[] {
   const shown = new Set<LegendMark>(messages.map(messageKind));
   if (anyLost) shown.add('lost');
-  return order.filter((mark) => shown.has(mark));
+  return legendOrder.filter((mark) => shown.has(mark));
 }
 
 /**
  * Returns how far a glyph extends from its centre along its direction of travel, in px. The trail and the chevron stay outside
  * that distance.
  */
-export function glyphReach(kind: MessageKind, entries: number): number {
+export function glyphRadius(kind: MessageKind, entries: number): number {
   switch (kind) {
     case 'request':
     case 'preRequest':
@@ -184,7 +184,7 @@ export function glyphReach(kind: MessageKind, entries: number): number {
     case 'timeoutNow':
       return 7;
     case 'entries':
-      return 6 + 3 * (stackHeight(entries) - 1);
+      return 6 + 3 * (entrySquareCount(entries) - 1);
     case 'heartbeat':
       return 3.5;
     case 'ack':
@@ -195,11 +195,11 @@ export function glyphReach(kind: MessageKind, entries: number): number {
 }
 
 /** Returns how far this message's glyph extends from its centre along its direction of travel, in px. */
-export function reachOf(message: Message): number {
-  return glyphReach(messageKind(message), glyphNumber(message) ?? 0);
+export function messageGlyphRadius(message: Message): number {
+  return glyphRadius(messageKind(message), glyphBadgeNumber(message) ?? 0);
 }
 
 /** Returns how many stacked squares (1 to 3) represent this many entries. */
-export function stackHeight(entries: number): number {
+export function entrySquareCount(entries: number): number {
   return Math.min(3, Math.max(1, entries));
 }

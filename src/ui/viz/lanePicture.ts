@@ -3,17 +3,17 @@
 
 import type { Role, Term } from '../../raft/types.ts';
 import type { MilestoneMark, ProcessStatusMark } from '../../session/facts/timeline/timelineData.ts';
-import { paintOf, type Palette, type Pen } from './canvasPalette.ts';
+import { canvasColorsOf, type CanvasPalette, type DrawingContext } from './canvasPalette.ts';
 import { boltCorners } from './glyphPaths.ts';
 
 /** The drawing context and palette that every lane-painting function takes. */
-export interface LaneBrush {
-  readonly ctx: Pen;
-  readonly palette: Palette;
+export interface LanePaintContext {
+  readonly ctx: DrawingContext;
+  readonly palette: CanvasPalette;
 }
 
 /** The distance from a lane up to the centre of its election-timeout triangle, in px. */
-export const TRIANGLE_UP = 8;
+export const ELECTION_MARK_OFFSET = 8;
 const DASH: readonly number[] = [7, 4];
 const HATCH_STEP = 6;
 
@@ -35,18 +35,22 @@ interface RoleStretch {
 }
 
 /** Paints one stretch of a lane in the style of its role. Returns whether any of it is visible. */
-export function paintRole(brush: LaneBrush, { left, right, bar }: Layout, { form, term, from, to, y }: RoleStretch): boolean {
+export function paintRoleStretch(
+  brush: LanePaintContext,
+  { left, right, bar }: LaneLayout,
+  { form, term, from, to, y }: RoleStretch,
+): boolean {
   const { ctx, palette } = brush;
   const x0 = Math.max(left, from);
   const x1 = Math.min(right, to);
   if (x1 <= x0) return false;
-  const { fill, line } = paintOf(palette, term);
+  const { fill, line } = canvasColorsOf(palette, term);
   ctx.strokeStyle = line;
   if (form === 'leader') {
     ctx.fillStyle = fill;
     ctx.fillRect(x0, y - bar / 2, x1 - x0, bar);
     ctx.lineWidth = 1;
-    edges(ctx, x0, x1, y, (bar - 1) / 2);
+    strokeBarEdges(ctx, x0, x1, y, (bar - 1) / 2);
   } else if (form === 'oldLeader') paintHatched(brush, x0, x1, y, bar, line, from);
   else if (form === 'candidate') paintLine(ctx, x0, x1, y, Math.max(2.5, bar * 0.57), DASH, x0 - from);
   else if (form === 'preCandidate') paintLine(ctx, x0, x1, y, 1.75, DASH, x0 - from);
@@ -57,7 +61,7 @@ export function paintRole(brush: LaneBrush, { left, right, bar }: Layout, { form
 }
 
 /** The line of one message on the timeline, from where it was sent (x0, y0) to where it ends (x1, y1). */
-export interface MessageWay {
+export interface MessageLine {
   readonly term: Term;
   readonly x0: number;
   readonly y0: number;
@@ -69,14 +73,19 @@ export interface MessageWay {
  * Paints messages as lines between lanes, in their terms' colours unless `color` is given. Lines of the same colour are batched
  * into one path.
  */
-export function paintWays({ ctx, palette }: LaneBrush, ways: Iterable<MessageWay>, width: number, colour?: string): void {
-  const byColour = new Map<string, MessageWay[]>();
-  for (const way of ways) {
-    const line = colour ?? paintOf(palette, way.term).line;
-    if (byColour.get(line)?.push(way) === undefined) byColour.set(line, [way]);
+export function paintMessageLines(
+  { ctx, palette }: LanePaintContext,
+  messageLines: Iterable<MessageLine>,
+  width: number,
+  color?: string,
+): void {
+  const byColor = new Map<string, MessageLine[]>();
+  for (const messageLine of messageLines) {
+    const line = color ?? canvasColorsOf(palette, messageLine.term).line;
+    if (byColor.get(line)?.push(messageLine) === undefined) byColor.set(line, [messageLine]);
   }
   ctx.lineWidth = width;
-  for (const [line, group] of byColour) {
+  for (const [line, group] of byColor) {
     ctx.strokeStyle = line;
     ctx.beginPath();
     for (const { x0, y0, x1, y1 } of group) {
@@ -88,8 +97,8 @@ export function paintWays({ ctx, palette }: LaneBrush, ways: Iterable<MessageWay
 }
 
 /** Paints a red line across all lanes, with a triangle on top, where a property was violated. */
-export function paintViolation({ ctx, palette }: LaneBrush, { lanesTop, lanesBottom }: Layout, x: number): void {
-  ctx.fillStyle = palette.bad;
+export function paintViolation({ ctx, palette }: LanePaintContext, { lanesTop, lanesBottom }: LaneLayout, x: number): void {
+  ctx.fillStyle = palette.error;
   ctx.fillRect(x - 1, lanesTop, 2, lanesBottom - lanesTop);
   ctx.beginPath();
   ctx.moveTo(x - 5, lanesTop);
@@ -98,7 +107,7 @@ export function paintViolation({ ctx, palette }: LaneBrush, { lanesTop, lanesBot
   ctx.fill();
 }
 
-function paintLine(ctx: Pen, x0: number, x1: number, y: number, width: number, dash: readonly number[], offset: number): void {
+function paintLine(ctx: DrawingContext, x0: number, x1: number, y: number, width: number, dash: readonly number[], offset: number): void {
   ctx.lineWidth = width;
   ctx.setLineDash([...dash]);
   ctx.lineDashOffset = offset;
@@ -109,7 +118,7 @@ function paintLine(ctx: Pen, x0: number, x1: number, y: number, width: number, d
   ctx.setLineDash([]);
 }
 
-function edges(ctx: Pen, x0: number, x1: number, y: number, half: number): void {
+function strokeBarEdges(ctx: DrawingContext, x0: number, x1: number, y: number, half: number): void {
   ctx.beginPath();
   for (const at of [y - half, y + half]) {
     ctx.moveTo(x0, at);
@@ -118,9 +127,17 @@ function edges(ctx: Pen, x0: number, x1: number, y: number, half: number): void 
   ctx.stroke();
 }
 
-function paintHatched({ ctx, palette }: LaneBrush, x0: number, x1: number, y: number, bar: number, line: string, origin: number): void {
+function paintHatched(
+  { ctx, palette }: LanePaintContext,
+  x0: number,
+  x1: number,
+  y: number,
+  bar: number,
+  line: string,
+  origin: number,
+): void {
   const half = (bar - 1) / 2;
-  ctx.fillStyle = palette.ground;
+  ctx.fillStyle = palette.background;
   ctx.fillRect(x0, y - bar / 2, x1 - x0, bar);
   ctx.save();
   ctx.beginPath();
@@ -128,8 +145,8 @@ function paintHatched({ ctx, palette }: LaneBrush, x0: number, x1: number, y: nu
   ctx.clip();
   ctx.strokeStyle = line;
   ctx.lineWidth = 1.5;
-  const strength = ctx.globalAlpha;
-  ctx.globalAlpha = strength * palette.hatch;
+  const opacity = ctx.globalAlpha;
+  ctx.globalAlpha = opacity * palette.hatchOpacity;
   ctx.beginPath();
   // Anchor the hatching to the start of the stretch, so that it scrolls with time.
   const first = x0 - HATCH_STEP - ((x0 - origin) % HATCH_STEP);
@@ -141,43 +158,43 @@ function paintHatched({ ctx, palette }: LaneBrush, x0: number, x1: number, y: nu
   ctx.restore();
   ctx.strokeStyle = line;
   ctx.lineWidth = 1;
-  edges(ctx, x0, x1, y, half);
+  strokeBarEdges(ctx, x0, x1, y, half);
 }
 
 /** Adds an × centred on (x, y) to the current path, without stroking it. */
-export function addCross(ctx: Pen, x: number, y: number, r: number): void {
+export function addCrossToPath(ctx: DrawingContext, x: number, y: number, r: number): void {
   ctx.moveTo(x - r, y - r);
   ctx.lineTo(x + r, y + r);
   ctx.moveTo(x + r, y - r);
   ctx.lineTo(x - r, y + r);
 }
 
-export function box(ctx: Pen, x: number, y: number, w: number, h: number, r: number): void {
+export function fillRoundedRect(ctx: DrawingContext, x: number, y: number, w: number, h: number, r: number): void {
   ctx.beginPath();
   ctx.roundRect(x, y, w, h, r);
   ctx.fill();
 }
 
 /** Paints the marker for a node's crash, start, freeze or resumption, centred on (x, y). */
-export function paintStatusMark({ ctx, palette }: LaneBrush, kind: ProcessStatusMark['kind'], x: number, y: number): void {
+export function paintStatusMark({ ctx, palette }: LanePaintContext, kind: ProcessStatusMark['kind'], x: number, y: number): void {
   ctx.beginPath();
   switch (kind) {
     case 'crash':
     case 'stopped':
-      ctx.strokeStyle = palette.bad;
+      ctx.strokeStyle = palette.error;
       ctx.lineWidth = 2;
-      addCross(ctx, x, y, 4);
+      addCrossToPath(ctx, x, y, 4);
       break;
     case 'start':
     case 'restart':
-      ctx.strokeStyle = palette.ink;
-      ctx.fillStyle = palette.ground;
+      ctx.strokeStyle = palette.foreground;
+      ctx.fillStyle = palette.background;
       ctx.lineWidth = 1.5;
       ctx.arc(x, y, 3.75, 0, 2 * Math.PI);
       ctx.fill();
       break;
     case 'pause':
-      ctx.strokeStyle = palette.ink;
+      ctx.strokeStyle = palette.foreground;
       ctx.lineWidth = 1.75;
       ctx.moveTo(x - 2, y - 4);
       ctx.lineTo(x - 2, y + 4);
@@ -185,7 +202,7 @@ export function paintStatusMark({ ctx, palette }: LaneBrush, kind: ProcessStatus
       ctx.lineTo(x + 2, y + 4);
       break;
     case 'resume':
-      ctx.strokeStyle = palette.ink;
+      ctx.strokeStyle = palette.foreground;
       ctx.lineWidth = 1.5;
       ctx.moveTo(x, y - 4);
       ctx.lineTo(x, y + 4);
@@ -195,43 +212,43 @@ export function paintStatusMark({ ctx, palette }: LaneBrush, kind: ProcessStatus
 }
 
 /** Paints the triangle that marks an election timeout, centred on (x, y). */
-export function paintTriangle({ ctx, palette }: LaneBrush, x: number, y: number, colour: string, width = 1.25): void {
+export function paintElectionMark({ ctx, palette }: LanePaintContext, x: number, y: number, color: string, width = 1.25): void {
   ctx.beginPath();
   ctx.moveTo(x - 4.5, y - 3.5);
   ctx.lineTo(x + 4.5, y - 3.5);
   ctx.lineTo(x, y + 3.5);
   ctx.closePath();
-  ctx.fillStyle = palette.ground;
+  ctx.fillStyle = palette.background;
   ctx.fill();
-  ctx.strokeStyle = colour;
+  ctx.strokeStyle = color;
   ctx.lineWidth = width;
   ctx.stroke();
 }
 
 /** Paints text with an outline in the background colour, so that it stays legible over lines. */
-export function haloText({ ctx, palette }: LaneBrush, text: string, x: number, y: number, colour: string): void {
+export function paintOutlinedText({ ctx, palette }: LanePaintContext, text: string, x: number, y: number, color: string): void {
   ctx.lineJoin = 'round';
-  ctx.strokeStyle = palette.ground;
+  ctx.strokeStyle = palette.background;
   ctx.lineWidth = 4;
   ctx.strokeText(text, x, y);
-  ctx.fillStyle = colour;
+  ctx.fillStyle = color;
   ctx.fillText(text, x, y);
   ctx.lineJoin = 'miter';
 }
 
 /** Paints the marker for a pre-vote, snapshot, configuration change or leadership transfer, centred on (x, y). */
 export function paintMilestone(
-  { ctx, palette }: LaneBrush,
+  { ctx, palette }: LanePaintContext,
   { kind, term }: Pick<MilestoneMark, 'kind' | 'term'>,
   x: number,
   y: number,
 ): void {
-  const { fill, line } = paintOf(palette, term);
+  const { fill, line } = canvasColorsOf(palette, term);
   ctx.save();
   ctx.translate(x, y);
   ctx.lineWidth = 1.25;
-  ctx.strokeStyle = palette.ink;
-  ctx.fillStyle = palette.ground;
+  ctx.strokeStyle = palette.foreground;
+  ctx.fillStyle = palette.background;
   ctx.beginPath();
   switch (kind) {
     case 'preVote':
@@ -247,21 +264,21 @@ export function paintMilestone(
       break;
     case 'snapshot':
     case 'installed':
-      page(ctx, kind === 'snapshot' ? fill : palette.ground, line, palette.ground);
+      paintSnapshotIcon(ctx, kind === 'snapshot' ? fill : palette.background, line, palette.background);
       break;
     case 'config':
     case 'joint':
       ctx.rect(-4, -4, 8, 8);
       ctx.fill();
       ctx.stroke();
-      ctx.fillStyle = palette.ink;
+      ctx.fillStyle = palette.foreground;
       // A joint configuration is shown half filled.
       if (kind === 'joint') ctx.fillRect(-4, -4, 4, 8);
       break;
     case 'handover':
       ctx.scale(0.55, 0.55);
       ctx.lineWidth = 3;
-      ctx.strokeStyle = palette.ground;
+      ctx.strokeStyle = palette.background;
       ctx.fillStyle = line;
       for (const [x, y] of boltCorners) ctx.lineTo(x, y);
       ctx.closePath();
@@ -273,7 +290,7 @@ export function paintMilestone(
 }
 
 /** Paints the page icon of a snapshot: filled if the node took the snapshot itself, hollow if it was installed from another node. */
-function page(ctx: Pen, fill: string, line: string, ground: string): void {
+function paintSnapshotIcon(ctx: DrawingContext, fill: string, line: string, ground: string): void {
   ctx.strokeStyle = ground;
   ctx.lineWidth = 3.5;
   ctx.strokeRect(-4.5, -5, 9, 10);
@@ -291,7 +308,7 @@ function page(ctx: Pen, fill: string, line: string, ground: string): void {
 }
 
 /** The positions of the timeline's rows and lanes, in CSS px relative to its own box. */
-export interface Layout {
+export interface LaneLayout {
   readonly width: number;
   readonly height: number;
   /** The lanes run from `left` to `right`. The node names are to the left of them. */
@@ -313,28 +330,28 @@ export interface Layout {
   readonly axis: number;
 }
 
-const AXIS = 26;
-const FLAG_ROW = 16;
+const AXIS_HEIGHT = 26;
+const FLAG_ROW_HEIGHT = 16;
 /** The height needed above a lane for its markers, such as an election's triangle and term. */
-const MARKS = 14;
-const CHAPTER_ROW = 22;
+const MARKER_HEIGHT = 14;
+const CHAPTER_ROW_HEIGHT = 22;
 /** When chapters are shown and the lanes would be closer than this, one row of flags is dropped. */
-const TIGHT = 17;
+const TIGHT_PITCH = 17;
 
 /**
  * Lays out `count` lanes in a box of the given size. The spacing adapts, so nine lanes fit where five do, and a tall box spreads
  * them out. `hasChapters` reserves a row at the top for a story's chapters.
  */
-export function layoutOf(width: number, height: number, count: number, told = false): Layout {
-  const top = told ? CHAPTER_ROW : 0;
-  const tight = told && (height - top - 2 * FLAG_ROW - AXIS) / count < TIGHT;
+export function layoutLanes(width: number, height: number, count: number, hasChapters = false): LaneLayout {
+  const top = hasChapters ? CHAPTER_ROW_HEIGHT : 0;
+  const tight = hasChapters && (height - top - 2 * FLAG_ROW_HEIGHT - AXIS_HEIGHT) / count < TIGHT_PITCH;
   const rows = height < 140 || tight ? 1 : 2;
-  const lanesTop = top + rows * FLAG_ROW;
-  const most = height > 240 ? 96 : 42;
-  const room = height - lanesTop - AXIS;
+  const lanesTop = top + rows * FLAG_ROW_HEIGHT;
+  const maxPitch = height > 240 ? 96 : 42;
+  const availableHeight = height - lanesTop - AXIS_HEIGHT;
   // Leave 0.6 of the lane spacing above the first lane (at least enough for its markers), and 0.52 below the last.
-  const pitch = Math.max(6, Math.min(most, room / (count + 0.12), (room - MARKS) / (count - 0.48)));
-  const first = lanesTop + Math.max(MARKS, 0.6 * pitch);
+  const pitch = Math.max(6, Math.min(maxPitch, availableHeight / (count + 0.12), (availableHeight - MARKER_HEIGHT) / (count - 0.48)));
+  const first = lanesTop + Math.max(MARKER_HEIGHT, 0.6 * pitch);
   const lanes = Array.from({ length: count }, (_, i) => Math.round(first + i * pitch) + 0.5);
   const lanesBottom = Math.round(first + (count - 1 + 0.52) * pitch);
   return {
@@ -342,7 +359,7 @@ export function layoutOf(width: number, height: number, count: number, told = fa
     height,
     left: width < 432 ? 50 : 64,
     right: Math.max(80, width - (width < 600 ? 8 : 16)),
-    chapters: told ? 9 : null,
+    chapters: hasChapters ? 9 : null,
     flagRows: Array.from({ length: rows }, (_, i) => top + 9 + i * 15),
     lanesTop,
     lanesBottom,
@@ -354,7 +371,7 @@ export function layoutOf(width: number, height: number, count: number, told = fa
 }
 
 /** A tick of the time axis, with its x coordinate and label. */
-export interface PlacedTick {
+export interface PositionedAxisTick {
   readonly px: number;
   readonly label: string;
   /** True for major ticks, roughly every fifth, whose labels are bold. */
@@ -372,21 +389,30 @@ const PILL_HEIGHT = 16;
 const PILL_INSET = 18;
 
 /** Paints a vertical grid line behind the lanes for each tick. */
-export function paintGrid({ ctx, palette }: LaneBrush, { lanesTop, lanesBottom }: Layout, ticks: readonly PlacedTick[]): void {
-  ctx.fillStyle = palette.soft;
+export function paintGrid(
+  { ctx, palette }: LanePaintContext,
+  { lanesTop, lanesBottom }: LaneLayout,
+  ticks: readonly PositionedAxisTick[],
+): void {
+  ctx.fillStyle = palette.subtle;
   for (const { px } of ticks) ctx.fillRect(Math.round(px), lanesTop, 1, lanesBottom - lanesTop);
 }
 
 /** Paints the labels of the time axis, omitting those that would overlap the playhead's label. */
-export function paintAxis({ ctx, palette }: LaneBrush, layout: Layout, ticks: readonly PlacedTick[], playhead: AxisPlayhead | null): void {
-  const [from, to] = playhead === null ? [0, 0] : pillSpan(layout, playhead);
+export function paintAxis(
+  { ctx, palette }: LanePaintContext,
+  layout: LaneLayout,
+  ticks: readonly PositionedAxisTick[],
+  playhead: AxisPlayhead | null,
+): void {
+  const [from, to] = playhead === null ? [0, 0] : playheadLabelSpan(layout, playhead);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   for (const { px, label, isStrong } of ticks) {
     const half = label.length * 3 + 5;
     if (px < layout.left - 1 || px > layout.right || px + half - 5 > layout.width || (px + half > from && px - half < to)) continue;
     ctx.font = `${isStrong ? 600 : 400} 11px ${palette.fontData}`;
-    ctx.fillStyle = isStrong ? palette.text2 : palette.mute;
+    ctx.fillStyle = isStrong ? palette.textSecondary : palette.textMuted;
     ctx.fillText(label, px, layout.axis);
   }
 }
@@ -395,18 +421,18 @@ export function paintAxis({ ctx, palette }: LaneBrush, layout: Layout, ticks: re
  * Returns the horizontal extent of the playhead's time label, in px. The label stays visible even when the playhead is scrolled
  * out of view.
  */
-export function pillSpan({ left, right, width }: Layout, { px, text }: AxisPlayhead): [from: number, to: number] {
+export function playheadLabelSpan({ left, right, width }: LaneLayout, { px, text }: AxisPlayhead): [from: number, to: number] {
   const half = text.length * 3.35 + 7;
   const middle = Math.min(right, width - half - 2, Math.max(left + PILL_INSET, px));
   return [middle - half, middle + half];
 }
 
 /** Paints the playhead as a line across the lanes, with its time in a label on the axis. */
-export function paintPlayhead({ ctx, palette }: LaneBrush, layout: Layout, playhead: AxisPlayhead): void {
+export function paintPlayhead({ ctx, palette }: LanePaintContext, layout: LaneLayout, playhead: AxisPlayhead): void {
   const { px, text } = playhead;
-  const [from, to] = pillSpan(layout, playhead);
+  const [from, to] = playheadLabelSpan(layout, playhead);
   const visible = px >= layout.left - 1 && px <= layout.right + 1;
-  ctx.fillStyle = palette.ink;
+  ctx.fillStyle = palette.foreground;
   const top = layout.axis - PILL_HEIGHT / 2;
   if (visible) {
     ctx.fillRect(px - 0.875, layout.lanesTop - 4, 1.75, layout.lanesBottom - layout.lanesTop + 4);
@@ -416,8 +442,8 @@ export function paintPlayhead({ ctx, palette }: LaneBrush, layout: Layout, playh
     ctx.lineTo(px + 4, top + 0.5);
     ctx.fill();
   }
-  box(ctx, from, top, to - from, PILL_HEIGHT, 3);
-  ctx.fillStyle = palette.ground;
+  fillRoundedRect(ctx, from, top, to - from, PILL_HEIGHT, 3);
+  ctx.fillStyle = palette.background;
   ctx.font = `600 11px ${palette.fontData}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';

@@ -1,22 +1,22 @@
 import { expect, it } from 'vitest';
-import { crossing, markAt, project, shortened } from './plane.ts';
+import { segmentIntersection, findNearestWithin, projectOntoLine, shortenSegment } from './plane.ts';
 
 const line = { a: { x: 0, y: 0 }, b: { x: 10, y: 0 } };
 
 it('finds where segments cross, and that they don’t', () => {
-  expect(crossing(line, { a: { x: 4, y: -5 }, b: { x: 4, y: 5 } })).toEqual({ at: { x: 4, y: 0 }, t: 0.4 });
-  expect(crossing(line, { a: { x: 4, y: 1 }, b: { x: 4, y: 5 } })).toBeNull();
-  expect(crossing(line, { a: { x: 11, y: -5 }, b: { x: 11, y: 5 } })).toBeNull();
-  expect(crossing(line, { a: { x: 0, y: 1 }, b: { x: 10, y: 1 } })).toBeNull();
+  expect(segmentIntersection(line, { a: { x: 4, y: -5 }, b: { x: 4, y: 5 } })).toEqual({ at: { x: 4, y: 0 }, t: 0.4 });
+  expect(segmentIntersection(line, { a: { x: 4, y: 1 }, b: { x: 4, y: 5 } })).toBeNull();
+  expect(segmentIntersection(line, { a: { x: 11, y: -5 }, b: { x: 11, y: 5 } })).toBeNull();
+  expect(segmentIntersection(line, { a: { x: 0, y: 1 }, b: { x: 10, y: 1 } })).toBeNull();
 });
 
 it('tells how far along and how far off a point is, right of travel being positive', () => {
-  expect(project({ x: 5, y: 3 }, line)).toEqual({ t: 0.5, off: 3 });
-  expect(project({ x: -5, y: -3 }, line)).toEqual({ t: -0.5, off: -3 });
+  expect(projectOntoLine({ x: 5, y: 3 }, line)).toEqual({ t: 0.5, off: 3 });
+  expect(projectOntoLine({ x: -5, y: -3 }, line)).toEqual({ t: -0.5, off: -3 });
 });
 
 it('shortens at both ends', () => {
-  expect(shortened(line, 2, 3)).toEqual({ a: { x: 2, y: 0 }, b: { x: 7, y: 0 } });
+  expect(shortenSegment(line, 2, 3)).toEqual({ a: { x: 2, y: 0 }, b: { x: 7, y: 0 } });
 });
 
 it('picks the nearest mark within reach', () => {
@@ -24,6 +24,6 @@ it('picks the nearest mark within reach', () => {
     ['far', { x: 9, y: 0 }],
     ['near', { x: 2, y: 0 }],
   ];
-  expect(markAt({ x: 0, y: 0 }, marks, 10)).toBe('near');
-  expect(markAt({ x: 0, y: 0 }, marks, 1)).toBeNull();
+  expect(findNearestWithin({ x: 0, y: 0 }, marks, 10)).toBe('near');
+  expect(findNearestWithin({ x: 0, y: 0 }, marks, 1)).toBeNull();
 });

@@ -16,12 +16,12 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Returns the point at fraction `t` of the way from `a` to `b`. */
-export function between(a: Point, b: Point, t: number): Point {
+export function lerpPoint(a: Point, b: Point, t: number): Point {
   return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
 }
 
 /** Returns the point where two segments cross, and its fraction `t` of the way along `first`. Null if they don't cross or are parallel. */
-export function crossing(first: Segment, second: Segment): { readonly at: Point; readonly t: number } | null {
+export function segmentIntersection(first: Segment, second: Segment): { readonly at: Point; readonly t: number } | null {
   const dx = first.b.x - first.a.x;
   const dy = first.b.y - first.a.y;
   const ex = second.b.x - second.a.x;
@@ -33,14 +33,14 @@ export function crossing(first: Segment, second: Segment): { readonly at: Point;
   const t = (fx * ey - fy * ex) / area;
   const u = (fx * dy - fy * dx) / area;
   if (t < 0 || t > 1 || u < 0 || u > 1) return null;
-  return { at: between(first.a, first.b, t), t };
+  return { at: lerpPoint(first.a, first.b, t), t };
 }
 
 /**
  * Projects `point` onto the line through a segment. Returns `t`, the unclamped fraction of the way along the segment, and `off`,
  * the distance from the line, which is positive on its right.
  */
-export function project(point: Point, line: Segment): { readonly t: number; readonly off: number } {
+export function projectOntoLine(point: Point, line: Segment): { readonly t: number; readonly off: number } {
   const dx = line.b.x - line.a.x;
   const dy = line.b.y - line.a.y;
   const length = Math.hypot(dx, dy);
@@ -54,11 +54,11 @@ export function project(point: Point, line: Segment): { readonly t: number; read
  * Returns the segment shortened by `fromA` at its start and by `fromB` at its end. If it is too short for that, the result has
  * zero length.
  */
-export function shortened({ a, b }: Segment, fromA: number, fromB: number): Segment {
+export function shortenSegment({ a, b }: Segment, fromA: number, fromB: number): Segment {
   const length = distance(a, b);
   if (length === 0) return { a, b };
   const start = Math.min(1, fromA / length);
-  return { a: between(a, b, start), b: between(a, b, Math.max(start, 1 - fromB / length)) };
+  return { a: lerpPoint(a, b, start), b: lerpPoint(a, b, Math.max(start, 1 - fromB / length)) };
 }
 
 /** An axis-aligned rectangle. */
@@ -69,56 +69,56 @@ export interface Box {
   readonly bottom: number;
 }
 
-export function overlap(a: Box, b: Box): boolean {
+export function boxesOverlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
 /** Returns the area that two boxes have in common. */
-export function shared(a: Box, b: Box): number {
-  if (!overlap(a, b)) return 0;
+export function overlapArea(a: Box, b: Box): number {
+  if (!boxesOverlap(a, b)) return 0;
   return (Math.min(a.right, b.right) - Math.max(a.left, b.left)) * (Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
 }
 
 /** Returns the square centred on a point that extends `radius` in each direction. */
-export function around({ x, y }: Point, reach: number): Box {
-  return { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
+export function boxAround({ x, y }: Point, radius: number): Box {
+  return { left: x - radius, top: y - radius, right: x + radius, bottom: y + radius };
 }
 
 /** Returns the area of `box` that lies outside `bounds`. */
-export function outside(box: Box, whole: Box): number {
-  return (box.right - box.left) * (box.bottom - box.top) - shared(box, whole);
+export function areaOutside(box: Box, bounds: Box): number {
+  return (box.right - box.left) * (box.bottom - box.top) - overlapArea(box, bounds);
 }
 
 /** Returns the length of the part of a segment that lies inside a box. */
-export function lengthIn({ a, b }: Segment, { left, top, right, bottom }: Box): number {
+export function lengthInsideBox({ a, b }: Segment, { left, top, right, bottom }: Box): number {
   let from = 0;
   let to = 1;
-  for (const [start, way, low, high] of [
+  for (const [start, delta, low, high] of [
     [a.x, b.x - a.x, left, right],
     [a.y, b.y - a.y, top, bottom],
   ] as const) {
-    if (way === 0) {
+    if (delta === 0) {
       if (start < low || start > high) return 0;
       continue;
     }
-    const [t0, t1] = [(low - start) / way, (high - start) / way];
+    const [t0, t1] = [(low - start) / delta, (high - start) / delta];
     from = Math.max(from, Math.min(t0, t1));
     to = Math.min(to, Math.max(t0, t1));
   }
-  return to <= from ? 0 : distance(between(a, b, from), between(a, b, to));
+  return to <= from ? 0 : distance(lerpPoint(a, b, from), lerpPoint(a, b, to));
 }
 
 /**
  * Returns the key of the item nearest to `point`, or null if none is within `radius`. This is the hit test for shapes that are
  * too numerous to have their own DOM elements.
  */
-export function markAt<K>(point: Point, marks: Iterable<readonly [K, Point]>, reach: number): K | null {
+export function findNearestWithin<K>(point: Point, items: Iterable<readonly [K, Point]>, radius: number): K | null {
   let best: K | null = null;
-  let nearest = reach;
-  for (const [key, at] of marks) {
-    const away = distance(point, at);
-    if (away <= nearest) {
-      nearest = away;
+  let nearest = radius;
+  for (const [key, at] of items) {
+    const itemDistance = distance(point, at);
+    if (itemDistance <= nearest) {
+      nearest = itemDistance;
       best = key;
     }
   }

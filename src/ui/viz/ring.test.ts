@@ -1,12 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { distance, outside, overlap, shared } from './plane.ts';
-import { dragOutcome, occupied, pointOn, progressAt, stageGeometry, trackBetween, waitingProgress } from './ring.ts';
+import { distance, areaOutside, boxesOverlap, overlapArea } from './plane.ts';
+import {
+  messageDragOutcome,
+  occupiedBoxes,
+  pointOnTrack,
+  messageProgressAt,
+  layoutStage,
+  trackBetween,
+  waitingMessageProgress,
+} from './ring.ts';
 
 const ids = (n: number) => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 
 describe('the ring', () => {
   it('is the picture’s at the picture’s size', () => {
-    const { rx, ry, disc, scale, nodes, centre } = stageGeometry(520, 520, ids(5));
+    const { rx, ry, disc, scale, nodes, centre } = layoutStage(520, 520, ids(5));
     expect({ rx, ry, disc, scale }).toEqual({ rx: 166, ry: 166, disc: 30, scale: 1 });
     expect(nodes[0]).toMatchObject({ id: 'S1', x: centre.x });
     expect(nodes[1]?.x).toBeGreaterThan(centre.x);
@@ -14,14 +22,14 @@ describe('the ring', () => {
   });
 
   it('has smaller discs on a phone and for many nodes, whose squares go first', () => {
-    expect(stageGeometry(390, 480, ids(5))).toMatchObject({ disc: 27, narrow: true, ry: 132 });
-    expect(stageGeometry(520, 520, ids(7))).toMatchObject({ disc: 26, rows: 3 });
-    expect(stageGeometry(520, 520, ids(9))).toMatchObject({ disc: 22, rows: 2 });
+    expect(layoutStage(390, 480, ids(5))).toMatchObject({ disc: 27, narrow: true, ry: 132 });
+    expect(layoutStage(520, 520, ids(7))).toMatchObject({ disc: 26, rows: 3 });
+    expect(layoutStage(520, 520, ids(9))).toMatchObject({ disc: 22, rows: 2 });
   });
 
   it('grows on a projector and never shrinks the text', () => {
-    expect(stageGeometry(1040, 1040, ids(5)).scale).toBe(2);
-    expect(stageGeometry(600, 300, ids(5)).scale).toBe(1);
+    expect(layoutStage(1040, 1040, ids(5)).scale).toBe(2);
+    expect(layoutStage(600, 300, ids(5)).scale).toBe(1);
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])('keeps %i nodes and their labels apart and on the stage', (n) => {
@@ -34,14 +42,14 @@ describe('the ring', () => {
       [600, 340],
       [1100, 700],
     ] as const) {
-      const geometry = stageGeometry(w, h, ids(n));
+      const geometry = layoutStage(w, h, ids(n));
       const { nodes, width, height, disc } = geometry;
       const stage = { left: 0, top: 0, right: width, bottom: height };
-      const boxes = occupied(geometry);
+      const boxes = occupiedBoxes(geometry);
       for (const [i, node] of nodes.entries()) {
         for (const other of nodes.slice(i + 1)) expect(distance(node, other)).toBeGreaterThan(2 * disc + 4);
-        expect(outside(node.label.box, stage), `${n} at ${w}×${h}: ${node.id} leaves the stage`).toBeLessThan(1);
-        const met = boxes.filter((box) => box !== node.label.box && shared(box, node.label.box) > 1);
+        expect(areaOutside(node.label.box, stage), `${n} at ${w}×${h}: ${node.id} leaves the stage`).toBeLessThan(1);
+        const met = boxes.filter((box) => box !== node.label.box && overlapArea(box, node.label.box) > 1);
         expect(met, `${n} at ${w}×${h}: ${node.id} meets others`).toEqual([]);
       }
     }
@@ -54,14 +62,14 @@ describe('the ring', () => {
       [790, 518],
       [1100, 700],
     ] as const) {
-      const geometry = stageGeometry(w, h, long);
+      const geometry = layoutStage(w, h, long);
       const boxes = geometry.nodes.map(({ label }) => label.box);
-      for (const [i, box] of boxes.entries()) for (const other of boxes.slice(i + 1)) expect(overlap(box, other)).toBe(false);
+      for (const [i, box] of boxes.entries()) for (const other of boxes.slice(i + 1)) expect(boxesOverlap(box, other)).toBe(false);
     }
   });
 
   it('is the same for the same nodes, and another node’s words don’t wait for a frame', () => {
-    expect(stageGeometry(790, 518, ids(9))).toEqual(stageGeometry(790, 518, ids(9)));
+    expect(layoutStage(790, 518, ids(9))).toEqual(layoutStage(790, 518, ids(9)));
   });
 });
 
@@ -73,21 +81,21 @@ describe('a message’s way', () => {
     expect(track.b).toEqual({ x: 160, y: 6.5 });
     expect(trackBetween({ x: 200, y: 0 }, { x: 0, y: 0 }, 40).a.y).toBeCloseTo(-6.5);
     expect(track.angle).toBe(0);
-    expect(pointOn(track, 0.5)).toEqual({ x: 100, y: 6.5 });
+    expect(pointOnTrack(track, 0.5)).toEqual({ x: 100, y: 6.5 });
   });
 
   it('is gone along evenly in virtual time', () => {
     const message = { sentAt: 100, deliverAt: 140 };
-    expect([90, 100, 110, 140, 150].map((now) => progressAt(message, now))).toEqual([0, 0, 0.25, 1, 1]);
-    expect(progressAt({ sentAt: 100, deliverAt: null }, 500)).toBe(0.5);
-    expect(progressAt({ sentAt: 100, deliverAt: 100 }, 100)).toBe(1);
+    expect([90, 100, 110, 140, 150].map((now) => messageProgressAt(message, now))).toEqual([0, 0, 0.25, 1, 1]);
+    expect(messageProgressAt({ sentAt: 100, deliverAt: null }, 500)).toBe(0.5);
+    expect(messageProgressAt({ sentAt: 100, deliverAt: 100 }, 100)).toBe(1);
   });
 
   it('has room for messages that wait side by side', () => {
-    expect(waitingProgress(0, 1, 120)).toBe(0.5);
-    const three = [0, 1, 2].map((i) => waitingProgress(i, 3, 120) * 120);
+    expect(waitingMessageProgress(0, 1, 120)).toBe(0.5);
+    const three = [0, 1, 2].map((i) => waitingMessageProgress(i, 3, 120) * 120);
     expect(three).toEqual([36, 60, 84]);
-    const many = Array.from({ length: 40 }, (_, i) => waitingProgress(i, 40, 120));
+    const many = Array.from({ length: 40 }, (_, i) => waitingMessageProgress(i, 40, 120));
     expect(Math.min(...many)).toBeGreaterThanOrEqual(0);
     expect(Math.max(...many)).toBeLessThanOrEqual(1);
   });
@@ -97,18 +105,18 @@ describe('a dragged message', () => {
   const message = { sentAt: 0, deliverAt: 40 };
 
   it('is dropped off its link', () => {
-    expect(dragOutcome(message, track, { x: 100, y: 60 }, 20)).toEqual({ kind: 'drop' });
-    expect(dragOutcome(message, track, { x: 60, y: 40 }, 20).kind).toBe('delay');
+    expect(messageDragOutcome(message, track, { x: 100, y: 60 }, 20)).toEqual({ kind: 'drop' });
+    expect(messageDragOutcome(message, track, { x: 60, y: 40 }, 20).kind).toBe('delay');
   });
 
   it('is delayed so that it is at the pointer now', () => {
-    const outcome = dragOutcome(message, track, { x: 70, y: 0 }, 20);
+    const outcome = messageDragOutcome(message, track, { x: 70, y: 0 }, 20);
     expect(outcome).toEqual({ kind: 'delay', byMs: 40 });
-    expect(progressAt({ sentAt: 0, deliverAt: 40 + 40 }, 20)).toBeCloseTo(0.25);
+    expect(messageProgressAt({ sentAt: 0, deliverAt: 40 + 40 }, 20)).toBeCloseTo(0.25);
   });
 
   it('does not hurry, and a waiting one has nothing to put off', () => {
-    expect(dragOutcome(message, track, { x: 130, y: 0 }, 20)).toEqual({ kind: 'none' });
-    expect(dragOutcome({ sentAt: 0, deliverAt: null }, track, { x: 50, y: 0 }, 20)).toEqual({ kind: 'none' });
+    expect(messageDragOutcome(message, track, { x: 130, y: 0 }, 20)).toEqual({ kind: 'none' });
+    expect(messageDragOutcome({ sentAt: 0, deliverAt: null }, track, { x: 50, y: 0 }, 20)).toEqual({ kind: 'none' });
   });
 });

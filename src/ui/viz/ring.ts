@@ -7,13 +7,20 @@
 import type { NodeId } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import { type LabelPlace, nodeLabels, type RingNode, type Rows, SHORT_NAME, USUAL } from './labels/nodeLabels.ts';
-import { textWidth } from './labels/settle.ts';
-import { around, between, type Box, distance, type Point, project, type Segment } from './plane.ts';
+import {
+  type NodeLabelPlacement,
+  placeNodeLabels,
+  type RingNode,
+  type LabelRowCount,
+  COMPACT_NODE_NAME_FONT,
+  TYPICAL_LABEL_WIDTH,
+} from './labels/nodeLabels.ts';
+import { estimateTextWidth } from './labels/settle.ts';
+import { boxAround, lerpPoint, type Box, distance, type Point, projectOntoLine, type Segment } from './plane.ts';
 
 /** A node's position on the stage, together with the position of its label. */
-export interface NodePlace extends RingNode {
-  readonly label: LabelPlace;
+export interface PlacedNode extends RingNode {
+  readonly label: NodeLabelPlacement;
 }
 
 /** The size of the stage and the positions of its nodes, in view box units. */
@@ -28,45 +35,45 @@ export interface StageGeometry {
   /** The radius of a node's disc. */
   readonly disc: number;
   /** The number of rows in each node's label. */
-  readonly rows: Rows;
+  readonly rows: LabelRowCount;
   /** True on a phone-sized stage, which has no legend and uses shorter labels. */
   readonly narrow: boolean;
-  readonly nodes: readonly NodePlace[];
+  readonly nodes: readonly PlacedNode[];
 }
 
-const BASE = 520;
-const LARGEST_SCALE = 2;
-const NARROW = 460;
+const BASE_SIZE = 520;
+const MAX_SCALE = 2;
+const NARROW_WIDTH = 460;
 
 /**
  * Lays out the nodes `ids` in an area of the given size in px, with the most detailed labels that fit. `showLogs` adds a row of
  * log entries to each label if there is room.
  */
-export function stageGeometry(widthPx: number, heightPx: number, ids: readonly NodeId[], squares = true): StageGeometry {
-  const scale = Math.min(LARGEST_SCALE, Math.max(1, Math.min(widthPx / BASE, heightPx / BASE)));
+export function layoutStage(widthPx: number, heightPx: number, ids: readonly NodeId[], showLogs = true): StageGeometry {
+  const scale = Math.min(MAX_SCALE, Math.max(1, Math.min(widthPx / BASE_SIZE, heightPx / BASE_SIZE)));
   const area = { width: widthPx / scale, height: heightPx / scale, scale };
-  const most: Rows = squares && ids.length < 8 ? 3 : ids.length <= 14 ? 2 : 1;
-  const rings = LEVELS.filter(({ rows }) => rows <= most);
+  const maxRows: LabelRowCount = showLogs && ids.length < 8 ? 3 : ids.length <= 14 ? 2 : 1;
+  const rings = LABEL_DETAIL_LEVELS.filter(({ rows }) => rows <= maxRows);
   for (const level of rings) {
-    const ring = ringOf(area, ids, level);
+    const ring = layoutRing(area, ids, level);
     if (ring.clear) return ring.geometry;
   }
-  return ringOf(area, ids, SMALLEST).geometry;
+  return layoutRing(area, ids, MIN_LABEL_DETAIL).geometry;
 }
 
-interface Level {
-  readonly rows: Rows;
+interface LabelDetail {
+  readonly rows: LabelRowCount;
   /** The maximum width of a node's name, in px. */
   readonly widest: number;
 }
 
-const SMALLEST: Level = { rows: 1, widest: 50 };
+const MIN_LABEL_DETAIL: LabelDetail = { rows: 1, widest: 50 };
 /** The levels of label detail to try, from most to least. Long names are truncated before a row is dropped. */
-const LEVELS: readonly Level[] = [
+const LABEL_DETAIL_LEVELS: readonly LabelDetail[] = [
   { rows: 3, widest: 190 },
-  { rows: 3, widest: USUAL },
+  { rows: 3, widest: TYPICAL_LABEL_WIDTH },
   { rows: 2, widest: 190 },
-  { rows: 2, widest: USUAL },
+  { rows: 2, widest: TYPICAL_LABEL_WIDTH },
   { rows: 1, widest: 120 },
   { rows: 1, widest: 80 },
 ];
@@ -78,54 +85,54 @@ interface Area {
 }
 
 /** Lays out the ring at one level of label detail. `clear` says whether everything fits without overlapping. */
-function ringOf(
+function layoutRing(
   area: Area,
   ids: readonly NodeId[],
-  { rows, widest: letters }: Level,
+  { rows, widest: maxNameWidth }: LabelDetail,
 ): { readonly geometry: StageGeometry; readonly clear: boolean } {
   const { width, height } = area;
-  const narrow = width < NARROW;
+  const narrow = width < NARROW_WIDTH;
   const angles = ids.map((_, i) => (2 * Math.PI * i) / ids.length);
   const lowest = Math.max(...angles.map((angle) => -Math.cos(angle)), -1);
   const widest = Math.max(...angles.map((angle) => Math.abs(Math.sin(angle))), 0.3);
-  const wish = narrow ? 132 : 166;
+  const preferredRadius = narrow ? 132 : 166;
   const full = discRadius(ids.length, narrow);
   const disc = rows === 3 ? full : Math.min(full, rows === 2 ? 27 : 20);
-  const high = (height - above(disc, rows) - below(disc, rows)) / Math.max(0.5, 1 + lowest);
-  const ry = Math.max(36, Math.min(wish, high));
+  const high = (height - spaceAbove(disc, rows) - spaceBelow(disc, rows)) / Math.max(0.5, 1 + lowest);
+  const ry = Math.max(36, Math.min(preferredRadius, high));
   // With many nodes, those at the sides have their labels beside them and need a wider margin.
   const margin =
     rows === 1
-      ? disc + 30 + Math.min(letters, Math.max(...ids.map((id) => textWidth(id, SHORT_NAME) + 4)))
+      ? disc + 30 + Math.min(maxNameWidth, Math.max(...ids.map((id) => estimateTextWidth(id, COMPACT_NODE_NAME_FONT) + 4)))
       : ids.length > 9
         ? disc + 136
         : narrow
           ? 68
           : 88;
   // With many nodes or little height, stretch the ring to use the available width.
-  const stretch = ids.length > 9 ? 1.7 : ids.length > 7 || ry < wish * 0.85 ? 1.3 : ids.length > 5 ? 1.15 : 1;
-  const rx = Math.max(44, Math.min((width / 2 - margin) / widest, wish * stretch));
+  const stretch = ids.length > 9 ? 1.7 : ids.length > 7 || ry < preferredRadius * 0.85 ? 1.3 : ids.length > 5 ? 1.15 : 1;
+  const rx = Math.max(44, Math.min((width / 2 - margin) / widest, preferredRadius * stretch));
   const alone = ids.length === 1;
-  const spare = height - above(disc, rows) - below(disc, rows) - ry * (1 + lowest);
-  const centre = { x: width / 2, y: alone ? height / 2 : above(disc, rows) + Math.max(0, spare) * 0.35 + ry };
+  const spare = height - spaceAbove(disc, rows) - spaceBelow(disc, rows) - ry * (1 + lowest);
+  const centre = { x: width / 2, y: alone ? height / 2 : spaceAbove(disc, rows) + Math.max(0, spare) * 0.35 + ry };
   const ring = ids.map((id, i): RingNode => {
     const angle = angles[i] ?? 0;
     return { id, angle, x: centre.x + (alone ? 0 : rx * Math.sin(angle)), y: centre.y - (alone ? 0 : ry * Math.cos(angle)) };
   });
-  const { places, clear } = nodeLabels(ring, { disc, rows, widest: letters, width, height });
+  const { places, clear } = placeNodeLabels(ring, { disc, rows, widest: maxNameWidth, width, height });
   const nodes = ring.flatMap((node, i) => {
     const label = places[i];
     return label === undefined ? [] : [{ ...node, label }];
   });
   const apart = ring.every((node, i) => i === 0 || distance(node, ring[i - 1] ?? node) > 2 * disc + 18);
   // Drop the log row first if it would flatten the ring too much.
-  const roomy = rows < 3 || alone || ry >= wish * 0.6;
+  const roomy = rows < 3 || alone || ry >= preferredRadius * 0.6;
   return { geometry: { ...area, centre, rx, ry, disc, rows, narrow, nodes }, clear: clear && apart && roomy };
 }
 
 /** Returns the boxes covered by the nodes and their labels, which other text should avoid. */
-export function occupied({ nodes, disc }: StageGeometry): Box[] {
-  return nodes.flatMap((node) => [node.label.box, around(node, disc + 9)]);
+export function occupiedBoxes({ nodes, disc }: StageGeometry): Box[] {
+  return nodes.flatMap((node) => [node.label.box, boxAround(node, disc + 9)]);
 }
 
 function discRadius(count: number, narrow: boolean): number {
@@ -138,25 +145,25 @@ function discRadius(count: number, narrow: boolean): number {
 }
 
 /** Returns the space that the top node and its label need above the node's centre. */
-function above(disc: number, rows: Rows): number {
+function spaceAbove(disc: number, rows: LabelRowCount): number {
   return disc + { 1: 37, 2: 52, 3: 66 }[rows];
 }
 
-function below(disc: number, rows: Rows): number {
+function spaceBelow(disc: number, rows: LabelRowCount): number {
   return disc + { 1: 33, 2: 50, 3: 62 }[rows];
 }
 
 // Messages travel on straight tracks between nodes. Their position is linear in virtual time and never eased.
 
 /** How far to the right of its link a message travels, so that the two directions don't overlap. */
-export const LANE_OFFSET = 6.5;
+export const TRACK_OFFSET = 6.5;
 /** The fraction of its track that a lost message travels before it stops. */
-export const LOST_AT = 0.55;
+export const LOST_MESSAGE_PROGRESS = 0.55;
 /** Dragging a message further than this from its track drops it. */
-export const DROP_DISTANCE = 40;
+export const DRAG_TO_DROP_DISTANCE = 40;
 
 /** The straight path along which a message moves on the stage, from `a` to `b`. */
-export interface Track extends Segment {
+export interface MessageTrack extends Segment {
   readonly length: number;
   /** The direction of travel in degrees, clockwise from the positive x axis. */
   readonly angle: number;
@@ -166,14 +173,14 @@ export interface Track extends Segment {
  * Returns the track from the node at `from` to the node at `to`. It stops `gap` short of both centres, and is shifted to the
  * right of the direction of travel.
  */
-export function trackBetween(from: Point, to: Point, gap: number): Track {
+export function trackBetween(from: Point, to: Point, gap: number): MessageTrack {
   const full = distance(from, to) || 1;
   const ux = (to.x - from.x) / full;
   const uy = (to.y - from.y) / full;
   const free = Math.min(gap, full * 0.45);
   const at = (along: number): Point => ({
-    x: from.x + ux * along - uy * LANE_OFFSET,
-    y: from.y + uy * along + ux * LANE_OFFSET,
+    x: from.x + ux * along - uy * TRACK_OFFSET,
+    y: from.y + uy * along + ux * TRACK_OFFSET,
   });
   return {
     a: at(free),
@@ -184,19 +191,19 @@ export function trackBetween(from: Point, to: Point, gap: number): Track {
 }
 
 /** Returns the point at `progress` (0 to 1) along a track. */
-export function pointOn(track: Track, progress: number): Point {
-  return between(track.a, track.b, progress);
+export function pointOnTrack(track: MessageTrack, progress: number): Point {
+  return lerpPoint(track.a, track.b, progress);
 }
 
 /** Returns how far a message has travelled at virtual time `now`, from 0 to 1. A message that awaits manual delivery stays at 0.5. */
-export function progressAt({ sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>, now: VirtualMs): number {
+export function messageProgressAt({ sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>, now: VirtualMs): number {
   if (deliverAt === null) return 0.5;
   if (deliverAt <= sentAt) return now < sentAt ? 0 : 1;
   return Math.min(1, Math.max(0, (now - sentAt) / (deliverAt - sentAt)));
 }
 
 /** Returns a message's speed along its track, in stage units per virtual ms. */
-export function paceOn(track: Track, { sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>): number {
+export function messageSpeedOn(track: MessageTrack, { sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>): number {
   return deliverAt === null || deliverAt <= sentAt ? 0 : track.length / (deliverAt - sentAt);
 }
 
@@ -204,21 +211,26 @@ export function paceOn(track: Track, { sentAt, deliverAt }: Pick<Envelope, 'sent
  * Returns the position (0 to 1) of message `index` among `count` that await manual delivery on a track of the given length. They
  * are spread out so that each can be grabbed.
  */
-export function waitingProgress(index: number, count: number, length: number): number {
+export function waitingMessageProgress(index: number, count: number, length: number): number {
   const pitch = Math.min(24, (length - 16) / Math.max(1, count));
   const progress = 0.5 + ((index - (count - 1) / 2) * pitch) / length;
   return Math.min(1, Math.max(0, progress));
 }
 
 /** What releasing a dragged message does: nothing, drop the message, or delay it by `byMs`. */
-export type DragOutcome = { readonly kind: 'none' } | { readonly kind: 'drop' } | { readonly kind: 'delay'; readonly byMs: number };
+export type MessageDragOutcome = { readonly kind: 'none' } | { readonly kind: 'drop' } | { readonly kind: 'delay'; readonly byMs: number };
 
 /** Interprets releasing a dragged message at `point`: away from its track drops the message, and backwards along the track delays it. */
-export function dragOutcome(envelope: Pick<Envelope, 'sentAt' | 'deliverAt'>, track: Track, point: Point, now: VirtualMs): DragOutcome {
-  const { t, off } = project(point, track);
-  if (Math.abs(off) > DROP_DISTANCE) return { kind: 'drop' };
+export function messageDragOutcome(
+  envelope: Pick<Envelope, 'sentAt' | 'deliverAt'>,
+  track: MessageTrack,
+  point: Point,
+  now: VirtualMs,
+): MessageDragOutcome {
+  const { t, off } = projectOntoLine(point, track);
+  if (Math.abs(off) > DRAG_TO_DROP_DISTANCE) return { kind: 'drop' };
   const { sentAt, deliverAt } = envelope;
-  const progress = progressAt(envelope, now);
+  const progress = messageProgressAt(envelope, now);
   if (deliverAt === null || now <= sentAt || t > progress - 0.02) return { kind: 'none' };
   // Choose the delay so that the message is at position `t` right now.
   const wanted = Math.max(0.05, t);

@@ -1,14 +1,14 @@
 /** Creates DOM elements for exported SVG files, sanitising their text so that the file is always well-formed XML. */
 import { replaceInvalidXmlChars } from '../../base/xmlText.ts';
 
-const SVG = 'http://www.w3.org/2000/svg';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 /** The attributes of an SVG element. Null values are omitted. */
-export type Attributes = Readonly<Record<string, string | number | null>>;
+export type SvgAttributes = Readonly<Record<string, string | number | null>>;
 
 /** Creates an SVG element. Null attributes are omitted, and numbers are rounded to two decimals. */
-export function svgElement(name: string, attributes: Attributes = {}, text = ''): SVGElement {
-  const element = document.createElementNS(SVG, name);
+export function createSvgElement(name: string, attributes: SvgAttributes = {}, text = ''): SVGElement {
+  const element = document.createElementNS(SVG_NAMESPACE, name);
   for (const [key, value] of Object.entries(attributes)) {
     if (value !== null) element.setAttribute(key, typeof value === 'number' ? String(Math.round(value * 100) / 100) : value);
   }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { SvgPen } from './svgPen.ts';
+import { SvgContext } from './svgPen.ts';
 
-const pen = (): SvgPen => new SvgPen((text) => text.length * 6);
+const pen = (): SvgContext => new SvgContext((text) => text.length * 6);
 
 it('lines are moved and scaled as a canvas does, their dashes and strength kept', () => {
   const at = pen();

@@ -3,10 +3,10 @@
  * picture. Only rectangular clips, full circles and uniform scaling are supported.
  */
 import type { Box } from './plane.ts';
-import type { Pen } from './canvasPalette.ts';
+import type { DrawingContext } from './canvasPalette.ts';
 
 /** One SVG element recorded by an `SvgContext`. */
-export interface DrawnElement {
+export interface RecordedSvgElement {
   readonly name: 'path' | 'text';
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly text: string;
@@ -15,12 +15,12 @@ export interface DrawnElement {
 }
 
 /** Matches the weight, size and family in a CSS font such as `600 11px Arial, sans-serif`. */
-const FONT = /^(?:(\d+) )?([\d.]+)px (.*)$/;
+const FONT_PATTERN = /^(?:(\d+) )?([\d.]+)px (.*)$/;
 /** The distance from the vertical middle of text down to its baseline, in ems. */
-const MIDDLE = 0.35;
+const MIDDLE_TO_BASELINE_EM = 0.35;
 const anchors: Partial<Record<CanvasTextAlign, string>> = { center: 'middle', right: 'end', end: 'end' };
 
-interface PenStyle {
+interface DrawingStyle {
   readonly fillStyle: string;
   readonly strokeStyle: string;
   readonly lineWidth: number;
@@ -32,7 +32,7 @@ interface PenStyle {
   readonly textBaseline: CanvasTextBaseline;
 }
 
-interface PenState extends PenStyle {
+interface DrawingState extends DrawingStyle {
   readonly dash: readonly number[];
   readonly clip: Box | null;
   readonly at: readonly [number, number];
@@ -40,7 +40,7 @@ interface PenState extends PenStyle {
 }
 
 /** A `DrawingContext` that records what is drawn as SVG elements instead of painting pixels. */
-export class SvgPen implements Pen, PenStyle {
+export class SvgContext implements DrawingContext, DrawingStyle {
   fillStyle = '#000';
   strokeStyle = '#000';
   lineWidth = 1;
@@ -51,13 +51,13 @@ export class SvgPen implements Pen, PenStyle {
   textAlign: CanvasTextAlign = 'start';
   textBaseline: CanvasTextBaseline = 'alphabetic';
   /** The recorded elements, in drawing order. */
-  readonly drawn: DrawnElement[] = [];
+  readonly drawn: RecordedSvgElement[] = [];
   readonly #widthOf: (text: string, font: string) => number;
-  readonly #kept: PenState[] = [];
+  readonly #savedStates: DrawingState[] = [];
   #dash: readonly number[] = [];
   #clip: Box | null = null;
-  #at: readonly [number, number] = [0, 0];
-  #size = 1;
+  #origin: readonly [number, number] = [0, 0];
+  #scale = 1;
   #path = '';
   #box: Box | null = null;
 
@@ -67,25 +67,25 @@ export class SvgPen implements Pen, PenStyle {
 
   save(): void {
     const { fillStyle, strokeStyle, lineWidth, globalAlpha, lineDashOffset, lineJoin, font, textAlign, textBaseline } = this;
-    const style: PenStyle = { fillStyle, strokeStyle, lineWidth, globalAlpha, lineDashOffset, lineJoin, font, textAlign, textBaseline };
-    this.#kept.push({ ...style, dash: this.#dash, clip: this.#clip, at: this.#at, size: this.#size });
+    const style: DrawingStyle = { fillStyle, strokeStyle, lineWidth, globalAlpha, lineDashOffset, lineJoin, font, textAlign, textBaseline };
+    this.#savedStates.push({ ...style, dash: this.#dash, clip: this.#clip, at: this.#origin, size: this.#scale });
   }
 
   restore(): void {
-    const kept = this.#kept.pop();
-    if (kept === undefined) return;
-    const { dash, clip, at, size, ...style } = kept;
+    const saved = this.#savedStates.pop();
+    if (saved === undefined) return;
+    const { dash, clip, at, size, ...style } = saved;
     Object.assign(this, style);
-    [this.#dash, this.#clip, this.#at, this.#size] = [dash, clip, at, size];
+    [this.#dash, this.#clip, this.#origin, this.#scale] = [dash, clip, at, size];
   }
 
   translate(x: number, y: number): void {
-    this.#at = [this.#x(x), this.#y(y)];
+    this.#origin = [this.#x(x), this.#y(y)];
   }
 
   /** Scales both axes by the same factor. */
   scale(factor: number): void {
-    this.#size *= factor;
+    this.#scale *= factor;
   }
 
   setLineDash(dash: number[]): void {
@@ -116,20 +116,22 @@ export class SvgPen implements Pen, PenStyle {
 
   rect(x: number, y: number, width: number, height: number): void {
     this.#box = { left: this.#x(x), top: this.#y(y), right: this.#x(x + width), bottom: this.#y(y + height) };
-    this.#path += `M${this.#point(x, y)}h${this.#long(width)}v${this.#long(height)}h${this.#long(-width)}z`;
+    this.#path += `M${this.#point(x, y)}h${this.#scaled(width)}v${this.#scaled(height)}h${this.#scaled(-width)}z`;
   }
 
   roundRect(x: number, y: number, width: number, height: number, radius: number): void {
     const r = Math.min(radius, width / 2, height / 2);
-    const corner = (dx: number, dy: number): string => `a${this.#long(r)} ${this.#long(r)} 0 0 1 ${this.#long(dx)} ${this.#long(dy)}`;
+    const corner = (dx: number, dy: number): string =>
+      `a${this.#scaled(r)} ${this.#scaled(r)} 0 0 1 ${this.#scaled(dx)} ${this.#scaled(dy)}`;
     const [across, down] = [width - 2 * r, height - 2 * r];
     this.#path +=
-      `M${this.#point(x + r, y)}h${this.#long(across)}${corner(r, r)}v${this.#long(down)}${corner(-r, r)}` +
-      `h${this.#long(-across)}${corner(-r, -r)}v${this.#long(-down)}${corner(r, -r)}z`;
+      `M${this.#point(x + r, y)}h${this.#scaled(across)}${corner(r, r)}v${this.#scaled(down)}${corner(-r, r)}` +
+      `h${this.#scaled(-across)}${corner(-r, -r)}v${this.#scaled(-down)}${corner(r, -r)}z`;
   }
 
   arc(x: number, y: number, radius: number): void {
-    const half = (way: number): string => `a${this.#long(radius)} ${this.#long(radius)} 0 1 1 ${this.#long(way * 2 * radius)} 0`;
+    const half = (direction: number): string =>
+      `a${this.#scaled(radius)} ${this.#scaled(radius)} 0 1 1 ${this.#scaled(direction * 2 * radius)} 0`;
     this.#path += `M${this.#point(x - radius, y)}${half(1)}${half(-1)}z`;
   }
 
@@ -145,34 +147,34 @@ export class SvgPen implements Pen, PenStyle {
   }
 
   fill(): void {
-    this.#draw('path', { d: this.#path, ...this.#filled() });
+    this.#draw('path', { d: this.#path, ...this.#fillAttributes() });
   }
 
   stroke(): void {
-    this.#draw('path', { d: this.#path, fill: 'none', ...this.#stroked() });
+    this.#draw('path', { d: this.#path, fill: 'none', ...this.#strokeAttributes() });
   }
 
   fillRect(x: number, y: number, width: number, height: number): void {
-    this.#draw('path', { d: this.#boxPath(x, y, width, height), ...this.#filled() });
+    this.#draw('path', { d: this.#boxPath(x, y, width, height), ...this.#fillAttributes() });
   }
 
   strokeRect(x: number, y: number, width: number, height: number): void {
-    this.#draw('path', { d: this.#boxPath(x, y, width, height), fill: 'none', ...this.#stroked() });
+    this.#draw('path', { d: this.#boxPath(x, y, width, height), fill: 'none', ...this.#strokeAttributes() });
   }
 
   fillText(text: string, x: number, y: number): void {
-    this.#draw('text', { ...this.#lettered(x, y), ...this.#filled() }, text);
+    this.#draw('text', { ...this.#textAttributes(x, y), ...this.#fillAttributes() }, text);
   }
 
   strokeText(text: string, x: number, y: number): void {
-    this.#draw('text', { ...this.#lettered(x, y), fill: 'none', ...this.#stroked() }, text);
+    this.#draw('text', { ...this.#textAttributes(x, y), fill: 'none', ...this.#strokeAttributes() }, text);
   }
 
   measureText(text: string): { width: number } {
     return { width: this.#widthOf(text, this.font) };
   }
 
-  #draw(name: DrawnElement['name'], attributes: DrawnElement['attributes'], text = ''): void {
+  #draw(name: RecordedSvgElement['name'], attributes: RecordedSvgElement['attributes'], text = ''): void {
     if (name === 'path' ? attributes['d'] === '' : text === '') return;
     this.drawn.push({
       name,
@@ -182,19 +184,19 @@ export class SvgPen implements Pen, PenStyle {
     });
   }
 
-  #filled(): DrawnElement['attributes'] {
+  #fillAttributes(): RecordedSvgElement['attributes'] {
     return { fill: this.fillStyle };
   }
 
-  #stroked(): DrawnElement['attributes'] {
+  #strokeAttributes(): RecordedSvgElement['attributes'] {
     const dash =
       this.#dash.length === 0 ? {} : { 'stroke-dasharray': this.#dash.join(' '), 'stroke-dashoffset': rounded(this.lineDashOffset) };
-    return { stroke: this.strokeStyle, 'stroke-width': this.#long(this.lineWidth), 'stroke-linejoin': this.lineJoin, ...dash };
+    return { stroke: this.strokeStyle, 'stroke-width': this.#scaled(this.lineWidth), 'stroke-linejoin': this.lineJoin, ...dash };
   }
 
-  #lettered(x: number, y: number): DrawnElement['attributes'] {
-    const [, weight = '400', size = '10', family = ''] = FONT.exec(this.font) ?? [];
-    const down = this.textBaseline === 'middle' ? MIDDLE * Number(size) : 0;
+  #textAttributes(x: number, y: number): RecordedSvgElement['attributes'] {
+    const [, weight = '400', size = '10', family = ''] = FONT_PATTERN.exec(this.font) ?? [];
+    const down = this.textBaseline === 'middle' ? MIDDLE_TO_BASELINE_EM * Number(size) : 0;
     return {
       x: rounded(this.#x(x)),
       y: rounded(this.#y(y + down)),
@@ -206,23 +208,23 @@ export class SvgPen implements Pen, PenStyle {
   }
 
   #boxPath(x: number, y: number, width: number, height: number): string {
-    return `M${this.#point(x, y)}h${this.#long(width)}v${this.#long(height)}h${this.#long(-width)}z`;
+    return `M${this.#point(x, y)}h${this.#scaled(width)}v${this.#scaled(height)}h${this.#scaled(-width)}z`;
   }
 
   #x(x: number): number {
-    return this.#at[0] + x * this.#size;
+    return this.#origin[0] + x * this.#scale;
   }
 
   #y(y: number): number {
-    return this.#at[1] + y * this.#size;
+    return this.#origin[1] + y * this.#scale;
   }
 
   #point(x: number, y: number): string {
     return `${rounded(this.#x(x))} ${rounded(this.#y(y))}`;
   }
 
-  #long(length: number): number {
-    return rounded(length * this.#size);
+  #scaled(length: number): number {
+    return rounded(length * this.#scale);
   }
 }
 

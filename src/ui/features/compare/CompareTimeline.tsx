@@ -12,7 +12,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type BoxSize, useBox } from '../../state/useBox.ts';
-import { onTheme, type Palette, readPalette } from '../../viz/canvasPalette.ts';
+import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { useComparisonLabels } from './ComparePanel.tsx';
 import {
   pxToAxis,
@@ -116,7 +116,11 @@ interface TimelineCanvasContext {
   readonly view: { windowMs: number };
 }
 
-function paint(ctx: CanvasRenderingContext2D, palette: Palette, { page, second, box, gutter, view, words }: TimelineCanvasContext): void {
+function paint(
+  ctx: CanvasRenderingContext2D,
+  palette: CanvasPalette,
+  { page, second, box, gutter, view, words }: TimelineCanvasContext,
+): void {
   const [a, b] = rowsOf(page, second, box, gutter, view.windowMs);
   const timed = axisOf(page.first.store.getState()) === 'time';
   ctx.clearRect(0, 0, box.width, box.height);
@@ -137,7 +141,7 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
   const ratio = pixelRatio();
   canvas.width = Math.round(box.width * ratio);
   canvas.height = Math.round(box.height * ratio);
-  let palette = readPalette(canvas);
+  let palette = readCanvasPalette(canvas);
   const draw = (): void => {
     const ctx = canvas.getContext('2d');
     if (ctx === null) return;
@@ -165,8 +169,8 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
     page.store.subscribe(() => soon(null)),
     page.first.store.subscribe(() => soon(null)),
     second.store.subscribe(() => soon(null)),
-    onTheme(() => {
-      palette = readPalette(canvas);
+    onThemeChange(() => {
+      palette = readCanvasPalette(canvas);
       soon(null);
     }),
     soon.cancel,

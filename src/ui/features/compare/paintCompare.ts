@@ -3,7 +3,7 @@
 
 import type { Term } from '../../../raft/types.ts';
 import type { CommandMark, LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
-import { paintOf, type Palette } from '../../viz/canvasPalette.ts';
+import { canvasColorsOf, type CanvasPalette } from '../../viz/canvasPalette.ts';
 
 const BAND_HEIGHT = 16;
 const MIN_TICK_GAP_PX = 84;
@@ -19,7 +19,7 @@ export interface CompareRow {
 }
 
 /** Draws one cluster's row: leadership bands, and marks for elections, commits and crashes. */
-export function paintRow(ctx: CanvasRenderingContext2D, palette: Palette, row: CompareRow): void {
+export function paintRow(ctx: CanvasRenderingContext2D, palette: CanvasPalette, row: CompareRow): void {
   const { box, span, cursor } = row;
   ctx.save();
   ctx.beginPath();
@@ -31,7 +31,7 @@ export function paintRow(ctx: CanvasRenderingContext2D, palette: Palette, row: C
   // Fade the part of the run that lies after the cursor.
   const px = axisToPx(box, span, cursor);
   ctx.globalAlpha = 0.7;
-  ctx.fillStyle = palette.ground;
+  ctx.fillStyle = palette.background;
   if (px < box.right) ctx.fillRect(px, box.top - 4, box.right - px, box.bottom - box.top + 6);
   ctx.restore();
 }
@@ -40,10 +40,10 @@ function bandTop({ top, bottom }: RowBox): number {
   return Math.round((top + bottom) / 2 - BAND_HEIGHT / 2 + 3);
 }
 
-function paintLeaderPeriods(ctx: CanvasRenderingContext2D, palette: Palette, { timeline, box, span, end }: CompareRow): void {
+function paintLeaderPeriods(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { timeline, box, span, end }: CompareRow): void {
   const y = bandTop(box);
   const last = axisToPx(box, span, Math.min(end, span[1]));
-  ctx.fillStyle = palette.soft;
+  ctx.fillStyle = palette.subtle;
   ctx.fillRect(box.left, y + BAND_HEIGHT / 2 - 0.5, Math.max(0, last - box.left), 1);
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'left';
@@ -51,7 +51,7 @@ function paintLeaderPeriods(ctx: CanvasRenderingContext2D, palette: Palette, { t
     const x = axisToPx(box, span, from);
     const width = Math.max(2, axisToPx(box, span, to) - x);
     if (x > box.right || x + width < box.left) continue;
-    const paint = paintOf(palette, term);
+    const paint = canvasColorsOf(palette, term);
     ctx.fillStyle = paint.fill;
     ctx.fillRect(x, y, width, BAND_HEIGHT);
     const seen = Math.max(x, box.left);
@@ -64,11 +64,11 @@ function paintLeaderPeriods(ctx: CanvasRenderingContext2D, palette: Palette, { t
   }
 }
 
-function paintMarks(ctx: CanvasRenderingContext2D, palette: Palette, { timeline, box, span }: CompareRow): void {
+function paintMarks(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { timeline, box, span }: CompareRow): void {
   const y = bandTop(box);
   for (const { at, term } of timeline.elections) {
     const x = axisToPx(box, span, at);
-    ctx.strokeStyle = paintOf(palette, term).line;
+    ctx.strokeStyle = canvasColorsOf(palette, term).line;
     ctx.lineWidth = 1.5;
     ctx.beginPath();
     ctx.moveTo(x - 4.5, y - 11);
@@ -78,10 +78,10 @@ function paintMarks(ctx: CanvasRenderingContext2D, palette: Palette, { timeline,
     ctx.stroke();
   }
   for (const { at, term } of timeline.commits) {
-    ctx.fillStyle = paintOf(palette, term).line;
+    ctx.fillStyle = canvasColorsOf(palette, term).line;
     ctx.fillRect(axisToPx(box, span, at) - 1, y + BAND_HEIGHT + 3, 2, 8);
   }
-  ctx.strokeStyle = palette.bad;
+  ctx.strokeStyle = palette.error;
   ctx.lineWidth = 1.75;
   for (const { at, kind } of timeline.status) {
     if (kind !== 'crash' && kind !== 'stopped') continue;
@@ -98,7 +98,7 @@ function paintMarks(ctx: CanvasRenderingContext2D, palette: Palette, { timeline,
 /** Draws a flag for each command. Both runs get the same commands, so they are drawn only once. */
 export function paintCommands(
   ctx: CanvasRenderingContext2D,
-  palette: Palette,
+  palette: CanvasPalette,
   { timeline, box, span }: CompareRow,
   bottom: number,
   labelOf: (flag: CommandMark) => string,
@@ -110,7 +110,7 @@ export function paintCommands(
     .map((flag) => ({ x: axisToPx(box, span, flag.at), label: labelOf(flag) }))
     .filter(({ x }) => x >= box.left - 0.5 && x <= box.right);
   for (const [i, { x, label }] of inView.entries()) {
-    ctx.strokeStyle = palette.dots;
+    ctx.strokeStyle = palette.guideLine;
     ctx.lineWidth = 1;
     ctx.setLineDash([1, 3]);
     ctx.beginPath();
@@ -118,10 +118,10 @@ export function paintCommands(
     ctx.lineTo(x, bottom);
     ctx.stroke();
     ctx.setLineDash([]);
-    ctx.fillStyle = palette.ink;
+    ctx.fillStyle = palette.foreground;
     ctx.fillRect(x - 0.75, 4, 1.5, 11);
     ctx.fillRect(x, 4, 6, 5);
-    ctx.fillStyle = palette.text2;
+    ctx.fillStyle = palette.textSecondary;
     const maxWidth = (inView[i + 1]?.x ?? box.right) - x - 18;
     ctx.fillText(truncateToWidth(ctx, label, maxWidth), x + 10, 8);
   }
@@ -136,7 +136,7 @@ function truncateToWidth(ctx: CanvasRenderingContext2D, text: string, maxWidth: 
 }
 
 /** Draws the grid lines and the axis labels, in seconds, under both rows. */
-export function paintAxis(ctx: CanvasRenderingContext2D, palette: Palette, { box, span }: CompareRow, height: number): void {
+export function paintAxis(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { box, span }: CompareRow, height: number): void {
   ctx.font = `11px ${palette.fontData}`;
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'center';
@@ -145,9 +145,9 @@ export function paintAxis(ctx: CanvasRenderingContext2D, palette: Palette, { box
   const decimals = second - first >= 1000 ? 0 : second - first >= 100 ? 1 : second - first >= 10 ? 2 : 3;
   for (const at of marks) {
     const x = Math.round(axisToPx(box, span, at)) + 0.5;
-    ctx.fillStyle = palette.soft;
+    ctx.fillStyle = palette.subtle;
     ctx.fillRect(x - 0.5, box.top, 1, height - AXIS_HEIGHT - box.top + 4);
-    ctx.fillStyle = palette.mute;
+    ctx.fillStyle = palette.textMuted;
     if (x > box.left + 12 && x < box.right - 12) ctx.fillText((at / 1000).toFixed(decimals), x, height - AXIS_HEIGHT / 2 + 2);
   }
 }
@@ -155,13 +155,13 @@ export function paintAxis(ctx: CanvasRenderingContext2D, palette: Palette, { box
 /** Draws the cursor as a vertical line between the y positions `from` and `to`. */
 export function paintPlayhead(
   ctx: CanvasRenderingContext2D,
-  palette: Palette,
+  palette: CanvasPalette,
   { box, span, cursor }: CompareRow,
   from: number,
   to: number,
 ): void {
   const x = axisToPx(box, span, cursor);
-  ctx.fillStyle = palette.ink;
+  ctx.fillStyle = palette.foreground;
   ctx.fillRect(x - 0.875, from, 1.75, to - from);
 }
 

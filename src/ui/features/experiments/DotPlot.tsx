@@ -8,7 +8,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio, useReducedMotion } from '../../state/roomStore.ts';
 import { useBox } from '../../state/useBox.ts';
-import { onTheme, readPalette } from '../../viz/canvasPalette.ts';
+import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { noTrialEnded, paintPlot } from './paintPlot.ts';
 import {
   dotAfterKeyPress,
@@ -67,10 +67,10 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
       const ratio = pixelRatio();
       Object.assign(pen.canvas, { width: Math.round(geometry.width * ratio), height: Math.round(geometry.height * ratio) });
       pen.scale(ratio, ratio);
-      paintPlot({ pen, palette: readPalette(pen.canvas), words }, geometry);
+      paintPlot({ pen, palette: readCanvasPalette(pen.canvas), words }, geometry);
     };
     draw();
-    return onTheme(draw);
+    return onThemeChange(draw);
   }, [geometry, words]);
 
   const chosen = played && dotForTrial(geometry, played);

@@ -9,9 +9,9 @@ import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { runFileName, saveFile, saveText } from '../../state/files.ts';
 import { type ExperimentState, experimentStore } from '../../state/experiments/askStore.ts';
-import { type Palette, type Pen, readPalette } from '../../viz/canvasPalette.ts';
-import { svgElement } from '../../viz/svgElement.ts';
-import { SvgPen } from '../../viz/svgPen.ts';
+import { type CanvasPalette, type DrawingContext, readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { createSvgElement } from '../../viz/svgElement.ts';
+import { SvgContext } from '../../viz/svgPen.ts';
 import { paintPlot, type PlotPaintContext, wrapText } from './paintPlot.ts';
 import { type PlotForm, computePlotGeometry } from './plotGeometry.ts';
 
@@ -44,7 +44,7 @@ export async function downloadResult(
   const link = experimentLink(input);
   const { headline } = words.advice(plan, answer);
   if (format === 'svg') {
-    const pen = new SvgPen((text, font) => Object.assign(ctx, { font }).measureText(text).width);
+    const pen = new SvgContext((text, font) => Object.assign(ctx, { font }).measureText(text).width);
     sheet.draw(pen);
     return saveText(svgText(pen, sheet.height, headline, link), name, 'image/svg+xml');
   }
@@ -68,11 +68,11 @@ function experimentDocument({ input: { source }, plan }: ExperimentState): unkno
  * Returns the light theme's colours, because exported images go on paper and slides. Only the root element defines them, so this
  * briefly switches the root to the light theme.
  */
-function lightPalette(): Palette {
+function lightPalette(): CanvasPalette {
   const root = document.documentElement;
   const { theme = 'light' } = root.dataset;
   root.dataset['theme'] = 'light';
-  const palette = readPalette(root);
+  const palette = readCanvasPalette(root);
   root.dataset['theme'] = theme;
   return palette;
 }
@@ -85,7 +85,7 @@ function layOutSheet(
   state: ExperimentState,
   form: PlotForm,
   measuringContext: PlotPaintContext,
-): { readonly height: number; draw(pen: Pen): void } {
+): { readonly height: number; draw(pen: DrawingContext): void } {
   const { palette, words } = measuringContext;
   const { plan, answer } = state;
   const { name, fields } = plan.question;
@@ -110,11 +110,11 @@ function layOutSheet(
   y += 6;
   add(`${words.leavesOut}: ${words.leftOut(plan).join(' ') || words.alwaysLeftOut}`, 11);
   const height = y + SHEET.margin;
-  const draw = (pen: Pen): void => {
-    pen.fillStyle = palette.ground;
+  const draw = (pen: DrawingContext): void => {
+    pen.fillStyle = palette.background;
     pen.fillRect(0, 0, SHEET.width, height);
     for (const line of lines) {
-      Object.assign(pen, { font: line.font, fillStyle: line.font.startsWith('600') ? palette.ink : palette.text2 });
+      Object.assign(pen, { font: line.font, fillStyle: line.font.startsWith('600') ? palette.foreground : palette.textSecondary });
       pen.fillText(line.text, SHEET.margin, line.y);
     }
     pen.translate(SHEET.margin, top);
@@ -123,9 +123,9 @@ function layOutSheet(
   return { height, draw };
 }
 
-function svgText({ drawn }: SvgPen, height: number, title: string, link: string): string {
-  const svg = svgElement('svg', { width: SHEET.width, height, viewBox: `0 0 ${SHEET.width} ${height}`, role: 'img' });
-  svg.append(svgElement('metadata', {}, link), svgElement('title', {}, title));
-  for (const { name, attributes, text } of drawn) svg.append(svgElement(name, attributes, text));
+function svgText({ drawn }: SvgContext, height: number, title: string, link: string): string {
+  const svg = createSvgElement('svg', { width: SHEET.width, height, viewBox: `0 0 ${SHEET.width} ${height}`, role: 'img' });
+  svg.append(createSvgElement('metadata', {}, link), createSvgElement('title', {}, title));
+  for (const { name, attributes, text } of drawn) svg.append(createSvgElement(name, attributes, text));
   return new XMLSerializer().serializeToString(svg);
 }

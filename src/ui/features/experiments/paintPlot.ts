@@ -3,14 +3,14 @@ import type { ColumnSummary } from '../../../experiments/askAnswer.ts';
 import type { PublishedStatistics } from '../../../experiments/askQuestion.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/askStore.ts';
-import type { Palette, Pen } from '../../viz/canvasPalette.ts';
+import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/plane.ts';
 import { variesOnlyTimeout, type PlotGeometry, quantileToY } from './plotGeometry.ts';
 
 /** The drawing surface, colours and texts with which a plot is painted. */
 export interface PlotPaintContext {
-  readonly pen: Pen;
-  readonly palette: Palette;
+  readonly pen: DrawingContext;
+  readonly palette: CanvasPalette;
   readonly words: WordsOf<'numbers'>;
 }
 
@@ -37,10 +37,10 @@ function drawText(
   pen.textAlign = align;
   pen.textBaseline = 'middle';
   if (is.isOver === true) {
-    Object.assign(pen, { strokeStyle: palette.ground, lineWidth: 4 });
+    Object.assign(pen, { strokeStyle: palette.background, lineWidth: 4 });
     pen.strokeText(text, x, y);
   }
-  pen.fillStyle = is.isStrong === true ? palette.ink : palette.text2;
+  pen.fillStyle = is.isStrong === true ? palette.foreground : palette.textSecondary;
   pen.fillText(text, x, y);
 }
 
@@ -48,7 +48,7 @@ function drawText(
  * Breaks `text` at spaces into lines of at most `maxWidth` px, measured in the pen's current font. A single word that is wider is
  * not broken.
  */
-export function wrapText(pen: Pen, text: string, maxWidth: number): string[] {
+export function wrapText(pen: DrawingContext, text: string, maxWidth: number): string[] {
   const lines: string[] = [];
   // Never break between a number and its unit.
   for (const word of text.split(/ (?!m?s\b)/)) {
@@ -60,7 +60,7 @@ export function wrapText(pen: Pen, text: string, maxWidth: number): string[] {
 }
 
 /** Draws a line through `points`. A null point leaves a gap. */
-function drawLine(pen: Pen, points: readonly (Point | null)[], color: string, width: number, dash: number[] = []): void {
+function drawLine(pen: DrawingContext, points: readonly (Point | null)[], color: string, width: number, dash: number[] = []): void {
   pen.beginPath();
   points.forEach((point, i) => point !== null && (points[i - 1] ? pen.lineTo(point.x, point.y) : pen.moveTo(point.x, point.y)));
   Object.assign(pen, { strokeStyle: color, lineWidth: width });
@@ -69,7 +69,7 @@ function drawLine(pen: Pen, points: readonly (Point | null)[], color: string, wi
   pen.setLineDash([]);
 }
 
-function drawDisc(pen: Pen, { x, y }: Point, radius: number): void {
+function drawDisc(pen: DrawingContext, { x, y }: Point, radius: number): void {
   pen.beginPath();
   pen.arc(x, y, radius, 0, TURN);
   pen.fill();
@@ -93,14 +93,14 @@ function paintBackground(context: PlotPaintContext, geometry: PlotGeometry): voi
   for (const { column, x } of visibleColumns) {
     const summary = answer.columns[column];
     if (column !== advised && !noTrialEnded(summary)) continue;
-    pen.fillStyle = column === advised ? palette.soft : palette.sunk;
+    pen.fillStyle = column === advised ? palette.subtle : palette.recessed;
     pen.fillRect(x - spread / 2 - 4, box.top - 4, spread + 8, box.bottom - box.top + 4);
   }
   const isEmpty = answer.columns.every(({ mean }) => mean === null);
   for (const ms of isEmpty ? ticks.slice(0, 1) : ticks) {
     const y = Math.round(geometry.timeToPx(ms)) + 0.5;
     const ends = [box.left, box.right].map((x) => ({ x, y }));
-    drawLine(pen, ends, y >= box.bottom ? palette.dots : palette.soft, 1);
+    drawLine(pen, ends, y >= box.bottom ? palette.guideLine : palette.subtle, 1);
     if (!isEmpty) drawText(context, ms === 0 ? '0' : words.time(ms), box.left - 6, y, { align: 'right', isData: !geometry.isNarrow });
   }
 }
@@ -112,7 +112,7 @@ export function noTrialEnded(summary: ColumnSummary | undefined): boolean {
 
 function paintDots({ pen, palette }: PlotPaintContext, geometry: PlotGeometry): void {
   const { visibleColumns, columns, answer, plan, spread } = geometry;
-  pen.fillStyle = palette.ink;
+  pen.fillStyle = palette.foreground;
   // A few dots in a wide column must be darker to be visible. Many dots must be lighter to show where they cluster.
   pen.globalAlpha = Math.min(0.6, Math.max(0.1, DOT.alpha * Math.sqrt((DOT.among / plan.question.times) * (spread / 34))));
   for (const { column } of visibleColumns)
@@ -139,8 +139,8 @@ function paintPercentiles(context: PlotPaintContext, geometry: PlotGeometry): vo
     const strokes = isJoined
       ? points
       : points.flatMap((at) => [...[-1, 1].map((way) => at && { ...at, x: at.x + way * (spread / 2 + 4) }), null]);
-    if (share === 'half') drawLine(pen, strokes, palette.ground, 4);
-    drawLine(pen, strokes, palette.ink, share === 'half' ? 1.75 : 1.25, share === 'half' ? [] : [4, 3]);
+    if (share === 'half') drawLine(pen, strokes, palette.background, 4);
+    drawLine(pen, strokes, palette.foreground, share === 'half' ? 1.75 : 1.25, share === 'half' ? [] : [4, 3]);
     const last = points.findLast((point) => point !== null);
     if (last !== undefined) {
       taken = Math.min(last.y - (isNarrow ? 10 : 0), taken - LINE_HEIGHT);
@@ -150,9 +150,9 @@ function paintPercentiles(context: PlotPaintContext, geometry: PlotGeometry): vo
     }
     const advised = isJoined ? points[visibleColumns.findIndex(({ column }) => column === advisedColumn(answer))] : null;
     if (!advised) continue;
-    pen.fillStyle = palette.ink;
+    pen.fillStyle = palette.foreground;
     drawDisc(pen, advised, 4.5);
-    pen.fillStyle = palette.ground;
+    pen.fillStyle = palette.background;
     if (share === 'p95') drawDisc(pen, advised, 3);
   }
 }
@@ -209,8 +209,8 @@ function paintPublished(
 ): void {
   const { pen, palette, words } = context;
   const corners = [0, 1, 2, 3, 4].map((i) => ({ x: x + 5 * Math.cos((i * TURN) / 4), y: y + 5 * Math.sin((i * TURN) / 4) }));
-  drawLine(pen, corners, palette.ground, 5);
-  drawLine(pen, corners, palette.ink, 1.5);
+  drawLine(pen, corners, palette.background, 5);
+  drawLine(pen, corners, palette.foreground, 1.5);
   if (isNarrow) return;
   const isLeft = x > box.right - 200;
   const style = { align: isLeft ? 'right' : 'left', isStrong: true, isOver: true } as const;
@@ -229,13 +229,13 @@ function paintCurves(context: PlotPaintContext, geometry: PlotGeometry): void {
   for (const share of [0, 0.2, 0.4, 0.6, 0.8, 1]) {
     const y = Math.round(quantileToY(box, share)) + 0.5;
     const ends = [box.left, box.right].map((x) => ({ x, y }));
-    drawLine(pen, ends, share === 0 ? palette.dots : palette.soft, 1);
+    drawLine(pen, ends, share === 0 ? palette.guideLine : palette.subtle, 1);
     drawText(context, words.plot.percent(share), box.left - 6, y, { align: 'right', isData: true });
   }
   for (const ms of ticks) {
     const x = Math.round(geometry.timeToPx(ms)) + 0.5;
     const ends = [box.top, box.bottom].map((y) => ({ x, y }));
-    drawLine(pen, ends, palette.soft, 1);
+    drawLine(pen, ends, palette.subtle, 1);
     drawText(context, ms === 0 ? '0' : words.time(ms), x, box.bottom + 14, {
       isData: true,
       align: x > geometry.width - 24 ? 'right' : 'center',
@@ -255,7 +255,7 @@ function paintCurves(context: PlotPaintContext, geometry: PlotGeometry): void {
         : [],
     );
     const dash = CURVE_DASHES[column] ?? [];
-    const [color, weight] = column % 2 === 0 ? [palette.ink, 1.5] : [palette.dots, 2.5];
+    const [color, weight] = column % 2 === 0 ? [palette.foreground, 1.5] : [palette.guideLine, 2.5];
     drawLine(pen, points, color, weight, dash);
     const y = box.bottom - 4 - 16 * (columns.length - column);
     const sample = [key - 46, key - 8].map((x) => ({ x, y }));

@@ -13,7 +13,7 @@ import { termColours, termVars } from '../../components/termInk.ts';
 import { selectLine, showTabOfLogs, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useLayout } from '../../state/roomStore.ts';
-import { check, cross, power } from '../../viz/glyphPaths.ts';
+import { checkMarkPath, crossPath, powerIconPath } from '../../viz/glyphPaths.ts';
 import styles from './EventMark.module.css';
 import textColumnStyles from './TextColumn.module.css';
 
@@ -79,7 +79,7 @@ export function messageIconKindOf({ type, granted }: ImportedMessage): MessageKi
 function nodeEventShape(kind: ImportedEvent['kind'], fill: string, on: string) {
   switch (kind) {
     case 'start':
-      return <path d={power} stroke="var(--n-8)" />;
+      return <path d={powerIconPath} stroke="var(--n-8)" />;
     case 'stop':
       return <path d="M0 -5V5" stroke="var(--n-8)" strokeWidth="2" />;
     case 'timeout':
@@ -88,11 +88,11 @@ function nodeEventShape(kind: ImportedEvent['kind'], fill: string, on: string) {
       return (
         <>
           <circle r="5" fill={fill} />
-          <path d={check} stroke={on} transform="scale(.75)" />
+          <path d={checkMarkPath} stroke={on} transform="scale(.75)" />
         </>
       );
     case 'refusal':
-      return <path d={cross(3)} />;
+      return <path d={crossPath(3)} />;
     case 'transfer':
       return <path d="M-5.5 0H5M1.5 -3.5L5 0L1.5 3.5" />;
     case 'commit':

@@ -15,8 +15,8 @@ import {
 import { selectLine, useForeign } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useBox } from '../../state/useBox.ts';
-import { chevron } from '../../viz/glyphPaths.ts';
-import { fitted } from '../../viz/labels/settle.ts';
+import { chevronPath } from '../../viz/glyphPaths.ts';
+import { truncateToWidth } from '../../viz/labels/settle.ts';
 import styles from './HistoryChart.module.css';
 
 const AXIS_HEIGHT = 30;
@@ -66,7 +66,7 @@ export function HistoryChart({ history }: { history: ImportedHistory }) {
           <g key={client} transform={`translate(0 ${AXIS_HEIGHT + row * pitch})`}>
             <line x1={scale.left} x2={box.width} y1={pitch / 2 + 7} y2={pitch / 2 + 7} className={styles.grid} />
             <text x={16} y={pitch / 2 + 11} className={styles.client}>
-              {fitted(words.client(client), scale.left - 22, { size: 13, strong: true })}
+              {truncateToWidth(words.client(client), scale.left - 22, { size: 13, strong: true })}
             </text>
             {shown
               .filter((operation) => operation.client === client)
@@ -190,7 +190,7 @@ function OrderArrows({ part, scale, yOf }: { part: readonly HistoryOperation[]; 
     return (
       <g key={next.id} className={styles.order}>
         <path d={`M${x0} ${y0}C${middle} ${y0} ${middle} ${y1} ${x1} ${y1}`} />
-        <path d={chevron} transform={`translate(${x1 - 4.6} ${y1})`} />
+        <path d={chevronPath} transform={`translate(${x1 - 4.6} ${y1})`} />
       </g>
     );
   });
@@ -215,7 +215,7 @@ function RegisterValue({
   const x0 = Math.max(scale.left, scale.x(from));
   const x1 = scale.x(to);
   if (x1 <= x0) return null;
-  const text = fitted(words.value(value), x1 - x0 - 6, { size: 12, data: true });
+  const text = truncateToWidth(words.value(value), x1 - x0 - 6, { size: 12, data: true });
   return (
     <g className={styles.held} data-only={isOnly || undefined}>
       <rect x={x0 + 1} y={y} width={x1 - x0 - 2} height={VALUE_ROW_HEIGHT - 4} rx={3} />

@@ -6,7 +6,7 @@ import { useForeignWords } from '../../state/language.tsx';
 import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { useBox } from '../../state/useBox.ts';
-import { onTheme, readPalette } from '../../viz/canvasPalette.ts';
+import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
 import {
   xToAxis,
@@ -68,11 +68,11 @@ export function LogTimeline() {
         surface.width = Math.round(scene.layout.width * ratio);
         surface.height = Math.round(scene.layout.height * ratio);
         at2d.setTransform(ratio, 0, 0, ratio, 0, 0);
-        paintLogTimeline({ ctx: at2d, palette: readPalette(surface), words }, scene);
+        paintLogTimeline({ ctx: at2d, palette: readCanvasPalette(surface), words }, scene);
       });
     };
     paint();
-    const stop = onTheme(paint);
+    const stop = onThemeChange(paint);
     return () => {
       stop();
       cancelPaint();

@@ -9,11 +9,11 @@ import { termVars } from '../../components/termInk.ts';
 import { useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useBox } from '../../state/useBox.ts';
-import { chevron } from '../../viz/glyphPaths.ts';
-import { NAME } from '../../viz/labels/nodeLabels.ts';
-import { fitted, fittedName, textWidth } from '../../viz/labels/settle.ts';
+import { chevronPath } from '../../viz/glyphPaths.ts';
+import { NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
+import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/settle.ts';
 import type { Point } from '../../viz/plane.ts';
-import { type NodePlace, pointOn, stageGeometry, type StageGeometry, trackBetween } from '../../viz/ring.ts';
+import { type PlacedNode, pointOnTrack, layoutStage, type StageGeometry, trackBetween } from '../../viz/ring.ts';
 import { messageIconKindOf, ImportedRoleIcon, useStateAtSelectedLine, useNodeNames } from './EventMark.tsx';
 import styles from './NodesPicture.module.css';
 
@@ -47,13 +47,13 @@ export function ClusterAtLine() {
   const geometry =
     box === null
       ? null
-      : stageGeometry(
+      : layoutStage(
           box.width,
           box.height,
           lanes.map((lane) => names.label(all[lane]?.node ?? '')),
         );
   const event = logs.event(logs.eventAt(place));
-  const at = (node: string): NodePlace | undefined => geometry?.nodes[lanes.findIndex((lane) => all[lane]?.node === node)];
+  const at = (node: string): PlacedNode | undefined => geometry?.nodes[lanes.findIndex((lane) => all[lane]?.node === node)];
   const { messages } = logs.read.trace;
   const about =
     event === null ? [] : [...event.sends, ...(event.receives === null ? [] : [event.receives])].flatMap((id) => messages[id] ?? []);
@@ -95,7 +95,7 @@ export function ClusterAtLine() {
 }
 
 interface NodeProps {
-  place: NodePlace;
+  place: PlacedNode;
   known: KnownNodeState;
   geometry: StageGeometry;
   /** True if this node wrote the selected line. */
@@ -109,8 +109,8 @@ function Node({ place, known, geometry, wroteSelectedLine, voteOf }: NodeProps) 
   const tally = known.tally ?? null;
   const { disc, rows } = geometry;
   const { label } = place;
-  const name = fittedName(place.id, label.room, NAME);
-  const left = label.room - textWidth(name, NAME) - 6;
+  const name = truncateMiddleToWidth(place.id, label.room, NODE_NAME_FONT);
+  const left = label.room - estimateTextWidth(name, NODE_NAME_FONT) - 6;
   const detail =
     tally !== null && role !== 'follower' ? words.votes(tally.granted, tally.refused) : voteOf === null ? '' : words.votedFor(voteOf);
   return (
@@ -123,13 +123,13 @@ function Node({ place, known, geometry, wroteSelectedLine, voteOf }: NodeProps) 
         <tspan className={styles.name}>{name}</tspan>
         {rows > 1 && left > 40 && (
           <tspan className={styles.role} dx={6}>
-            {fitted(words.role(role), left, { size: 12 })}
+            {truncateToWidth(words.role(role), left, { size: 12 })}
           </tspan>
         )}
       </text>
       {rows > 1 && (
         <text x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail}>
-          {fitted(detail, label.room, { size: 11 })}
+          {truncateToWidth(detail, label.room, { size: 11 })}
         </text>
       )}
     </g>
@@ -150,7 +150,7 @@ function MessageLine({
 }) {
   if (from === undefined || to === undefined) return null;
   const track = trackBetween(from, to, disc + 12);
-  const middle = pointOn(track, 0.5);
+  const middle = pointOnTrack(track, 0.5);
   const isWhole = message.sent !== null && message.received !== null;
   return (
     <g className={styles.message} style={termVars(message.term ?? 0)}>
@@ -161,7 +161,7 @@ function MessageLine({
         y2={track.b.y}
         {...(isWhole ? {} : { strokeDasharray: '0.1 4.5', strokeLinecap: 'round' })}
       />
-      <path d={chevron} transform={`translate(${track.b.x} ${track.b.y}) rotate(${track.angle})`} />
+      <path d={chevronPath} transform={`translate(${track.b.x} ${track.b.y}) rotate(${track.angle})`} />
       <g transform={`translate(${middle.x} ${middle.y})`}>
         <circle r="12" className={styles.around} />
         <MessageShape kind={messageIconKindOf(message)} />

@@ -7,27 +7,27 @@ import { clockKindOf } from '../../../importers/stamps.ts';
 import type { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 import { type LeaderChoice, numberedOf } from '../../state/importedLogs/foreignStore.ts';
-import { paintOf } from '../../viz/canvasPalette.ts';
+import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import {
   type AxisPlayhead,
-  haloText,
-  type LaneBrush,
-  type Layout,
-  layoutOf,
-  type MessageWay,
+  paintOutlinedText,
+  type LanePaintContext,
+  type LaneLayout,
+  layoutLanes,
+  type MessageLine,
   paintAxis,
   paintGrid,
   paintMilestone,
   paintPlayhead,
-  paintRole,
+  paintRoleStretch,
   paintStatusMark,
-  paintTriangle,
+  paintElectionMark,
   paintViolation,
-  paintWays,
-  TRIANGLE_UP,
+  paintMessageLines,
+  ELECTION_MARK_OFFSET,
 } from '../../viz/lanePicture.ts';
 
-interface LogPaintContext extends LaneBrush {
+interface LogPaintContext extends LanePaintContext {
   readonly words: ImportedLogWords;
 }
 
@@ -76,12 +76,12 @@ function playheadOf(scene: LogTimelineScene): AxisPlayhead | null {
  * Shades each second that contains events, if timestamps have only whole seconds. Within a shaded second, positions show order
  * rather than time.
  */
-function paintWholeSeconds({ ctx, palette }: LaneBrush, scene: LogTimelineScene): void {
+function paintWholeSeconds({ ctx, palette }: LanePaintContext, scene: LogTimelineScene): void {
   const { of, at, resolution } = scene.logs.read.axis;
   const { left, lanesTop, lanesBottom } = scene.layout;
   const cell = xOf(scene, scene.view.from + resolution) - left;
   if (of !== 'time' || resolution < 1000 || cell <= 5) return;
-  ctx.fillStyle = palette.sunk;
+  ctx.fillStyle = palette.recessed;
   for (const second of new Set(at.map((each) => Math.floor(each / resolution) * resolution)))
     ctx.fillRect(xOf(scene, second), lanesTop, cell, lanesBottom - lanesTop);
 }
@@ -95,7 +95,7 @@ function paintGaps(brush: LogPaintContext, scene: LogTimelineScene): void {
     const from = Math.max(left, xOf(scene, Math.min(change.at, change.until - min)));
     const to = Math.min(right, xOf(scene, change.until));
     if (to < from) continue;
-    const colour = change.wanted ? palette.text2 : palette.bad;
+    const colour = change.wanted ? palette.textSecondary : palette.error;
     ctx.fillStyle = colour;
     ctx.fillRect(from, lanesTop - 2, Math.max(2, to - from), 2);
     ctx.globalAlpha = 0.1;
@@ -103,7 +103,7 @@ function paintGaps(brush: LogPaintContext, scene: LogTimelineScene): void {
     ctx.globalAlpha = 1;
     if (change !== scene.answer?.change) continue;
     const text = words.lostLeader.band(change);
-    haloText(brush, text, Math.min(from, right - ctx.measureText(text).width), lanesTop - 10, colour);
+    paintOutlinedText(brush, text, Math.min(from, right - ctx.measureText(text).width), lanesTop - 10, colour);
   }
 }
 
@@ -116,12 +116,12 @@ function paintDelays(brush: LogPaintContext, scene: LogTimelineScene): void {
       kind === 'chore' || (kind === 'slowSync' && count === 1) || (kind === 'lateHeartbeat' && count < Math.max(3, scene.lanes.length));
     if (!isOne || ms === null) continue;
     const [from, to, y] = [xOf(scene, at), xOf(scene, at + ms), rowY(scene, scene.names.indexOf(who[0] ?? '')) + 11];
-    ctx.fillStyle = palette.ink;
+    ctx.fillStyle = palette.foreground;
     ctx.fillRect(from, y - 1.5, Math.max(3, to - from), 3);
     if (to < (labelledTo.get(y) ?? 0)) continue;
     const text = words.lostLeader.length(ms);
     const { width } = ctx.measureText(text);
-    haloText(brush, text, to + 6 + width > scene.layout.right ? from - 6 - width : to + 6, y, palette.ink);
+    paintOutlinedText(brush, text, to + 6 + width > scene.layout.right ? from - 6 - width : to + 6, y, palette.foreground);
     labelledTo.set(y, to + 44);
   }
 }
@@ -135,41 +135,47 @@ function paintLane(brush: LogPaintContext, scene: LogTimelineScene, row: number)
   // The role is unknown before the first process lifetime, between two lifetimes, and after the last.
   let known = view.from;
   for (const { from, to } of [...ends, { from: view.to, to: view.to }]) {
-    paintRole(brush, layout, { form: null, term: 0, from: xOf(scene, known), to: xOf(scene, from), y });
+    paintRoleStretch(brush, layout, { form: null, term: 0, from: xOf(scene, known), to: xOf(scene, from), y });
     known = Math.max(known, to);
   }
   for (const { role, term, from: first, to: last } of spans) {
     const begin = at[first] ?? 0;
     const [from, to] = [xOf(scene, begin), xOf(scene, (last === null ? ends.find((life) => life.to >= begin)?.to : at[last]) ?? begin)];
-    if (!paintRole(brush, layout, { form: role, term: term ?? 0, from, to, y }) || role !== 'leader' || term === null || layout.pitch < 20)
+    if (
+      !paintRoleStretch(brush, layout, { form: role, term: term ?? 0, from, to, y }) ||
+      role !== 'leader' ||
+      term === null ||
+      layout.pitch < 20
+    )
       continue;
     const [text, x] = [brush.words.term(term), Math.max(layout.left, from) + 8];
-    if (x + brush.ctx.measureText(text).width < to) haloText(brush, text, x, y - TRIANGLE_UP - 3, paintOf(brush.palette, term).ink);
+    if (x + brush.ctx.measureText(text).width < to)
+      paintOutlinedText(brush, text, x, y - ELECTION_MARK_OFFSET - 3, canvasColorsOf(brush.palette, term).ink);
   }
 }
 
 /** Draws starts, stops, timeouts, leadership transfers and violations. */
-function paintMarks(brush: LaneBrush, scene: LogTimelineScene): void {
+function paintMarks(brush: LanePaintContext, scene: LogTimelineScene): void {
   const { logs, lanes, layout } = scene;
   logs.read.trace.events.forEach((event, i) => {
     const [x, row] = [xOf(scene, logs.read.axis.at[i] ?? 0), lanes.indexOf(event.lane)];
     if (row < 0 || x < layout.left - 5 || x > layout.width) return;
     if (logs.violationAt(event) === 'breaks') paintViolation(brush, layout, x);
-    if (event.kind === 'timeout') paintTriangle(brush, x, rowY(scene, row) - TRIANGLE_UP, brush.palette.ink);
+    if (event.kind === 'timeout') paintElectionMark(brush, x, rowY(scene, row) - ELECTION_MARK_OFFSET, brush.palette.foreground);
     else if (event.kind === 'transfer')
-      paintMilestone(brush, { kind: 'handover', term: logs.termAt(i) ?? 0 }, x, rowY(scene, row) - TRIANGLE_UP);
+      paintMilestone(brush, { kind: 'handover', term: logs.termAt(i) ?? 0 }, x, rowY(scene, row) - ELECTION_MARK_OFFSET);
     else if (event.kind === 'start' || event.kind === 'stop')
       paintStatusMark(brush, event.kind === 'stop' ? 'stopped' : 'start', x, rowY(scene, row));
   });
 }
 
 /** Draws messages: a solid line if both ends were logged, and a dotted stub if only one was. */
-function paintMessages(brush: LaneBrush, scene: LogTimelineScene): void {
+function paintMessages(brush: LanePaintContext, scene: LogTimelineScene): void {
   const { trace } = scene.logs.read;
   const rows = new Map(scene.lanes.map((lane, row) => [trace.lanes[lane]?.node, row]));
   for (const isWhole of [false, true]) {
-    const ways = new Map<string, MessageWay>();
-    const selected: MessageWay[] = [];
+    const ways = new Map<string, MessageLine>();
+    const selected: MessageLine[] = [];
     for (const message of trace.messages) {
       const way = isWhole === (message.sent !== null && message.received !== null) ? messageLineOf(scene, message, rows) : null;
       if (way === null) continue;
@@ -178,8 +184,8 @@ function paintMessages(brush: LaneBrush, scene: LogTimelineScene): void {
       else ways.set(`${Math.round(way.x0)} ${Math.round(way.x1)} ${way.y0} ${way.y1}`, way);
     }
     brush.ctx.setLineDash(isWhole ? [] : [2, 3]);
-    paintWays(brush, ways.values(), 1.25);
-    paintWays(brush, selected, 2, brush.palette.ink);
+    paintMessageLines(brush, ways.values(), 1.25);
+    paintMessageLines(brush, selected, 2, brush.palette.foreground);
   }
 }
 
@@ -188,7 +194,7 @@ function messageLineOf(
   scene: LogTimelineScene,
   { from, to, term, sent, received }: ImportedMessage,
   rows: ReadonlyMap<string | undefined, number>,
-): MessageWay | null {
+): MessageLine | null {
   const { trace, axis } = scene.logs.read;
   const [fromRow, toRow, first] = [rows.get(from), rows.get(to), sent ?? received ?? -1];
   if (fromRow === undefined || toRow === undefined || !scene.lanes.includes(trace.events[first]?.lane ?? -1)) return null;
@@ -216,7 +222,7 @@ export interface LogTimelineScene {
   /** The indexes of one cluster's lanes, from top to bottom. */
   readonly lanes: readonly number[];
   readonly view: AxisRange;
-  readonly layout: Layout;
+  readonly layout: LaneLayout;
   readonly names: readonly string[];
   /** The leader report whose leaderless periods are marked, if any. */
   readonly answer: LeaderChoice | null;
@@ -227,9 +233,9 @@ export interface LogTimelineScene {
 }
 
 /** Returns the main timeline's layout, with a wider left margin for long node names. */
-export function logTimelineLayout(width: number, height: number, names: readonly string[]): Layout {
+export function logTimelineLayout(width: number, height: number, names: readonly string[]): LaneLayout {
   const longest = names.reduce((max, name) => Math.max(max, name.length), 0);
-  return { ...layoutOf(width, height, Math.max(1, names.length)), left: Math.max(84, Math.min(width / 5, 44 + 7.5 * longest)) };
+  return { ...layoutLanes(width, height, Math.max(1, names.length)), left: Math.max(84, Math.min(width / 5, 44 + 7.5 * longest)) };
 }
 
 /** Returns the y position of the centre of the lane in row `row`, in px. */

@@ -6,17 +6,23 @@ import { type ClientView, buildClientViews } from '../../../session/facts/client
 import { useWords } from '../../state/language.tsx';
 import { useMotion } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { check, chevron, cross, prompt } from '../../viz/glyphPaths.ts';
-import { ACTOR_LETTERS, ACTOR_LINES, type ActorPlace, actorTrack, actorWay } from '../../viz/labels/clientPlaces.ts';
-import { LOST_AT, type NodePlace, paceOn, progressAt, type StageGeometry } from '../../viz/ring.ts';
+import { checkMarkPath, chevronPath, crossPath, promptIconPath } from '../../viz/glyphPaths.ts';
+import {
+  AUTO_CLIENT_MAX_CHARS,
+  AUTO_CLIENT_LINE_OFFSETS,
+  type AutoClientPlacement,
+  clientMessageTrack,
+  clientToNodeSegment,
+} from '../../viz/labels/clientPlaces.ts';
+import { LOST_MESSAGE_PROGRESS, type PlacedNode, messageSpeedOn, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
 import { clipped } from './Clients.tsx';
 import styles from './ActorsLayer.module.css';
 
 export interface ActorMarkProps {
   readonly view: ClientView;
-  readonly place: ActorPlace;
+  readonly place: AutoClientPlacement;
   /** Whom it asks; null: nobody. */
-  readonly node: NodePlace | null;
+  readonly node: PlacedNode | null;
   readonly geometry: StageGeometry;
   /** Nothing travels: reduced motion. */
   readonly still: boolean;
@@ -32,7 +38,7 @@ const ActorMark = memo(
     const { terminal, text } = place;
     const words = useWords().stage.client;
     const asks = words.asks(view);
-    const letters = geometry.narrow ? ACTOR_LETTERS.narrow : ACTOR_LETTERS.wide;
+    const letters = geometry.narrow ? AUTO_CLIENT_MAX_CHARS.narrow : AUTO_CLIENT_MAX_CHARS.wide;
     const nameX = text.anchor === 'start' ? terminal.x + 17 : terminal.x - 17;
     return (
       <g
@@ -48,18 +54,18 @@ const ActorMark = memo(
         <Way {...props} />
         <rect {...reachOf(place)} className={styles.reach} />
         <rect x={terminal.x - 11} y={terminal.y - 9} width={22} height={18} rx={3} className={styles.terminal} />
-        <path d={prompt} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
+        <path d={promptIconPath} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
         <g textAnchor={text.anchor}>
           <text x={nameX} y={terminal.y + 4.5} className={styles.name}>
             {clipped(view.id, 10)}
           </text>
           {!terse && (
             <>
-              <text x={text.x} y={terminal.y + ACTOR_LINES.asks} className={styles.asks}>
+              <text x={text.x} y={terminal.y + AUTO_CLIENT_LINE_OFFSETS.asks} className={styles.asks}>
                 <title>{asks}</title>
                 {clipped(asks, letters)}
               </text>
-              <text x={text.x} y={terminal.y + ACTOR_LINES.doing - (asks === '' ? 13 : 0)} className={styles.doing}>
+              <text x={text.x} y={terminal.y + AUTO_CLIENT_LINE_OFFSETS.doing - (asks === '' ? 13 : 0)} className={styles.doing}>
                 {clipped(words.doing(view), letters + 5)}
               </text>
             </>
@@ -82,16 +88,18 @@ const ActorMark = memo(
 function Way({ view, place, node, geometry, still }: ActorMarkProps) {
   const head = useRef<SVGGElement>(null);
   const { journey } = view;
-  const way = node === null ? null : actorWay(place, node, geometry);
-  const track = way === null ? null : actorTrack(way, journey?.what === 'answer');
+  const way = node === null ? null : clientToNodeSegment(place, node, geometry);
+  const track = way === null ? null : clientMessageTrack(way, journey?.what === 'answer');
   const pace =
-    still || track === null || journey === null ? 0 : geometry.scale * paceOn(track, { sentAt: journey.from, deliverAt: journey.to });
+    still || track === null || journey === null
+      ? 0
+      : geometry.scale * messageSpeedOn(track, { sentAt: journey.from, deliverAt: journey.to });
   useMotion((now) => {
     if (head.current === null || track === null || journey === null) return;
-    const arrived = progressAt({ sentAt: journey.from, deliverAt: journey.to }, now);
-    const progress = journey.lost ? Math.min(LOST_AT, still ? LOST_AT : arrived) : still ? 0.5 : arrived;
+    const arrived = messageProgressAt({ sentAt: journey.from, deliverAt: journey.to }, now);
+    const progress = journey.lost ? Math.min(LOST_MESSAGE_PROGRESS, still ? LOST_MESSAGE_PROGRESS : arrived) : still ? 0.5 : arrived;
     head.current.setAttribute('transform', `translate(${(progress * track.length).toFixed(2)} 0)`);
-    head.current.dataset['dead'] = String(journey.lost && (still || arrived >= LOST_AT));
+    head.current.dataset['dead'] = String(journey.lost && (still || arrived >= LOST_MESSAGE_PROGRESS));
   }, pace);
   if (way === null || track === null) return null;
   return (
@@ -101,7 +109,7 @@ function Way({ view, place, node, geometry, still }: ActorMarkProps) {
         <g transform={`translate(${track.a.x.toFixed(2)} ${track.a.y.toFixed(2)}) rotate(${track.angle.toFixed(2)})`}>
           <g ref={head} className={styles.head} data-what={journey.what}>
             <g className={styles.alive}>
-              <path d={chevron} className={styles.stroke} transform="translate(8.5 0)" />
+              <path d={chevronPath} className={styles.stroke} transform="translate(8.5 0)" />
               <g transform={`rotate(${(-track.angle).toFixed(2)})`}>
                 {journey.what === 'request' ? (
                   <rect x={-4.5} y={-4.5} width={9} height={9} rx={1.5} className={styles.request} />
@@ -109,7 +117,7 @@ function Way({ view, place, node, geometry, still }: ActorMarkProps) {
                   <>
                     <circle r={6} className={styles.answer} />
                     <path
-                      d={journey.good ? check : cross(2.4)}
+                      d={journey.good ? checkMarkPath : crossPath(2.4)}
                       className={styles.stroke}
                       transform={journey.good ? 'scale(0.85)' : undefined}
                     />
@@ -118,7 +126,7 @@ function Way({ view, place, node, geometry, still }: ActorMarkProps) {
               </g>
             </g>
             <g className={styles.dead} transform={`rotate(${(-track.angle).toFixed(2)})`}>
-              <path d={cross(4.2)} className={styles.cross} />
+              <path d={crossPath(4.2)} className={styles.cross} />
             </g>
           </g>
         </g>
@@ -128,9 +136,9 @@ function Way({ view, place, node, geometry, still }: ActorMarkProps) {
 }
 
 /** What can be hit: the terminal and its words, and with a finger enough of it. */
-function reachOf({ terminal, text }: ActorPlace): { x: number; y: number; width: number; height: number } {
+function reachOf({ terminal, text }: AutoClientPlacement): { x: number; y: number; width: number; height: number } {
   const x = text.anchor === 'start' ? terminal.x - 15 : terminal.x - 85;
-  return { x, y: terminal.y - 13, width: 100, height: ACTOR_LINES.doing + 17 };
+  return { x, y: terminal.y - 13, width: 100, height: AUTO_CLIENT_LINE_OFFSETS.doing + 17 };
 }
 
 /** Clients that act by themselves, each in a place of its own. */
@@ -142,7 +150,7 @@ export function ActorsLayer({
 }: {
   frame: Frame;
   geometry: StageGeometry;
-  places: readonly ActorPlace[];
+  places: readonly AutoClientPlacement[];
   still: boolean;
 }) {
   const events = useClusterState((state) => state.events);
@@ -159,7 +167,7 @@ export function ActorsLayer({
         node={node}
         geometry={geometry}
         still={still}
-        terse={!place.worded}
+        terse={!place.hasLabel}
         tabbable={i === 0}
       />
     );

@@ -8,13 +8,19 @@ import type { RequestRecord } from '../../../trace/event.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
-import type { CutPicture } from '../../viz/cutLines.ts';
-import { prompt } from '../../viz/glyphPaths.ts';
-import { type ActorPlace, actorPlaces, type ClientPlace, clientPlaces, REQUEST_HIGH } from '../../viz/labels/clientPlaces.ts';
-import { CUT_NOTE, cutNotes } from '../../viz/labels/messageSides.ts';
-import { textWidth } from '../../viz/labels/settle.ts';
-import { around, type Box, type Point } from '../../viz/plane.ts';
-import { occupied, type StageGeometry } from '../../viz/ring.ts';
+import type { CutDrawing } from '../../viz/cutLines.ts';
+import { promptIconPath } from '../../viz/glyphPaths.ts';
+import {
+  type AutoClientPlacement,
+  placeAutoClients,
+  type ManualClientPlacement,
+  placeManualClients,
+  REQUEST_LABEL_HEIGHT,
+} from '../../viz/labels/clientPlaces.ts';
+import { CUT_CAPTION_SIZE, placeCutCaptions } from '../../viz/labels/messageSides.ts';
+import { estimateTextWidth } from '../../viz/labels/settle.ts';
+import { boxAround, type Box, type Point } from '../../viz/plane.ts';
+import { occupiedBoxes, type StageGeometry } from '../../viz/ring.ts';
 import styles from './Clients.module.css';
 
 export interface ClientLine {
@@ -34,13 +40,15 @@ const LEAST = 90;
 
 /** px that have room for all of the lines. */
 function widthOf(lines: readonly ClientLine[]): number {
-  const widest = Math.max(...lines.map((line) => Math.max(textWidth(line.command, COMMAND), textWidth(line.outcome, OUTCOME))));
+  const widest = Math.max(
+    ...lines.map((line) => Math.max(estimateTextWidth(line.command, COMMAND), estimateTextWidth(line.outcome, OUTCOME))),
+  );
   return Math.max(LEAST, Math.ceil(widest / STEP) * STEP);
 }
 
 export interface ClientMarkProps {
   readonly node: NodeId;
-  readonly place: ClientPlace;
+  readonly place: ManualClientPlacement;
   readonly lines: readonly ClientLine[];
 }
 
@@ -55,11 +63,11 @@ export const ClientMark = memo(
         <line x1={arrow.from.x} y1={arrow.from.y} x2={arrow.to.x} y2={arrow.to.y} className={styles.arrow} />
         <path d="M-5 -4.4L0 0L-5 4.4" className={styles.arrow} transform={`translate(${arrow.to.x} ${arrow.to.y}) rotate(${angle})`} />
         <rect x={terminal.x - 11} y={terminal.y - 9} width={22} height={18} rx={3} className={styles.terminal} data-requests />
-        <path d={prompt} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
-        {!place.worded && <title>{lines.map((line) => `${line.whole}: ${line.outcome}`).join('\n')}</title>}
-        {place.worded &&
+        <path d={promptIconPath} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
+        {!place.hasLabel && <title>{lines.map((line) => `${line.whole}: ${line.outcome}`).join('\n')}</title>}
+        {place.hasLabel &&
           lines.map((line, i) => (
-            <g key={line.id} textAnchor={text.anchor} transform={`translate(${text.x} ${text.y + i * REQUEST_HIGH})`}>
+            <g key={line.id} textAnchor={text.anchor} transform={`translate(${text.x} ${text.y + i * REQUEST_LABEL_HEIGHT})`}>
               <title>{line.whole}</title>
               <text className={styles.command}>{line.command}</text>
               <text y={13} className={styles.outcome} data-status={line.status}>
@@ -84,10 +92,10 @@ export function clipped(text: string, most: number): string {
 }
 
 export interface WordPlaces {
-  readonly actors: readonly ActorPlace[];
+  readonly actors: readonly AutoClientPlacement[];
   readonly notes: readonly (Point | null)[];
   /** Who was asked by hand a moment ago, with where that is told. */
-  readonly clients: readonly { readonly node: NodeId; readonly lines: readonly ClientLine[]; readonly place: ClientPlace }[];
+  readonly clients: readonly { readonly node: NodeId; readonly lines: readonly ClientLine[]; readonly place: ManualClientPlacement }[];
   /** All that has its place now, discs and nodes’ words included: what moves keeps clear of it. */
   readonly taken: readonly Box[];
 }
@@ -98,20 +106,20 @@ const HANDLE = 8;
  * Where words stand that come and go. Those that stay longest are placed first:
  * nodes, acting clients, cuts, requests. So what comes moves nothing that is there.
  */
-export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: CutPicture): WordPlaces {
+export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: CutDrawing): WordPlaces {
   const words = useWords().stage.request;
   const calm = useCalm();
-  const actors = useMemo(() => actorPlaces(frame.clients.length, geometry), [frame.clients.length, geometry]);
+  const actors = useMemo(() => placeAutoClients(frame.clients.length, geometry), [frame.clients.length, geometry]);
   const { notes, ground } = useMemo(() => {
     const stage = { left: 0, top: 0, right: geometry.width, bottom: geometry.height };
     const before = [
-      ...occupied(geometry),
+      ...occupiedBoxes(geometry),
       ...actors.map(({ box }) => box),
-      ...lines.flatMap(({ a, b }) => [around(a, HANDLE), around(b, HANDLE)]),
+      ...lines.flatMap(({ a, b }) => [boxAround(a, HANDLE), boxAround(b, HANDLE)]),
     ];
-    const placed = geometry.narrow ? lines.map(() => null) : cutNotes(lines, { stage, taken: before, lines: [] });
+    const placed = geometry.narrow ? lines.map(() => null) : placeCutCaptions(lines, { stage, taken: before, lines: [] });
     const boxes = placed.flatMap((at) =>
-      at === null ? [] : [{ left: at.x, top: at.y, right: at.x + CUT_NOTE.width, bottom: at.y + CUT_NOTE.height }],
+      at === null ? [] : [{ left: at.x, top: at.y, right: at.x + CUT_CAPTION_SIZE.width, bottom: at.y + CUT_CAPTION_SIZE.height }],
     );
     return { notes: placed, ground: { stage, taken: [...before, ...boxes], lines } };
   }, [geometry, actors, lines]);
@@ -125,7 +133,7 @@ export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: 
       const node = geometry.nodes.find((each) => each.id === id);
       return node === undefined ? [] : [{ node, width, requests }];
     });
-    return new Map(clientPlaces(askers, geometry, ground).map((place, i) => [askers[i]?.node.id, place]));
+    return new Map(placeManualClients(askers, geometry, ground).map((place, i) => [askers[i]?.node.id, place]));
   }, [key, geometry, ground]);
   const clients = asked.flatMap((each) => {
     const place = places.get(each.node);

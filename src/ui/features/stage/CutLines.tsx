@@ -7,23 +7,23 @@ import type { VirtualMs } from '../../../trace/names.ts';
 import { useWords } from '../../state/language.tsx';
 import {
   allLinks,
-  crossedBy,
-  type CutPicture,
-  cutPicture,
+  linksCrossedBy,
+  type CutDrawing,
+  layoutCuts,
   type CutState,
-  cutStates,
-  gatedPieces,
+  cutStatesByLink,
+  splitAtOpenLinks,
   linkKey,
   type NodePair,
 } from '../../viz/cutLines.ts';
-import { cross } from '../../viz/glyphPaths.ts';
-import { distance, type Point, type Segment, shortened } from '../../viz/plane.ts';
+import { crossPath } from '../../viz/glyphPaths.ts';
+import { distance, type Point, type Segment, shortenSegment } from '../../viz/plane.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import type { MessageDrag, SliceDrag } from './stageGestures.ts';
 import styles from './Links.module.css';
 
 export interface CutLinesProps {
-  readonly picture: CutPicture;
+  readonly picture: CutDrawing;
   readonly links: readonly NodePair[];
   readonly cut: ReadonlyMap<string, CutState>;
   /** When each line was cut; null: not known any more. */
@@ -49,7 +49,7 @@ export const CutLines = memo(function CutLines({ picture, links, cut, since, not
         const place = notes[i] ?? null;
         return (
           <g key={line.crosses.join()}>
-            {gatedPieces(line, open, GATE).map((piece, j, all) => (
+            {splitAtOpenLinks(line, open, GATE).map((piece, j, all) => (
               <Piece key={j} piece={piece} stopA={j > 0} stopB={j < all.length - 1} />
             ))}
             <Handle line={line} end="a" index={i} />
@@ -121,13 +121,13 @@ function Stroke({ link: { a, b } }: { link: Segment }) {
 /** The line being drawn, dashed until it is released, and the links it will cut. */
 export function SliceOverlay({ slice, geometry }: { slice: SliceDrag; geometry: StageGeometry }) {
   const links = allLinks(geometry);
-  const crossed = new Set(crossedBy(slice, links));
+  const crossed = new Set(linksCrossedBy(slice, links));
   return (
     <g className={styles.overlay} data-testid="slice">
       {links
         .filter((link) => crossed.has(link.key))
         .map((link) => {
-          const { a, b } = shortened(link.line, geometry.disc + 8, geometry.disc + 8);
+          const { a, b } = shortenSegment(link.line, geometry.disc + 8, geometry.disc + 8);
           return <line key={link.key} x1={a.x} y1={a.y} x2={b.x} y2={b.y} className={styles.sliced} />;
         })}
       <line x1={slice.a.x} y1={slice.a.y} x2={slice.b.x} y2={slice.b.y} className={styles.slice} />
@@ -144,7 +144,7 @@ export function MessageDragOverlay({ drag: { at, outcome, track } }: { drag: Mes
     <g className={styles.overlay} data-testid="message-drag">
       <line x1={track.a.x} y1={track.a.y} x2={track.b.x} y2={track.b.y} className={styles.dragLine} />
       <circle cx={at.x} cy={at.y} r={12.5} className={styles.dragDot} />
-      {outcome.kind === 'drop' && <path d={cross(5)} className={styles.dragCross} transform={`translate(${at.x} ${at.y})`} />}
+      {outcome.kind === 'drop' && <path d={crossPath(5)} className={styles.dragCross} transform={`translate(${at.x} ${at.y})`} />}
       <text x={at.x} y={at.y - 20} textAnchor="middle" className={styles.dragWord}>
         {words.drag(outcome)}
       </text>
@@ -159,10 +159,10 @@ export function useCuts(frame: Frame, events: readonly TraceEvent[], geometry: S
   const [drawn, setDrawn] = useState<readonly Segment[]>([]);
   const { cuts, eventCount } = frame;
   const links = useMemo(() => allLinks(geometry), [geometry]);
-  const cut = useMemo(() => cutStates(links, cuts), [links, cuts]);
+  const cut = useMemo(() => cutStatesByLink(links, cuts), [links, cuts]);
   const picture = useMemo(
     () =>
-      cutPicture(
+      layoutCuts(
         geometry,
         cut,
         drawn.map((line) => mapped(line, (point) => fromRing(point, geometry))),
@@ -182,12 +182,12 @@ export function useCuts(frame: Frame, events: readonly TraceEvent[], geometry: S
 
 /** The time below each line; looked up only when the cuts have changed. */
 function useSince(
-  picture: CutPicture,
+  picture: CutDrawing,
   events: readonly TraceEvent[],
   eventCount: number,
   cuts: Frame['cuts'],
 ): readonly (VirtualMs | null)[] {
-  const known = useRef<{ picture: CutPicture; cuts: Frame['cuts']; times: readonly (VirtualMs | null)[] } | null>(null);
+  const known = useRef<{ picture: CutDrawing; cuts: Frame['cuts']; times: readonly (VirtualMs | null)[] } | null>(null);
   if (known.current?.picture !== picture || known.current.cuts !== cuts) {
     const times = picture.lines.map((line) => cutSince(events, eventCount, new Set(line.crosses)));
     known.current = { picture, cuts, times };

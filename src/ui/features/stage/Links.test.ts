@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
-import { stageGeometry } from '../../viz/ring.ts';
+import { layoutStage } from '../../viz/ring.ts';
 import { linkTrackOf, linkTracksOf, standingMessages } from './Links.tsx';
 
-const ways = linkTracksOf(stageGeometry(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']));
+const ways = linkTracksOf(layoutStage(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']));
 const message = (id: number, deliverAt: number | null, to = 'S2') => testEnvelope(appendEntries({ from: 'S3', to }), { id, deliverAt });
 
 it('has a way for each direction, and knows which side looks out', () => {

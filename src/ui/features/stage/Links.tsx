@@ -5,9 +5,9 @@ import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { slotColours } from '../../components/termInk.ts';
 import { type CutState, linkKey, type NodePair } from '../../viz/cutLines.ts';
-import { halfArrow } from '../../viz/glyphPaths.ts';
-import { between, crossing, distance, type Segment, shortened } from '../../viz/plane.ts';
-import { type StageGeometry, type Track, trackBetween, waitingProgress } from '../../viz/ring.ts';
+import { halfArrowPath } from '../../viz/glyphPaths.ts';
+import { lerpPoint, segmentIntersection, distance, type Segment, shortenSegment } from '../../viz/plane.ts';
+import { type StageGeometry, type MessageTrack, trackBetween, waitingMessageProgress } from '../../viz/ring.ts';
 import styles from './Links.module.css';
 
 export interface LinksProps {
@@ -27,7 +27,7 @@ const CUT_GAP = 18;
 export const Links = memo(function Links({ links, outside, cut, lines, gap, selected }: LinksProps) {
   const unused = new Set(outside.split(','));
   return links.map((link) => {
-    const shown = shortened(link.line, gap, gap);
+    const shown = shortenSegment(link.line, gap, gap);
     return (
       <g
         key={link.key}
@@ -49,8 +49,8 @@ function LinkLine({ line, state, lines }: { line: Segment; state: CutState | nul
   if (state === null) return <Line line={line} className={styles.open} />;
   const t = cutShare(line, lines);
   const half = CUT_GAP / 2 / Math.max(CUT_GAP, distance(line.a, line.b));
-  const first = { a: line.a, b: between(line.a, line.b, Math.max(0, t - half)) };
-  const second = { a: between(line.a, line.b, Math.min(1, t + half)), b: line.b };
+  const first = { a: line.a, b: lerpPoint(line.a, line.b, Math.max(0, t - half)) };
+  const second = { a: lerpPoint(line.a, line.b, Math.min(1, t + half)), b: line.b };
   // What still passes arrives on the solid half.
   const passesTo = state === 'ab' ? 'a' : state === 'ba' ? 'b' : null;
   return (
@@ -65,7 +65,7 @@ function LinkLine({ line, state, lines }: { line: Segment; state: CutState | nul
 /** Where along the link its cut is: at the line that crosses it, else in its middle. */
 export function cutShare(link: Segment, lines: readonly Segment[]): number {
   for (const line of lines) {
-    const found = crossing(link, line);
+    const found = segmentIntersection(link, line);
     if (found !== null) return found.t;
   }
   return 0.5;
@@ -73,9 +73,9 @@ export function cutShare(link: Segment, lines: readonly Segment[]): number {
 
 function HalfArrow({ line, t, toA }: { line: Segment; t: number; toA: boolean }) {
   const length = distance(line.a, line.b);
-  const at = between(line.a, line.b, t + ((toA ? 1 : -1) * 11) / length);
+  const at = lerpPoint(line.a, line.b, t + ((toA ? 1 : -1) * 11) / length);
   const angle = (Math.atan2(line.b.y - line.a.y, line.b.x - line.a.x) * 180) / Math.PI;
-  return <path d={halfArrow} className={styles.arrow} transform={`translate(${at.x} ${at.y}) rotate(${toA ? angle : angle + 180})`} />;
+  return <path d={halfArrowPath} className={styles.arrow} transform={`translate(${at.x} ${at.y}) rotate(${toA ? angle : angle + 180})`} />;
 }
 
 function Line({ line, className }: { line: Segment; className: string | undefined }) {
@@ -119,7 +119,7 @@ export function fineHatchFill(term: Term): string {
 // The ways between the discs of one geometry, made once each.
 
 export interface LinkTrack {
-  readonly track: Track;
+  readonly track: MessageTrack;
   /** Which side of it looks out of the ring: 1 is right of travel. */
   readonly outward: 1 | -1;
 }
@@ -159,7 +159,7 @@ export function standingMessages(messages: readonly Envelope[], ways: LinkTracks
   for (const [key, waiting] of byWay) {
     const length = ways.get(key)?.track.length ?? 1;
     // The oldest stands nearest to its receiver.
-    waiting.forEach(({ id }, i) => places.set(id, waitingProgress(waiting.length - 1 - i, waiting.length, length)));
+    waiting.forEach(({ id }, i) => places.set(id, waitingMessageProgress(waiting.length - 1 - i, waiting.length, length)));
   }
   return places;
 }

@@ -8,15 +8,15 @@ import type { MessageId, VirtualMs } from '../../../trace/names.ts';
 import { termVars } from '../../components/termInk.ts';
 import { useWords } from '../../state/language.tsx';
 import { useMotion } from '../../state/motion.ts';
-import { chevronAhead, cross, reachOf } from '../../viz/glyphPaths.ts';
-import { LOST_AT, pointOn, progressAt, type Track } from '../../viz/ring.ts';
+import { chevronAheadPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';
+import { LOST_MESSAGE_PROGRESS, pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/ring.ts';
 import { type LinkTrack, linkTrackOf, type LinkTracks } from './Links.tsx';
 import { MessageGlyph, placeHead } from './MessageMark.tsx';
 import styles from './Message.module.css';
 
 /** Has `trail` end so far along the way. */
-function placeTrail(trail: SVGLineElement | null, track: Track, progress: number): void {
-  const { x, y } = pointOn(track, Math.max(0, progress));
+function placeTrail(trail: SVGLineElement | null, track: MessageTrack, progress: number): void {
+  const { x, y } = pointOnTrack(track, Math.max(0, progress));
   trail?.setAttribute('x2', x.toFixed(2));
   trail?.setAttribute('y2', y.toFixed(2));
 }
@@ -47,7 +47,8 @@ export function trailsOf(messages: readonly Envelope[], ways: LinkTracks): Reado
 export function trailEnd({ way, messages }: Trailed, standing: ReadonlyMap<number, number>, now: VirtualMs): number {
   return Math.max(
     ...messages.map(
-      (envelope) => (standing.get(envelope.id) ?? progressAt(envelope, now)) - (reachOf(envelope.message) + 3) / way.track.length,
+      (envelope) =>
+        (standing.get(envelope.id) ?? messageProgressAt(envelope, now)) - (messageGlyphRadius(envelope.message) + 3) / way.track.length,
     ),
   );
 }
@@ -61,16 +62,16 @@ export function Trail({ trail, standing }: { trail: Trailed; standing: ReadonlyM
 
 /** A message that doesn’t arrive: it travels, and where it is lost a cross stays for a while. */
 export const LostMark = memo(
-  function LostMark({ lost, track, holdMs, still }: { lost: LostMessage; track: Track; holdMs: number; still: boolean }) {
+  function LostMark({ lost, track, holdMs, still }: { lost: LostMessage; track: MessageTrack; holdMs: number; still: boolean }) {
     const words = useWords().stage.message;
     const { message } = lost.envelope;
-    const reach = reachOf(message);
+    const reach = messageGlyphRadius(message);
     const root = useRef<SVGGElement>(null);
     const head = useRef<SVGGElement>(null);
     const trail = useRef<SVGLineElement>(null);
     useMotion((now) => {
       const dead = still || now >= lost.diedAt;
-      const progress = dead ? lost.at : Math.min(lost.at, progressAt(lost.envelope, now));
+      const progress = dead ? lost.at : Math.min(lost.at, messageProgressAt(lost.envelope, now));
       placeHead(head.current, track, progress);
       placeTrail(trail.current, track, progress - (dead ? 2 : reach + 3) / track.length);
       if (root.current === null) return;
@@ -82,13 +83,13 @@ export const LostMark = memo(
         <line ref={trail} x1={track.a.x} y1={track.a.y} className={styles.trail} />
         <g ref={head}>
           <g className={styles.alive}>
-            <path d={chevronAhead(reach + 3.5, track.angle)} className={styles.chevron} />
+            <path d={chevronAheadPath(reach + 3.5, track.angle)} className={styles.chevron} />
             <MessageGlyph message={message} />
           </g>
           <g className={styles.dead}>
             <title>{words.lost(message)}</title>
             <circle r={9} className={styles.reach} />
-            <path d={cross(4.2)} className={styles.cross} />
+            <path d={crossPath(4.2)} className={styles.cross} />
           </g>
         </g>
       </g>
@@ -157,13 +158,13 @@ function lossesOf(event: TraceEvent): LostMessage[] {
     .filter((envelope) => envelope.lost !== null)
     .map((envelope) => {
       const travel = (envelope.deliverAt ?? envelope.sentAt) - envelope.sentAt;
-      return { id: envelope.id, envelope, at: LOST_AT, diedAt: envelope.sentAt + LOST_AT * travel };
+      return { id: envelope.id, envelope, at: LOST_MESSAGE_PROGRESS, diedAt: envelope.sentAt + LOST_MESSAGE_PROGRESS * travel };
     });
   const { message: envelope } = event;
   if (envelope === null) return losses;
   if (event.kind === 'lost') losses.push({ id: envelope.id, envelope, at: 1, diedAt: event.time });
   if (event.command?.type === 'drop') {
-    losses.push({ id: envelope.id, envelope, at: progressAt(envelope, event.time), diedAt: event.time });
+    losses.push({ id: envelope.id, envelope, at: messageProgressAt(envelope, event.time), diedAt: event.time });
   }
   return losses;
 }

@@ -10,7 +10,7 @@ import { pointIn } from '../../state/pointing.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import type { Box } from '../../viz/plane.ts';
-import { type MarkNote, markNotes, NOTE } from '../../viz/labels/markNotes.ts';
+import { type Callout, placeCallouts, CALLOUT_SIZE } from '../../viz/labels/markNotes.ts';
 import styles from './MarkNames.module.css';
 
 type NamedMark = keyof OnDemandWords['help']['marks'];
@@ -74,7 +74,7 @@ export function MarkNames({ onClose }: { onClose: () => void }) {
           </svg>
           <ul>
             {notes.map(({ mark, box: { left, top } }) => (
-              <li key={mark} className={styles.note} style={{ left, top, width: NOTE.width, minHeight: NOTE.height }}>
+              <li key={mark} className={styles.note} style={{ left, top, width: CALLOUT_SIZE.width, minHeight: CALLOUT_SIZE.height }}>
                 <strong>{help.marks[mark][0]}</strong> {help.marks[mark][1]}
               </li>
             ))}
@@ -86,8 +86,8 @@ export function MarkNames({ onClose }: { onClose: () => void }) {
 }
 
 /** Measured again when time has come to rest, and when the window changes. */
-function useNotes(sheet: HTMLElement | null): readonly MarkNote<NamedMark>[] {
-  const [notes, setNotes] = useState<readonly MarkNote<NamedMark>[]>([]);
+function useNotes(sheet: HTMLElement | null): readonly Callout<NamedMark>[] {
+  const [notes, setNotes] = useState<readonly Callout<NamedMark>[]>([]);
   const frame = useClusterState((state) => state.frame);
   const playing = usePageState((state) => state.playing);
   useEffect(() => {
@@ -100,7 +100,7 @@ function useNotes(sheet: HTMLElement | null): readonly MarkNote<NamedMark>[] {
   return notes;
 }
 
-function measured(sheet: HTMLElement): MarkNote<NamedMark>[] {
+function measured(sheet: HTMLElement): Callout<NamedMark>[] {
   const boxes = (selector: string): Box[] =>
     [...document.querySelectorAll(selector)].flatMap((element) => {
       const { left, top, right, bottom } = element.getBoundingClientRect();
@@ -116,7 +116,7 @@ function measured(sheet: HTMLElement): MarkNote<NamedMark>[] {
         .map(({ left, top, right, bottom }) => ({ x: left + across * (right - left), y: (top + bottom) / 2 })),
     }))
     .filter(({ at }) => at.length > 0);
-  return markNotes(found.slice(0, MOST), {
+  return placeCallouts(found.slice(0, MOST), {
     page: { left: 4, top: 48, right: sheet.clientWidth - 4, bottom: sheet.clientHeight - 4 },
     marks: boxes('[data-focus=node], [data-focus=message]'),
     rest: boxes('[data-link], [role=grid], [role=table], [data-mark=time], svg text, h2, h2 + p, button'),

@@ -5,8 +5,8 @@ import type { Envelope } from '../../../trace/event.ts';
 import { termColours } from '../../components/termInk.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/roomStore.ts';
-import { onTheme } from '../../viz/canvasPalette.ts';
-import { pointOn, progressAt, type StageGeometry } from '../../viz/ring.ts';
+import { onThemeChange } from '../../viz/canvasPalette.ts';
+import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import { trailEnd, trailsOf } from './LostMark.tsx';
 import { MessageSprites, SPRITE_REACH } from './messageSprites.ts';
@@ -45,7 +45,7 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
     context.lineWidth = 1.5;
     for (const trail of trails) {
       const { track } = trail.way;
-      const end = pointOn(track, Math.max(0, trailEnd(trail, standing, now)));
+      const end = pointOnTrack(track, Math.max(0, trailEnd(trail, standing, now)));
       context.strokeStyle = sprites.colour(termColours(trail.term).line);
       context.beginPath();
       context.moveTo(track.a.x, track.a.y);
@@ -54,7 +54,7 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
     }
     context.setTransform(1, 0, 0, 1, -box.left, -box.top);
     for (const { envelope, track } of marks) {
-      const at = pointOn(track, standing.get(envelope.id) ?? progressAt(envelope, now));
+      const at = pointOnTrack(track, standing.get(envelope.id) ?? messageProgressAt(envelope, now));
       sprites.draw(context, envelope, track.angle, timed && envelope.deliverAt === null, at);
     }
   };
@@ -66,7 +66,7 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
   useEffect(() => clock.subscribe(() => redraw()), [clock]);
   useEffect(
     () =>
-      onTheme(() => {
+      onThemeChange(() => {
         cache.current = null;
         redraw();
       }),

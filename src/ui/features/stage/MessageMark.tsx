@@ -11,11 +11,11 @@ import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColours, termVars } from '../../components/termInk.ts';
 import { useWords } from '../../state/language.tsx';
 import { useMotion } from '../../state/motion.ts';
-import { chevronAhead, glyphNumber, heldRing, reachOf, stackedEntries } from '../../viz/glyphPaths.ts';
-import { messageSides, wordsBeside } from '../../viz/labels/messageSides.ts';
-import { textWidth } from '../../viz/labels/settle.ts';
+import { chevronAheadPath, glyphBadgeNumber, heldMessageRingPath, messageGlyphRadius, entrySquaresOf } from '../../viz/glyphPaths.ts';
+import { chooseMessageLabelSides, messageLabelOffset } from '../../viz/labels/messageSides.ts';
+import { estimateTextWidth } from '../../viz/labels/settle.ts';
 import type { Box } from '../../viz/plane.ts';
-import { pointOn, progressAt, type Track } from '../../viz/ring.ts';
+import { pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/ring.ts';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import styles from './Message.module.css';
 
@@ -33,7 +33,7 @@ export function MessageGlyph({ message }: { message: Message }): ReactNode {
 
 /** Up to which index the snapshot goes. */
 function PageNumber({ message, x }: { message: Message; x: number }) {
-  const index = glyphNumber(message) ?? 0;
+  const index = glyphBadgeNumber(message) ?? 0;
   return (
     <text x={x} y={3.8} className={styles.pageNumber} style={{ fontSize: index > 999 ? 7 : index > 99 ? 8 : undefined }}>
       {index}
@@ -43,7 +43,7 @@ function PageNumber({ message, x }: { message: Message; x: number }) {
 
 /** Up to three squares, the newest in front with the count. */
 function Entries({ entries }: { entries: readonly Entry[] }) {
-  const stack = stackedEntries(entries);
+  const stack = entrySquaresOf(entries);
   return stack.map(({ term, x }, i) => {
     const { fill, line, on } = termColours(term);
     return (
@@ -75,7 +75,7 @@ export interface MessageLabel {
 
 export interface MessageMarkProps {
   readonly envelope: Envelope;
-  readonly track: Track;
+  readonly track: MessageTrack;
   /** Where it stands, if it doesn’t travel: held, or with reduced motion. */
   readonly fixed: number | null;
   readonly held: boolean;
@@ -89,8 +89,8 @@ export interface MessageMarkProps {
 }
 
 /** Moves `head` so far along the way. */
-export function placeHead(head: SVGGElement | null, track: Track, progress: number): void {
-  const { x, y } = pointOn(track, progress);
+export function placeHead(head: SVGGElement | null, track: MessageTrack, progress: number): void {
+  const { x, y } = pointOnTrack(track, progress);
   head?.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
 }
 
@@ -100,10 +100,10 @@ export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
   const words = useWords().stage.message;
   const { message } = envelope;
   const kind = messageKind(message);
-  const reach = reachOf(message);
+  const reach = messageGlyphRadius(message);
   const root = useRef<SVGGElement>(null);
   const head = useRef<SVGGElement>(null);
-  useMotion((now) => placeHead(head.current, track, fixed ?? progressAt(envelope, now)));
+  useMotion((now) => placeHead(head.current, track, fixed ?? messageProgressAt(envelope, now)));
   useFocusGoesOn(root, message.to);
   return (
     <g
@@ -123,12 +123,12 @@ export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
         <circle r={12} className={styles.reach} />
         {selected && <circle r={12.5} className={styles.selected} />}
         <circle r={15} className={styles.focus} />
-        <path d={chevronAhead(selected ? 15.5 : reach + 3.5, track.angle)} className={styles.chevron} />
+        <path d={chevronAheadPath(selected ? 15.5 : reach + 3.5, track.angle)} className={styles.chevron} />
         {envelope.copyOf !== null && (
           <path d={`M${-reach - 2.5} 0h-5`} className={styles.copy} transform={`rotate(${track.angle.toFixed(2)})`} />
         )}
         <MessageGlyph message={message} />
-        {held && <path d={heldRing} className={styles.held} />}
+        {held && <path d={heldMessageRingPath} className={styles.held} />}
         {label !== null && <Label label={label} track={track} side={side} />}
       </g>
     </g>
@@ -154,8 +154,8 @@ function sameMark(before: MessageMarkProps, after: MessageMarkProps): boolean {
 }
 
 /** A few words beside the glyph. */
-function Label({ label, track, side }: { label: MessageLabel; track: Track; side: 1 | -1 }) {
-  const { x, y, anchor } = wordsBeside(track, side, label.detail === null ? 1 : 2);
+function Label({ label, track, side }: { label: MessageLabel; track: MessageTrack; side: 1 | -1 }) {
+  const { x, y, anchor } = messageLabelOffset(track, side, label.detail === null ? 1 : 2);
   return (
     <g className={styles.label} transform={`translate(${x} ${y})`} textAnchor={anchor}>
       <text className={styles.word}>{label.text}</text>
@@ -194,13 +194,13 @@ export function useMessageSides(
     const label = labels.get(id);
     const way = linkTrackOf(ways, message);
     if (label === undefined || way === null) return [];
-    const wide = Math.max(textWidth(label.text, { size: 12, strong: true }), textWidth(label.detail ?? '', { size: 11 }));
+    const wide = Math.max(estimateTextWidth(label.text, { size: 12, strong: true }), estimateTextWidth(label.detail ?? '', { size: 11 }));
     return [
       { id, track: way.track, sentAt, deliverAt, outward: way.outward, wide, lines: label.detail === null ? (1 as const) : (2 as const) },
     ];
   });
   const decided: Sides = known.current.ways === ways ? known.current.sides : new Map();
-  const sides = messageSides(worded, taken, decided);
+  const sides = chooseMessageLabelSides(worded, taken, decided);
   known.current = { ways, sides };
   return sides;
 }

@@ -11,10 +11,10 @@ import { useCalm } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { check, cross, pauseBars, power } from '../../viz/glyphPaths.ts';
-import { type LabelPlace, NAME, type Rows, SHORT_NAME } from '../../viz/labels/nodeLabels.ts';
-import { fitted, fittedName, textWidth } from '../../viz/labels/settle.ts';
-import type { NodePlace, StageGeometry } from '../../viz/ring.ts';
+import { checkMarkPath, crossPath, pauseIconPath, powerIconPath } from '../../viz/glyphPaths.ts';
+import { type NodeLabelPlacement, NODE_NAME_FONT, type LabelRowCount, COMPACT_NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
+import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/settle.ts';
+import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import { fineHatchFill, hatchFill } from './Links.tsx';
 import styles from './NodeMark.module.css';
 
@@ -35,7 +35,12 @@ function NodeDisc({ view, radius }: { view: NodeView; radius: number }) {
       />
       {computer && <Computer radius={radius} />}
       {paused && (
-        <path d={pauseBars} className={styles.bars} data-on={form === 'leader' || undefined} transform={`translate(0 ${radius * 0.47})`} />
+        <path
+          d={pauseIconPath}
+          className={styles.bars}
+          data-on={form === 'leader' || undefined}
+          transform={`translate(0 ${radius * 0.47})`}
+        />
       )}
     </>
   );
@@ -60,7 +65,7 @@ function RestartBadge({ radius }: { radius: number }) {
       <title>{words.restart}</title>
       <circle r={16} className={styles.badgeReach} />
       <circle r={10} className={styles.badgeDisc} />
-      <path d={power} transform="translate(0 .8)" />
+      <path d={powerIconPath} transform="translate(0 .8)" />
     </g>
   );
 }
@@ -85,7 +90,7 @@ function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeVi
 
 export interface NodeMarkProps {
   readonly view: NodeView;
-  readonly place: NodePlace;
+  readonly place: PlacedNode;
   readonly geometry: StageGeometry;
   readonly selected: boolean;
   /** The one of the nodes that Tab goes to; arrow keys go on from there. */
@@ -163,8 +168,8 @@ function VotePips({ view, geometry }: { view: NodeView; geometry: StageGeometry 
           r={granted === true ? 6 : 5}
           className={granted === true ? (asked ? styles.pipNo : styles.pipYes) : granted === false ? styles.pipNo : styles.pip}
         />
-        {granted === true && <path d={check} className={asked ? styles.pipCross : styles.pipCheck} transform="scale(.85)" />}
-        {granted === false && <path d={cross(2)} className={styles.pipCross} />}
+        {granted === true && <path d={checkMarkPath} className={asked ? styles.pipCross : styles.pipCheck} transform="scale(.85)" />}
+        {granted === false && <path d={crossPath(2)} className={styles.pipCross} />}
       </g>
     );
   });
@@ -175,14 +180,14 @@ const ROLE = { size: 12, strong: true } as const;
 const DETAIL = { size: 11, strong: true } as const;
 
 /** Name and role, what it waits for, and its log, as far as there is room: a role is what its disc shows too. */
-function NodeLabel({ view, label, rows }: { view: NodeView; label: LabelPlace; rows: Rows }) {
+function NodeLabel({ view, label, rows }: { view: NodeView; label: NodeLabelPlacement; rows: LabelRowCount }) {
   const words = useWords().stage.node;
-  const type = rows === 1 ? SHORT_NAME : NAME;
-  const name = fittedName(view.id, label.room, type);
+  const type = rows === 1 ? COMPACT_NODE_NAME_FONT : NODE_NAME_FONT;
+  const name = truncateMiddleToWidth(view.id, label.room, type);
   const role = words.role(view);
   // Before the first election there is nothing to follow.
   const roleless = useCalm() && view.term === 0 && view.doing.kind === 'timeout' && view.clockRate === 1;
-  const left = label.room - textWidth(name, type) - GAP;
+  const left = label.room - estimateTextWidth(name, type) - GAP;
   return (
     <g className={styles.label}>
       <title>{words.title(view)}</title>
@@ -190,7 +195,7 @@ function NodeLabel({ view, label, rows }: { view: NodeView; label: LabelPlace; r
         <tspan className={rows === 1 ? styles.short : styles.name}>{name}</tspan>
         {rows > 1 && left > 40 && !roleless && (
           <tspan className={styles.role} data-leads={view.form === 'leader' || undefined} dx={GAP}>
-            {fitted(role, left, ROLE)}
+            {truncateToWidth(role, left, ROLE)}
           </tspan>
         )}
       </text>
@@ -200,7 +205,7 @@ function NodeLabel({ view, label, rows }: { view: NodeView; label: LabelPlace; r
   );
 }
 
-function Detail({ doing, label }: { doing: NodeView['doing']; label: LabelPlace }) {
+function Detail({ doing, label }: { doing: NodeView['doing']; label: NodeLabelPlacement }) {
   const words = useWords().stage.node;
   const line = useRef<SVGTextElement>(null);
   const calm = useCalm();
@@ -210,7 +215,7 @@ function Detail({ doing, label }: { doing: NodeView['doing']; label: LabelPlace 
     if (text === written.current || line.current === null) return;
     written.current = text;
     // Changing the text node costs less than replacing it.
-    (line.current.firstChild ?? line.current).textContent = fitted(text, label.room, DETAIL);
+    (line.current.firstChild ?? line.current).textContent = truncateToWidth(text, label.room, DETAIL);
   }, TEXT_PACE);
   const first = (doing.kind === 'timeout' && doing.first) || undefined;
   return <text ref={line} x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail} data-first={first} />;
@@ -230,7 +235,7 @@ function onlyValue(dict: NodeFrame['dict'] | undefined): string | null {
 }
 
 /** The last six entries by fate, the snapshot before them where they begin with it, and the last index. */
-function MiniLog({ view, label }: { view: NodeView; label: LabelPlace }) {
+function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement }) {
   const words = useWords().stage.node;
   const { squares, compacted, lastIndex } = view;
   const before = compacted === null ? 0 : 1;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { stageGeometry } from '../../viz/ring.ts';
+import { layoutStage } from '../../viz/ring.ts';
 import { blend, eased } from './Stage.tsx';
 
-const five = stageGeometry(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']);
-const six = stageGeometry(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5', 'S6']);
+const five = layoutStage(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']);
+const six = layoutStage(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5', 'S6']);
 
 describe('a ring that makes room', () => {
   it('begins where everybody stood and ends where they will', () => {

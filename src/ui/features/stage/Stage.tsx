@@ -19,7 +19,7 @@ import { useLessonMarks } from '../../state/pointing.ts';
 import { useReducedMotion, useRoom } from '../../state/roomStore.ts';
 import { useUi } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/plane.ts';
-import { type NodePlace, paceOn, type StageGeometry, stageGeometry } from '../../viz/ring.ts';
+import { type PlacedNode, messageSpeedOn, type StageGeometry, layoutStage } from '../../viz/ring.ts';
 import { useWordPlaces } from './Clients.tsx';
 import { isCrowd } from './crowd.ts';
 import { CutLines, MessageDragOverlay, SliceOverlay, useCuts } from './CutLines.tsx';
@@ -95,7 +95,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const names = [...frame.nodes.map((node) => node.id), ...(starting === null ? [] : [starting])].join('\n');
   const squares = useSquares();
   const target = useMemo(
-    () => stageGeometry(widthPx, heightPx, names === '' ? [] : names.split('\n'), squares),
+    () => layoutStage(widthPx, heightPx, names === '' ? [] : names.split('\n'), squares),
     [widthPx, heightPx, names, squares],
   );
   const geometry = useRelayout(target, still);
@@ -115,7 +115,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   // Messages move themselves in every frame. The fastest one sets the frame rate.
   const paces = [...frame.inFlight, ...lost.map(({ envelope }) => envelope)].map((envelope) => {
     const way = linkTrackOf(ways, envelope.message);
-    return still || way === null ? 0 : paceOn(way.track, envelope);
+    return still || way === null ? 0 : messageSpeedOn(way.track, envelope);
   });
   useMotion(() => undefined, geometry.scale * Math.max(0, ...paces));
 
@@ -365,7 +365,7 @@ export function blend(from: StageGeometry, to: StageGeometry, t: number): StageG
   };
 }
 
-function blendPlace(from: NodePlace | undefined, to: NodePlace, mix: (a: number, b: number) => number): NodePlace {
+function blendPlace(from: PlacedNode | undefined, to: PlacedNode, mix: (a: number, b: number) => number): PlacedNode {
   if (from === undefined) return to;
   const { label } = to;
   const x = mix(from.x, to.x);

@@ -9,8 +9,18 @@ import { hasRoomForLabels, messageLabelFacts, type NodeView } from '../../../ses
 import type { Envelope } from '../../../trace/event.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
-import { bolt, check, chunkPage, chunkStack, cross, diamond, legend, page, spine } from '../../viz/glyphPaths.ts';
-import { type Box, overlap, type Point } from '../../viz/plane.ts';
+import {
+  boltPath,
+  checkMarkPath,
+  chunkPath,
+  chunkStackPath,
+  crossPath,
+  diamondPath,
+  legendEntries,
+  snapshotPath,
+  snapshotSpinePath,
+} from '../../viz/glyphPaths.ts';
+import { type Box, boxesOverlap, type Point } from '../../viz/plane.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { ClientMark, type WordPlaces } from './Clients.tsx';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
@@ -29,7 +39,7 @@ function legendSlots(centre: Point, taken: readonly Box[], bottom: number | null
   for (let x = 26; x + COLUMN < centre.x - 40; x += COLUMN) {
     for (let row = 0; row < ROWS; row += 1) {
       const y = bottom === null ? 11 + row * PITCH : bottom - 13 - row * PITCH;
-      if (taken.some((box) => overlap(box, { left: x - 10, top: y - 9, right: x + COLUMN - 14, bottom: y + 9 }))) break;
+      if (taken.some((box) => boxesOverlap(box, { left: x - 10, top: y - 9, right: x + COLUMN - 14, bottom: y + 9 }))) break;
       slots.push({ x, y });
     }
   }
@@ -59,53 +69,53 @@ const Legend = memo(
 function Mark({ mark }: { mark: LegendMark }): ReactNode {
   switch (mark) {
     case 'request':
-      return <path d={diamond(6)} className={styles.hollow} />;
+      return <path d={diamondPath(6)} className={styles.hollow} />;
     case 'granted':
       return (
         <>
-          <path d={diamond(6.5)} className={styles.solid} />
-          <path d={check} className={styles.on} transform="scale(.75)" />
+          <path d={diamondPath(6.5)} className={styles.solid} />
+          <path d={checkMarkPath} className={styles.on} transform="scale(.75)" />
         </>
       );
     case 'denied':
       return (
         <>
-          <path d={diamond(6.5)} className={styles.hollow} />
-          <path d={cross(1.8)} className={styles.hollow} />
+          <path d={diamondPath(6.5)} className={styles.hollow} />
+          <path d={crossPath(1.8)} className={styles.hollow} />
         </>
       );
     case 'preRequest':
-      return <path d={diamond(6)} className={styles.unreal} />;
+      return <path d={diamondPath(6)} className={styles.unreal} />;
     case 'preGranted':
       return (
         <>
-          <path d={diamond(6.5)} className={styles.unreal} />
-          <path d={check} className={styles.hollow} transform="scale(.75)" />
+          <path d={diamondPath(6.5)} className={styles.unreal} />
+          <path d={checkMarkPath} className={styles.hollow} transform="scale(.75)" />
         </>
       );
     case 'preDenied':
       return (
         <>
-          <path d={diamond(6.5)} className={styles.unreal} />
-          <path d={cross(1.8)} className={styles.hollow} />
+          <path d={diamondPath(6.5)} className={styles.unreal} />
+          <path d={crossPath(1.8)} className={styles.hollow} />
         </>
       );
     case 'snapshot':
       return (
         <g transform="scale(.66)">
-          <path d={page} className={styles.solid} />
-          <path d={spine} className={styles.spine} />
+          <path d={snapshotPath} className={styles.solid} />
+          <path d={snapshotSpinePath} className={styles.spine} />
         </g>
       );
     case 'chunk':
       return (
         <g transform="scale(.72)">
-          <path d={chunkStack} className={styles.hollow} />
-          <path d={chunkPage} className={styles.solid} />
+          <path d={chunkStackPath} className={styles.hollow} />
+          <path d={chunkPath} className={styles.solid} />
         </g>
       );
     case 'timeoutNow':
-      return <path d={bolt} className={styles.solid} transform="scale(.75)" />;
+      return <path d={boltPath} className={styles.solid} transform="scale(.75)" />;
     case 'entries':
       return <rect x={-5.5} y={-5.5} width={11} height={11} rx={1.5} className={styles.solid} />;
     case 'heartbeat':
@@ -116,11 +126,11 @@ function Mark({ mark }: { mark: LegendMark }): ReactNode {
       return (
         <>
           <circle r={5.8} className={styles.hollow} />
-          <path d={cross(2.1)} className={styles.hollow} />
+          <path d={crossPath(2.1)} className={styles.hollow} />
         </>
       );
     case 'lost':
-      return <path d={cross(3.6)} className={styles.lost} />;
+      return <path d={crossPath(3.6)} className={styles.lost} />;
   }
 }
 
@@ -249,6 +259,6 @@ export function LegendLayer({
 }) {
   const below = useCalm();
   const slots = useMemo(() => legendSlots(geometry.centre, taken, below ? geometry.height : null), [geometry, taken, below]);
-  const marks = legend(messages, lost).slice(0, slots.length);
+  const marks = legendEntries(messages, lost).slice(0, slots.length);
   return geometry.narrow && !below ? null : <Legend marks={below ? marks.toReversed() : marks} slots={slots} />;
 }

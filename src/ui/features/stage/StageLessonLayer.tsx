@@ -3,10 +3,10 @@ import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.
 import type { LessonMarks } from '../../state/pointing.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
-import { around, type Box, overlap, type Segment } from '../../viz/plane.ts';
-import { notches } from '../../viz/glyphPaths.ts';
-import { type CandidateSpot, costOf, textWidth } from '../../viz/labels/settle.ts';
-import type { NodePlace, StageGeometry } from '../../viz/ring.ts';
+import { boxAround, type Box, boxesOverlap, type Segment } from '../../viz/plane.ts';
+import { leaderNotchesPath } from '../../viz/glyphPaths.ts';
+import { type LabelCandidate, placementCost, estimateTextWidth } from '../../viz/labels/settle.ts';
+import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import styles from './LessonLayer.module.css';
 
 /** While time runs, a moment's number stays for so long, in real ms. */
@@ -49,7 +49,7 @@ export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks:
   );
 }
 
-function WantedRole({ is, place, room }: { is: 'leader' | 'down'; place: NodePlace; room: FreeRoom }) {
+function WantedRole({ is, place, room }: { is: 'leader' | 'down'; place: PlacedNode; room: FreeRoom }) {
   const { goal: words } = useLessonWords();
   const ring = room.geometry.disc + RING;
   const label = labelPlace(words[is], place, room);
@@ -57,7 +57,7 @@ function WantedRole({ is, place, room }: { is: 'leader' | 'down'; place: NodePla
     <g data-testid="goal">
       <g transform={`translate(${place.x} ${place.y})`}>
         <circle r={ring} className={styles.ring} />
-        {is === 'leader' && <path d={notches(ring)} className={styles.notches} />}
+        {is === 'leader' && <path d={leaderNotchesPath(ring)} className={styles.notches} />}
       </g>
       {label !== null && (
         <text x={label.left} y={label.bottom - 3} className={styles.label}>
@@ -69,26 +69,28 @@ function WantedRole({ is, place, room }: { is: 'leader' | 'down'; place: NodePla
 }
 
 /** Beside the ring, where it covers nothing; null: there is no room. */
-function labelPlace(text: string, place: NodePlace, { geometry: { disc, width, height }, taken, lines }: FreeRoom): Box | null {
+function labelPlace(text: string, place: PlacedNode, { geometry: { disc, width, height }, taken, lines }: FreeRoom): Box | null {
   const { x, y } = place;
-  const wide = textWidth(text, { size: LABEL.size }) + 4;
+  const wide = estimateTextWidth(text, { size: LABEL.size }) + 4;
   const ring = disc + RING;
   const spots = [0, -0.6, 0.6, -1, 1].flatMap((up, i) => {
     const beside = Math.sqrt(ring ** 2 - (up * disc) ** 2) + 6;
     const top = y + up * disc - LABEL.height / 2;
-    return [x + beside, x - beside - wide].map((left, j): CandidateSpot => ({
-      dislike: 2 * i + j,
+    return [x + beside, x - beside - wide].map((left, j): LabelCandidate => ({
+      penalty: 2 * i + j,
       box: { left, top, right: left + wide, bottom: top + LABEL.height },
     }));
   });
   // Its own disc is round, and the places go around it.
-  const others = taken.filter((box) => !overlap(box, around(place, 1)));
-  const costs = spots.map((spot) => costOf(spot, { stage: { left: 0, top: 0, right: width, bottom: height }, taken: others, lines }));
+  const others = taken.filter((box) => !boxesOverlap(box, boxAround(place, 1)));
+  const costs = spots.map((spot) =>
+    placementCost(spot, { stage: { left: 0, top: 0, right: width, bottom: height }, taken: others, lines }),
+  );
   const least = Math.min(...costs);
   return least > 100 ? null : (spots[costs.indexOf(least)]?.box ?? null);
 }
 
-function Moment({ number, place, disc }: { number: number; place: NodePlace; disc: number }) {
+function Moment({ number, place, disc }: { number: number; place: PlacedNode; disc: number }) {
   const away = (disc + 12) * Math.SQRT1_2;
   return (
     <g transform={`translate(${place.x - away} ${place.y - away})`} data-testid={`moment-at-${place.id}`} className={styles.moment}>

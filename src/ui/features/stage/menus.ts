@@ -9,7 +9,7 @@ import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 import { commandAndTell } from '../../state/clusterActs.ts';
-import { bothWays, type CutState, type NodePair } from '../../viz/cutLines.ts';
+import { bothDirections, type CutState, type NodePair } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/plane.ts';
 
 /** A menu that is open, at a point of the window. */
@@ -78,7 +78,7 @@ export function nodeMenu(page: Page, cluster: Cluster, node: NodeFrame, tools: M
   const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => giving(cluster, { type, node: id });
   const asleep = status === 'up' ? null : reasons[status];
   const { nodes, cuts } = cluster.store.getState().frame;
-  const links = nodes.filter((other) => other.id !== id).flatMap((other) => bothWays(id, other.id));
+  const links = nodes.filter((other) => other.id !== id).flatMap((other) => bothDirections(id, other.id));
   const isolated = links.length > 0 && links.every((link) => isCut(cuts, link));
   return [
     status === 'down'

@@ -6,7 +6,15 @@ import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/grain.ts';
 import { termColours, type TermColours } from '../../components/termInk.ts';
-import { chevron, glyphNumber, type GlyphLook, glyphParts, heldRing, reachOf, stackedEntries } from '../../viz/glyphPaths.ts';
+import {
+  chevronPath,
+  glyphBadgeNumber,
+  type GlyphPartStyle,
+  messageGlyphParts,
+  heldMessageRingPath,
+  messageGlyphRadius,
+  entrySquaresOf,
+} from '../../viz/glyphPaths.ts';
 import type { Point } from '../../viz/plane.ts';
 
 /** What a mark has around its glyph: the chevron ahead, a copy's tail behind, or the ring of a held message. In stage units. */
@@ -29,7 +37,7 @@ interface Paint {
   readonly opacity?: number;
 }
 
-function paintsOf({ fill, line, on }: TermColours): Record<GlyphLook, Paint> {
+function paintsOf({ fill, line, on }: TermColours): Record<GlyphPartStyle, Paint> {
   return {
     stroke: { stroke: line, width: 1.5 },
     hollow: { fill: GROUND, stroke: line, width: 1.75 },
@@ -89,15 +97,15 @@ export class MessageSprites {
   #lookOf(message: Message): string {
     let look = this.#looks.get(message);
     if (look === undefined) {
-      const terms = message.type === 'AppendEntries' ? stackedEntries(message.entries).map(({ term }) => term) : [];
-      this.#looks.set(message, (look = [messageKind(message), senderTerm(message), glyphNumber(message), ...terms].join()));
+      const terms = message.type === 'AppendEntries' ? entrySquaresOf(message.entries).map(({ term }) => term) : [];
+      this.#looks.set(message, (look = [messageKind(message), senderTerm(message), glyphBadgeNumber(message), ...terms].join()));
     }
     return look;
   }
 
   #sprite({ message, copyOf }: Envelope, angle: number, held: boolean, offset: Point): HTMLCanvasElement {
     this.#count += 1;
-    const reach = reachOf(message);
+    const reach = messageGlyphRadius(message);
     const half = Math.ceil(Math.max(reach + MARGIN, held ? 16 : 0) * this.ratio);
     const sprite = document.createElement('canvas');
     sprite.width = sprite.height = 2 * half;
@@ -110,18 +118,18 @@ export class MessageSprites {
     context.rotate((angle * Math.PI) / 180);
     if (copyOf !== null) this.#paint(context, new Path2D(`M${-reach - 2.5} 0h-5`), { stroke: 'var(--n-6)', width: 1.5, dash: [2, 1] });
     context.translate(reach + 3.5, 0);
-    this.#paint(context, new Path2D(chevron), { stroke: colours.line, width: 1.5 });
+    this.#paint(context, new Path2D(chevronPath), { stroke: colours.line, width: 1.5 });
     context.restore();
     this.#glyph(context, message, colours);
-    if (held) this.#paint(context, new Path2D(heldRing), { stroke: 'var(--n-8)', width: 1.5 });
+    if (held) this.#paint(context, new Path2D(heldMessageRingPath), { stroke: 'var(--n-8)', width: 1.5 });
     return sprite;
   }
 
   #glyph(context: CanvasRenderingContext2D, message: Message, colours: TermColours): void {
     const kind = messageKind(message);
-    const number = glyphNumber(message);
+    const number = glyphBadgeNumber(message);
     if (message.type === 'AppendEntries' && number !== null) {
-      const stack = stackedEntries(message.entries);
+      const stack = entrySquaresOf(message.entries);
       for (const [i, { term, x }] of stack.entries()) {
         const { fill, line, on } = termColours(term);
         const square = new Path2D();
@@ -132,7 +140,7 @@ export class MessageSprites {
       return;
     }
     const paints = paintsOf(colours);
-    for (const [look, shape] of glyphParts[kind]) {
+    for (const [look, shape] of messageGlyphParts[kind]) {
       const path = new Path2D(typeof shape === 'string' ? shape : undefined);
       if (typeof shape === 'number') path.arc(0, 0, shape, 0, 2 * Math.PI);
       this.#paint(context, path, paints[look]);

@@ -8,7 +8,7 @@ import type { StageTool } from '../../../session/contract/pageState.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId, VirtualMs } from '../../../trace/names.ts';
 import { distance, type Point, type Segment } from '../../viz/plane.ts';
-import { dragOutcome, type DragOutcome, type Track } from '../../viz/ring.ts';
+import { messageDragOutcome, type MessageDragOutcome, type MessageTrack } from '../../viz/ring.ts';
 
 const LONG_PRESS_MS = 500;
 const MOVED_PX = 5;
@@ -17,9 +17,9 @@ const SHORTEST_SLICE = 12;
 /** A message in hand. */
 export interface MessageDrag {
   readonly envelope: Envelope;
-  readonly track: Track;
+  readonly track: MessageTrack;
   readonly at: Point;
-  readonly outcome: DragOutcome;
+  readonly outcome: MessageDragOutcome;
 }
 
 /** A line being drawn; `line` is the cut line whose end is moved, null for a new one. */
@@ -35,7 +35,7 @@ export interface GesturePort {
   cutLine(index: number): Segment | null;
   /** The message drawn on the canvas at a point, if any. */
   messageAt(point: Point): MessageId | null;
-  grasp(message: MessageId): { readonly envelope: Envelope; readonly track: Track } | null;
+  grasp(message: MessageId): { readonly envelope: Envelope; readonly track: MessageTrack } | null;
   click(target: StageTarget, client: Point, alt: boolean): void;
   menu(target: StageTarget, client: Point): void;
   slice(slice: SliceDrag): void;
@@ -93,7 +93,7 @@ export class StageGestures {
     if (this.#slice !== null) this.#hold({ ...this.#slice, b: at }, null);
     else if (this.#drag !== null) {
       const { envelope, track } = this.#drag;
-      this.#hold(null, { envelope, track, at, outcome: dragOutcome(envelope, track, at, this.#port().now()) });
+      this.#hold(null, { envelope, track, at, outcome: messageDragOutcome(envelope, track, at, this.#port().now()) });
     }
   };
 

@@ -5,7 +5,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { afterFrame, frameLoop } from '../../../session/page/frameLoop.ts';
 import { showHistory } from '../../state/clusterActs.ts';
 import { showTab } from '../../state/uiStore.ts';
-import { bothWays } from '../../viz/cutLines.ts';
+import { bothDirections } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/plane.ts';
 import type { useCuts } from './CutLines.tsx';
 import { linkMenu, type MenuTools, messageMenu, nodeMenu, type StageMenu } from './menus.ts';
@@ -70,7 +70,7 @@ function menuFor(page: Page, cluster: Cluster, target: StageTarget, { cuts }: Me
             label: menu.healThese,
             run: () => {
               const keys = new Set(cuts.picture.lines[target.line]?.crosses);
-              const links = cuts.links.filter(({ key }) => keys.has(key) && cuts.cut.has(key)).flatMap(({ a, b }) => bothWays(a, b));
+              const links = cuts.links.filter(({ key }) => keys.has(key) && cuts.cut.has(key)).flatMap(({ a, b }) => bothDirections(a, b));
               void cluster.command({ type: 'heal', links });
             },
           },

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { allLinks } from '../../viz/cutLines.ts';
-import { stageGeometry } from '../../viz/ring.ts';
+import { layoutStage } from '../../viz/ring.ts';
 import { sliceCommands } from './useStageActions.ts';
 
-const links = allLinks(stageGeometry(520, 520, ['S1', 'S2', 'S3']));
+const links = allLinks(layoutStage(520, 520, ['S1', 'S2', 'S3']));
 const both = (a: string, b: string) => [
   { from: a, to: b },
   { from: b, to: a },

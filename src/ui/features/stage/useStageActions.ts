@@ -10,9 +10,9 @@ import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { pointIn } from '../../state/pointing.ts';
 import { hurry } from '../../state/storyWalk.ts';
-import { bothWays, crossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
-import { markAt, type Point } from '../../viz/plane.ts';
-import { pointOn, progressAt, type StageGeometry } from '../../viz/ring.ts';
+import { bothDirections, linksCrossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
+import { findNearestWithin, type Point } from '../../viz/plane.ts';
+import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
 import type { useCuts } from './CutLines.tsx';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import type { StageMenu } from './menus.ts';
@@ -53,9 +53,11 @@ export function useStageActions(scene: StageScene): GesturePort {
     const now = page.clock.now();
     const marks = cluster.store.getState().frame.inFlight.flatMap((envelope) => {
       const way = linkTrackOf(ways, envelope.message);
-      return way === null ? [] : [[envelope.id, pointOn(way.track, scene.standing.get(envelope.id) ?? progressAt(envelope, now))] as const];
+      return way === null
+        ? []
+        : [[envelope.id, pointOnTrack(way.track, scene.standing.get(envelope.id) ?? messageProgressAt(envelope, now))] as const];
     });
-    return markAt(point, marks, matchMedia('(pointer: coarse)').matches ? CANVAS_REACH.coarse : CANVAS_REACH.fine);
+    return findNearestWithin(point, marks, matchMedia('(pointer: coarse)').matches ? CANVAS_REACH.coarse : CANVAS_REACH.fine);
   };
 
   const menu = (target: StageTarget, at: Point) =>
@@ -63,7 +65,7 @@ export function useStageActions(scene: StageScene): GesturePort {
 
   const slice = (drawn: SliceDrag) => {
     const before = drawn.line === null ? null : (cuts.picture.lines[drawn.line] ?? null);
-    const commands = sliceCommands(cuts.links, cuts.cut, crossedBy(drawn, cuts.links), before?.crosses ?? []);
+    const commands = sliceCommands(cuts.links, cuts.cut, linksCrossedBy(drawn, cuts.links), before?.crosses ?? []);
     if (commands.length > 0 || before !== null) cuts.remember({ a: drawn.a, b: drawn.b }, before);
     for (const command of commands) void cluster.command(command);
     if (tool === 'slice') page.setTool('select');
@@ -115,7 +117,7 @@ function clicked(
     case 'link': {
       const link = cuts.links.find(({ key }) => key === target.key);
       if (link === undefined) return;
-      if (cuts.cut.has(link.key)) void cluster.command({ type: 'heal', links: bothWays(link.a, link.b) });
+      if (cuts.cut.has(link.key)) void cluster.command({ type: 'heal', links: bothDirections(link.a, link.b) });
       else if (explainsLinks) cluster.select({ kind: 'link', a: link.a, b: link.b });
       else openMenu();
       return;
@@ -155,7 +157,7 @@ export function sliceCommands(
   before: readonly string[],
 ): RunCommand[] {
   const now = new Set(crossed);
-  const ends = (wanted: (link: NodePair) => boolean): LinkEnd[] => links.filter(wanted).flatMap(({ a, b }) => bothWays(a, b));
+  const ends = (wanted: (link: NodePair) => boolean): LinkEnd[] => links.filter(wanted).flatMap(({ a, b }) => bothDirections(a, b));
   const added = ends(({ key }) => now.has(key) && cut.get(key) !== 'both' && !before.includes(key));
   const healed = ends(({ key }) => before.includes(key) && !now.has(key) && cut.has(key));
   return [

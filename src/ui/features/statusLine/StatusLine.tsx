@@ -11,7 +11,7 @@ import { useWords } from '../../state/language.tsx';
 import { openOffered } from '../../state/offered.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { endInvitation, statusKind, type StatusKind, useStatusLine } from '../../state/uiStore.ts';
-import { diamond } from '../../viz/glyphPaths.ts';
+import { diamondPath } from '../../viz/glyphPaths.ts';
 import styles from './StatusLine.module.css';
 
 // The three ways into the page.
@@ -89,8 +89,8 @@ const pictures: Record<InvitationWay, ReactNode> = {
       <circle cx="12" cy="38" r="8" {...grey} fill="var(--n-0)" />
       <circle cx="60" cy="38" r="8" {...grey} fill="var(--n-0)" />
       <Disc x={36} y={10} is="candidate" term={1} />
-      <path d={diamond(4)} transform="translate(26 22)" fill="var(--n-0)" stroke="var(--t1-line)" strokeWidth="1.25" />
-      <path d={diamond(4.5)} transform="translate(48 25)" fill="var(--t1)" />
+      <path d={diamondPath(4)} transform="translate(26 22)" fill="var(--n-0)" stroke="var(--t1-line)" strokeWidth="1.25" />
+      <path d={diamondPath(4.5)} transform="translate(48 25)" fill="var(--t1)" />
     </>
   ),
   oldLeader: (

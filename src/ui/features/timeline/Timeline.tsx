@@ -14,15 +14,15 @@ import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { timelineOf, useNodesFrame } from '../../state/timelineStore.ts';
 import { useBox } from '../../state/useBox.ts';
-import type { Palette, Pen } from '../../viz/canvasPalette.ts';
-import { type Layout, layoutOf } from '../../viz/lanePicture.ts';
+import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
+import { type LaneLayout, layoutLanes } from '../../viz/lanePicture.ts';
 import { paint } from './paintTimeline.ts';
 import { TimelineController } from './timelineController.ts';
 import { SceneMaker, spansInView, type TimelineView, viewAt } from './timelineScene.ts';
 import styles from './Timeline.module.css';
 
 /** The nodes' names and what each of them is at the cursor, at the left end of their lanes. */
-function LaneHeads({ layout }: { layout: Layout }) {
+function LaneHeads({ layout }: { layout: LaneLayout }) {
   const cluster = useCluster();
   const words = useAllWords().timeline;
   const frame = useNodesFrame();
@@ -94,7 +94,7 @@ export function Timeline() {
   const controller = useRef<TimelineController | null>(null);
   const described = useId();
   const box = useBox(root);
-  const layout = useMemo(() => (box === null ? null : layoutOf(box.width, box.height, lanes, told)), [box, lanes, told]);
+  const layout = useMemo(() => (box === null ? null : layoutLanes(box.width, box.height, lanes, told)), [box, lanes, told]);
   const ready = layout !== null;
 
   useEffect(() => {
@@ -196,13 +196,20 @@ function ZoomButtons({ zoomBy }: { zoomBy: (factor: number) => void }) {
 /** The least share of what the page shows: a run that has just begun isn't stretched over the whole picture. */
 const LEAST = 0.3;
 
-export function pictureLayout(cluster: Cluster, width: number, height: number): Layout {
+export function pictureLayout(cluster: Cluster, width: number, height: number): LaneLayout {
   const { story } = cluster.store.getState();
-  return layoutOf(width, height, timelineOf(cluster).lanes.length, story !== null && !story.changed && story.chapters.length > 0);
+  return layoutLanes(width, height, timelineOf(cluster).lanes.length, story !== null && !story.changed && story.chapters.length > 0);
 }
 
 /** Draws the stretch that the page shows at `now`; where it shows none, the whole run. */
-export function drawOn(pen: Pen, palette: Palette, cluster: Cluster, layout: Layout, now: VirtualMs, words: Words['timeline']): void {
+export function drawOn(
+  pen: DrawingContext,
+  palette: CanvasPalette,
+  cluster: Cluster,
+  layout: LaneLayout,
+  now: VirtualMs,
+  words: Words['timeline'],
+): void {
   const cursor = cursorAxisPosition(cluster.store.getState(), now);
   const widthOf = (label: string): number => {
     pen.font = `11px ${palette.fontUi}`;
@@ -215,7 +222,7 @@ export function drawOn(pen: Pen, palette: Palette, cluster: Cluster, layout: Lay
 }
 
 /** A picture has no future to leave room for. */
-function viewOf(cluster: Cluster, layout: Layout, cursor: number): TimelineView {
+function viewOf(cluster: Cluster, layout: LaneLayout, cursor: number): TimelineView {
   const end = Math.max(recordedEndPosition(cluster.store.getState()), cursor);
   const start = timelineOf(cluster).start;
   const [from, latest] = spansInView.get(cluster) ?? [start, Math.max(end, start + 1)];

@@ -1,8 +1,8 @@
 import { lazy, useLayoutEffect, useRef } from 'react';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
-import { readPalette } from '../../viz/canvasPalette.ts';
-import { type DrawnElement, SvgPen } from '../../viz/svgPen.ts';
+import { readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { type RecordedSvgElement, SvgContext } from '../../viz/svgPen.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -32,8 +32,8 @@ function Drawing({
   // Colours come from where it stands, and change without it.
   useLayoutEffect(() => {
     if (svg.current === null) return;
-    const palette = readPalette(svg.current);
-    const pen = new SvgPen(widthOf);
+    const palette = readCanvasPalette(svg.current);
+    const pen = new SvgContext(widthOf);
     parts.drawOn(pen, palette, cluster, layout, clock.now(), words);
     svg.current.replaceChildren(...elementsOf(pen.drawn));
   });
@@ -54,7 +54,7 @@ function widthOf(text: string, font: string): number {
 }
 
 /** What is clipped alike and lies one on the other is a group. */
-function elementsOf(drawn: readonly DrawnElement[]): Element[] {
+function elementsOf(drawn: readonly RecordedSvgElement[]): Element[] {
   const defs = document.createElementNS(SVG, 'defs');
   const clips = new Map<string, string>();
   const groups: Element[] = [defs];

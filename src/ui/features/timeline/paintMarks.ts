@@ -2,8 +2,16 @@
 
 import type { MilestoneMark } from '../../../session/facts/timeline/timelineData.ts';
 import type { MarkKind } from '../../state/timelineStore.ts';
-import { paintOf } from '../../viz/canvasPalette.ts';
-import { box, haloText, paintMilestone, paintStatusMark, paintTriangle, paintViolation, TRIANGLE_UP } from '../../viz/lanePicture.ts';
+import { canvasColorsOf } from '../../viz/canvasPalette.ts';
+import {
+  fillRoundedRect,
+  paintOutlinedText,
+  paintMilestone,
+  paintStatusMark,
+  paintElectionMark,
+  paintViolation,
+  ELECTION_MARK_OFFSET,
+} from '../../viz/lanePicture.ts';
 import {
   fitLabel,
   inSight,
@@ -50,12 +58,12 @@ function paintCommits({ ctx, palette, seen }: TimelineBrush, scene: TimelineScen
     ends.set(commit.lane, px + wide);
     if (!inSight(scene, commit.at, wide)) continue;
     seen.add('commit');
-    const { fill, on } = paintOf(palette, commit.term);
+    const { fill, on } = canvasColorsOf(palette, commit.term);
     const y = laneY(scene, commit.lane);
-    ctx.fillStyle = palette.ground;
-    box(ctx, px - wide - 1.25, y - half - 1.25, 2 * wide + 2.5, 2 * half + 2.5, 3);
+    ctx.fillStyle = palette.background;
+    fillRoundedRect(ctx, px - wide - 1.25, y - half - 1.25, 2 * wide + 2.5, 2 * half + 2.5, 3);
     ctx.fillStyle = fill;
-    box(ctx, px - wide, y - half, 2 * wide, 2 * half, 2);
+    fillRoundedRect(ctx, px - wide, y - half, 2 * wide, 2 * half, 2);
     ctx.fillStyle = on;
     ctx.fillText(label, px, y + 0.5);
   }
@@ -87,11 +95,11 @@ function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: Tim
     ends.set(lane, labelled && onRight ? from + width : px + 5);
     if (!inSight(scene, at, width + 10)) continue;
     seen.add('election');
-    const top = laneY(scene, lane) - TRIANGLE_UP;
-    paintTriangle({ ctx, palette }, px, top, palette.ink);
+    const top = laneY(scene, lane) - ELECTION_MARK_OFFSET;
+    paintElectionMark({ ctx, palette }, px, top, palette.foreground);
     if (!labelled) continue;
     ctx.textAlign = 'left';
-    haloText({ ctx, palette }, label, from, top - (onRight ? 2.5 : 1), paintOf(palette, term).ink);
+    paintOutlinedText({ ctx, palette }, label, from, top - (onRight ? 2.5 : 1), canvasColorsOf(palette, term).ink);
   }
 }
 
@@ -116,7 +124,7 @@ function paintViolations({ ctx, palette, seen }: TimelineBrush, scene: TimelineS
 /** What the run will come to violate: a hollow tooth and dots. */
 function paintViolationsAhead({ ctx, palette }: Pick<TimelineBrush, 'ctx' | 'palette'>, scene: TimelineScene): void {
   const { lanesTop, lanesBottom } = scene.layout;
-  ctx.strokeStyle = palette.bad;
+  ctx.strokeStyle = palette.error;
   ctx.lineWidth = 1.25;
   for (const violation of scene.violationsAhead) {
     const at = violationAt(scene, violation);
@@ -176,7 +184,7 @@ function paintMilestones(brush: TimelineBrush, scene: TimelineScene): void {
 export const TOUCH = 4;
 
 export function paintDropLines({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
-  ctx.strokeStyle = palette.dots;
+  ctx.strokeStyle = palette.guideLine;
   ctx.lineWidth = 1;
   ctx.setLineDash([1, 3]);
   ctx.beginPath();
@@ -209,7 +217,7 @@ function paintFlag({ ctx, palette }: TimelineBrush, scene: TimelineScene, placed
   const y = scene.layout.flagRows[row] ?? 9;
   const chosen = scene.path.flags.includes(flag.event);
   ctx.globalAlpha = flag.at > scene.cursor ? 0.5 : 1;
-  ctx.fillStyle = flag.refused ? palette.dots : palette.ink;
+  ctx.fillStyle = flag.refused ? palette.guideLine : palette.foreground;
   ctx.beginPath();
   ctx.moveTo(x - 0.25, y - 5);
   ctx.lineTo(x + 7, y - 5);
@@ -224,7 +232,7 @@ function paintFlag({ ctx, palette }: TimelineBrush, scene: TimelineScene, placed
   ctx.font = `${chosen ? 600 : 400} 11px ${palette.fontUi}`;
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
-  ctx.fillStyle = chosen ? palette.ink : palette.text2;
+  ctx.fillStyle = chosen ? palette.foreground : palette.textSecondary;
   ctx.fillText(label, x + LABEL_GAP, y + 0.5);
 }
 
@@ -234,7 +242,7 @@ export function paintTouches({ ctx, palette }: TimelineBrush, scene: TimelineSce
   for (const { at, command } of scene.timeline.manualSteps) {
     if (!inSight(scene, at)) continue;
     ctx.globalAlpha = at > scene.cursor ? 0.4 : 1;
-    ctx.fillStyle = command.type === 'drop' ? palette.bad : palette.dots;
+    ctx.fillStyle = command.type === 'drop' ? palette.error : palette.guideLine;
     ctx.fillRect(Math.round(scene.view.applyX(at)), lanesTop - TOUCH, 1, TOUCH);
   }
   ctx.globalAlpha = 1;

@@ -6,19 +6,19 @@ import { type CauseEdge, type CausePoint, drawnMessageFraction } from '../../../
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import type { ShownMessages } from '../../state/timelineStore.ts';
 import {
-  addCross,
+  addCrossToPath,
   type AxisPlayhead,
-  box,
-  haloText,
-  type MessageWay,
+  fillRoundedRect,
+  paintOutlinedText,
+  type MessageLine,
   paintAxis,
   paintGrid,
   paintPlayhead,
-  paintRole,
-  paintTriangle,
-  paintWays,
-  type PlacedTick,
-  TRIANGLE_UP,
+  paintRoleStretch,
+  paintElectionMark,
+  paintMessageLines,
+  type PositionedAxisTick,
+  ELECTION_MARK_OFFSET,
 } from '../../viz/lanePicture.ts';
 import { paintDropLines, paintFlags, paintMarks, paintTouches } from './paintMarks.ts';
 import { DISC, inSight, laneY, type PlacedChapter, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
@@ -71,7 +71,15 @@ function paintLanes(brush: TimelineBrush, scene: TimelineScene): void {
     for (const { role, old, paused, term, from, to, lane } of segments) {
       const form = role === 'leader' && old ? 'oldLeader' : role;
       brush.ctx.globalAlpha = paused ? 0.35 : 1;
-      if (!paintRole(brush, layout, { form, term, from: view.applyX(from), to: view.applyX(to ?? scene.lanesEnd), y: laneY(scene, lane) }))
+      if (
+        !paintRoleStretch(brush, layout, {
+          form,
+          term,
+          from: view.applyX(from),
+          to: view.applyX(to ?? scene.lanesEnd),
+          y: laneY(scene, lane),
+        })
+      )
         continue;
       if (paused) brush.seen.add('paused');
       if (form !== null) brush.seen.add(form);
@@ -84,7 +92,7 @@ function paintSelectedLane({ ctx, palette }: TimelineBrush, scene: TimelineScene
   if (scene.selectedLane === null) return;
   const { left, right, pitch } = scene.layout;
   const y = laneY(scene, scene.selectedLane);
-  ctx.fillStyle = palette.soft;
+  ctx.fillStyle = palette.subtle;
   ctx.fillRect(left, y - pitch / 2 + 1, right - left, pitch - 2);
 }
 
@@ -102,10 +110,10 @@ function paintRuled({ ctx, palette }: TimelineBrush, scene: TimelineScene): void
     if (!inSight(scene, at) || px - (last.get(lane) ?? -Infinity) < APART) continue;
     last.set(lane, px);
     const y = laneY(scene, lane);
-    ctx.fillStyle = palette.ground;
-    box(ctx, px - WIDE / 2 - 1, y - HIGH / 2 - 1, WIDE + 2, HIGH + 2, 2);
-    ctx.fillStyle = palette.ink;
-    box(ctx, px - WIDE / 2, y - HIGH / 2, WIDE, HIGH, 1);
+    ctx.fillStyle = palette.background;
+    fillRoundedRect(ctx, px - WIDE / 2 - 1, y - HIGH / 2 - 1, WIDE + 2, HIGH + 2, 2);
+    ctx.fillStyle = palette.foreground;
+    fillRoundedRect(ctx, px - WIDE / 2, y - HIGH / 2, WIDE, HIGH, 1);
   }
 }
 
@@ -119,13 +127,13 @@ function paintNumbered({ ctx, palette }: TimelineBrush, scene: TimelineScene): v
     if (lane < 0 || !inSight(scene, at)) return;
     const [x, y] = [scene.view.applyX(at), laneY(scene, lane)];
     for (const [fill, radius] of [
-      [palette.ground, NUMBER_RADIUS + 1.5],
-      [palette.ink, NUMBER_RADIUS],
+      [palette.background, NUMBER_RADIUS + 1.5],
+      [palette.foreground, NUMBER_RADIUS],
     ] as const) {
       ctx.fillStyle = fill;
-      box(ctx, x - radius, y - radius, 2 * radius, 2 * radius, radius);
+      fillRoundedRect(ctx, x - radius, y - radius, 2 * radius, 2 * radius, radius);
     }
-    ctx.fillStyle = palette.ground;
+    ctx.fillStyle = palette.background;
     ctx.fillText(String(i + 1), x, y + 0.5);
   });
 }
@@ -139,7 +147,7 @@ function paintArmed(brush: TimelineBrush, scene: TimelineScene): void {
   for (const timer of scene.armed) {
     const x = scene.view.applyX(timer.at);
     const y = laneY(scene, timer.lane);
-    ctx.strokeStyle = palette.dots;
+    ctx.strokeStyle = palette.guideLine;
     ctx.lineWidth = 1.5;
     ctx.setLineDash([1.5, 4]);
     ctx.beginPath();
@@ -147,13 +155,13 @@ function paintArmed(brush: TimelineBrush, scene: TimelineScene): void {
     ctx.lineTo(x, y);
     ctx.stroke();
     ctx.setLineDash([]);
-    paintTriangle(brush, x, y + TRIANGLE_UP / 4, timer.first ? palette.ink : palette.mute, timer.first ? 2 : 1.25);
+    paintElectionMark(brush, x, y + ELECTION_MARK_OFFSET / 4, timer.first ? palette.foreground : palette.textMuted, timer.first ? 2 : 1.25);
     if (!timer.first) continue;
     brush.seen.add('election');
     ctx.font = `11px ${palette.fontUi}`;
     ctx.textAlign = 'left';
     ctx.textBaseline = 'middle';
-    haloText(brush, words.firstTimer(scene.timeline.lanes[timer.lane] ?? '', timer.at), x + 11, y, palette.ink);
+    paintOutlinedText(brush, words.firstTimer(scene.timeline.lanes[timer.lane] ?? '', timer.at), x + 11, y, palette.foreground);
   }
 }
 
@@ -169,26 +177,26 @@ function paintChapters(brush: TimelineBrush, scene: TimelineScene): void {
 function paintChapter({ ctx, palette }: TimelineBrush, scene: TimelineScene, { chapter, x, to, label }: PlacedChapter, y: number): void {
   const { current, from, letter } = chapter;
   const ahead = !current && from >= scene.cursor;
-  ctx.fillStyle = current ? palette.ink : palette.dots;
+  ctx.fillStyle = current ? palette.foreground : palette.guideLine;
   ctx.globalAlpha = current ? 1 : 0.6;
   ctx.fillRect(x, y + 10, Math.max(2, to - x - 3), current ? 2 : 1);
   ctx.globalAlpha = 1;
   const middle = x + DISC / 2;
   ctx.beginPath();
   ctx.arc(middle, y, DISC / 2 - 0.5, 0, 2 * Math.PI);
-  ctx.fillStyle = current ? palette.ink : palette.ground;
+  ctx.fillStyle = current ? palette.foreground : palette.background;
   ctx.fill();
-  ctx.strokeStyle = current ? palette.ink : palette.dots;
+  ctx.strokeStyle = current ? palette.foreground : palette.guideLine;
   ctx.lineWidth = 1;
   ctx.stroke();
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'center';
   ctx.font = `600 10px ${palette.fontUi}`;
-  ctx.fillStyle = current ? palette.ground : palette.text2;
+  ctx.fillStyle = current ? palette.background : palette.textSecondary;
   ctx.fillText(letter, middle, y + 0.5);
   ctx.textAlign = 'left';
   ctx.font = `${current ? 600 : 400} 11px ${palette.fontUi}`;
-  ctx.fillStyle = current ? palette.ink : ahead ? palette.mute : palette.text2;
+  ctx.fillStyle = current ? palette.foreground : ahead ? palette.textMuted : palette.textSecondary;
   ctx.fillText(label, x + DISC + 5, y + 0.5);
 }
 
@@ -202,14 +210,14 @@ function paintPath(brush: TimelineBrush, scene: TimelineScene): void {
   const { ctx, palette, seen } = brush;
   for (const edge of edges) paintEdge(brush, scene, edge);
   ctx.setLineDash([]);
-  ctx.strokeStyle = palette.bad;
+  ctx.strokeStyle = palette.error;
   ctx.lineWidth = 2;
   ctx.beginPath();
   for (const edge of edges) {
     const end = endOf(edge, edge.share);
     if (edge.share === 1 || end.at > scene.cursor) continue;
     seen.add('lost');
-    addCross(ctx, scene.view.applyX(end.at), yOf(scene, end.lane), 3.5);
+    addCrossToPath(ctx, scene.view.applyX(end.at), yOf(scene, end.lane), 3.5);
   }
   ctx.stroke();
   for (const point of points) paintPoint(brush, scene, point);
@@ -233,7 +241,7 @@ function yOf(scene: TimelineScene, lane: number): number {
 function paintEdge({ ctx, palette }: TimelineBrush, scene: TimelineScene, edge: CauseEdge): void {
   const way = edge.toAt - edge.fromAt;
   const past = way === 0 ? 1 : Math.min(1, Math.max(0, (scene.cursor - edge.fromAt) / way));
-  ctx.strokeStyle = palette.ink;
+  ctx.strokeStyle = palette.foreground;
   ctx.lineWidth = edge.selected ? 2.5 : 2;
   const part = (from: number, to: number, dash: number[]): void => {
     if (to <= from) return;
@@ -255,9 +263,9 @@ function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point
   const y = laneY(scene, point.lane);
   const ahead = point.at > scene.cursor || point.event === null;
   ctx.setLineDash(ahead ? [2, 1.8] : []);
-  ctx.strokeStyle = palette.ink;
+  ctx.strokeStyle = palette.foreground;
   ctx.lineWidth = 1.5;
-  ctx.fillStyle = point.selected && !ahead ? palette.ink : palette.ground;
+  ctx.fillStyle = point.selected && !ahead ? palette.foreground : palette.background;
   ctx.beginPath();
   ctx.arc(x, y, NODE, 0, 2 * Math.PI);
   ctx.fill();
@@ -269,7 +277,7 @@ function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point
   ctx.textAlign = 'left';
   const width = ctx.measureText(scene.ahead).width;
   const fits = x + 10 + width < scene.layout.width - 4;
-  haloText({ ctx, palette }, scene.ahead, fits ? x + 10 : x - 10 - width, y, palette.ink);
+  paintOutlinedText({ ctx, palette }, scene.ahead, fits ? x + 10 : x - 10 - width, y, palette.foreground);
 }
 
 // What lies under the lanes: the future's ground, and what stands on the axis.
@@ -278,7 +286,7 @@ function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point
 const TICK_ROOM = 78;
 
 /** Round places of the axis in view. */
-function axisTicks(scene: TimelineScene): PlacedTick[] {
+function axisTicks(scene: TimelineScene): PositionedAxisTick[] {
   const { layout, view, timeline } = scene;
   const from = Math.max(0, view.invertX(layout.left));
   const to = view.invertX(layout.right);
@@ -300,7 +308,7 @@ function paintSunk({ ctx, palette }: TimelineBrush, scene: TimelineScene, streng
   if (from >= layout.right) return;
   const { lanesTop, lanesBottom } = layout;
   ctx.globalAlpha = strength;
-  ctx.fillStyle = palette.sunk;
+  ctx.fillStyle = palette.recessed;
   ctx.fillRect(from, lanesTop, layout.right - from, lanesBottom - lanesTop);
   ctx.globalAlpha = 1;
 }
@@ -311,7 +319,7 @@ function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: TimelineS
   const edge = view.applyX(timeline.start);
   if (timeline.start === 0 || edge <= layout.left + 8) return;
   ctx.font = `11px ${palette.fontUi}`;
-  ctx.fillStyle = palette.mute;
+  ctx.fillStyle = palette.textMuted;
   ctx.textAlign = 'right';
   ctx.textBaseline = 'middle';
   const middle = (layout.lanesTop + layout.lanesBottom) / 2;
@@ -349,7 +357,7 @@ export function showsCross(message: TimelineMessage, filter: ShownMessages): boo
 }
 
 /** Where a line ends: on its way if lost, at the playhead if its arrival isn't known to have happened. */
-export interface MessageStroke extends MessageWay {
+export interface MessageStroke extends MessageLine {
   readonly lostHere: boolean;
 }
 
@@ -387,17 +395,17 @@ function paintMessages(brush: TimelineBrush, scene: TimelineScene): void {
     (isStrong(message, scene.filter) ? strong : faint).push(line);
     if (line.lostHere && showsCross(message, scene.filter)) crosses.push(line);
   }
-  ctx.globalAlpha = thinned(palette.faint, found.length);
-  paintWays(brush, faint, 1);
+  ctx.globalAlpha = thinned(palette.faintOpacity, found.length);
+  paintMessageLines(brush, faint, 1);
   ctx.globalAlpha = thinned(0.85, strong.length);
-  paintWays(brush, strong, 1.25);
+  paintMessageLines(brush, strong, 1.25);
   ctx.globalAlpha = 1;
   if (crosses.length === 0) return;
   seen.add('lost');
-  ctx.strokeStyle = palette.bad;
+  ctx.strokeStyle = palette.error;
   ctx.lineWidth = 1.5;
   ctx.beginPath();
-  for (const { x1, y1 } of crosses) addCross(ctx, x1, y1, CROSS);
+  for (const { x1, y1 } of crosses) addCrossToPath(ctx, x1, y1, CROSS);
   ctx.stroke();
 }
 

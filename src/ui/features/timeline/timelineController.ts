@@ -12,8 +12,8 @@ import type { Words } from '../../../i18n/catalogue.ts';
 import { goToMoment } from '../../state/storyWalk.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { type MarkKind, showMarks, timelineStore } from '../../state/timelineStore.ts';
-import { onTheme, type Palette, readPalette } from '../../viz/canvasPalette.ts';
-import { type Layout, pillSpan } from '../../viz/lanePicture.ts';
+import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { type LaneLayout, playheadLabelSpan } from '../../viz/lanePicture.ts';
 import { attachGestures, commandOf, type Gestures, hitTest } from './timelineGestures.ts';
 import { paint, playheadOf } from './paintTimeline.ts';
 import {
@@ -56,8 +56,8 @@ export class TimelineController {
   readonly #draw = oncePerFrame<null>(frameLoop, 'paint', () => this.#drawNow());
   readonly #seek = oncePerFrame<number>(frameLoop, 'move', (at) => this.#goTo(at));
   readonly #widths = new Map<string, number>();
-  #layout: Layout;
-  #palette: Palette;
+  #layout: LaneLayout;
+  #palette: CanvasPalette;
   #view: TimelineView | null = null;
   #scene: TimelineScene | null = null;
   /** The run that is in view; another one is opened anew. */
@@ -70,13 +70,13 @@ export class TimelineController {
   #lastCursor = NaN;
   #place = '';
 
-  constructor(page: Page, cluster: Cluster, words: Words, el: TimelineElements, layout: Layout) {
+  constructor(page: Page, cluster: Cluster, words: Words, el: TimelineElements, layout: LaneLayout) {
     this.#page = page;
     this.#cluster = cluster;
     this.#words = words;
     this.#el = el;
     this.#layout = layout;
-    this.#palette = readPalette(el.canvas);
+    this.#palette = readCanvasPalette(el.canvas);
     this.#scenes = new SceneMaker(cluster, words.timeline);
     this.#gestures = attachGestures(el, {
       view: () => this.#view ?? viewAt(1, 0),
@@ -98,7 +98,7 @@ export class TimelineController {
   }
 
   /** Another box, or another number of lanes. */
-  resize(layout: Layout): void {
+  resize(layout: LaneLayout): void {
     const before = this.#layout;
     this.#layout = layout;
     const { canvas, picture } = this.#el;
@@ -174,8 +174,8 @@ export class TimelineController {
       ),
     );
     this.#undo.push(
-      onTheme(() => {
-        this.#palette = readPalette(this.#el.canvas);
+      onThemeChange(() => {
+        this.#palette = readCanvasPalette(this.#el.canvas);
         this.#draw(null);
       }),
     );
@@ -282,7 +282,7 @@ export class TimelineController {
 
   #placeHandle(scene: TimelineScene): void {
     const { handle } = this.#el;
-    const [from, to] = pillSpan(scene.layout, playheadOf(scene));
+    const [from, to] = playheadLabelSpan(scene.layout, playheadOf(scene));
     handle.style.transform = `translateX(${(from + to) / 2}px)`;
     if (this.#page.store.getState().playing) return;
     handle.setAttribute('aria-valuenow', String(Math.round(scene.cursor)));

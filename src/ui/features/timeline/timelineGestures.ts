@@ -7,7 +7,7 @@ import type { TimelineMessage } from '../../../session/facts/timeline/timelineDa
 import { pointIn } from '../../state/pointing.ts';
 import { roomStore } from '../../state/roomStore.ts';
 import { stepBack, stepOn } from '../../state/stepping.ts';
-import { TRIANGLE_UP } from '../../viz/lanePicture.ts';
+import { ELECTION_MARK_OFFSET } from '../../viz/lanePicture.ts';
 import { commitHalf, commitLabel, milestoneUp, TOUCH } from './paintMarks.ts';
 import { isShown, lineOf } from './paintTimeline.ts';
 import { LABEL_GAP, laneY, type TimelineScene, type TimelineView, viewAt, violationAt } from './timelineScene.ts';
@@ -206,7 +206,7 @@ function hitMark(scene: TimelineScene, x: number, y: number): TimelineHoverTarge
   const near = (at: number, lane: number, up: number, reach: number): boolean =>
     Math.abs(scene.view.applyX(at) - x) <= reach && Math.abs(laneY(scene, lane) - up - y) <= NEAR;
   const commit = commits.findLast(({ at, lane, from, to }) => near(at, lane, 0, commitHalf(commitLabel(from, to)) + 1));
-  const election = elections.findLast(({ at, lane }) => near(at, lane, TRIANGLE_UP, NEAR));
+  const election = elections.findLast(({ at, lane }) => near(at, lane, ELECTION_MARK_OFFSET, NEAR));
   const change = status.findLast(({ at, lane }) => near(at, lane, 0, NEAR));
   const own = milestones.findLast(({ at, lane, kind }) => near(at, lane, milestoneUp(kind), NEAR));
   const found = change ?? election ?? own ?? commit;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
-import { layoutOf } from '../../viz/lanePicture.ts';
+import { layoutLanes } from '../../viz/lanePicture.ts';
 import { DISC, opened, placeChapters, storyScale } from './timelineScene.ts';
 
-const layout = layoutOf(1064, 184, 5, true);
+const layout = layoutLanes(1064, 184, 5, true);
 const chapter = (letter: string, from: number, to: number): ChapterSpan => ({
   letter,
   name: `The chapter that is called ${letter}`,

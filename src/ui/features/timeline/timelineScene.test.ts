@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import type { CommandMark } from '../../../session/facts/timeline/timelineData.ts';
-import { layoutOf } from '../../viz/lanePicture.ts';
+import { layoutLanes } from '../../viz/lanePicture.ts';
 import { bounded, fitLabel, fitted, follow, opened, placeFlags, reveal, scaleLimits, usualScale, viewAt, zoomed } from './timelineScene.ts';
 
 const flag = (at: number): CommandMark => ({
@@ -60,7 +60,7 @@ test('zooming in gives labels their room', () => {
   expect(place(flags, 20).every((each) => each.room >= each.labelWidth)).toBe(true);
 });
 
-const layout = layoutOf(1440, 185, 5);
+const layout = layoutLanes(1440, 185, 5);
 const playhead = layout.left + 0.92 * (layout.right - layout.left);
 
 describe('following the playhead', () => {
@@ -114,7 +114,7 @@ describe('the layout', () => {
       [111, 5],
       [600, 3],
     ] as const) {
-      const { lanes, lanesTop, lanesBottom, axis, pitch } = layoutOf(1440, height, count);
+      const { lanes, lanesTop, lanesBottom, axis, pitch } = layoutLanes(1440, height, count);
       expect(lanes[0]).toBeGreaterThan(lanesTop);
       expect(lanes.at(-1)).toBeLessThan(lanesBottom);
       expect(axis + 8).toBeLessThanOrEqual(height);

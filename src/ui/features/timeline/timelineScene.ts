@@ -20,11 +20,11 @@ import { ruleFiredIn } from '../../../trace/reasonRanks.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { type MarkKind, type ShownMessages, timelineOf, timelineStore } from '../../state/timelineStore.ts';
-import type { LaneBrush, Layout } from '../../viz/lanePicture.ts';
+import type { LanePaintContext, LaneLayout } from '../../viz/lanePicture.ts';
 
 export interface TimelineScene {
   readonly timeline: Timeline;
-  readonly layout: Layout;
+  readonly layout: LaneLayout;
   readonly view: TimelineView;
   /** Where the playhead stands on the axis. */
   readonly cursor: number;
@@ -51,7 +51,7 @@ export interface TimelineScene {
   readonly selectedLane: number | null;
 }
 
-export interface TimelineBrush extends LaneBrush {
+export interface TimelineBrush extends LanePaintContext {
   readonly words: Words['timeline'];
   /** Collects which marks are in view. */
   readonly seen: Set<MarkKind>;
@@ -156,7 +156,7 @@ export const spansInView = new WeakMap<Cluster, readonly [from: number, to: numb
 const PLAYHEAD = 0.92;
 
 /** Smallest and largest px per unit of the axis. */
-export function scaleLimits(axis: TimelineAxis, layout: Layout): [number, number] {
+export function scaleLimits(axis: TimelineAxis, layout: LaneLayout): [number, number] {
   const width = Math.max(1, layout.right - layout.left);
   return axis === 'time' ? [width / 300_000, 80] : [width / 6000, 90];
 }
@@ -165,7 +165,7 @@ export function scaleLimits(axis: TimelineAxis, layout: Layout): [number, number
  * A scale that suits the speed: some election timeouts across the picture, and
  * at high speeds no less than what passes in four seconds.
  */
-export function usualScale(axis: TimelineAxis, layout: Layout, speed: number, electionTimeoutMs: number): number {
+export function usualScale(axis: TimelineAxis, layout: LaneLayout, speed: number, electionTimeoutMs: number): number {
   if (axis === 'events') return 22;
   const passing = Number.isFinite(speed) ? speed * 4000 : 20_000;
   const span = Math.min(120_000, Math.max(4 * electionTimeoutMs, passing));
@@ -173,33 +173,33 @@ export function usualScale(axis: TimelineAxis, layout: Layout, speed: number, el
 }
 
 /** The scale at which a story ends at the right, unless it is too long to be read like that. Events never stand wider than usual. */
-export function storyScale(axis: TimelineAxis, usual: number, layout: Layout, end: number): number {
+export function storyScale(axis: TimelineAxis, usual: number, layout: LaneLayout, end: number): number {
   const whole = (0.97 * (layout.right - layout.left)) / Math.max(1e-6, end);
   if (whole < usual / 16) return usual;
   return Math.min(axis === 'events' ? usual : 8 * usual, whole);
 }
 
 /** With `cursor` at a share of the width. */
-export function placed(view: TimelineView, layout: Layout, cursor: number, share = PLAYHEAD): TimelineView {
+export function placed(view: TimelineView, layout: LaneLayout, cursor: number, share = PLAYHEAD): TimelineView {
   const px = layout.left + share * (layout.right - layout.left);
   return viewAt(view.k, px - cursor * view.k);
 }
 
 /** The view of a run that has just been opened: its beginning at the left, or the cursor in sight. */
-export function opened(k: number, layout: Layout, start: number, cursor: number): TimelineView {
+export function opened(k: number, layout: LaneLayout, start: number, cursor: number): TimelineView {
   const atStart = viewAt(k, layout.left - start * k);
   return follow(atStart, layout, cursor);
 }
 
 /** Slides on so that the playhead goes no further than its place. */
-export function follow(view: TimelineView, layout: Layout, cursor: number): TimelineView {
+export function follow(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
   const px = view.applyX(cursor);
   const most = layout.left + PLAYHEAD * (layout.right - layout.left);
   return px > most || px < layout.left ? placed(view, layout, cursor) : view;
 }
 
 /** Brings a cursor that has jumped out of sight back, with more of what lies ahead of the jump in view. */
-export function reveal(view: TimelineView, layout: Layout, cursor: number): TimelineView {
+export function reveal(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
   const px = view.applyX(cursor);
   if (px > layout.right) return placed(view, layout, cursor, 0.8);
   if (px < layout.left) return placed(view, layout, cursor, 0.2);
@@ -207,7 +207,7 @@ export function reveal(view: TimelineView, layout: Layout, cursor: number): Time
 }
 
 /** Keeps the known run in reach: its end not left of the picture, and nothing blank before its beginning. */
-export function bounded(view: TimelineView, layout: Layout, knownEnd: number): TimelineView {
+export function bounded(view: TimelineView, layout: LaneLayout, knownEnd: number): TimelineView {
   const width = layout.right - layout.left;
   const most = layout.left;
   const least = layout.left + 0.08 * width - knownEnd * view.k;
@@ -215,7 +215,7 @@ export function bounded(view: TimelineView, layout: Layout, knownEnd: number): T
 }
 
 /** Everything from `start` to `end` in view. */
-export function fitted(layout: Layout, start: number, end: number, limits: readonly [number, number]): TimelineView {
+export function fitted(layout: LaneLayout, start: number, end: number, limits: readonly [number, number]): TimelineView {
   const width = 0.94 * (layout.right - layout.left);
   const k = Math.min(limits[1], Math.max(limits[0], width / Math.max(1e-6, end - start)));
   return viewAt(k, layout.left - start * k + 0.02 * width);
@@ -254,7 +254,7 @@ const CHAPTER_LEAST_ROOM = 26;
 export function placeChapters(
   chapters: readonly ChapterSpan[],
   view: TimelineView,
-  layout: Layout,
+  layout: LaneLayout,
   widthOf: (label: string) => number,
 ): PlacedChapter[] {
   const inView = chapters.filter(({ from, to }) => view.applyX(to) >= layout.left && view.applyX(from) <= layout.right - DISC);
@@ -309,7 +309,7 @@ export class SceneMaker {
     this.#words = words;
   }
 
-  make(layout: Layout, view: TimelineView, cursor: number, widthOf: (label: string) => number): TimelineScene {
+  make(layout: LaneLayout, view: TimelineView, cursor: number, widthOf: (label: string) => number): TimelineScene {
     const state = this.#cluster.store.getState();
     const timeline = timelineOf(this.#cluster);
     const { filter, stretch, rule, numbered } = timelineStore.getState();

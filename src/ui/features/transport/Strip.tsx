@@ -14,7 +14,7 @@ import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type BoxSize, useBox } from '../../state/useBox.ts';
-import { onTheme, paintOf, type Palette, readPalette } from '../../viz/canvasPalette.ts';
+import { onThemeChange, canvasColorsOf, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import styles from './MobileTransport.module.css';
 
 const PADDING = 16;
@@ -41,7 +41,7 @@ function attachStrip(
   const ratio = pixelRatio();
   canvas.width = Math.round(box.width * ratio);
   canvas.height = Math.round(box.height * ratio);
-  let palette = readPalette(canvas);
+  let palette = readCanvasPalette(canvas);
   let pace = 0;
   const draw = (): void => {
     const ctx = canvas.getContext('2d');
@@ -80,8 +80,8 @@ function attachStrip(
     page.store.subscribe(() => soon(null)),
     // While time plays, new events are drawn with the clock.
     cluster.store.subscribe(() => page.store.getState().playing || soon(null)),
-    onTheme(() => {
-      palette = readPalette(canvas);
+    onThemeChange(() => {
+      palette = readCanvasPalette(canvas);
       soon(null);
     }),
     soon.cancel,
@@ -170,7 +170,7 @@ const LABELS = 32;
 
 function paintStrip(
   ctx: CanvasRenderingContext2D,
-  palette: Palette,
+  palette: CanvasPalette,
   timeline: Timeline,
   box: StripBox,
   span: readonly [number, number],
@@ -185,26 +185,26 @@ function paintStrip(
   ctx.textAlign = 'left';
   ctx.font = `11px ${palette.fontUi}`;
   for (const { from, to, term, label } of bands(timeline, box, span, termText)) {
-    ctx.fillStyle = paintOf(palette, term).fill;
+    ctx.fillStyle = canvasColorsOf(palette, term).fill;
     ctx.fillRect(from, BAR, to - from, BAR_HEIGHT);
     if (label === null || chapters === null) continue;
-    ctx.fillStyle = palette.mute;
+    ctx.fillStyle = palette.textMuted;
     ctx.fillText(label, from + 2, LABELS);
   }
   // Ahead of the cursor lies the known future: weaker.
   ctx.globalAlpha = 0.7;
-  ctx.fillStyle = palette.ground;
+  ctx.fillStyle = palette.background;
   ctx.fillRect(px, BAR, box.right - px, BAR_HEIGHT);
   ctx.globalAlpha = 1;
   if (chapters?.length === 0) paintFlags(ctx, palette, timeline, box, span);
   else if (chapters !== null) paintLetters(ctx, palette, chapters, box, span);
-  ctx.fillStyle = palette.ink;
+  ctx.fillStyle = palette.foreground;
   ctx.fillRect(px - 1, BAR - 8, 2, BAR_HEIGHT + 16);
   ctx.beginPath();
   ctx.arc(px, BAR + BAR_HEIGHT / 2, 6.5, 0, 2 * Math.PI);
-  ctx.fillStyle = palette.ground;
+  ctx.fillStyle = palette.background;
   ctx.fill();
-  ctx.strokeStyle = palette.ink;
+  ctx.strokeStyle = palette.foreground;
   ctx.lineWidth = 2;
   ctx.stroke();
 }
@@ -212,7 +212,7 @@ function paintStrip(
 /** Where each of a story's chapters begins. */
 function paintLetters(
   ctx: CanvasRenderingContext2D,
-  palette: Palette,
+  palette: CanvasPalette,
   chapters: readonly ChapterSpan[],
   box: StripBox,
   span: readonly [number, number],
@@ -222,19 +222,19 @@ function paintLetters(
     const x = Math.max(free, stripPx(box, span, from));
     free = x + 12;
     ctx.font = `${current ? 700 : 400} 11px ${palette.fontUi}`;
-    ctx.fillStyle = current ? palette.ink : palette.mute;
+    ctx.fillStyle = current ? palette.foreground : palette.textMuted;
     ctx.fillText(letter, x, 7);
   }
 }
 
 function paintFlags(
   ctx: CanvasRenderingContext2D,
-  palette: Palette,
+  palette: CanvasPalette,
   timeline: Timeline,
   box: StripBox,
   span: readonly [number, number],
 ): void {
-  ctx.fillStyle = palette.ink;
+  ctx.fillStyle = palette.foreground;
   let last = -Infinity;
   for (const { at } of timeline.flags) {
     const x = stripPx(box, span, at);

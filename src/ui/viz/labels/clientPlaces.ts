@@ -1,84 +1,104 @@
 // Positions clients on the stage, each drawn as a terminal icon with a label. The user's manual requests appear next to the node
 // that they were sent to. Automatic clients appear at the left and right edges. Both kinds avoid nodes, labels and each other.
 
-import { type Box, distance, lengthIn, outside, overlap, type Point, type Segment, shared, shortened } from '../plane.ts';
-import { type NodePlace, occupied, type StageGeometry, type Track } from '../ring.ts';
-import type { Anchor } from './nodeLabels.ts';
-import { type CandidateSpot, costOf, type Ground } from './settle.ts';
+import {
+  type Box,
+  distance,
+  lengthInsideBox,
+  areaOutside,
+  boxesOverlap,
+  type Point,
+  type Segment,
+  overlapArea,
+  shortenSegment,
+} from '../plane.ts';
+import { type PlacedNode, occupiedBoxes, type StageGeometry, type MessageTrack } from '../ring.ts';
+import type { TextAnchor } from './nodeLabels.ts';
+import { type LabelCandidate, placementCost, type LabelObstacles } from './settle.ts';
 
 /** The position of the terminal icon, arrow and label for the manual requests sent to one node. */
-export interface ClientPlace extends CandidateSpot {
+export interface ManualClientPlacement extends LabelCandidate {
   readonly terminal: Point;
   /** The arrow from the terminal icon to the node. */
   readonly arrow: Segment;
   /** The anchor and baseline of the label's first line. */
-  readonly text: { readonly x: number; readonly y: number; readonly anchor: Anchor };
+  readonly text: { readonly x: number; readonly y: number; readonly anchor: TextAnchor };
   /** False if there is no room for the label. Its text is also in the icon's tooltip. */
-  readonly worded: boolean;
+  readonly hasLabel: boolean;
 }
 
 /** A node with manual requests to display, and the size of their label. */
-export interface Asker {
-  readonly node: NodePlace;
+export interface ManualClient {
+  readonly node: PlacedNode;
   /** The width of the label's widest line, in px. Each of the `requests` takes two lines. */
   readonly width: number;
   readonly requests: number;
 }
 
 /** The height of one request's two lines in a label, in px. */
-export const REQUEST_HIGH = 29;
-const TERMINAL = { wide: 11, high: 9 } as const;
+export const REQUEST_LABEL_HEIGHT = 29;
+const TERMINAL_HALF_SIZE = { wide: 11, high: 9 } as const;
 const DIRECTIONS = 16;
 const DISTANCES: readonly number[] = [34, 56, 80, 108];
 /** The cost per px of an arrow that crosses a label or node, where it would seem to start from there. */
-const ARROW_OVER = 8;
+const ARROW_OVERLAP_COST = 8;
 
 /** Finds a position for each manual client. Earlier clients are placed first, so a later one never moves them. */
-export function clientPlaces(askers: readonly Asker[], geometry: StageGeometry, ground: Ground): ClientPlace[] {
-  const taken = [...ground.taken];
-  return askers.map((asker) => {
-    const spots = spotsOf(asker, geometry, taken);
-    const free = spots.filter((spot) => outside(spot.box, ground.stage) < 1 && taken.every((box) => !overlap(box, spot.box)));
+export function placeManualClients(
+  clients: readonly ManualClient[],
+  geometry: StageGeometry,
+  obstacles: LabelObstacles,
+): ManualClientPlacement[] {
+  const taken = [...obstacles.taken];
+  return clients.map((client) => {
+    const spots = candidatePlacements(client, geometry, taken);
+    const free = spots.filter((spot) => areaOutside(spot.box, obstacles.stage) < 1 && taken.every((box) => !boxesOverlap(box, spot.box)));
     // Also avoid the node's links, since the request will cause messages to travel along them.
-    const lines = [...ground.lines, ...geometry.nodes.filter((b) => b !== asker.node).map((b) => ({ a: asker.node, b }))];
-    const place = best(free.length > 0 ? free : spots.map(withoutWords), { ...ground, taken, lines });
+    const lines = [...obstacles.lines, ...geometry.nodes.filter((b) => b !== client.node).map((b) => ({ a: client.node, b }))];
+    const place = cheapestPlacement(free.length > 0 ? free : spots.map(withoutLabel), { ...obstacles, taken, lines });
     taken.push(place.box);
     return place;
   });
 }
 
-function best(spots: readonly ClientPlace[], ground: Ground): ClientPlace {
-  return spots.map((spot) => ({ spot, cost: costOf(spot, ground) })).reduce((a, b) => (b.cost < a.cost ? b : a)).spot;
+function cheapestPlacement(spots: readonly ManualClientPlacement[], obstacles: LabelObstacles): ManualClientPlacement {
+  return spots.map((spot) => ({ spot, cost: placementCost(spot, obstacles) })).reduce((a, b) => (b.cost < a.cost ? b : a)).spot;
 }
 
-function withoutWords(spot: ClientPlace): ClientPlace {
+function withoutLabel(spot: ManualClientPlacement): ManualClientPlacement {
   const { x, y } = spot.terminal;
   return {
     ...spot,
-    worded: false,
-    box: { left: x - TERMINAL.wide, top: y - TERMINAL.high, right: x + TERMINAL.wide, bottom: y + TERMINAL.high },
+    hasLabel: false,
+    box: {
+      left: x - TERMINAL_HALF_SIZE.wide,
+      top: y - TERMINAL_HALF_SIZE.high,
+      right: x + TERMINAL_HALF_SIZE.wide,
+      bottom: y + TERMINAL_HALF_SIZE.high,
+    },
   };
 }
 
-function spotsOf(asker: Asker, geometry: StageGeometry, taken: readonly Box[]): ClientPlace[] {
-  const { node } = asker;
+function candidatePlacements(client: ManualClient, geometry: StageGeometry, taken: readonly Box[]): ManualClientPlacement[] {
+  const { node } = client;
   const { disc, width, height } = geometry;
-  const wish = likedTerminal(node, disc);
-  const spots: ClientPlace[] = [];
+  const preferred = preferredTerminalPosition(node, disc);
+  const spots: ManualClientPlacement[] = [];
   for (const away of DISTANCES) {
     for (let i = 0; i < DIRECTIONS; i += 1) {
       const angle = (2 * Math.PI * i) / DIRECTIONS;
       const terminal = {
-        x: Math.min(Math.max(node.x + Math.sin(angle) * (disc + away), TERMINAL.wide + 6), width - TERMINAL.wide - 6),
-        y: Math.min(Math.max(node.y - Math.cos(angle) * (disc + away), TERMINAL.high + 4), height - TERMINAL.high - 4),
+        x: Math.min(Math.max(node.x + Math.sin(angle) * (disc + away), TERMINAL_HALF_SIZE.wide + 6), width - TERMINAL_HALF_SIZE.wide - 6),
+        y: Math.min(Math.max(node.y - Math.cos(angle) * (disc + away), TERMINAL_HALF_SIZE.high + 4), height - TERMINAL_HALF_SIZE.high - 4),
       };
-      const arrow = shortened({ a: terminal, b: node }, 15, disc + 11);
+      const arrow = shortenSegment({ a: terminal, b: node }, 15, disc + 11);
       const over = taken.reduce(
-        (sum, box) => sum + (overlap(box, { left: node.x, top: node.y, right: node.x + 1, bottom: node.y + 1 }) ? 0 : lengthIn(arrow, box)),
+        (sum, box) =>
+          sum + (boxesOverlap(box, { left: node.x, top: node.y, right: node.x + 1, bottom: node.y + 1 }) ? 0 : lengthInsideBox(arrow, box)),
         0,
       );
-      const dislike = distance(terminal, wish) * 0.5 + away * 0.2 + ARROW_OVER * over;
-      for (const side of ['below', 'right', 'left', 'above'] as const) spots.push(withText(terminal, arrow, side, asker, width, dislike));
+      const penalty = distance(terminal, preferred) * 0.5 + away * 0.2 + ARROW_OVERLAP_COST * over;
+      for (const side of ['below', 'right', 'left', 'above'] as const) spots.push(withText(terminal, arrow, side, client, width, penalty));
     }
   }
   return spots;
@@ -88,7 +108,7 @@ function spotsOf(asker: Asker, geometry: StageGeometry, taken: readonly Box[]): 
  * Returns the preferred position of the icon, where the links leave room: beside a node at the top or bottom of the ring, and
  * below a node at its side.
  */
-function likedTerminal({ x, y, angle }: NodePlace, disc: number): Point {
+function preferredTerminalPosition({ x, y, angle }: PlacedNode, disc: number): Point {
   const side = Math.sin(angle) < -0.05 ? -1 : 1;
   const up = Math.cos(angle);
   if (up < -0.5) return { x: x + side * (disc + 81), y };
@@ -99,19 +119,19 @@ function withText(
   terminal: Point,
   arrow: Segment,
   side: 'below' | 'right' | 'left' | 'above',
-  { width: wide, requests }: Asker,
+  { width: wide, requests }: ManualClient,
   width: number,
-  dislike: number,
-): ClientPlace {
-  const high = requests * REQUEST_HIGH;
+  penalty: number,
+): ManualClientPlacement {
+  const high = requests * REQUEST_LABEL_HEIGHT;
   if (side === 'below' || side === 'above') {
     const left = Math.min(Math.max(terminal.x - wide / 2, 6), width - 6 - wide);
-    const y = side === 'below' ? terminal.y + TERMINAL.high + 14 : terminal.y - TERMINAL.high + 8 - high;
+    const y = side === 'below' ? terminal.y + TERMINAL_HALF_SIZE.high + 14 : terminal.y - TERMINAL_HALF_SIZE.high + 8 - high;
     const box = {
-      left: Math.min(left, terminal.x - TERMINAL.wide),
-      top: Math.min(terminal.y - TERMINAL.high, y - 11),
-      right: Math.max(left + wide, terminal.x + TERMINAL.wide),
-      bottom: Math.max(terminal.y + TERMINAL.high, y - 11 + high),
+      left: Math.min(left, terminal.x - TERMINAL_HALF_SIZE.wide),
+      top: Math.min(terminal.y - TERMINAL_HALF_SIZE.high, y - 11),
+      right: Math.max(left + wide, terminal.x + TERMINAL_HALF_SIZE.wide),
+      bottom: Math.max(terminal.y + TERMINAL_HALF_SIZE.high, y - 11 + high),
     };
     const shifted = left - (terminal.x - wide / 2);
     const text =
@@ -120,98 +140,100 @@ function withText(
         : shifted > 0
           ? { x: left, anchor: 'start' as const }
           : { x: left + wide, anchor: 'end' as const };
-    return { terminal, arrow, text: { ...text, y }, box, dislike: dislike + (side === 'above' ? 24 : 0), worded: true };
+    return { terminal, arrow, text: { ...text, y }, box, penalty: penalty + (side === 'above' ? 24 : 0), hasLabel: true };
   }
   const right = side === 'right';
-  const x = terminal.x + (right ? 1 : -1) * (TERMINAL.wide + 6);
+  const x = terminal.x + (right ? 1 : -1) * (TERMINAL_HALF_SIZE.wide + 6);
   const top = terminal.y - 14;
-  const edges = right ? { left: terminal.x - TERMINAL.wide, right: x + wide } : { left: x - wide, right: terminal.x + TERMINAL.wide };
+  const edges = right
+    ? { left: terminal.x - TERMINAL_HALF_SIZE.wide, right: x + wide }
+    : { left: x - wide, right: terminal.x + TERMINAL_HALF_SIZE.wide };
   return {
     terminal,
     arrow,
     text: { x, y: top + 11, anchor: right ? 'start' : 'end' },
     box: { ...edges, top, bottom: top + high },
-    dislike: dislike + 12,
-    worded: true,
+    penalty: penalty + 12,
+    hasLabel: true,
   };
 }
 
 /** The position of an automatic client's terminal icon and label, at the edge of the stage. */
-export interface ActorPlace {
+export interface AutoClientPlacement {
   /** The centre of the terminal icon. */
   readonly terminal: Point;
   readonly text: { readonly x: number; readonly anchor: 'start' | 'end' };
   readonly box: Box;
   /** False if there is only room for the client's name. */
-  readonly worded: boolean;
+  readonly hasLabel: boolean;
 }
 
 /**
  * The baselines of an automatic client's two label lines, in px below the centre of its icon: `asks` for its request and `doing`
  * for its status.
  */
-export const ACTOR_LINES = { asks: 25, doing: 38 } as const;
+export const AUTO_CLIENT_LINE_OFFSETS = { asks: 25, doing: 38 } as const;
 /** The number of characters that fit in an automatic client's request line, on a wide and on a narrow stage. */
-export const ACTOR_LETTERS = { wide: 17, narrow: 14 } as const;
+export const AUTO_CLIENT_MAX_CHARS = { wide: 17, narrow: 14 } as const;
 
 /** With more automatic clients than this, only their names are shown. */
-const IN_WORDS = 4;
+const MAX_LABELLED_CLIENTS = 4;
 const MARGIN = 8;
-const HALF = { width: 11, height: 9 } as const;
+const ICON_HALF_SIZE = { width: 11, height: 9 } as const;
 const STEP = 10;
 /** The area of the legend, at the top left of the stage. */
-const KEY: Box = { left: 0, top: 0, right: 128, bottom: 160 };
+const LEGEND_BOX: Box = { left: 0, top: 0, right: 128, bottom: 160 };
 
 /**
  * Finds positions for `count` automatic clients. Each position depends only on the earlier ones, so a new client doesn't displace
  * the others.
  */
-export function actorPlaces(count: number, geometry: StageGeometry): ActorPlace[] {
-  const taken = occupied(geometry);
-  const free = ({ box }: ActorPlace, placed: readonly ActorPlace[]): boolean =>
-    [...taken, ...placed.map((other) => other.box)].every((other) => !overlap(box, other));
-  const placed: ActorPlace[] = [];
+export function placeAutoClients(count: number, geometry: StageGeometry): AutoClientPlacement[] {
+  const taken = occupiedBoxes(geometry);
+  const free = ({ box }: AutoClientPlacement, placed: readonly AutoClientPlacement[]): boolean =>
+    [...taken, ...placed.map((other) => other.box)].every((other) => !boxesOverlap(box, other));
+  const placed: AutoClientPlacement[] = [];
   for (let i = 0; i < count; i += 1) {
-    const bestOf = (worded: boolean): ActorPlace =>
-      candidates(geometry, worded)
-        .map((place) => ({ place, cost: actorCost(place, taken, placed, geometry) }))
+    const bestOf = (hasLabel: boolean): AutoClientPlacement =>
+      edgeCandidates(geometry, hasLabel)
+        .map((place) => ({ place, cost: autoClientCost(place, taken, placed, geometry) }))
         .reduce((a, b) => (b.cost < a.cost ? b : a)).place;
-    const whole = bestOf(count <= IN_WORDS);
-    placed.push(!whole.worded || free(whole, placed) ? whole : bestOf(false));
+    const whole = bestOf(count <= MAX_LABELLED_CLIENTS);
+    placed.push(!whole.hasLabel || free(whole, placed) ? whole : bestOf(false));
   }
   return placed;
 }
 
 /** Returns the segment from an automatic client's icon to the node that it is talking to. */
-export function actorWay({ terminal }: ActorPlace, node: NodePlace, { disc }: StageGeometry): Segment {
-  return shortened({ a: terminal, b: node }, 17, disc + 11);
+export function clientToNodeSegment({ terminal }: AutoClientPlacement, node: PlacedNode, { disc }: StageGeometry): Segment {
+  return shortenSegment({ a: terminal, b: node }, 17, disc + 11);
 }
 
 /** Converts the segment between a client and a node into a message track. Pass `isReply` for the direction from the node to the client. */
-export function actorTrack({ a, b }: Segment, back: boolean): Track {
-  const [from, to] = back ? [b, a] : [a, b];
+export function clientMessageTrack({ a, b }: Segment, isReply: boolean): MessageTrack {
+  const [from, to] = isReply ? [b, a] : [a, b];
   return { a: from, b: to, length: distance(from, to), angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI };
 }
 
-function candidates({ width, height, narrow }: StageGeometry, worded: boolean): ActorPlace[] {
+function edgeCandidates({ width, height, narrow }: StageGeometry, hasLabel: boolean): AutoClientPlacement[] {
   const textWidth = narrow ? 98 : 118;
-  const places: ActorPlace[] = [];
-  const below = worded ? ACTOR_LINES.doing + 5 : HALF.height + 3;
+  const places: AutoClientPlacement[] = [];
+  const below = hasLabel ? AUTO_CLIENT_LINE_OFFSETS.doing + 5 : ICON_HALF_SIZE.height + 3;
   const lowest = height - below - 1;
-  for (let y = lowest; y >= HALF.height + 6; y -= STEP) {
-    const top = y - HALF.height - 3;
+  for (let y = lowest; y >= ICON_HALF_SIZE.height + 6; y -= STEP) {
+    const top = y - ICON_HALF_SIZE.height - 3;
     const bottom = y + below;
     places.push({
-      terminal: { x: width - MARGIN - HALF.width, y },
+      terminal: { x: width - MARGIN - ICON_HALF_SIZE.width, y },
       text: { x: width - MARGIN, anchor: 'end' },
       box: { left: width - MARGIN - textWidth, top, right: width, bottom },
-      worded,
+      hasLabel,
     });
     places.push({
-      terminal: { x: MARGIN + HALF.width, y },
+      terminal: { x: MARGIN + ICON_HALF_SIZE.width, y },
       text: { x: MARGIN, anchor: 'start' },
       box: { left: 0, top, right: MARGIN + textWidth, bottom },
-      worded,
+      hasLabel,
     });
   }
   return places;
@@ -221,16 +243,16 @@ function candidates({ width, height, narrow }: StageGeometry, worded: boolean): 
  * Scores a position, where lower is better. Covering nothing matters most, then being somewhat above the bottom edge and away
  * from other clients.
  */
-function actorCost(
-  { box, terminal }: ActorPlace,
+function autoClientCost(
+  { box, terminal }: AutoClientPlacement,
   taken: readonly Box[],
-  placed: readonly ActorPlace[],
+  placed: readonly AutoClientPlacement[],
   { height, narrow }: StageGeometry,
 ): number {
-  const covers = taken.reduce((sum, other) => sum + shared(box, other), 0);
-  const key = narrow ? 0 : shared(box, KEY);
-  const others = placed.reduce((sum, other) => sum + (overlap(box, other.box) ? 10_000 + shared(box, other.box) : 0), 0);
+  const covers = taken.reduce((sum, other) => sum + overlapArea(box, other), 0);
+  const key = narrow ? 0 : overlapArea(box, LEGEND_BOX);
+  const others = placed.reduce((sum, other) => sum + (boxesOverlap(box, other.box) ? 10_000 + overlapArea(box, other.box) : 0), 0);
   const crowd = placed.reduce((sum, other) => sum + Math.max(0, 150 - distance(terminal, other.terminal)) * 0.4, 0);
-  const wish = Math.abs(terminal.y - height * 0.68) * 0.15;
-  return covers + key + others + crowd + wish;
+  const preferred = Math.abs(terminal.y - height * 0.68) * 0.15;
+  return covers + key + others + crowd + preferred;
 }

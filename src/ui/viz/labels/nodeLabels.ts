@@ -1,21 +1,21 @@
 /** Positions each node's label on the stage, outside the ring where possible and clear of other nodes and labels. */
 import type { NodeId } from '../../../raft/types.ts';
-import { around, type Box, outside, overlap, type Point, type Segment, shared } from '../plane.ts';
-import { type CandidateSpot, settle, textWidth } from './settle.ts';
+import { boxAround, type Box, areaOutside, boxesOverlap, type Point, type Segment, overlapArea } from '../plane.ts';
+import { type LabelCandidate, solveLabelPlacement, estimateTextWidth } from './settle.ts';
 
 /** The horizontal alignment of text, as in SVG's `text-anchor`. */
-export type Anchor = 'start' | 'middle' | 'end';
+export type TextAnchor = 'start' | 'middle' | 'end';
 
 /**
  * The number of rows in a node's label. Three rows show the name and role, what the node is waiting for, and its log. Two omit
  * the log, and one shows only the name.
  */
-export type Rows = 1 | 2 | 3;
+export type LabelRowCount = 1 | 2 | 3;
 
 /** The position of a node's label and of each of its rows. */
-export interface LabelPlace {
+export interface NodeLabelPlacement {
   readonly x: number;
-  readonly anchor: Anchor;
+  readonly anchor: TextAnchor;
   /** The baselines of the name and detail rows. `stripY` is the vertical centre of the row of log entries. */
   readonly nameY: number;
   readonly detailY: number;
@@ -33,58 +33,62 @@ export interface RingNode extends Point {
 }
 
 /** The constraints for placing node labels: node radius, number of rows, name width and stage size. */
-export interface LabelRoom {
+export interface NodeLabelConstraints {
   readonly disc: number;
-  readonly rows: Rows;
+  readonly rows: LabelRowCount;
   /** The maximum width of a name, in px. A longer name is truncated. */
   readonly widest: number;
   readonly width: number;
   readonly height: number;
 }
 
-interface LabelSpot extends CandidateSpot {
-  readonly anchor: Anchor;
+interface NodeLabelCandidate extends LabelCandidate {
+  readonly anchor: TextAnchor;
 }
 
 /** The width, in px, that a typical node label doesn't exceed in any of the page's fonts. */
-export const USUAL = 114;
-const HEIGHTS: Record<Rows, number> = { 1: 17, 2: 33, 3: 47 };
+export const TYPICAL_LABEL_WIDTH = 114;
+const LABEL_HEIGHTS: Record<LabelRowCount, number> = { 1: 17, 2: 33, 3: 47 };
 /** Gaps between a node's disc and its label. They leave room for a leader's notches above, and for the timer arc elsewhere. */
-const ABOVE = 18;
-const BELOW = 14;
-const BESIDE = 14;
+const GAP_ABOVE = 18;
+const GAP_BELOW = 14;
+const GAP_BESIDE = 14;
 /** The margin from the edge of the stage: on a normal stage, and on a phone. */
-const EDGES = [14, 6] as const;
-const PHONE = 460;
-const RUN_ON = 30;
+const EDGE_MARGINS = [14, 6] as const;
+const PHONE_WIDTH = 460;
+const MAX_EXTRA_WIDTH = 30;
 /** With more nodes than this, links are everywhere, so labels no longer try to avoid them. */
-const LINKED = 12;
+const MAX_NODES_AVOIDING_LINKS = 12;
 /** The font of a node's name in a label with two or three rows. */
-export const NAME = { size: 15, strong: true } as const;
+export const NODE_NAME_FONT = { size: 15, strong: true } as const;
 /** The font of a node's name in a one-row label. */
-export const SHORT_NAME = { size: 12, strong: true } as const;
+export const COMPACT_NODE_NAME_FONT = { size: 12, strong: true } as const;
 
 /** The positions of all node labels, and whether they fit. */
-export interface Labels {
-  readonly places: readonly LabelPlace[];
+export interface NodeLabelLayout {
+  readonly places: readonly NodeLabelPlacement[];
   /** True if no label overlaps a node or another label, and none leaves the stage. */
   readonly clear: boolean;
 }
 
 /** Finds a position for the label of each node, in the order of `nodes`. */
-export function nodeLabels(nodes: readonly RingNode[], room: LabelRoom): Labels {
-  const discs = nodes.map((node) => around(node, room.disc + 9));
-  const stage = { left: 0, top: 0, right: room.width, bottom: room.height };
-  const spots = nodes.map((node) => spotsOf(node, room));
-  const settled = settle(spots, { stage, taken: discs, lines: nodes.length > LINKED ? [] : linesOf(nodes) });
-  const boxes = settled.map(({ box }) => box);
+export function placeNodeLabels(nodes: readonly RingNode[], constraints: NodeLabelConstraints): NodeLabelLayout {
+  const discs = nodes.map((node) => boxAround(node, constraints.disc + 9));
+  const stage = { left: 0, top: 0, right: constraints.width, bottom: constraints.height };
+  const spots = nodes.map((node) => labelCandidates(node, constraints));
+  const chosen = solveLabelPlacement(spots, {
+    stage,
+    taken: discs,
+    lines: nodes.length > MAX_NODES_AVOIDING_LINKS ? [] : linkSegments(nodes),
+  });
+  const boxes = chosen.map(({ box }) => box);
   const clear = boxes.every(
-    (box, i) => outside(box, stage) < 1 && [...discs, ...boxes.slice(i + 1)].every((other) => shared(box, other) < 1),
+    (box, i) => areaOutside(box, stage) < 1 && [...discs, ...boxes.slice(i + 1)].every((other) => overlapArea(box, other) < 1),
   );
-  const places = settled.map((spot, i) =>
-    placeOf(
+  const places = chosen.map((spot, i) =>
+    finalizePlacement(
       spot,
-      room,
+      constraints,
       discs,
       boxes.filter((_, j) => j !== i),
     ),
@@ -92,7 +96,7 @@ export function nodeLabels(nodes: readonly RingNode[], room: LabelRoom): Labels 
   return { places, clear };
 }
 
-function linesOf(nodes: readonly RingNode[]): Segment[] {
+function linkSegments(nodes: readonly RingNode[]): Segment[] {
   return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => ({ a, b })));
 }
 
@@ -100,48 +104,51 @@ function linesOf(nodes: readonly RingNode[]): Segment[] {
  * Returns the candidate positions of a node's label. The preferred one has no penalty: above the node in the ring's upper half
  * and below it in the lower half, with the text running outwards.
  */
-function spotsOf({ id, x, y, angle }: RingNode, { disc, rows, widest, width, height }: LabelRoom): LabelSpot[] {
-  const wide = rows === 1 ? textWidth(id, SHORT_NAME) + 4 : Math.max(USUAL, textWidth(id, NAME) + 6);
-  const edge = EDGES[width < PHONE ? 1 : 0];
-  const size = { wide: Math.min(wide, widest, width - 2 * edge), high: HEIGHTS[rows], edge, width };
+function labelCandidates({ id, x, y, angle }: RingNode, { disc, rows, widest, width, height }: NodeLabelConstraints): NodeLabelCandidate[] {
+  const wide =
+    rows === 1
+      ? estimateTextWidth(id, COMPACT_NODE_NAME_FONT) + 4
+      : Math.max(TYPICAL_LABEL_WIDTH, estimateTextWidth(id, NODE_NAME_FONT) + 6);
+  const edge = EDGE_MARGINS[width < PHONE_WIDTH ? 1 : 0];
+  const size = { wide: Math.min(wide, widest, width - 2 * edge), high: LABEL_HEIGHTS[rows], edge, width };
   const side = Math.sin(angle);
   const up = Math.cos(angle) > -0.05;
   const central = Math.abs(side) < (up ? 0.25 : 0.7);
-  const liked: Anchor = central ? 'middle' : side > 0 ? 'start' : 'end';
-  const spots: LabelSpot[] = [];
+  const preferredAnchor: TextAnchor = central ? 'middle' : side > 0 ? 'start' : 'end';
+  const spots: NodeLabelCandidate[] = [];
   for (const above of [up, !up]) {
-    const top = above ? y - disc - ABOVE - size.high : y + disc + BELOW;
+    const top = above ? y - disc - GAP_ABOVE - size.high : y + disc + GAP_BELOW;
     for (const anchor of ['middle', 'start', 'end'] as const) {
-      const dislike = (above === up ? 0 : 400) + (anchor === liked ? 0 : anchor === 'middle' || central ? 60 : 200);
+      const penalty = (above === up ? 0 : 400) + (anchor === preferredAnchor ? 0 : anchor === 'middle' || central ? 60 : 200);
       const tilt = central && Math.abs(side) > 0.05 ? 8 * Math.sign(side) : 0;
       const at = anchor === 'middle' ? x + tilt : anchor === 'start' ? x - 20 : x + 20;
-      spots.push(spotAt(at, anchor, top, { ...size, dislike }));
+      spots.push(candidateAt(at, anchor, top, { ...size, penalty }));
     }
   }
   // A one-row label prefers the outer side of its node. A larger label goes there only when the ring is crowded.
   const beside = rows === 1 && Math.abs(side) > 0.3 ? -50 : 120;
   for (const shift of [0, -0.4, 0.4]) {
     const top = Math.min(Math.max(y - size.high * (0.5 - shift), 2), height - size.high - 2);
-    const [anchor, at] = side < 0 ? (['end', x - disc - BESIDE] as const) : (['start', x + disc + BESIDE] as const);
-    spots.push(spotAt(at, anchor, top, { ...size, dislike: beside + Math.abs(shift) * 50 }));
+    const [anchor, at] = side < 0 ? (['end', x - disc - GAP_BESIDE] as const) : (['start', x + disc + GAP_BESIDE] as const);
+    spots.push(candidateAt(at, anchor, top, { ...size, penalty: beside + Math.abs(shift) * 50 }));
   }
   return spots;
 }
 
 /** Builds one candidate position. A label that would leave the stage is moved back and aligned to the edge. */
-function spotAt(
+function candidateAt(
   at: number,
-  anchor: Anchor,
+  anchor: TextAnchor,
   top: number,
-  { wide, high, dislike, edge, width }: { wide: number; high: number; dislike: number; edge: number; width: number },
-): LabelSpot {
+  { wide, high, penalty, edge, width }: { wide: number; high: number; penalty: number; edge: number; width: number },
+): NodeLabelCandidate {
   const left = anchor === 'start' ? at : anchor === 'end' ? at - wide : at - wide / 2;
-  const within = Math.min(Math.max(left, edge), width - edge - wide);
-  const set = within === left ? anchor : within < left ? 'end' : 'start';
+  const clampedLeft = Math.min(Math.max(left, edge), width - edge - wide);
+  const set = clampedLeft === left ? anchor : clampedLeft < left ? 'end' : 'start';
   return {
     anchor: set,
-    dislike: dislike + Math.abs(within - left) * 0.5,
-    box: { left: within, top, right: within + wide, bottom: top + high },
+    penalty: penalty + Math.abs(clampedLeft - left) * 0.5,
+    box: { left: clampedLeft, top, right: clampedLeft + wide, bottom: top + high },
   };
 }
 
@@ -149,14 +156,19 @@ function spotAt(
  * Computes a label's final position, widening it into free space so that unusually long text fits. It takes at most half of the
  * gap to a neighbouring label, which may widen too.
  */
-function placeOf({ box, anchor }: LabelSpot, { rows, width }: LabelRoom, discs: readonly Box[], words: readonly Box[]): LabelPlace {
+function finalizePlacement(
+  { box, anchor }: NodeLabelCandidate,
+  { rows, width }: NodeLabelConstraints,
+  discs: readonly Box[],
+  otherLabels: readonly Box[],
+): NodeLabelPlacement {
   const level = { ...box, left: 0, right: width };
   const spare = (gapTo: (other: Box) => number): number => {
-    const gaps = [...discs.map((other) => [other, 1] as const), ...words.map((other) => [other, 0.5] as const)]
-      .filter(([other]) => overlap(level, other))
+    const gaps = [...discs.map((other) => [other, 1] as const), ...otherLabels.map((other) => [other, 0.5] as const)]
+      .filter(([other]) => boxesOverlap(level, other))
       .map(([other, part]) => gapTo(other) * part)
       .filter((gap) => gap >= 0);
-    return Math.max(0, Math.min(RUN_ON, ...gaps) - 1);
+    return Math.max(0, Math.min(MAX_EXTRA_WIDTH, ...gaps) - 1);
   };
   const right = spare((other) => other.left - box.right);
   const left = spare((other) => box.left - other.right);

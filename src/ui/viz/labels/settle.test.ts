@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { overlap } from '../plane.ts';
-import { pointOn, trackBetween } from '../ring.ts';
-import { messageSides, wordsBeside, type WordedMessage } from './messageSides.ts';
-import { type CandidateSpot, fittedName, type Ground, settle, textWidth } from './settle.ts';
+import { boxesOverlap } from '../plane.ts';
+import { pointOnTrack, trackBetween } from '../ring.ts';
+import { chooseMessageLabelSides, messageLabelOffset, type LabelledMessage } from './messageSides.ts';
+import { type LabelCandidate, truncateMiddleToWidth, type LabelObstacles, solveLabelPlacement, estimateTextWidth } from './settle.ts';
 
-const spot = (left: number, top: number, dislike = 0): CandidateSpot => ({
-  dislike,
+const spot = (left: number, top: number, dislike = 0): LabelCandidate => ({
+  penalty: dislike,
   box: { left, top, right: left + 40, bottom: top + 10 },
 });
-const ground: Ground = { stage: { left: 0, top: 0, right: 200, bottom: 100 }, taken: [], lines: [] };
+const ground: LabelObstacles = { stage: { left: 0, top: 0, right: 200, bottom: 100 }, taken: [], lines: [] };
 
 describe('the solver', () => {
   it('gives each label the place it likes, if nothing is there', () => {
     expect(
-      settle(
+      solveLabelPlacement(
         [
           [spot(10, 10), spot(10, 50, 5)],
           [spot(100, 10), spot(100, 50, 5)],
@@ -28,45 +28,45 @@ describe('the solver', () => {
       [spot(10, 10), spot(10, 40, 5)],
       [spot(20, 10), spot(20, 70, 5), spot(190, 10, 1)],
     ];
-    const settled = settle(labels, { ...ground, taken: [spot(10, 40).box] });
+    const settled = solveLabelPlacement(labels, { ...ground, taken: [spot(10, 40).box] });
     expect(settled).toEqual([spot(10, 10), spot(20, 70, 5)]);
   });
 
   it('keeps words off lines, when there is a place as good', () => {
     const line = { a: { x: 0, y: 15 }, b: { x: 200, y: 15 } };
-    expect(settle([[spot(10, 10), spot(10, 30, 10)]], { ...ground, lines: [line] })).toEqual([spot(10, 30, 10)]);
+    expect(solveLabelPlacement([[spot(10, 10), spot(10, 30, 10)]], { ...ground, lines: [line] })).toEqual([spot(10, 30, 10)]);
   });
 });
 
 describe('words beside messages', () => {
   const track = trackBetween({ x: 0, y: 100 }, { x: 300, y: 100 }, 20);
-  const refusal = (id: number): WordedMessage => ({ id, track, sentAt: 0, deliverAt: 10, outward: 1, wide: 60, lines: 2 });
+  const refusal = (id: number): LabelledMessage => ({ id, track, sentAt: 0, deliverAt: 10, outward: 1, wide: 60, lines: 2 });
   const boxOf = (side: 1 | -1) => {
-    const { x, y } = wordsBeside(track, side, 2);
-    const at = pointOn(track, 0.5);
+    const { x, y } = messageLabelOffset(track, side, 2);
+    const at = pointOnTrack(track, 0.5);
     return { left: at.x + x - 30, top: at.y + y - 11, right: at.x + x + 30, bottom: at.y + y + 18 };
   };
 
   it('stand on two sides when two refusals travel together', () => {
-    const sides = messageSides([refusal(2), refusal(1)], [], new Map());
+    const sides = chooseMessageLabelSides([refusal(2), refusal(1)], [], new Map());
     expect([sides.get(1), sides.get(2)]).toEqual([1, -1]);
-    expect(overlap(boxOf(1), boxOf(-1))).toBe(false);
+    expect(boxesOverlap(boxOf(1), boxOf(-1))).toBe(false);
   });
 
   it('stay on the side that was decided, whoever comes and goes', () => {
-    const sides = messageSides([refusal(1), refusal(2)], [], new Map());
-    expect(messageSides([refusal(2)], [], sides).get(2)).toBe(-1);
+    const sides = chooseMessageLabelSides([refusal(1), refusal(2)], [], new Map());
+    expect(chooseMessageLabelSides([refusal(2)], [], sides).get(2)).toBe(-1);
   });
 
   it('leave the outer side to a label that stands there', () => {
-    expect(messageSides([refusal(1)], [{ left: 0, top: 110, right: 300, bottom: 160 }], new Map()).get(1)).toBe(-1);
+    expect(chooseMessageLabelSides([refusal(1)], [{ left: 0, top: 110, right: 300, bottom: 160 }], new Map()).get(1)).toBe(-1);
   });
 });
 
 it('a long name is shortened in its middle, and no more than it must be', () => {
   const type = { size: 15, strong: true };
-  expect(fittedName('S1', 30, type)).toBe('S1');
-  const short = fittedName('warehouse-eu-west-12', 100, type);
+  expect(truncateMiddleToWidth('S1', 30, type)).toBe('S1');
+  const short = truncateMiddleToWidth('warehouse-eu-west-12', 100, type);
   expect(short).toMatch(/^wareh?.*….*-12$/);
-  expect(textWidth(short, type)).toBeLessThanOrEqual(100);
+  expect(estimateTextWidth(short, type)).toBeLessThanOrEqual(100);
 });

@@ -6,17 +6,17 @@
 // example, the first one moves to its next best. Nothing is random, so equal input gives equal output and labels don't jump
 // between frames.
 
-import { type Box, lengthIn, outside, type Segment, shared } from '../plane.ts';
+import { type Box, lengthInsideBox, areaOutside, type Segment, overlapArea } from '../plane.ts';
 
 /** A position that a label could take. */
-export interface CandidateSpot {
+export interface LabelCandidate {
   readonly box: Box;
   /** The cost of this position when nothing is in the way. The preferred position has the lowest. */
-  readonly dislike: number;
+  readonly penalty: number;
 }
 
 /** The fixed surroundings in which labels are placed: the stage's bounds, the boxes that are already occupied, and lines to avoid. */
-export interface Ground {
+export interface LabelObstacles {
   readonly stage: Box;
   readonly taken: readonly Box[];
   /** Lines that should not run through a label. */
@@ -24,35 +24,35 @@ export interface Ground {
 }
 
 /** The cost weights, in order: per box overlapped, per px² overlapped, per px² off the stage, and per px of line through the label. */
-const MEETS = 500;
-const COVERS = 10;
-const LOST = 40;
-const CROSSED = 0.6;
-const PASSES = 6;
+const OVERLAP_COST = 500;
+const OVERLAP_AREA_COST = 10;
+const OFF_STAGE_AREA_COST = 40;
+const LINE_CROSSING_COST = 0.6;
+const MAX_PASSES = 6;
 
 /** Returns the cost of a candidate position among fixed obstacles, where lower is better. */
-export function costOf(spot: CandidateSpot, { stage, taken, lines }: Ground): number {
-  const crossed = lines.reduce((sum, line) => sum + lengthIn(line, spot.box), 0);
-  return spot.dislike + covered(spot.box, taken) + LOST * outside(spot.box, stage) + CROSSED * crossed;
+export function placementCost(spot: LabelCandidate, { stage, taken, lines }: LabelObstacles): number {
+  const crossed = lines.reduce((sum, line) => sum + lengthInsideBox(line, spot.box), 0);
+  return spot.penalty + overlapCost(spot.box, taken) + OFF_STAGE_AREA_COST * areaOutside(spot.box, stage) + LINE_CROSSING_COST * crossed;
 }
 
-function covered(box: Box, others: readonly Box[]): number {
+function overlapCost(box: Box, others: readonly Box[]): number {
   return others.reduce((sum, other) => {
-    const area = shared(box, other);
-    return area === 0 ? sum : sum + MEETS + COVERS * area;
+    const area = overlapArea(box, other);
+    return area === 0 ? sum : sum + OVERLAP_COST + OVERLAP_AREA_COST * area;
   }, 0);
 }
 
 /** Chooses one of its candidates for each label. Labels move in turn until none can improve, or until the pass limit is reached. */
-export function settle<T extends CandidateSpot>(labels: readonly (readonly T[])[], ground: Ground): T[] {
-  const own = labels.map((spots) => spots.map((spot) => costOf(spot, ground)));
-  const chosen = own.map(cheapest);
-  for (let pass = 0; pass < PASSES; pass += 1) {
+export function solveLabelPlacement<T extends LabelCandidate>(labels: readonly (readonly T[])[], obstacles: LabelObstacles): T[] {
+  const baseCosts = labels.map((spots) => spots.map((spot) => placementCost(spot, obstacles)));
+  const chosen = baseCosts.map(indexOfMin);
+  for (let pass = 0; pass < MAX_PASSES; pass += 1) {
     let moved = false;
     for (const [i, spots] of labels.entries()) {
       const others = labels.flatMap((those, j) => (j === i ? [] : [those[chosen[j] ?? 0]?.box])).filter((box) => box !== undefined);
-      const costs = spots.map(({ box }, k) => (own[i]?.[k] ?? 0) + covered(box, others));
-      const best = cheapest(costs);
+      const costs = spots.map(({ box }, k) => (baseCosts[i]?.[k] ?? 0) + overlapCost(box, others));
+      const best = indexOfMin(costs);
       if ((costs[best] ?? 0) >= (costs[chosen[i] ?? 0] ?? 0)) continue;
       chosen[i] = best;
       moved = true;
@@ -63,25 +63,25 @@ export function settle<T extends CandidateSpot>(labels: readonly (readonly T[])[
 }
 
 /** Returns the index of the lowest cost, or the first such index if there is a tie. */
-function cheapest(costs: readonly number[]): number {
+function indexOfMin(costs: readonly number[]): number {
   return costs.reduce((best, cost, i) => (cost < (costs[best] ?? Infinity) ? i : best), 0);
 }
 
 // Text widths are estimated from character classes, in ems, without measuring a font. The estimates are slightly wider than any
 // of the page's fonts.
 
-const DATA = 0.61;
-const classes: readonly (readonly [RegExp, number])[] = [
+const MONOSPACE_WIDTH_EM = 0.61;
+const widthClasses: readonly (readonly [RegExp, number])[] = [
   [/[ijl.,:;|!’'()[\]]/, 0.29],
   [/[frt /-]/, 0.36],
   [/[mwMW%@…]/, 0.92],
   [/[A-Z]/, 0.71],
 ];
-const OTHERS = 0.575;
-const STRONG = 1.06;
+const DEFAULT_WIDTH_EM = 0.575;
+const BOLD_FACTOR = 1.06;
 
 /** The font properties that affect the estimated width of text. `strong` is bold, and `data` is the monospaced font. */
-export interface Type {
+export interface FontSpec {
   /** The font size in px. */
   readonly size: number;
   readonly strong?: boolean;
@@ -89,32 +89,34 @@ export interface Type {
 }
 
 /** Estimates the width of `text` in px without measuring it, erring on the wide side. */
-export function textWidth(text: string, { size, strong = false, data = false }: Type): number {
-  const ems = data ? text.length * DATA : [...text].reduce((sum, letter) => sum + letterWidth(letter), 0) * (strong ? STRONG : 1);
+export function estimateTextWidth(text: string, { size, strong = false, data = false }: FontSpec): number {
+  const ems = data
+    ? text.length * MONOSPACE_WIDTH_EM
+    : [...text].reduce((sum, letter) => sum + letterWidth(letter), 0) * (strong ? BOLD_FACTOR : 1);
   return ems * size;
 }
 
 function letterWidth(letter: string): number {
   // Characters of other scripts can be a full em wide.
   if (letter > '\u02ff' && letter !== '’' && letter !== '…' && letter !== '←') return 1;
-  return classes.find(([these]) => these.test(letter))?.[1] ?? OTHERS;
+  return widthClasses.find(([these]) => these.test(letter))?.[1] ?? DEFAULT_WIDTH_EM;
 }
 
 /** Truncates `text` with an ellipsis at the end, so that it fits into `width` px. */
-export function fitted(text: string, width: number, type: Type): string {
-  if (textWidth(text, type) <= width) return text;
+export function truncateToWidth(text: string, width: number, font: FontSpec): string {
+  if (estimateTextWidth(text, font) <= width) return text;
   const letters = [...text];
-  while (letters.length > 1 && textWidth(`${letters.join('')}…`, type) > width) letters.pop();
+  while (letters.length > 1 && estimateTextWidth(`${letters.join('')}…`, font) > width) letters.pop();
   return `${letters.join('').trimEnd()}…`;
 }
 
 /** Truncates a name with an ellipsis in the middle, so that it fits into `width` px. Related names usually differ at their ends. */
-export function fittedName(name: string, width: number, type: Type): string {
-  if (textWidth(name, type) <= width) return name;
+export function truncateMiddleToWidth(name: string, width: number, font: FontSpec): string {
+  if (estimateTextWidth(name, font) <= width) return name;
   const letters = [...name];
   for (let kept = letters.length - 1; kept > 2; kept -= 1) {
     const short = `${letters.slice(0, Math.floor(kept / 2)).join('')}…${letters.slice(-Math.ceil(kept / 2)).join('')}`;
-    if (textWidth(short, type) <= width) return short;
+    if (estimateTextWidth(short, font) <= width) return short;
   }
   return `…${letters.slice(-2).join('')}`;
 }

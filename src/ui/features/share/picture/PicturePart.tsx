@@ -21,7 +21,7 @@ import {
   type Theme,
 } from './Sheet.tsx';
 import { domToSvg } from './traceBoxes.ts';
-import { svgElement } from '../../../viz/svgElement.ts';
+import { createSvgElement } from '../../../viz/svgElement.ts';
 import styles from './PicturePart.module.css';
 
 interface ImageSettingsFormProps {
@@ -219,7 +219,7 @@ function captureSvgImage(sheet: HTMLElement, { width, run, description }: Pick<S
   const height = Math.round((width * sheet.offsetHeight) / sheet.offsetWidth);
   for (const [name, value] of Object.entries({ width, height, role: 'img', preserveAspectRatio: 'none' }))
     picture.setAttribute(name, String(value));
-  picture.prepend(svgElement('title', {}, description), svgElement('metadata', {}, run));
+  picture.prepend(createSvgElement('title', {}, description), createSvgElement('metadata', {}, run));
   return { svg: new XMLSerializer().serializeToString(picture), width, height, run, description };
 }
 

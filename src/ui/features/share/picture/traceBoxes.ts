@@ -9,15 +9,15 @@
  * CSS that the exported views use is supported.
  */
 import type { Box } from '../../../viz/plane.ts';
-import { type Attributes, svgElement } from '../../../viz/svgElement.ts';
+import { type SvgAttributes, createSvgElement } from '../../../viz/svgElement.ts';
 import { type SvgPaint, parsePaint, parseStripes, copySvgElement, fontAttributesOf } from './traceSvg.ts';
 
 /** Converts `root` and its descendants to an SVG element whose viewBox is the size of `root` in px. */
 export function domToSvg(root: HTMLElement): SVGElement {
   const { left, top, width, height } = root.getBoundingClientRect();
   const { fontFamily } = getComputedStyle(root);
-  const picture = svgElement('svg', { viewBox: `0 0 ${width} ${height}`, 'font-family': fontFamily });
-  const defs = svgElement('defs');
+  const picture = createSvgElement('svg', { viewBox: `0 0 ${width} ${height}`, 'font-family': fontFamily });
+  const defs = createSvgElement('defs');
   picture.append(defs);
   new DomToSvgConverter({ left, top }, defs, fontFamily).box(root, picture, { left: 0, top: 0, right: width, bottom: height });
   const text = new XMLSerializer().serializeToString(picture);
@@ -45,7 +45,7 @@ class DomToSvgConverter {
     // Skip invisible elements. Text meant only for screen readers is hidden with a clip path.
     if (style.display === 'none' || style.visibility === 'hidden' || style.clipPath !== 'none' || style.opacity === '0') return;
     const place = this.#placeOf(element.getBoundingClientRect());
-    const target = style.opacity === '1' ? into : svgElement('g', { opacity: style.opacity });
+    const target = style.opacity === '1' ? into : createSvgElement('g', { opacity: style.opacity });
     if (target !== into) into.append(target);
     const common = intersectBoxes(place, clip);
     if (common.left < common.right && common.top < common.bottom) this.#background(place, style, target);
@@ -66,28 +66,28 @@ class DomToSvgConverter {
   #background(place: Box, style: CSSStyleDeclaration, into: Element): void {
     const round = radiusOf(place, style);
     const background = parsePaint(style.backgroundColor);
-    if (background !== null) into.append(svgElement('rect', { ...rectOf(place, 0), rx: round, ...fillOf(background) }));
+    if (background !== null) into.append(createSvgElement('rect', { ...rectOf(place, 0), rx: round, ...fillOf(background) }));
     const stripes = parseStripes(style.backgroundImage);
     if (stripes !== null) {
       const { paint, width, pitch, rotation } = stripes;
       const id = `stripes-${this.#defs.childElementCount}`;
-      const pattern = svgElement('pattern', {
+      const pattern = createSvgElement('pattern', {
         id,
         width: pitch,
         height: pitch,
         patternUnits: 'userSpaceOnUse',
         patternTransform: `rotate(${rotation})`,
       });
-      pattern.append(svgElement('rect', { width, height: pitch, ...fillOf(paint) }));
+      pattern.append(createSvgElement('rect', { width, height: pitch, ...fillOf(paint) }));
       this.#defs.append(pattern);
-      into.append(svgElement('rect', { ...rectOf(place, 0), rx: round, fill: `url(#${id})` }));
+      into.append(createSvgElement('rect', { ...rectOf(place, 0), rx: round, fill: `url(#${id})` }));
     }
     drawBorders(place, style, round, into);
     const outline = parsePaint(style.outlineColor);
     const width = Number.parseFloat(style.outlineWidth);
     if (style.outlineStyle === 'none' || outline === null || width === 0) return;
     const out = Number.parseFloat(style.outlineOffset) + width / 2;
-    into.append(svgElement('rect', { ...rectOf(place, -out), rx: round + out, fill: 'none', ...strokeOf(outline, width) }));
+    into.append(createSvgElement('rect', { ...rectOf(place, -out), rx: round + out, fill: 'none', ...strokeOf(outline, width) }));
   }
 
   #inlineSvg(svg: SVGSVGElement, into: Element): void {
@@ -95,14 +95,14 @@ class DomToSvgConverter {
     if (matrix === null) return;
     const { a, b, c, d, e, f } = matrix;
     const numbers = [a, b, c, d, e - this.#from.left, f - this.#from.top].map((part) => Math.round(part * 1000) / 1000);
-    const group = svgElement('g', { transform: `matrix(${numbers.join(' ')})` });
+    const group = createSvgElement('g', { transform: `matrix(${numbers.join(' ')})` });
     for (const child of svg.children) copySvgElement(child, group, this.#family);
     if (group.childElementCount > 0) into.append(group);
   }
 
   /** Embeds a canvas as a bitmap. The page draws large numbers of messages on a canvas. */
   #canvas(canvas: HTMLCanvasElement, into: Element): void {
-    into.append(svgElement('image', { ...rectOf(this.#placeOf(canvas.getBoundingClientRect()), 0), href: canvas.toDataURL() }));
+    into.append(createSvgElement('image', { ...rectOf(this.#placeOf(canvas.getBoundingClientRect()), 0), href: canvas.toDataURL() }));
   }
 
   #text(node: Text, style: CSSStyleDeclaration, into: Element, clip: Box): void {
@@ -117,7 +117,7 @@ class DomToSvgConverter {
       // SVG drops leading and trailing spaces and collapses repeated ones.
       const text =
         written.slice(first).replace(/\s(?=\s)/g, '\u00A0') + (box.right > clip.right + 1 && style.textOverflow === 'ellipsis' ? '…' : '');
-      const type: Attributes = {
+      const type: SvgAttributes = {
         x: first === 0 ? box.left : this.#rightOf(node, from, from + first),
         y: box.top + this.#ascentOf(style),
         ...fontAttributesOf(style, this.#family),
@@ -125,8 +125,8 @@ class DomToSvgConverter {
       const halo = parsePaint(style.webkitTextStrokeColor);
       const around = Number.parseFloat(style.webkitTextStrokeWidth);
       if (halo !== null && around > 0)
-        into.append(svgElement('text', { ...type, fill: 'none', ...strokeOf(halo, around), 'stroke-linejoin': 'round' }, text));
-      into.append(svgElement('text', { ...type, ...fillOf(color) }, text));
+        into.append(createSvgElement('text', { ...type, fill: 'none', ...strokeOf(halo, around), 'stroke-linejoin': 'round' }, text));
+      into.append(createSvgElement('text', { ...type, ...fillOf(color) }, text));
     }
   }
 
@@ -203,7 +203,7 @@ function drawBorders(place: Box, style: CSSStyleDeclaration, round: number, into
     if (paint === null) return;
     const dash = look === 'dashed' ? { 'stroke-dasharray': `${2 * width} ${1.6 * width}` } : {};
     into.append(
-      svgElement('rect', {
+      createSvgElement('rect', {
         ...rectOf(place, width / 2),
         rx: Math.max(0, round - width / 2),
         fill: 'none',
@@ -219,7 +219,7 @@ function drawBorders(place: Box, style: CSSStyleDeclaration, round: number, into
     // A double border is two thin lines with an equally thin gap.
     const lines = look === 'double' ? [width / 6, (5 * width) / 6] : [width / 2];
     for (const inset of lines)
-      into.append(svgElement('path', { d: sidePath(place, side, inset), ...strokeOf(paint, look === 'double' ? width / 3 : width) }));
+      into.append(createSvgElement('path', { d: sidePath(place, side, inset), ...strokeOf(paint, look === 'double' ? width / 3 : width) }));
   }
 }
 
@@ -254,14 +254,14 @@ function intersectBoxes(a: Box, b: Box): Box {
   };
 }
 
-function rectOf({ left, top, right, bottom }: Box, inset: number): Attributes {
+function rectOf({ left, top, right, bottom }: Box, inset: number): SvgAttributes {
   return { x: left + inset, y: top + inset, width: Math.max(0, right - left - 2 * inset), height: Math.max(0, bottom - top - 2 * inset) };
 }
 
-function fillOf({ colour, opacity }: SvgPaint): Attributes {
+function fillOf({ colour, opacity }: SvgPaint): SvgAttributes {
   return { fill: colour, 'fill-opacity': opacity === 1 ? null : opacity };
 }
 
-function strokeOf({ colour, opacity }: SvgPaint, width: number): Attributes {
+function strokeOf({ colour, opacity }: SvgPaint, width: number): SvgAttributes {
   return { stroke: colour, 'stroke-width': width, 'stroke-opacity': opacity === 1 ? null : opacity };
 }

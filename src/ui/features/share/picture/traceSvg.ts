@@ -1,7 +1,7 @@
 // Copies the page's SVG drawings into a standalone image, turning the styles that they get from style sheets into attributes.
 
 /** The attributes that are copied from the original, most of which describe position and size. */
-import { type Attributes, svgElement } from '../../../viz/svgElement.ts';
+import { type SvgAttributes, createSvgElement } from '../../../viz/svgElement.ts';
 const GEOMETRY_ATTRIBUTES = [
   'id',
   'd',
@@ -39,7 +39,7 @@ export function copySvgElement(element: Element, into: Element, family: string):
   if (element.matches(BUTTON_SELECTOR) || (style.display === 'none' && !isDefinition) || style.opacity === '0') return;
   const given = { ...geometryAttributesOf(element), opacity: style.opacity === '1' ? null : style.opacity };
   if (isDefinition || localName === 'g') {
-    const group = svgElement(localName, given);
+    const group = createSvgElement(localName, given);
     for (const child of element.children) copySvgElement(child, group, family);
     if (group.childElementCount > 0) into.append(group);
   } else if (style.visibility === 'hidden') {
@@ -47,7 +47,7 @@ export function copySvgElement(element: Element, into: Element, family: string):
   } else if (SHAPES.has(localName)) {
     const paints = { ...(localName === 'line' ? {} : fillAttributesOf(style)), ...strokeAttributesOf(style) };
     // Skip invisible shapes that only serve as pointer targets.
-    if ('stroke' in paints || (paints.fill ?? 'none') !== 'none') into.append(svgElement(localName, { ...given, ...paints }));
+    if ('stroke' in paints || (paints.fill ?? 'none') !== 'none') into.append(createSvgElement(localName, { ...given, ...paints }));
   } else if (localName === 'text') {
     // Not every SVG viewer supports `paint-order`, so draw the halo as a separate text element.
     if (style.paintOrder.startsWith('stroke') && 'stroke' in strokeAttributesOf(style))
@@ -56,19 +56,23 @@ export function copySvgElement(element: Element, into: Element, family: string):
   }
 }
 
-function copyTextElement(element: Element, given: Attributes, family: string, hasFill: boolean): SVGElement {
+function copyTextElement(element: Element, given: SvgAttributes, family: string, hasFill: boolean): SVGElement {
   const style = getComputedStyle(element);
-  const text = svgElement(element.localName, { ...given, ...fontAttributesOf(style, family), ...(hasFill ? fillAttributesOf(style) : {}) });
+  const text = createSvgElement(element.localName, {
+    ...given,
+    ...fontAttributesOf(style, family),
+    ...(hasFill ? fillAttributesOf(style) : {}),
+  });
   for (const child of element.childNodes) {
     if (child instanceof Element) {
       if (child.localName === 'tspan') text.append(copyTextElement(child, geometryAttributesOf(child), family, hasFill));
-    } else text.append(...svgElement('text', {}, child.textContent ?? '').childNodes);
+    } else text.append(...createSvgElement('text', {}, child.textContent ?? '').childNodes);
   }
   return text;
 }
 
 /** Returns the SVG font attributes for a computed style. Default values, including the font `family`, are null. */
-export function fontAttributesOf(style: CSSStyleDeclaration, family: string): Attributes {
+export function fontAttributesOf(style: CSSStyleDeclaration, family: string): SvgAttributes {
   return {
     'font-size': Number.parseFloat(style.fontSize),
     'font-weight': style.fontWeight === '400' ? null : style.fontWeight,
@@ -78,7 +82,7 @@ export function fontAttributesOf(style: CSSStyleDeclaration, family: string): At
   };
 }
 
-function geometryAttributesOf(element: Element): Attributes {
+function geometryAttributesOf(element: Element): SvgAttributes {
   return Object.fromEntries(
     GEOMETRY_ATTRIBUTES.map((name) => [
       name,
@@ -94,7 +98,7 @@ function fillAttributesOf(style: CSSStyleDeclaration): { fill: string; 'fill-opa
   return { fill: paint.colour, ...(opacity === 1 ? {} : { 'fill-opacity': opacity }) };
 }
 
-function strokeAttributesOf(style: CSSStyleDeclaration): Attributes {
+function strokeAttributesOf(style: CSSStyleDeclaration): SvgAttributes {
   const paint = parsePaint(style.stroke);
   const width = Number.parseFloat(style.strokeWidth);
   if (paint === null || width === 0) return {};
