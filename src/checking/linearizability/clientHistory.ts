@@ -290,7 +290,7 @@ class SessionHistory {
     this.#operations.set(key, now);
     if (status === 'ok') return this.#recordOk(check, key, now, answer);
     if (now.state !== 'open' || now.pending > 0) return null;
-    if (now.mayHave) {
+    if (now.mayHaveApplied) {
       if ((this.#latest.get(now.client) ?? 0) > now.seq) this.#abandon(check, key, now);
       return null;
     }

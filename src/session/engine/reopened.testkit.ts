@@ -87,7 +87,7 @@ const COMPARED_FIELDS: readonly (keyof Frame)[] = [
   'clients',
   'operations',
   'invariants',
-  'figures',
+  'metrics',
 ];
 /** Fields that are only compared at the end of a run. Before the end, the next event may be a recorded command that the export omits. */
 const COMPARED_FIELDS_AT_END: readonly (keyof Frame)[] = ['nextEventAt', 'moment'];

@@ -128,9 +128,9 @@ export class FirstCluster extends EngineCluster {
   /** Returns the manager of runs with user code, loading its module on first use. */
   async code(): Promise<UserCodeRuns> {
     this.#code ??= import('./code/codeRuns.ts').then(
-      async ({ CodeRuns: UserCodeRuns }) => {
-        await CodeRuns.ready;
-        return (this.#code = new CodeRuns({
+      async ({ UserCodeRuns }) => {
+        await UserCodeRuns.ready;
+        return (this.#code = new UserCodeRuns({
           page: this.page,
           supervisor: this.#supervisor,
           startRegularEngine: this.#delegate.startEngine,

@@ -82,7 +82,7 @@ function linesOf(event: TraceEvent, before: BelievedLeader, lookup: EntryLookup)
   // "No leader" is worth a line only if the node had a belief before.
   const hasNewLeader = belief !== before && belief !== undefined && (belief !== null || before !== undefined);
   if (hasNewLeader) produced.push(['leader', { kind: 'leader', leader: belief ?? null }]);
-  const lines = produced.map(([tone, fact]) => ({ event: event.id, time: event.time, says: fact, tone }));
+  const lines = produced.map(([tone, fact]) => ({ event: event.id, time: event.time, fact, tone }));
   return { lines, belief };
 }
 

@@ -112,7 +112,7 @@ export function useRunFiles(): RunFileActions {
     () => ({
       open: () => chooseFiles((files) => void openFiles(page, words, files)),
       openFiles: (files) => void openFiles(page, words, files),
-      openCarried: (dataTransfer) => openDataTransfer(page, words, dataTransfer),
+      openDataTransfer: (dataTransfer) => openDataTransfer(page, words, dataTransfer),
       download: () => void download(page, cluster, words),
       copy: () => void copy(page, cluster, words, 'scenario'),
       copyTest: () => void copy(page, cluster, words, 'test'),
