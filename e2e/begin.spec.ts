@@ -1,4 +1,4 @@
-/** The first minute: what a newcomer finds, and what somebody who comes back doesn’t. */
+/** Browser tests of the first minute on the page: the introduction that a new visitor sees and a returning visitor doesn't. */
 import { CalmPage } from './support/calmPage.ts';
 import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';

@@ -1,19 +1,20 @@
+/** Configures Playwright to run the browser tests in the system's Firefox and WebKit. */
 import { defineConfig } from 'playwright/test';
 import { findOther, otherBrowsers } from '../tools/browsers/found.mjs';
 import chromium from './playwright.config.ts';
 
-/** The same tests in the browsers that people have besides Chromium: `npm run browsers -- --project=webkit time.spec.ts`. */
+/** The Chromium configuration with one project per browser found. Example: `npm run browsers -- --project=webkit time.spec.ts`. */
 export default defineConfig({
   ...chromium,
   // These browsers belong to the full tier, so the tag @full makes no difference.
   grepInvert: [],
-  // They draw without a graphics card.
+  // These browsers render in software, so they need longer timeouts.
   timeout: 180_000,
   expect: { ...chromium.expect, timeout: 60_000 },
   projects: otherBrowsers.flatMap((name) => {
     const executablePath = findOther(name);
     if (executablePath === null) return [];
-    // Playwright takes both for a Firefox.
+    // Playwright drives both browsers as a Firefox that speaks WebDriver BiDi (see tools/browsers/).
     return [
       {
         name,

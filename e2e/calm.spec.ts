@@ -1,4 +1,7 @@
-/** The page of a reader who has never been here: little on it, nothing that moves on its own, and everything within reach. */
+/**
+ * Browser tests of the calm page, the reduced layout for new visitors: it has few controls, its layout never shifts on its own,
+ * and every panel can still be reached.
+ */
 import { actionWords } from '../src/i18n/en/actionWords.ts';
 import { complaints } from './support/axe.ts';
 import { FrameClock } from './support/frameClock.ts';

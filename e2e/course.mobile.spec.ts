@@ -1,4 +1,4 @@
-/** Lessons and stories on a phone, by touch. */
+/** Browser tests that play lessons and stories by touch on a phone-sized screen. */
 import { expect, test } from './support/test.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { complaints } from './support/axe.ts';

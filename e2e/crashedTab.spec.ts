@@ -1,4 +1,4 @@
-/** A tab that dies while somebody's code runs: nothing is lost, and no other tab runs that code by itself. */
+/** Browser tests for a tab that crashes while user code is running: nothing is lost, and no other tab runs that code without a click. */
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
 import { classOf, electing, showAnswers } from './support/codeAnswers.ts';
 import { withoutTimersFrom } from './support/pace.ts';

@@ -1,4 +1,4 @@
-// How much the page draws: no frames while it is paused, and a crowd of messages on a canvas while it plays.
+// Browser tests of rendering cost: a paused page draws no frames, and large numbers of messages are drawn on a canvas during playback.
 import type { FrameTiming } from '../src/session/page/frameLoop.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { Playground } from './support/playground.ts';

@@ -1,4 +1,4 @@
-/** What the package promises to those who write tests with it: docs/playwright.md. */
+/** Tests the package's public Playwright fixture against the promises in docs/playwright.md. */
 import { mergeExpects, mergeTests, test as plainTest } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import type { RaftCluster } from '../src/cli/playwright/playwright.ts';

@@ -1,4 +1,7 @@
-/** docs/embed.html as a course page of another origin: three runs in frames, led by buttons of the page around them. */
+/**
+ * Browser tests of embedding. They serve docs/embed.html from another origin, where the host page's buttons control three runs in
+ * iframes.
+ */
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';

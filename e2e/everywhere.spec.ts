@@ -1,4 +1,7 @@
-/** The journeys that matter, few and long: they run in every browser that people have (`npm run browsers`), and say what they do, not how. */
+/**
+ * The most important user journeys, few and long, which also run in Firefox and WebKit (`npm run browsers`). They describe what
+ * the user does rather than how the page implements it.
+ */
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from './support/test.ts';
 import { courseLessons } from '../src/scenarios/course.ts';

@@ -1,4 +1,7 @@
-/** Tests share a browser context (support/warmContext.ts), and none may find what another has left. */
+/**
+ * Checks the isolation of the browser tests: they share a browser context (support/warmContext.ts), and no test may see state
+ * left by another.
+ */
 import { assertDefined } from '../src/base/assert.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';

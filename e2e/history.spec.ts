@@ -1,4 +1,7 @@
-/** Back, Forward and reload: what is shown in place of a run is closed and opened again, and the run beneath stays as it was. */
+/**
+ * Browser tests of Back, Forward and reload: screens that cover the run, such as the library, close and reopen, and the run
+ * underneath is unchanged.
+ */
 import { readFile } from 'node:fs/promises';
 import { CalmPage } from './support/calmPage.ts';
 import { expect, type Page, test } from './support/test.ts';

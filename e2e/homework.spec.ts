@@ -1,4 +1,7 @@
-/** Homework is set from a run, done on a phone, and judged by pasting the link that came back. */
+/**
+ * Browser tests of homework: a teacher creates a task from a run, a student solves it on a phone, and the teacher grades it by
+ * pasting the student's link.
+ */
 import { expect, type Locator, showEverything, test } from './support/test.ts';
 import { studentActionKinds, type HomeworkTask } from '../src/session/homework/task.ts';
 import { gradeRunAnswer } from '../src/session/homework/judgeAnswer.ts';

@@ -1,4 +1,4 @@
-/** What was open is there again: after a reload, in another tab, from the library, by undo. */
+/** Browser tests of saved runs: a run is restored after a reload, in another tab, from the library and by undo. */
 import { CalmPage } from './support/calmPage.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { keepNotices } from './support/notices.ts';

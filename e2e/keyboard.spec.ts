@@ -1,4 +1,4 @@
-/** Nothing here touches the mouse. */
+/** Browser tests that operate the page with the keyboard only. */
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';

@@ -1,4 +1,7 @@
-/** Lessons ask before they show. One is played by right answers, others by what people believe, and tasks by hand. */
+/**
+ * Browser tests of lessons, which ask for a prediction before they show the result. They cover right answers, common wrong
+ * answers and hands-on tasks.
+ */
 import { FrameClock } from './support/frameClock.ts';
 import { expect, type Page, showEverything, test } from './support/test.ts';
 import { challenges, courseLessons } from '../src/scenarios/course.ts';

@@ -1,4 +1,7 @@
-/** The library: found by section, opened by keyboard, remembered on the device, left without a trace in the run. */
+/**
+ * Browser tests of the library: searching by paper section, opening by keyboard, remembering which runs were seen, and returning
+ * to an unchanged run.
+ */
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';

@@ -1,4 +1,4 @@
-/** A run leaves the page as a link, and is there again for whoever opens it: both futures, the moment, what was selected. */
+/** Browser tests of shared links: opening one restores the run with its branches, cursor position and selection. */
 import { CalmPage } from './support/calmPage.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';

@@ -1,4 +1,4 @@
-/** Ask with numbers. Most journeys use a small question of a teacher's, since the page's own make thousands of runs. */
+/** Browser tests of experiments. Most use a small custom experiment file, because the built-in experiments simulate thousands of runs. */
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
 import { runTrials } from '../src/experiments/askDots.ts';

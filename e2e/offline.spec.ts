@@ -1,4 +1,4 @@
-/** The page without a connection, and while the site is renewed under it. */
+/** Browser tests of the page while offline, and while a new version of the site is deployed under an open tab. */
 import { expect, type Page, test as base } from './support/test.ts';
 import { findBrowserWithWindows } from '../tools/browser.mjs';
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';

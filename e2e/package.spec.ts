@@ -1,4 +1,4 @@
-/** The package as people get it: packed, or from git; in a folder that has nothing else. */
+/** Tests the npm package as users install it: from a packed file or from git, into an empty folder. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

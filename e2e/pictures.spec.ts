@@ -1,6 +1,7 @@
 /**
- * Ten moments as somebody sees them, in four looks, beside the pictures that were looked at last. A change of taste is
- * reviewed by eye: `FULL=1 npm run e2e -- pictures --update-snapshots=all`, then look at what changed.
+ * Screenshot tests that compare ten moments, each in four variants (light, dark, projector, phone), with the reference images in
+ * e2e/pictures/. After an intended visual change, run `FULL=1 npm run e2e -- pictures --update-snapshots=all` and inspect the
+ * changed images.
  */
 import { withoutTimersFrom } from './support/pace.ts';
 import { Playground } from './support/playground.ts';

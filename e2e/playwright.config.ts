@@ -1,11 +1,12 @@
+/** Configures Playwright for the browser tests in Chromium, with one desktop and one phone project. */
 import { defineConfig } from 'playwright/test';
 import { browserArguments, findBrowser } from '../tools/browser.mjs';
 import { cacheFolder } from '../tools/bootstrap.mjs';
 
-// The runner names the browser; whoever calls Playwright directly gets the one that would be found.
+// The test runner sets CHROMIUM_PATH. When Playwright is called directly, search for a browser in the same way.
 const executablePath = process.env.CHROMIUM_PATH || (await findBrowser());
 const report = process.env.PLAYWRIGHT_JSON_OUTPUT_FILE;
-// Workers read this file again, after the server has said its port.
+// Playwright's workers load this file again after the web server has announced its port, which sets SITE_PORT.
 const port = process.env.SITE_PORT ?? '0';
 // Animations cost processor time. A test about motion asks for it: `test.use({ reducedMotion: 'no-preference' })`.
 const contextOptions = { reducedMotion: 'reduce' } as const;
@@ -19,14 +20,14 @@ export default defineConfig({
   ...(process.env.FULL === '1' ? {} : { grepInvert: /@full/ }),
   forbidOnly: process.env.CI !== undefined,
   retries: 0,
-  // Two slow cores may be shared with other work; a failing expectation may take its time.
+  // The timeouts are generous because the tests may share two slow cores with other work.
   timeout: 90_000,
   expect: { timeout: 20_000, toHaveScreenshot: { pathTemplate: '{testDir}/pictures/{arg}{ext}' } },
   reporter: report === undefined ? [['list']] : [['list'], ['json', { outputFile: report }]],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     launchOptions: { args: browserArguments(), ...(executablePath === null ? {} : { executablePath }) },
-    // Nothing is kept for a next visit where there is none; offline.spec.ts has its own.
+    // Block the service worker so that it caches nothing for a later visit. offline.spec.ts enables it for itself.
     serviceWorkers: 'block',
     screenshot: 'only-on-failure',
   },

@@ -1,4 +1,7 @@
-/** A lesson in front of a class, on a projector of 1280 × 720: by a clicker and digits alone, with the notes in a second window. */
+/**
+ * Browser tests of presenter mode on a 1280 × 720 projector: a lesson is driven by a clicker and digit keys, with speaker notes
+ * in a second window.
+ */
 import { expect, type Page, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';

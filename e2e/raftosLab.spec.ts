@@ -1,4 +1,7 @@
-/** The student's lab report that this project comes from: played as a story, and done by hand with the mouse and what is typed into fields. */
+/**
+ * Browser tests that reproduce the student's raftos lab report, which this project grew out of: once as a story, and once
+ * manually with the mouse and form fields.
+ */
 import { type Asked, Playground } from './support/playground.ts';
 import { playStory, shippedStory } from './support/stories.ts';
 import { expect, type Locator, test } from './support/test.ts';

@@ -1,4 +1,4 @@
-/** Nothing meets and nothing leaves its box, whatever the window, the cluster and its names. */
+/** Browser tests of layout: no labels overlap and nothing overflows its box, for any window size, cluster and node names. */
 import { CalmPage } from './support/calmPage.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';

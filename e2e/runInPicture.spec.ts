@@ -1,4 +1,7 @@
-/** A run leaves the page as a picture, and is there again where the picture is dropped; one that lost its run says so. */
+/**
+ * Browser tests of exported images, which embed their run: dropping one on the page restores the run, and an image without that
+ * data is reported.
+ */
 import { readFile } from 'node:fs/promises';
 import { CalmPage } from './support/calmPage.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';

@@ -1,4 +1,7 @@
-/** People's code in the sandbox, in every browser (`npm run browsers`): it runs, it reaches nothing, and it is ended if it doesn't end. */
+/**
+ * Tests the sandbox for user code, in every browser (`npm run browsers`): the code runs, can't reach the network, storage or
+ * page, and is terminated if it hangs.
+ */
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';

@@ -1,4 +1,4 @@
-/** A scenario is read and watched: its text stands beside the stage, and playing stops where each chapter ends. */
+/** Browser tests of stories: the narration appears beside the stage, and playback stops at the end of each chapter. */
 import { expect, type Page, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';

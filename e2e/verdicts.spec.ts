@@ -1,4 +1,4 @@
-/** What the page says of somebody's code is about the text in the editor, and hides no remark and no skipped test. */
+/** Browser tests of test results for user code: they refer to the source currently in the editor, and hide no remark or skipped test. */
 import { legalVariants } from '../src/testing/userRafts/legalVariants.ts';
 import { complaints } from './support/axe.ts';
 import { expect, test } from './support/test.ts';

@@ -1,6 +1,6 @@
 /**
- * Every run that comes with the page, paused wherever it has come to another kind of moment: header, headline, stage, logs,
- * inspector and the invariants' pill say what is so (support/truth.ts), and so they say the same.
+ * Pauses every built-in run at each kind of moment that it reaches, and checks that the header, headline, stage, logs, inspector
+ * and properties indicator all match the state computed by support/expectedState.ts.
  */
 import { expect, type Page, test } from './support/test.ts';
 import { libraryScenarios } from '../src/scenarios/library.ts';

@@ -1,4 +1,7 @@
-/** No sentence of the page stands outside of the room of words: every visible text is bracketed by a pseudo-language. */
+/**
+ * Checks that all UI text comes from the message modules in src/i18n/, by switching to a pseudo-language that puts every message
+ * in brackets.
+ */
 import { expect, test } from './support/test.ts';
 import { unbracketed } from './support/unbracketed.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Threads that die: each way to lose a node's worker or the engine's, in the built page. Nobody tells the page; it has to notice.
- * The tests move the watchdogs' clock, so no verdict depends on how fast the machine is.
+ * Kills node workers and the engine worker in every possible way, and checks that the built page detects the loss by itself. The
+ * tests control the watchdogs' clock, so no result depends on the machine's speed.
  */
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Locator, type Page, type Worker } from './support/test.ts';

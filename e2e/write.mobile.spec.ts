@@ -1,4 +1,4 @@
-/** "Write Raft" on a phone. */
+/** Browser tests of the "Write Raft" code editor on a phone-sized screen. */
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';

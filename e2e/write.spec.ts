@@ -1,4 +1,4 @@
-/** "Write Raft": the editor beside the stage. Its main journey is in everywhere.spec.ts. */
+/** Browser tests of "Write Raft", the code editor beside the stage. Its main journey is in everywhere.spec.ts. */
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
 import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { expect, test } from './support/test.ts';

@@ -1,4 +1,7 @@
-/** Learning by writing: one rule from wrong to solved, a lecture by clicker, and a Raft as homework. */
+/**
+ * Browser tests of the "Write Raft" course: solving a single-rule exercise, presenting it with a clicker, and handing in a Raft
+ * as homework.
+ */
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';

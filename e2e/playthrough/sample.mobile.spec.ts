@@ -1,4 +1,4 @@
-/** One of each kind of content, played to its ending on a phone, with motion. */
+/** Plays one item of each kind of built-in content to its end on a phone-sized screen, with animations on. */
 import { challenges, courseLessons, findTheBugLessons } from '../../src/scenarios/course.ts';
 import { finger, openLesson, playLesson } from '../support/lessons.ts';
 import { playStory, shippedStory } from '../support/stories.ts';

@@ -1,27 +1,28 @@
-/** What axe has to say of a page, in a form that a failing test shows well. */
+/** Runs the axe accessibility checker on a page and formats its violations for test output. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright/test';
 
-/** Rules whose answer depends on the theme. */
+/** The axe rules whose result depends on the theme. */
 const ofColours = ['color-contrast', 'link-in-text-block'];
 
-/** The version of axe that `@axe-core/playwright` depends on. */
+/** Returns the minified source of the axe version that `@axe-core/playwright` depends on. */
 function minifiedAxe(): string {
   const builder = createRequire(import.meta.url).resolve('@axe-core/playwright');
   return readFileSync(createRequire(builder).resolve('axe-core/axe.min.js'), 'utf8');
 }
 
+/** Returns one line per accessibility violation inside the selector `within`. If `rules` is given, only those axe rules run. */
 export async function complaints(page: Page, within = 'html', rules?: string[]): Promise<string[]> {
   const hasAxe = await page.evaluate(() => {
-    // What is still fading in has too little contrast.
+    // Finish all finite animations first: an element that is still fading in fails the contrast check.
     for (const animation of document.getAnimations()) if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
     return 'axe' in window;
   });
   // AxeBuilder would evaluate the unminified source twice for every check. It gets an empty script, and the page gets axe once.
   if (!hasAxe) await page.evaluate(`${minifiedAxe()}; undefined`);
   const { AxeBuilder } = await import('@axe-core/playwright');
-  // With frames, and with details of all that passes, a check takes three times as long.
+  // Skip frames and the details of passing rules, which would triple the time of a check.
   const axe = new AxeBuilder({ page, axeSource: 'undefined' }).include(within).setLegacyMode(true);
   const { violations } = await axe.options({ resultTypes: ['violations'], ...(rules === undefined ? {} : { runOnly: rules }) }).analyze();
   return violations.flatMap(({ id, help, nodes }) =>
@@ -29,7 +30,7 @@ export async function complaints(page: Page, within = 'html', rules?: string[]):
   );
 }
 
-/** In the light theme, and then of the colours of the dark one. */
+/** Returns the violations in the light theme, followed by the colour violations in the dark theme. */
 export async function complaintsInBothThemes(page: Page, within = 'html'): Promise<string[]> {
   const light = await complaints(page, within);
   await page.emulateMedia({ colorScheme: 'dark' });

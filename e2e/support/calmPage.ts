@@ -1,4 +1,7 @@
-/** Free play on the page that a new visitor gets. Its panels are closed at first, so each action opens what it needs by a visible control. */
+/**
+ * Page object for free play on the calm page, the reduced layout that new visitors get. Its panels start closed, so each action
+ * first opens the panel that it needs through a visible control.
+ */
 import { expect, type Locator, type Page } from 'playwright/test';
 import type { NewCluster } from '../../src/cli/playwright/playwright.ts';
 import { type Asked, Playground, type Role } from './playground.ts';
@@ -13,12 +16,12 @@ export class CalmPage extends Playground {
     return calm;
   }
 
-  /** The column of words beside the stage. */
+  /** The narration column beside the stage, labelled "Now". */
   get now(): Locator {
     return this.page.getByRole('region', { name: 'Now', exact: true });
   }
 
-  /** While something is selected, the column shows the inspector and its heading instead. */
+  /** The heading of the narration column: the headline, or the inspector's heading while something is selected. */
   override get headline(): Locator {
     return this.now.getByRole('heading', { level: 2 });
   }
@@ -32,13 +35,13 @@ export class CalmPage extends Playground {
   }
 
   override async select(node: string): Promise<void> {
-    // With the request form open, a click on a node chooses whom to ask.
+    // While the request form is open, clicking a node would choose the request's target instead of selecting the node.
     if (await this.#form.isVisible()) await this.button('Close the request').click();
     await this.node(node).locator('circle').first().click({ force: true });
     await expect(this.inspector.getByRole('heading', { name: new RegExp(`^${node}, `) })).toBeVisible();
   }
 
-  /** The form stays open, with the newest request under it. The logs open with the first write. */
+  /** Sends a client request and leaves the form open, with the request shown below it. The first write also opens the logs. */
   override async send(asked: Asked): Promise<void> {
     await this.openRequestForm();
     await this.submitRequest(asked);
@@ -78,7 +81,7 @@ export class CalmPage extends Playground {
     return this.choose('Slice');
   }
 
-  /** Turns *Show everything* on; gives the page with all its panels. */
+  /** Turns *Show everything* on and returns a page object for the layout with all panels. */
   async showEverything(): Promise<Playground> {
     await this.page.getByRole('switch', { name: 'Show everything' }).click();
     const whole = new Playground(this.page);

@@ -1,4 +1,7 @@
-/** Tests of what a cluster does, as anybody writes them, on the site that is served for all browser tests. They share one page. */
+/**
+ * Provides `test` with the package's public `cluster` fixture, pointed at the site that all browser tests use. These tests share
+ * one page, and each ends by asserting that every Raft property holds.
+ */
 import { expect, type RaftCluster } from '../../src/cli/playwright/playwright.ts';
 import { test as pageTest } from './test.ts';
 

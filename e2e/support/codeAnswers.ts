@@ -1,13 +1,13 @@
-/** Answers to the stage "Stand" as homework, and the teacher's way to their table. */
+/** Builds students' answers to a coding homework (the elections part, id `stand`) and opens the teacher's table of results. */
 import { WHOLE_RAFT } from '../../src/userCode/texts/wholeRaft.ts';
 import { writeCodeAnswerLink } from '../../src/session/homework/codeHomework.ts';
 import { Playground } from './playground.ts';
 import type { Page } from './test.ts';
 
-/** The page's Raft, with `code` first in onElectionTimeout. */
+/** Returns the built-in Raft source with `code` inserted at the start of `onElectionTimeout`. */
 export const electing = (code: string): string => WHOLE_RAFT.replace('function onElectionTimeout(node) {', (head) => `${head} ${code}`);
 
-/** One link a line. */
+/** Returns one answer link per line, given each student's source by name. */
 export function classOf(codes: Readonly<Record<string, string>>): string {
   const task = { title: 'Elections', text: '', stage: 'stand' } as const;
   return Object.entries(codes)
@@ -15,7 +15,7 @@ export function classOf(codes: Readonly<Record<string, string>>): string {
     .join('\n');
 }
 
-/** Opens Homework, and pastes `links` if there are any. */
+/** Opens the Homework screen and, if `links` is given, pastes and grades them. */
 export async function showAnswers(page: Page, links?: string): Promise<void> {
   await new Playground(page).find('homework', /set a task/);
   if (links === undefined) return;

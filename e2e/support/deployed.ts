@@ -1,6 +1,6 @@
 /**
- * The built site on a server of its own, under a path, where another version can take its place. It is as strict as a host can be: every file
- * comes with its policy as a header, and a page only without its ending.
+ * Serves the built site under a sub-path on its own server, where a test can replace it with a new version. The server imitates
+ * the strictest static hosts: it sends each file's content security policy as a header, and redirects `page.html` to `page`.
  */
 import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -20,7 +20,7 @@ const types: Record<string, string> = {
   '.webmanifest': 'application/manifest+json',
 };
 
-/** A name that is no machine's own, for browsers that were started with these arguments. */
+/** A host name that the page doesn't treat as localhost. It resolves to 127.0.0.1 in browsers started with `NON_LOCAL_HOST_ARGUMENTS`. */
 export const farHost = 'site.playground.test';
 export const farHostArguments = [
   '--host-resolver-rules=MAP *.playground.test 127.0.0.1',
@@ -29,16 +29,16 @@ export const farHostArguments = [
 
 export interface Deployed {
   readonly url: string;
-  /** Every file that a page may ask for, `''` for the page itself. */
+  /** Lists every file that the page may request; `''` is the page itself. */
   files(): Promise<string[]>;
-  /** Puts a version in place of this one in which every script and style has another name. */
+  /** Replaces the site with a version in which every script and style sheet has a different file name. */
   renew(): Promise<void>;
-  /** Gives this text for a file, without a policy; null: the file again. */
+  /** Serves `text` for `path`, without a content security policy. Null restores the real file. */
   give(path: string, text: string | null): void;
   close(): Promise<void>;
 }
 
-/** `under`: the path, as `/some/path/`. */
+/** Starts a server for the built site under the path `under`, such as `/some/path/`. */
 export async function deploy(under: string, host = farHost): Promise<Deployed> {
   let folder = await builtSite();
   let renewed: string | null = null;

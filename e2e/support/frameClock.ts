@@ -1,10 +1,10 @@
 /**
- * The page's animation frames, given by the test. Virtual time passes only in frames, so while the test holds them a run that plays
- * stays where it is, however slow or fast the machine is.
+ * Lets a test deliver the page's animation frames itself. Virtual time only advances in frames, so a playing run stays still
+ * between the test's steps, however fast or slow the machine is.
  */
 import type { Page } from 'playwright/test';
 
-/** The playback clock takes at most this much real time from one frame. */
+/** The largest step of real time that the playback clock accepts from one frame. */
 const FRAME_MS = 100;
 
 interface HeldFrames {
@@ -18,13 +18,13 @@ type WithFrames = typeof window & { heldFrames?: HeldFrames };
 export class FrameClock {
   private constructor(readonly page: Page) {}
 
-  /** From now on the page gets a frame only from the test. It becomes idle only in a frame. A reload ends the hold. */
+  /** Takes control of the page's animation frames until `release` or a reload. The page can only become idle during a frame. */
   static async hold(page: Page): Promise<FrameClock> {
     await page.evaluate(holdFrames);
     return new FrameClock(page);
   }
 
-  /** Gives frames until `isReached` says so, asking it after every `batch` frames. */
+  /** Delivers frames until `isReached` returns true, checking after every `batch` frames. */
   async runUntil(isReached: () => Promise<boolean>, batch = 1): Promise<void> {
     while (!(await isReached())) await this.run(batch);
   }
@@ -33,19 +33,22 @@ export class FrameClock {
     await this.page.evaluate(([count, ms]) => (window as WithFrames).heldFrames?.give(count, ms), [frames, FRAME_MS] as const);
   }
 
-  /** Frames come from the browser again. */
+  /** Hands the animation frames back to the browser. */
   async release(): Promise<void> {
     await this.page.evaluate(() => (window as WithFrames).heldFrames?.release());
   }
 }
 
-/** Runs in the page. The time that the page sees never goes back: what the test has added stays added after the release. */
+/**
+ * Replaces `requestAnimationFrame`; runs in the page. Timestamps never go backwards: time added by the test remains as an offset
+ * after the release.
+ */
 async function holdFrames(): Promise<void> {
   const request = window.requestAnimationFrame.bind(window);
   const nextFrame = (): Promise<number> => new Promise(request);
   const waiting: FrameRequestCallback[] = [];
   window.requestAnimationFrame = (callback) => waiting.push(callback);
-  // What the page had already asked the browser for comes in this frame.
+  // Wait one real frame, in which the callbacks that the page had already requested run.
   let now = await nextFrame();
   (window as WithFrames).heldFrames = {
     async give(count, ms) {

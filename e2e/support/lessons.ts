@@ -1,6 +1,6 @@
 /**
- * A lesson played to its end by roles and names alone. What the page says of an answer has to be what running on gives.
- * Who plays has a hand: keys, or a finger.
+ * Plays a lesson to its end using only ARIA roles and names, by keyboard, mouse or touch. Checks that the page's feedback on each
+ * answer matches the answer computed by simulating the run.
  */
 import { expect, type Locator, type Page } from 'playwright/test';
 import { challenges, courseLessons, type CourseLesson, findTheBugLessons } from '../../src/scenarios/course.ts';
@@ -16,6 +16,7 @@ import { simulateLessonSegment } from '../../src/session/lessons/lessonRun.ts';
 import { CONCLUSION } from '../../src/testing/conclusions.ts';
 import type { Visitor } from './visitor.ts';
 
+/** How a test operates controls: by keyboard, mouse or touch. */
 export interface Hand {
   press(button: Locator): Promise<void>;
   choose(radio: Locator): Promise<void>;
@@ -33,7 +34,7 @@ export const mouse: Hand = {
 
 export const finger: Hand = {
   press: (button) => button.tap(),
-  // Its label is what is seen of it.
+  // The radio input itself is hidden, so tap its label.
   choose: (radio) => radio.locator('..').tap(),
 };
 
@@ -41,12 +42,15 @@ const questions = [...courseLessons, ...challenges, ...findTheBugLessons].flatMa
   steps.filter((step) => step.kind === 'predict'),
 );
 
-/** Of every kind of question each other one is; the rest by what people believe who haven't understood yet. */
+/**
+ * Decides whether the test answers this question correctly. Within each kind of question it alternates, so both kinds of feedback
+ * are covered.
+ */
 function isAnsweredRightly(step: PredictStep): boolean {
   return questions.filter(({ asks }) => asks.by === step.asks.by).indexOf(step) % 2 === 0;
 }
 
-/** Opens a lesson, a challenge or a bug to find from the course page. */
+/** Opens a lesson, a challenge or a find-the-bug exercise from the course page. */
 export async function openLesson(visitor: Visitor, { number, name, question }: CourseLesson): Promise<void> {
   const { page, hand } = visitor;
   await visitor.open('Course');
@@ -65,12 +69,12 @@ export async function playLesson(visitor: Visitor, lesson: CourseLesson): Promis
     await expect(panel).toContainText(`Step ${at + 1} of ${lesson.steps.length}`);
     await playground.idle();
     if (step.kind === 'predict') {
-      // What is read out follows what is shown after a second of quiet.
+      // Poll, because the screen reader text only catches up with the screen after a second without changes.
       await expect.poll(() => conclusions(page, lesson.name), step.question).toEqual([]);
       await predict(panel, step, isAnsweredRightly(step), hand);
     } else if (step.kind === 'reveal') await look(panel, step, hand);
     else if (step.kind === 'do') await doIt(panel, step, hand);
-    // A reveal is what the question before it led to.
+    // Answering a prediction moves on to its reveal step without a press of Next.
     if (step.kind !== 'predict' || lesson.steps[at + 1]?.kind !== 'reveal')
       await press(panel, at + 1 === lesson.steps.length ? 'Finish' : 'Next', hand);
   }
@@ -78,7 +82,10 @@ export async function playLesson(visitor: Visitor, lesson: CourseLesson): Promis
   visitor.expectNoErrors();
 }
 
-/** What the page says beside the lesson that may give its answer away, or argue with its question: texts, names and tooltips. */
+/**
+ * Returns the texts, accessible names and tooltips outside the lesson panel that state a conclusion, and so might give away or
+ * contradict the answer.
+ */
 async function conclusions(page: Page, title: string): Promise<string[]> {
   const texts = await page.evaluate(() => {
     const found: string[] = [];
@@ -94,7 +101,7 @@ async function conclusions(page: Page, title: string): Promise<string[]> {
   return texts.filter((text) => text !== title && CONCLUSION.test(text));
 }
 
-/** Presses the black button for as long as it says *Read on*. */
+/** Presses the primary button for as long as it says *Read on*, which scrolls the panel's text to its end. */
 export async function readOn(panel: Locator, hand: Hand): Promise<void> {
   const ink = panel.locator('[data-ink]');
   const isUnread = () =>
@@ -123,7 +130,7 @@ async function press(panel: Locator, name: string, hand: Hand): Promise<void> {
   await hand.press(button);
 }
 
-/** Answers a question, and hears what comes of it. */
+/** Answers a prediction question, correctly or not, and checks the feedback. */
 export async function predict(panel: Locator, step: PredictStep, rightly: boolean, hand: Hand): Promise<void> {
   const right = correctAnswerOf(step);
   const answer = rightly ? right : tempting(step, right);
@@ -134,7 +141,7 @@ export async function predict(panel: Locator, step: PredictStep, rightly: boolea
   await expect(panel).toContainText(feedbackForAnswer(step, answer, right));
 }
 
-/** What somebody believes who hasn't understood: a slip that the lesson foresees, else another answer than the right one. */
+/** Returns a plausible wrong answer: a mistake that the lesson anticipates, or else any answer other than the right one. */
 function tempting({ asks, run }: PredictStep, right: LessonAnswer): LessonAnswer {
   switch (right.by) {
     case 'choice':
@@ -159,13 +166,13 @@ async function give(panel: Locator, { asks }: PredictStep, answer: LessonAnswer,
   else if (answer.by === 'numbers') {
     for (const [i, number] of answer.numbers.entries()) await panel.getByRole('textbox').nth(i).fill(String(number));
   } else {
-    // An empty log is an answer too, once something was drawn.
+    // To answer with an empty log, draw an entry and remove it: an untouched drawing doesn't count as an answer.
     for (const term of answer.numbers.length === 0 ? [1] : answer.numbers) await press(panel, `Term ${term}`, hand);
     if (answer.numbers.length === 0) await press(panel, 'Remove the last entry', hand);
   }
 }
 
-/** What was seen is asked until it is what there was to see. */
+/** Plays a reveal step. If it asks what was seen, chooses every wrong option first, checking its feedback, and then the right one. */
 async function look(panel: Locator, step: RevealStep, hand: Hand): Promise<void> {
   await expect(panel.getByRole('button', { name: /^Moment \d$/ })).toHaveCount(step.rules.length);
   if (step.saw.length === 0) return;
@@ -181,7 +188,7 @@ async function look(panel: Locator, step: RevealStep, hand: Hand): Promise<void>
   if (seen !== undefined) await hand.choose(panel.getByRole('radio', { name: seen.text, exact: true }));
 }
 
-/** Who doesn't find it is helped, from a question to the whole way. */
+/** Completes a task step by taking each level of help in turn: Hint, Show and Solve. */
 async function doIt(panel: Locator, step: TaskStep, hand: Hand): Promise<void> {
   await expect(panel.getByRole('list', { name: 'Goals' }).getByRole('checkbox')).toHaveCount(step.goals.length);
   await press(panel, 'Hint', hand);

@@ -1,11 +1,11 @@
-/** What the journeys of members, snapshots and reads do on the page besides what every journey does. */
+/** Page actions for the browser tests of membership changes, snapshots and reads, in addition to those of `Playground`. */
 import { expect, type Locator } from 'playwright/test';
 import type { Playground } from './playground.ts';
 
 export type Seat = 'Voter' | 'Learner' | 'Out';
 export type Mode = 'through the log' | 'ReadIndex' | 'by lease' | 'local, may be stale';
 
-/** The head of a node's row in the logs, whatever it is called there. */
+/** Expects the header of the node's row in the logs to show the role `words`, which may be any label, such as that of a learner. */
 export async function expectPlace(playground: Playground, node: string, words: string): Promise<void> {
   await expect(playground.row(node)).toHaveAccessibleName(new RegExp(`^${node}, ${words}, term \\d+$`));
 }
@@ -17,7 +17,7 @@ export async function addNode(playground: Playground, name: string): Promise<voi
   await playground.idle();
 }
 
-/** Chooses in the inspector's membership menu. */
+/** Selects a node and chooses `action` from the inspector's Membership menu. */
 export async function chooseMembership(playground: Playground, node: string, action: string): Promise<void> {
   await playground.select(node);
   await playground.inspector.getByRole('button', { name: 'Membership' }).click();
@@ -25,7 +25,7 @@ export async function chooseMembership(playground: Playground, node: string, act
   await playground.idle();
 }
 
-/** Opens the Members window and gives these nodes other places, without proposing yet. */
+/** Opens the Members dialog and assigns these roles, without proposing the change. Returns the dialog. */
 export async function seat(playground: Playground, seats: Readonly<Record<string, Seat>>): Promise<Locator> {
   await playground.more('Members');
   const dialog = playground.page.getByRole('dialog', { name: 'Members' });
@@ -38,7 +38,7 @@ export async function seat(playground: Playground, seats: Readonly<Record<string
   return dialog;
 }
 
-/** Sends a read from the client bar, and gives the keys back to the page. */
+/** Sends a read from the client bar, then leaves the form so that keyboard shortcuts work again. */
 export async function read(playground: Playground, key: string, mode: Mode, to?: string): Promise<void> {
   await submitRead(playground, key, mode, to);
   await playground.key('Escape');
@@ -53,7 +53,7 @@ export async function submitRead(playground: Playground, key: string, mode: Mode
   await form.getByRole('button', { name: 'Send' }).click();
 }
 
-/** The client bar's commands belong to this client's session from now on. */
+/** Sets the client name, so that later commands from the client bar belong to that client's session. */
 export async function nameClient(playground: Playground, name: string): Promise<void> {
   await playground.page.getByRole('button', { name: /^Client session/ }).click();
   await playground.page.getByRole('textbox', { name: 'Client name' }).fill(name);

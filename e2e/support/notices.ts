@@ -1,8 +1,10 @@
+/** Keeps the page's notices on screen so that a test can read them. */
 import type { Page } from 'playwright/test';
 
 /**
- * Most notices go after some seconds of real time, which a busy machine can spend between two lines of a test. From its next load on,
- * the page keeps them until something else closes them. Their timers are recognized by the method that they call.
+ * Stops notices from dismissing themselves, starting with the page's next load. Most disappear after a few seconds of real time,
+ * which a busy machine can spend between two lines of a test. Their timers are recognised by the `dismissNotice` call in the
+ * callback's source.
  */
 export async function keepNotices(page: Page): Promise<void> {
   await page.addInitScript(() => {

@@ -1,8 +1,8 @@
-/** "Ask with numbers", by the names that its reader sees. */
+/** Page object for the Experiments screen, which locates controls by their accessible names. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from './test.ts';
 
-/** A teacher's own question, small enough to be answered at once. */
+/** A custom experiment definition, small enough to finish immediately. */
 export const ownQuestion = {
   version: 1,
   name: 'Is a short timeout quicker?',
@@ -44,7 +44,7 @@ export class NumbersDesk {
     await this.page.keyboard.press('Enter');
   }
 
-  /** All dots are made, and the run of one is under them. */
+  /** Waits until all trials have finished and one trial's run is shown below the plot. */
   async answered(): Promise<void> {
     await expect(this.page.getByText('run in this page')).toBeVisible({ timeout: 60_000 });
     await expect(this.run.getByRole('button', { name: 'Open on the stage' })).toBeVisible();

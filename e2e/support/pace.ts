@@ -1,25 +1,33 @@
-/** Scripts with which a test sets the pace of the page's frames and timers, and the budget of its background hunt. The page has no code for this. */
+/**
+ * Init scripts with which a test controls the page's frame rate, its timers and the budget of the background fuzzer. The page
+ * itself has no hooks for this.
+ */
 import type { Page } from './test.ts';
 
 /**
- * How frames come while something plays. The real playback code gets all of them, each 100 ms after the one before, which is the largest
- * step that it takes. `fast`: as soon as the page can take them, for a story or a lesson, which has an end. `sparse`: at the real speed, ten a second,
- * for a run that plays on while the test waits for something else.
+ * How often animation frames arrive during playback. Each frame advances the clock by 100 ms, the largest step that the playback
+ * code accepts.
+ *
+ * - `fast`: as quickly as the page can handle them. Use it for a story or lesson, which has an end.
+ * - `sparse`: ten per second, which is real speed. Use it for a run that keeps playing while the test waits for something else.
  */
 export type FramePace = 'fast' | 'sparse';
 
 const BATCHES = { fast: { frames: 10, pauseMs: 0, lessonPresses: 4 }, sparse: { frames: 1, pauseMs: 100, lessonPresses: 0 } };
 
-/** Call it before the page is opened. */
+/** Sets the frame pace and speeds up CSS animations. Call it before the page is opened. */
 export async function paceFrames(page: Page, pace: FramePace): Promise<void> {
   await page.addInitScript(replaceFrames, BATCHES[pace]);
   await page.addInitScript(hurryAnimations);
 }
 
-/** Runs in the page. Between two batches of frames the page hears its workers, and the browser may paint. */
+/**
+ * Replaces `requestAnimationFrame` with batches of synthetic frames; runs in the page. Between batches, worker messages are
+ * handled and the browser may paint.
+ */
 function replaceFrames(batch: { frames: number; pauseMs: number; lessonPresses: number }): void {
   const STEP_MS = 100;
-  // After so many frames in a row, something plays. A shorter row may be waiting for a paint, so it gets the browser's frames.
+  // This many consecutive frames mean that playback is running. A shorter sequence may be waiting for a paint, so it gets real frames.
   const PLAYING_AFTER = 3;
   const onBrowserFrame = requestAnimationFrame.bind(window);
   const later = setTimeout.bind(window);
@@ -42,7 +50,7 @@ function replaceFrames(batch: { frames: number; pauseMs: number; lessonPresses: 
     post.call(this, message, ...rest);
   };
 
-  // A lesson has no speed control, and sets a speed for each step. The key for *Faster* works there.
+  // A lesson has no speed control and sets its own speed for each step, but the *Faster* shortcut still works.
   function hurryLesson(): void {
     if (document.querySelector('section[aria-label=Lesson]') === null) return;
     for (let press = 0; press < batch.lessonPresses; press += 1)
@@ -83,7 +91,7 @@ function replaceFrames(batch: { frames: number; pauseMs: number; lessonPresses: 
   window.cancelAnimationFrame = (id) => void waiting.delete(id);
 }
 
-/** Runs in the page. CSS animations take a frame or two, and an endless one stands still. */
+/** Makes CSS animations finish within a frame or two, and freezes infinite ones. Runs in the page. */
 function hurryAnimations(): void {
   const hurry = ({ target }: Event): void => {
     for (const animation of (target as Element).getAnimations())
@@ -92,7 +100,7 @@ function hurryAnimations(): void {
   for (const type of ['animationstart', 'transitionrun']) addEventListener(type, hurry, true);
 }
 
-/** The hunt behind the editor gets so many events for each of its rounds, instead of 300,000. Call it before the page is opened. */
+/** Limits each round of the editor's background fuzzer to `events` events instead of 300,000. Call it before the page is opened. */
 export async function limitBackgroundHunt(page: Page, events = 1): Promise<void> {
   await page.addInitScript((limit) => {
     interface Order {
@@ -107,7 +115,7 @@ export async function limitBackgroundHunt(page: Page, events = 1): Promise<void>
   }, events);
 }
 
-/** Timers of `ms` and more never fire. Call it before the page is opened. */
+/** Stops all timeouts of `ms` or longer from firing. Call it before the page is opened. */
 export async function withoutTimersFrom(page: Page, ms: number): Promise<void> {
   await page.addInitScript((limit) => {
     const later = setTimeout;

@@ -1,6 +1,6 @@
 /**
- * The page as its user has it: what can be seen, clicked and typed, by role and name. What a journey isn't about goes through
- * `cluster`, the fixture that the package gives everybody: which run, who leads, and when it has come to something.
+ * The main page object of the browser tests: it finds and operates controls by ARIA role and name, as a user would. Setup that a
+ * test isn't about (opening a run, finding the leader, advancing time) goes through `cluster`, the package's public fixture.
  */
 import { expect, type Locator, type Page } from 'playwright/test';
 import type { NewCluster } from '../../src/cli/playwright/playwright.ts';
@@ -8,20 +8,21 @@ import { RaftCluster } from '../../src/cli/playwright/raftCluster.ts';
 import { FrameClock } from './frameClock.ts';
 import { untilElementMatches, untilMatches } from './waiting.ts';
 
-/** What is chosen in the window for a new run. */
+/** The values to enter in the New run dialog. */
 export interface RunChoice {
   readonly size?: number;
   readonly seed?: number;
   readonly preset?: 'Playground' | 'Paper' | 'raftos';
 }
 
+/** The values to enter in the client request form. */
 export interface Asked {
   readonly operation?: 'set' | 'delete' | 'compare-and-set' | 'append';
   readonly key: string;
   readonly value?: string;
-  /** Compare-and-set; null: the key must be absent. */
+  /** The expected value of a compare-and-set. Null means that the key must be absent. */
   readonly expected?: string | null;
-  /** `S2`; without it, whoever leads. */
+  /** The node to send to, such as `S2`. Defaults to the leader. */
   readonly to?: string;
 }
 
@@ -33,7 +34,7 @@ export interface Point {
 export type Role = 'leader' | 'old leader' | 'follower' | 'candidate' | 'crashed' | 'paused';
 
 export class Playground {
-  /** Sentences that ask for attention, above the timeline. */
+  /** The area for notices, above the timeline. */
   readonly messages: Locator;
   readonly inspector: Locator;
   readonly facts: Locator;
@@ -46,7 +47,7 @@ export class Playground {
     this.cluster = new RaftCluster(page, './');
   }
 
-  /** Opens the page, paused before its first event. Every run is the same: the first one has a fixed seed. */
+  /** Opens the page with all panels, paused before its first event. The default run has a fixed seed, so it is the same every time. */
   static async open(page: Page, run?: NewCluster): Promise<Playground> {
     const playground = new Playground(page);
     await playground.load();
@@ -54,7 +55,7 @@ export class Playground {
     return playground;
   }
 
-  /** Opens the page as a new visitor finds it, or at an address. */
+  /** Opens the page at `address` in the calm layout that a new visitor gets. */
   static async openCalm(page: Page, address = './'): Promise<Playground> {
     const playground = new Playground(page);
     await page.goto(address);
@@ -62,24 +63,25 @@ export class Playground {
     return playground;
   }
 
-  /** Opens the whole page, and waits until the cluster is up. */
+  /** Loads the page with all panels and waits until the cluster is ready. */
   async load(): Promise<void> {
     await this.page.goto('./');
     await expect(this.page.getByRole('heading', { name: 'Raft Playground' })).toBeVisible();
     await this.idle();
-    // Where the choice couldn't be made beforehand: without storage, and in WebKit, which runs a test's scripts after the page's.
+    // Switch layouts here if the preference couldn't be stored in advance: without storage, and in WebKit, which runs init
+    // scripts after the page's own.
     if (await this.page.getByRole('switch', { name: 'Show everything', checked: false }).isVisible())
       await this.page.keyboard.press('Shift+E');
-    // At the end of a run that was kept it plays again.
+    // Match only the prefix: at the end of a restored run, the button offers to play it again.
     await expect(this.page.getByRole('region', { name: 'Time' }).getByRole('button', { name: /^Play/ })).toBeVisible();
-    // Journeys go event by event.
+    // Set the step unit to single events, which the tests assume.
     await this.page.keyboard.press(',');
     await this.idle();
   }
 
   // Time
 
-  /** Stops time, and waits until what was under way is on the screen. */
+  /** Pauses playback and waits until pending updates are on screen. */
   async pause(): Promise<void> {
     await this.playButton('Pause').click();
     await this.idle();
@@ -90,7 +92,10 @@ export class Playground {
     await expect(this.playButton('Pause')).toBeVisible();
   }
 
-  /** Plays in frames that the test gives, from `start` until `isReached`, and then stops time by `stop`. */
+  /**
+   * Calls `start`, delivers animation frames until `isReached` returns true, and then calls `stop`. By default these press Play
+   * and Pause.
+   */
   async playUntil(
     isReached: () => Promise<boolean>,
     start = () => this.play(),
@@ -108,12 +113,12 @@ export class Playground {
     return this.page.getByRole('region', { name: 'Time' }).getByRole('button', { name, exact: true });
   }
 
-  /** Nothing plays and the engine owes no answer. */
+  /** Waits until nothing is playing and no engine request is pending. */
   async idle(): Promise<void> {
     await untilMatches(this.page, 'html[data-idle=true]');
   }
 
-  /** Chooses how fast virtual time goes. */
+  /** Chooses a playback speed from the speed menu. */
   async setSpeed(preset = '1×'): Promise<void> {
     const button = this.page.getByRole('button', { name: /^Speed, / });
     await button.click();
@@ -123,13 +128,13 @@ export class Playground {
     await expect(this.page.getByRole('button', { name: preset, exact: true })).toBeHidden();
   }
 
-  /** Presses a key of the page, not of a field, and waits for its effect. */
+  /** Presses a keyboard shortcut and waits until the page is idle. The focus must not be in a text field. */
   async key(name: string): Promise<void> {
     await this.page.keyboard.press(name);
     await this.idle();
   }
 
-  /** Types into the palette, and takes the first that it finds of that name. */
+  /** Types a query into the command palette and chooses the first result that matches `name`. */
   async find(wish: string, name: string | RegExp = /./): Promise<void> {
     await this.page.keyboard.press('ControlOrMeta+k');
     const palette = this.page.getByRole('dialog', { name: 'Find anything' });
@@ -139,17 +144,17 @@ export class Playground {
     await this.idle();
   }
 
-  /** Opens a run that comes with the page by its name, paused at its beginning. */
+  /** Opens a built-in run by name, paused at its beginning. */
   async openNamed(name: string): Promise<void> {
     await this.find(name, `Open “${name}”`);
   }
 
-  /** Goes to an address within the page: what follows its `#`, which is not there yet. */
+  /** Navigates within the page by setting `location.hash`, which must differ from the current hash. */
   async goTo(hash: string): Promise<void> {
     await this.page.evaluate(
       (to) =>
         new Promise<void>((taken) => {
-          // After the page's own listener.
+          // This listener was added after the page's own, so it runs after it.
           addEventListener('hashchange', () => taken(), { once: true });
           location.hash = to;
         }),
@@ -158,12 +163,12 @@ export class Playground {
     await this.idle();
   }
 
-  /** A button that has just appeared, or changed its meaning, takes no click yet. */
+  /** Waits until a button accepts clicks. It ignores them briefly after it appears or changes its meaning. */
   async ready(button: Locator): Promise<void> {
     await untilElementMatches(button, ':not([data-fresh])');
   }
 
-  /** Clicks one of the calm page's three buttons. */
+  /** Clicks one of the three suggested actions on the calm page. */
   async takeTurn(name: string | RegExp): Promise<void> {
     const button = this.page.getByRole('group', { name: 'Your turn' }).getByRole('button', { name });
     await this.ready(button);
@@ -177,7 +182,7 @@ export class Playground {
     return this.facts.locator('div', { has: this.page.getByText(name, { exact: true }) }).getByRole('definition');
   }
 
-  /** Plays until somebody leads and all have its first entry; gives its name. */
+  /** Runs until a leader is elected and every node has its first entry. Returns the leader's name. */
   async elect(): Promise<string> {
     const leader = await this.cluster.leader();
     await this.cluster.agreement();
@@ -200,7 +205,7 @@ export class Playground {
     return (await this.nodes()).filter((node) => !without.includes(node));
   }
 
-  /** The head of the node's row in the logs: form, name and role. */
+  /** Locates the header of the node's row in the logs, which shows its symbol, name and role. */
   row(node: string): Locator {
     return this.page.getByRole('region', { name: 'Logs', exact: true }).getByRole('button', { name: new RegExp(`^${node}, `) });
   }
@@ -209,17 +214,17 @@ export class Playground {
     await expect(this.row(node)).toHaveAccessibleName(new RegExp(`^${node}, ${role}, term \\d+$`));
   }
 
-  /** The log entry of `node` at `index`. */
+  /** Locates the log entry of `node` at `index`. */
   cell(node: string, index: number): Locator {
     return this.page.getByTestId(`cell-${node}-${index}`);
   }
 
-  /** What the log of `node` reads, cell by cell, in the columns that are on screen. */
+  /** Locates the cells of the node's log that are on screen. */
   log(node: string): Locator {
     return this.page.getByRole('row', { name: new RegExp(`^${node}, `) }).getByRole('gridcell');
   }
 
-  /** The value of `key` in the dict of `node`. */
+  /** Locates the value of `key` in the node's key-value data. */
   dict(node: string, key: string): Locator {
     return this.page.getByTestId(`dict-${node}-${key}`);
   }
@@ -230,22 +235,22 @@ export class Playground {
 
   // The stage
 
-  /** What the sentence above the stage says. */
+  /** The headline above the stage. */
   get headline(): Locator {
     return this.page.getByRole('region', { name: 'Cluster' }).getByRole('heading', { level: 2 });
   }
 
-  /** The node's mark on the stage. */
+  /** Locates the node on the stage. */
   node(node: string): Locator {
     return this.page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: new RegExp(`^${node}, `) });
   }
 
-  /** The middle of the node's disc, in px of the window. */
+  /** Returns the centre of the node's circle, in viewport pixels. */
   async placeOf(node: string): Promise<Point> {
     return middleOf(this.node(node).locator('circle').first());
   }
 
-  /** Opens the menu of a node's mark, and chooses. */
+  /** Opens the node's context menu on the stage and chooses `action`. */
   async chooseOn(node: string, action: string): Promise<void> {
     const { x, y } = await this.placeOf(node);
     await this.page.mouse.click(x, y, { button: 'right' });
@@ -260,12 +265,12 @@ export class Playground {
     return this.page.getByTestId(a < b ? `link-${a}-${b}` : `link-${b}-${a}`);
   }
 
-  /** Messages on their way, by what a screen reader says: `AppendEntries S2 to S1, 1 entry, …`. */
+  /** Locates in-flight messages by accessible name, such as `AppendEntries S2 to S1, 1 entry, …`. */
   flying(name: string | RegExp): Locator {
     return this.page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name });
   }
 
-  /** Takes the slice tool and draws a line that parts two neighbours on the ring from all the others. */
+  /** Uses the link-cutting tool to draw a line that separates two neighbours on the ring from all other nodes. */
   async slice(pair: readonly [string, string]): Promise<void> {
     await this.takeSliceTool();
     const ring = await this.nodes();
@@ -292,9 +297,9 @@ export class Playground {
     return { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   }
 
-  // What is done to it
+  // Actions on the cluster
 
-  /** It names whom it crashes: `Crash S3`. */
+  /** The toolbar button that crashes the leader. Its label names the node, as in `Crash S3`. */
   get crashLeader(): Locator {
     return this.page.getByRole('toolbar').getByRole('button', { name: /^Crash / });
   }
@@ -304,7 +309,7 @@ export class Playground {
     await expect(this.inspector.getByRole('heading', { name: new RegExp(`^${node}, `) })).toBeVisible();
   }
 
-  /** A button of the inspector, on what is selected. */
+  /** Clicks a button in the inspector, which acts on the current selection. */
   async act(name: string): Promise<void> {
     await this.inspector.getByRole('button', { name, exact: true }).click();
     await this.idle();
@@ -322,10 +327,10 @@ export class Playground {
     await expect(this.row(node)).not.toHaveAccessibleName(/crashed/);
   }
 
-  /** Fills the client bar and sends. The page's answer is waited for, not the cluster's. */
+  /** Fills in the client bar and sends the request. Doesn't wait for the cluster's reply. */
   async send(asked: Asked): Promise<void> {
     await this.submitRequest(asked);
-    // Out of the form, whose next value could be typed now: keys are the page's again.
+    // Leave the form, so that keys act as shortcuts again instead of typing the next value.
     await this.page.keyboard.press('Escape');
   }
 
@@ -343,25 +348,25 @@ export class Playground {
     await form.getByRole('button', { name: 'Send', exact: true }).click();
   }
 
-  /** The newest request, in the client bar. */
+  /** The client bar's button that shows the newest request. */
   get newestRequest(): Locator {
     return this.page.getByRole('button', { name: 'Show the recent requests' });
   }
 
-  /** Chooses in the menu of the stage's *Partition* button. */
+  /** Chooses an item from the menu of the stage's *Partition* button. */
   async cut(name: string): Promise<void> {
     await this.page.getByRole('button', { name: 'Partition' }).click();
     await this.page.getByRole('menuitem', { name }).click();
     await this.idle();
   }
 
-  /** Opens the partition window. */
+  /** Opens the Partition dialog and returns it. */
   async chooseGroups(): Promise<Locator> {
     await this.cut('Choose groups');
     return this.page.getByRole('dialog', { name: 'Partition' });
   }
 
-  /** Divides the cluster with the partition window; nodes that are not named make up the second group. */
+  /** Partitions the cluster through the Partition dialog. Nodes that aren't in `group` form the second group. */
   async partition(group: readonly string[]): Promise<void> {
     const dialog = await this.chooseGroups();
     for (const node of await this.nodes()) {
@@ -375,7 +380,7 @@ export class Playground {
     await this.idle();
   }
 
-  /** Chooses from what the stage's toolbar has no room for. */
+  /** Chooses an item from the overflow menu of the stage's toolbar. */
   async more(name: string): Promise<void> {
     await this.page.getByRole('button', { name: 'More tools' }).click();
     await this.page.getByRole('menuitem', { name }).click();
@@ -387,7 +392,7 @@ export class Playground {
 
   // The run
 
-  /** Starts a new run through its window; it waits before its first event. */
+  /** Starts a run through the New run dialog. The run is paused before its first event. */
   async newRun({ size, seed, preset }: RunChoice): Promise<void> {
     await this.page.getByRole('button', { name: 'New run' }).click();
     const dialog = this.page.getByRole('dialog', { name: 'New run' });
@@ -408,7 +413,10 @@ export class Playground {
     return this.page.getByRole('tab', { name });
   }
 
-  /** Times and sentences of the newest events, from the feed; for a cursor that stands at an event, with no future known. */
+  /**
+   * Returns the times and descriptions of the last `count` events in the feed. The cursor must be at an event, with no later
+   * events recorded.
+   */
   async newestEvents(count: number): Promise<string[]> {
     const now = (await this.page.getByTestId('clock').innerText()).replace(/[^\d.]/g, '');
     await this.tab('Events').click();
@@ -421,14 +429,14 @@ export class Playground {
     return texts.slice(-count);
   }
 
-  /** Shows the library; gives its list of runs. */
+  /** Opens the library and returns its list of runs. */
   async openLibrary(): Promise<Locator> {
     await this.page.getByRole('button', { name: 'Library', exact: true }).click();
     await expect(this.page.getByRole('heading', { name: 'Library', level: 2 })).toBeVisible();
     return this.page.getByRole('main');
   }
 
-  /** Opens a run of the library by how its name begins, paused at its beginning. */
+  /** Opens the first run in the library that matches `name`, paused at its beginning. */
   async openOffered(name: RegExp): Promise<void> {
     const library = await this.openLibrary();
     await library.getByRole('button', { name }).first().click();
@@ -436,7 +444,7 @@ export class Playground {
     await this.idle();
   }
 
-  /** Leaves the library, which stays where a file was refused or called off. */
+  /** Leaves the library, which stays open after a file was rejected or its loading was cancelled. */
   async backToRun(): Promise<void> {
     await this.page.getByRole('button', { name: 'Back to the run' }).click();
     await this.idle();
@@ -451,7 +459,7 @@ export class Playground {
   }
 }
 
-/** The middle of what is on the screen of an element. */
+/** Returns the centre of an element's bounding box, in viewport pixels. */
 export async function middleOf(element: Locator): Promise<Point> {
   const box = await element.boundingBox();
   if (box === null) throw new Error('It is not on the screen.');

@@ -1,23 +1,27 @@
-/** Whether this machine draws like the one that wrote the pictures. The page uses the system's fonts, and browsers differ in their pixels. */
+/**
+ * Determines whether this machine renders like the one that recorded the reference screenshots. The page uses system fonts, and
+ * browser versions differ in their pixels.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Browser } from 'playwright/test';
 import { test } from './test.ts';
 
 interface Renderer {
-  /** The major version. */
+  /** Chromium's major version. */
   readonly chromium: number;
-  /** Of a line of text in each of the page's fonts, in px. If these differ, lines break elsewhere and everything moves. */
+  /** The width in px of a sample line in each of the page's fonts. If these differ, lines wrap elsewhere and the whole layout moves. */
   readonly textWidths: readonly number[];
-  /** A hash of the pixels of those lines, and of signs that come from other fonts. */
+  /** A hash of the pixels of the sample lines, including symbols that come from fallback fonts. */
   readonly specimen: string;
 }
 
+/** How closely this machine's rendering matches the reference screenshots, which decides how strictly they are compared. */
 export type Likeness = 'same pixels' | 'same layout' | 'other fonts';
 
 const RECORD = new URL('../pictures/renderer.json', import.meta.url);
 
-/** Compares this browser with the recorded one. With `--update-snapshots` it becomes the recorded one. */
+/** Compares this browser with the one recorded in e2e/pictures/renderer.json. With `--update-snapshots`, records this browser first. */
 export async function likenessOf(browser: Browser): Promise<Likeness> {
   const here = await rendererOf(browser);
   if (['all', 'changed'].includes(test.info().config.updateSnapshots)) {

@@ -1,4 +1,7 @@
-/** Playwright's `test`, on the page that a new visitor gets. */
+/**
+ * Extends Playwright's `test` for this project. By default a test gets the page as a new visitor sees it, in a browser context
+ * that is reset and reused.
+ */
 import type { BrowserContext, BrowserContextOptions } from 'playwright/test';
 import { test as packageTest } from '../../src/cli/playwright/playwright.ts';
 import { showEverything } from '../../src/cli/playwright/showEverything.ts';
@@ -8,14 +11,14 @@ export { expect, type FrameLocator, type Locator, type Page, type Worker } from 
 export { showEverything };
 
 interface PageOptions {
-  /** The visitor has chosen *Show everything*. */
+  /** Whether to start with *Show everything* switched on. */
   readonly everything: boolean;
   /** The test needs a browser context that no other test has used: an empty cache and a new process. */
   readonly fresh: boolean;
 }
 
 interface WorkerFixtures {
-  /** The contexts that wait for another test, by their options. */
+  /** Idle browser contexts that can be reused, keyed by their options. */
   readonly warmContexts: Map<string, WarmContext>;
 }
 

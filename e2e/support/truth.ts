@@ -1,4 +1,4 @@
-/** What is so in a run that comes with the page, worked out without the page: the same document, played here. */
+/** Computes the state that the page should show for a built-in run, by simulating the same scenario in the test process. */
 import { runToCompletion } from '../../src/base/pieces.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../src/scenarios/runner.ts';
@@ -13,36 +13,39 @@ export interface NodeTruth {
   readonly status: ObservedNode['status'];
   readonly term: number;
   readonly leads: boolean;
-  /** It leads, and can’t commit any more. */
+  /** Whether the node is a stale leader: it still has the leader role but can no longer commit. */
   readonly old: boolean;
   readonly lastIndex: number;
-  /** The term of each entry, by index; of a node that is down, on its disk. */
+  /** The term of each entry by index. For a node that is down, this is the log on its disk. */
   readonly terms: ReadonlyMap<number, number>;
 }
 
 export interface Moment {
   readonly event: number;
-  /** Something of the run is still to come. */
+  /** Whether this moment is before the end of the run. */
   readonly before: boolean;
   readonly nodes: readonly NodeTruth[];
-  /** Who leads: one node or none, more only where Election Safety is broken. */
+  /** The current leaders: one or none, and more only if Election Safety is violated. */
   readonly leaders: readonly string[];
   readonly hindered: boolean;
-  /** The term of what some node has committed by now, by index. */
+  /** The term of each entry that some node has committed so far, by index. */
   readonly committed: ReadonlyMap<number, number>;
-  /** Properties that were broken by now. */
+  /** The properties violated so far. */
   readonly broken: readonly string[];
 }
 
-/** Places in a run where it is looked at, evenly spread over its events; the last of them is its end. */
+/** How many evenly spaced events of a run are sampled. The last sample is the end of the run. */
 const PLACES = 40;
 
-/** One moment of each kind that the run comes to, its end among them. */
+/** Returns one sampled moment of each kind that the scenario reaches, including its end. */
 export function momentsOf(text: string): Moment[] {
   return [...new Map(placesIn(text).map((moment) => [kindOf(moment), moment])).values()];
 }
 
-/** What views say in different ways: who leads, who is down, what is broken. */
+/**
+ * Returns a key that is equal for moments that the page presents alike: number of leaders, stale or blocked leaders, node
+ * statuses, and any violation.
+ */
 export function kindOf({ nodes, leaders, hindered, broken }: Moment): string {
   const statuses = [...new Set(nodes.map(({ status }) => status))].sort();
   return JSON.stringify([leaders.length, hindered, nodes.some(({ old }) => old), statuses, broken.length > 0]);
@@ -69,7 +72,7 @@ function placesIn(text: string): Moment[] {
   function noteCommitted({ id, node }: ObservedNode): void {
     if (node === null) return;
     const { log, commitIndex } = node;
-    // What is committed may be compacted in the same event.
+    // Remember terms across events, because an entry can be committed and compacted in the same event.
     const terms = held.get(id) ?? new Map<number, number>();
     held.set(id, terms.set(log.snapshotIndex, log.snapshotTerm));
     for (const { index, term } of log.entries) terms.set(index, term);

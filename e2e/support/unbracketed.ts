@@ -1,9 +1,9 @@
-/** What the page says outside of its room of words, seen through the language `en-XA`, which brackets every sentence. */
+/** Finds UI text that doesn't come from the message modules, using the pseudo-language `en-XA`, which puts every message in brackets. */
 import type { Page } from 'playwright/test';
 
 /**
- * Every text that can be seen or heard on the page and stands outside of the brackets, once each and in its order:
- * texts, names, tooltips and placeholders. Numbers, node names and what `isData` knows are nobody's sentences.
+ * Returns the distinct texts, accessible names, tooltips and placeholders outside the pseudo-language's brackets, in document
+ * order. Numbers, node names and text that matches `isData` are ignored.
  */
 export async function unbracketed(page: Page, isData: RegExp): Promise<string[]> {
   const texts = await page.evaluate(() => {

@@ -1,4 +1,4 @@
-/** A first-time visitor, who gets around the page by visible controls alone. */
+/** Simulates a first-time visitor, who navigates by visible controls only, and records the page's uncaught errors. */
 import { type Hand, mouse } from './lessons.ts';
 import { type FramePace, limitBackgroundHunt, paceFrames } from './pace.ts';
 import { Playground } from './playground.ts';

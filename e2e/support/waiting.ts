@@ -1,4 +1,7 @@
-/** Waits that end as soon as the page has changed. `expect` asks again after 100, 250, 500 and then every 1,000 ms. */
+/**
+ * Waits that use a MutationObserver, so they end as soon as the page changes. Playwright's `expect` only polls, after 100, 250,
+ * 500 and then every 1,000 ms.
+ */
 import { expect, type Locator, type Page } from 'playwright/test';
 
 /** After this long the observer gives up, and `expect` takes over. It is no limit for the test. */

@@ -29,7 +29,7 @@ const LASTING = [
 ];
 const CLOCK = ['fastForward', 'install', 'pauseAt', 'resume', 'runFor', 'setFixedTime', 'setSystemTime'];
 
-/** An address of the site that has no scripts: the server answers it with one sentence. */
+/** A URL on the site's origin that loads no scripts: the server replies with one line of text. */
 const EMPTY_ADDRESS = './between-tests';
 
 /** A tab that doesn't answer in this time is closed with its context. The next test then only starts more slowly. */
@@ -56,7 +56,7 @@ export class WarmContext {
     return new WarmContext(context, await context.newPage());
   }
 
-  /** Leaves one new tab at about:blank, for the next test. False: this context can't be used again. */
+  /** Clears the storage and leaves one new tab at about:blank for the next test. Returns false if the context can't be reused. */
   async reset(): Promise<boolean> {
     const used = this.#page;
     if (this.#isChanged || this.#tabsOpened > 0) return false;

@@ -1,13 +1,13 @@
-/** The timer by which the page and the engine count how long a worker has been silent, moved by the test instead of by real time. */
+/** Lets a test drive the watchdog timers with which the page and the engine measure how long a worker has been silent. */
 import { WATCHDOG_BEAT_MS } from '../../src/hosts/worker/pulse.ts';
 import type { Page, Worker } from './test.ts';
 
 interface Beating {
-  /** Lets every watchdog of this thread beat once, so many ms after its last beat. Gives their number. */
+  /** Fires every watchdog of this thread once, `afterMs` after its previous tick. Returns the number of watchdogs. */
   beat(afterMs: number): number;
 }
 
-/** Runs in the page or in a worker. Only the watchdogs have an interval of `beatMs`. */
+/** Intercepts the watchdogs' `setInterval` calls, recognised by their interval `beatMs`. Runs in the page or in a worker. */
 function holdBeats(beatMs: number): void {
   const [start, stop] = [setInterval.bind(globalThis), clearInterval.bind(globalThis)];
   const held = new Map<number, () => void>();
@@ -35,19 +35,22 @@ function holdBeats(beatMs: number): void {
 export class WatchdogClock {
   private constructor(private readonly thread: Pick<Worker, 'evaluate'>) {}
 
-  /** Of the page, which watches the engine. Call it before the page is opened. */
+  /** Takes control of the page's watchdog, which monitors the engine. Call it before the page is opened. */
   static async ofPage(page: Page): Promise<WatchdogClock> {
     await page.addInitScript(holdBeats, WATCHDOG_BEAT_MS);
     return new WatchdogClock(page);
   }
 
-  /** Of the engine, which watches the nodes. It holds from the next run on. */
+  /** Takes control of the engine's watchdog, which monitors the nodes. It takes effect with the next run. */
   static async ofEngine(engine: Worker): Promise<WatchdogClock> {
     await engine.evaluate(holdBeats, WATCHDOG_BEAT_MS);
     return new WatchdogClock(engine);
   }
 
-  /** `afterMs`: the time between two beats. More than a second means that the watching thread itself had no processor time. */
+  /**
+   * Fires the watchdogs `times` times, `afterMs` apart. A gap of more than a second tells them that their own thread was starved
+   * of processor time.
+   */
   async beat(times = 1, afterMs = WATCHDOG_BEAT_MS): Promise<void> {
     for (let beat = 0; beat < times; beat += 1) {
       const watchdogs = await this.thread.evaluate((ms) => (globalThis as unknown as Beating).beat(ms), afterMs);

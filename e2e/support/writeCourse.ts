@@ -1,13 +1,13 @@
-/** Goes through *Write Raft* with the solutions that the page offers. */
+/** Works through the *Write Raft* course using the solutions that the page offers. */
 import { courseSteps } from '../../src/grader/course/courseSteps.ts';
 import { ruleExercises } from '../../src/grader/rules/ruleExercises.ts';
 import { expect } from './test.ts';
 import type { Visitor } from './visitor.ts';
 
-/** What follows `#write=` for each exercise, in the order in which *Next* leads through them. */
+/** The part of the URL after `#write=` for each exercise, in course order. */
 export const writePlaces: readonly string[] = [...ruleExercises.map(({ rule }) => `rule/${rule}`), ...courseSteps.map(({ id }) => id)];
 
-/** Takes every hint and the solution of the open exercise, waits until that is accepted, and goes on. */
+/** Opens every hint and the solution of the current exercise, waits until it is accepted, and moves to the next one. */
 export async function solveAndGoOn(visitor: Visitor, place: string): Promise<void> {
   const { page } = visitor;
   const task = page.getByRole('region', { name: 'Task' });

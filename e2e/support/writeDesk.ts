@@ -1,17 +1,17 @@
-/** "Write Raft" as somebody at the keyboard uses it. */
+/** Page object for the "Write Raft" code editor, operated by keyboard. */
 import { WHOLE_RAFT } from '../../src/userCode/texts/wholeRaft.ts';
 import { limitBackgroundHunt, paceFrames } from './pace.ts';
 import { Playground } from './playground.ts';
 import { expect, type Locator, type Page } from './test.ts';
 
-/** The number of the first line of the page's Raft that has this. */
+/** Returns the number of the first line in the built-in Raft source that contains `code`. */
 export function lineWith(code: string): number {
   const line = WHOLE_RAFT.split('\n').findIndex((each) => each.includes(code)) + 1;
   if (line === 0) throw new Error(`The page's Raft has no ${code}.`);
   return line;
 }
 
-/** The body of onRequestVote, as a learner might write it. */
+/** A body for `onRequestVote`, as a student might write it. */
 export const VOTE = [
   'const mine = node.log.at(-1).term;',
   'const isNew = lastLogTerm === mine ? lastLogIndex >= node.log.length - 1 : lastLogTerm > mine;',
@@ -38,14 +38,17 @@ export class WriteDesk {
     this.decided = this.text.locator('.cm-line.cm-tone-decided');
   }
 
-  /** Call it before the page is opened. `huntEvents`: the budget of each round of the background hunt, if the test is about that. */
+  /**
+   * Installs the init scripts; call it before the page is opened. `fuzzEvents` is the budget of each round of the background
+   * fuzzer, for tests that need one.
+   */
   static async prepare(page: Page, huntEvents?: number): Promise<WriteDesk> {
     await limitBackgroundHunt(page, huntEvents);
     await paceFrames(page, 'sparse');
     return new WriteDesk(page);
   }
 
-  /** At its address, paused wherever the run has come to. */
+  /** Opens the editor by its URL and pauses the run wherever it has got to. */
   static async open(page: Page, huntEvents?: number): Promise<WriteDesk> {
     const desk = await WriteDesk.prepare(page, huntEvents);
     await page.goto('./#write');
@@ -59,7 +62,10 @@ export class WriteDesk {
     await this.playground.idle();
   }
 
-  /** Goes to the end of the first election. The run plays from the start, and how far it has come depends on the machine. */
+  /**
+   * Pauses and moves to the end of the first election. The run plays automatically, so its position otherwise depends on the
+   * machine's speed.
+   */
   async settle(): Promise<void> {
     await this.#pause();
     await this.toFirstLeader();
@@ -70,20 +76,20 @@ export class WriteDesk {
     await this.playground.cluster.leader();
   }
 
-  /** Finds `old` with the editor's search, and types over it. */
+  /** Finds `old` with the editor's search, types `typed` over it, and waits until the page is idle. */
   async change(old: string, typed: string): Promise<void> {
     await this.retype(old, typed);
     await this.playground.idle();
   }
 
-  /** The same, where the run may play on afterwards. */
+  /** Like `change`, but doesn't wait until the page is idle, for when the run may keep playing. */
   async retype(old: string, typed: string): Promise<void> {
     const { keyboard } = this.page;
     await this.text.focus();
     await keyboard.press('ControlOrMeta+Home');
     await keyboard.press('ControlOrMeta+f');
     await this.page.getByRole('textbox', { name: 'Find', exact: true }).fill(old);
-    // The field reads its text when a key comes up.
+    // The search field only reads its value on keyup.
     await keyboard.press('End');
     await keyboard.press('Enter');
     await keyboard.press('Escape');
@@ -93,8 +99,8 @@ export class WriteDesk {
   }
 
   /**
-   * The page rests a moment after a key before it checks the text. While `look` runs, that moment doesn't end, so whatever is
-   * typed has no verdict of its own, however slow or fast the machine is. Jobs that are under way go on.
+   * Runs `look` while the editor's debounce timers are held back, so that newly typed code isn't checked yet, however fast or
+   * slow the machine is. Jobs that have already started continue.
    */
   async beforeAnyCheck(look: () => Promise<void>): Promise<void> {
     const release = await this.page.evaluateHandle(() => {
@@ -113,7 +119,7 @@ export class WriteDesk {
     await release.evaluate((run) => run());
   }
 
-  /** At the cursor, line by line. */
+  /** Types `code` at the cursor, line by line. */
   async write(code: string): Promise<void> {
     await expect(this.text).toBeFocused();
     for (const [i, line] of code.split('\n').entries()) {
@@ -122,13 +128,13 @@ export class WriteDesk {
     }
   }
 
-  /** An entry of the menu at the text's name. */
+  /** Chooses an item from the editor's file menu. */
   async choose(entry: string | RegExp): Promise<void> {
     await this.page.getByRole('button', { name: /-raft\.js$/ }).click();
     await this.page.getByRole('menuitem', { name: entry }).click();
   }
 
-  /** The whole text, of which the editor draws only what is in sight. */
+  /** Downloads and returns the complete source. The editor's DOM only contains the visible lines. */
   async downloaded(): Promise<string> {
     const coming = this.page.waitForEvent('download');
     await this.choose('Download');
