@@ -1,6 +1,8 @@
+/** Configures Oxlint. Besides general rules, it bans real time and unseeded randomness from the deterministic core. */
 import { defineConfig } from 'oxlint';
 
-// The ranks below session take time and randomness as arguments; each entry says what to use instead.
+// The folders below session/ must be deterministic: they take time and randomness as arguments. Each ban's message says what to
+// use instead.
 const pureCore = [
   'base',
   'raft',
@@ -28,7 +30,7 @@ const impureGlobals = [
   { name: 'crypto', message: 'Randomness comes from the seeded PRNG in base/.' },
 ];
 
-// One owner: phases have an order, and what each costs is known.
+// Only frameLoop.ts requests animation frames, so that the phases of a frame run in a fixed order and their cost is known.
 const frames = ['requestAnimationFrame', 'cancelAnimationFrame'].map((name) => ({
   name,
   message: 'Frames are asked of session/page/frameLoop.ts, in a phase.',
@@ -48,7 +50,7 @@ export default defineConfig({
     'no-debugger': 'error',
     'no-var': 'error',
     'prefer-const': 'error',
-    // Name what you export, so that it has one name everywhere.
+    // Named exports keep the same name everywhere.
     'import/no-default-export': 'error',
     'max-lines': ['error', { max: 500 }],
     'no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
@@ -98,12 +100,12 @@ export default defineConfig({
       },
     },
     {
-      // Threads die in real time: the watch over them is outside of the run, and what it sees is recorded in it.
+      // Workers die in real time, so their watchdog needs real timers. It is outside the run, and what it detects is recorded in the run.
       files: ['src/hosts/worker/workerHost.ts', 'src/hosts/worker/probe.ts'],
       rules: { 'no-restricted-globals': 'off' },
     },
     {
-      // The command line and the tools speak to a terminal.
+      // The command line, tests and tools print to a terminal.
       files: ['src/cli/**', 'src/testing/**', 'tools/**', 'e2e/**', '**/*.test.ts'],
       rules: { 'no-console': 'off' },
     },

@@ -1,3 +1,4 @@
+/** Configures Vite for the site's build and development server, and Vitest for the unit tests. */
 import { createHash } from 'node:crypto';
 import react from '@vitejs/plugin-react';
 import { configDefaults, defineConfig } from 'vitest/config';
@@ -11,7 +12,7 @@ import { moduleResetsLast } from './tools/testOrder.mjs';
 
 export default defineConfig({
   define: { 'import.meta.env.PLAYGROUND_VERSION': JSON.stringify(packageFile.version) },
-  // Relative addresses, so that the built site works under any path, as project pages need.
+  // Use relative URLs, so that the built site works under any path, as GitHub project pages need.
   base: './',
   plugins: [
     react(),
@@ -23,9 +24,9 @@ export default defineConfig({
     offlinePlugin(),
     plainExportsPlugin(),
   ],
-  // A class is named once in its file, so what tells files apart is enough: the usual name has the line as well.
+  // A class name plus a hash of its file is unique. The default name would add the line number as well.
   css: { modules: { generateScopedName: (name, _file, css) => `${name}_${createHash('md5').update(css).digest('hex').slice(0, 5)}` } },
-  // Nested module workers: the network worker starts one worker per node.
+  // Nested module workers: the engine worker starts one worker per node.
   worker: { format: 'es', rolldownOptions: { checks: { bundlerTimings: false } } },
   build: {
     target: 'es2023',
@@ -33,7 +34,7 @@ export default defineConfig({
     manifest: true,
     reportCompressedSize: false,
     rolldownOptions: { checks: { bundlerTimings: false } },
-    // It has the limits, too.
+    // tools/size.mjs enforces the size limits instead.
     chunkSizeWarningLimit: Infinity,
   },
   test: {
@@ -41,12 +42,11 @@ export default defineConfig({
     exclude: [...configDefaults.exclude, ...(process.env['FULL'] === '1' ? [] : ['**/*.full.test.ts'])],
     // Simulations make many short-lived objects: a larger young generation and one collector thread cost less processor time.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc', '--no-allocation-site-pretenuring'],
-    // Most tests take less time than a fresh copy of what they import would. So what a module keeps to itself is shared by files: a test
-    // that changes it sets it back.
+    // Most tests run faster than their imports load, so test files share modules. A test that changes module state must restore it.
     isolate: false,
     sequence: await moduleResetsLast(),
     maxWorkers: '100%',
-    // Only what hangs is to end by these: two slow cores may be shared with whatever else runs.
+    // The timeouts only catch hangs. They are long because the tests may share two slow cores with other work.
     testTimeout: 180_000,
     hookTimeout: 180_000,
     expect: { poll: { timeout: 170_000, interval: 10 } },
