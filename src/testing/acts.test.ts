@@ -1,4 +1,7 @@
-/** What a person does at the page, at the worst times: the run that comes of it is exported, opened again, and is the same. */
+/**
+ * Applies random user actions to the engine at awkward moments, then checks that the resulting run is identical after being
+ * exported and reopened.
+ */
 import { describe, expect, it } from 'vitest';
 import { runActions } from '../cli/sessionFuzz/runActions.ts';
 import { sweep } from './sweep.ts';

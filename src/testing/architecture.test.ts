@@ -1,5 +1,5 @@
-// Each rule catches a violation planted for it, and lets its lawful neighbour pass. The real tree is held
-// against the same function by `npm run boundaries`.
+// Checks that each architecture rule catches a planted violation and accepts a similar legal case. `npm run boundaries` applies
+// the same rules to the real source tree.
 
 import { describe, expect, test } from 'vitest';
 import { type BrokenRule, parseSources, typeCircles, violations } from './architecture.ts';

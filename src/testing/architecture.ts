@@ -1,18 +1,20 @@
-// The rules about who may import whom, and that each exported type has a name of its own, as a function from file texts
-// to violations: fed with the real tree by tools/boundaries.ts, and with planted violations by architecture.test.ts. ARCHITECTURE.md says why.
+// Defines the architecture rules: which folders may import which, and that no two exported types share a name. The rules are pure
+// functions from source text to violations. tools/boundaries.ts runs them on the real tree, and architecture.test.ts on planted
+// violations. ARCHITECTURE.md gives the reasons.
 
 import { posix } from 'node:path';
 import { type Edge, readSource, type SourceFacts } from './imports.ts';
 
+/** One place where the source tree breaks an architecture rule. */
 export interface BrokenRule {
   readonly rule: 'rank' | 'feature' | 'package' | 'thread' | 'wall' | 'cycle' | 'place' | 'path' | 'barrel' | 'glob' | 'name';
   readonly path: string;
-  /** 1 for the first line; 0 when the whole file is meant. */
+  /** The line number, starting at 1, or 0 if the violation concerns the whole file. */
   readonly line: number;
   readonly message: string;
 }
 
-/** Folders of src/ from the bottom up; each may import what stands lower, and itself. */
+/** The rank of each folder in src/. A folder may import itself and folders of lower rank. */
 const ranks: Readonly<Record<string, number>> = {
   base: 0,
   raft: 1,
@@ -33,7 +35,10 @@ const ranks: Readonly<Record<string, number>> = {
   ui: 9,
 };
 
-/** The doors and the cross-layer tests stand beside the ranks: nobody imports them, and each says what it may not use. */
+/**
+ * The entry points and the cross-layer tests have no rank. No ranked folder may import them, and each may import anything except
+ * the folders listed here.
+ */
 const barredFrom: Readonly<Record<string, readonly string[]>> = {
   cli: ['ui', 'testing', 'main'],
   testing: ['main'],
@@ -41,8 +46,8 @@ const barredFrom: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Parts of these folders from the bottom up. In `ui` a feature never imports another; `state` ties React to page and
- * clusters, `dev` holds pages for looking at parts.
+ * The ranks of the subfolders of `session` and `ui`. In `ui`, one feature never imports another, `state` connects React to the
+ * page and its clusters, and `dev` holds preview pages for components.
  */
 const partRanks: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   session: {
@@ -62,7 +67,7 @@ const partRanks: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   ui: { styles: 0, viz: 1, state: 2, components: 3, features: 4, app: 5, dev: 6 },
 };
 
-/** Names of threads, and the only folders that may say them. */
+/** The globals for threads, which only the folders in `threadAllowances` may use. */
 const threadWords = new Set(['Worker', 'SharedWorker', 'MessagePort', 'MessageChannel']);
 const threadAllowances: readonly { folder: string; words: readonly string[]; why: string }[] = [
   { folder: 'src/hosts/worker', words: [...threadWords], why: 'a node lives in a worker and talks over ports' },
@@ -79,8 +84,8 @@ const threadAllowances: readonly { folder: string; words: readonly string[]; why
 ];
 
 /**
- * The page shows what the workers work out, and doesn't hold the code that does: what `main` loads at once may
- * name the types of these folders only.
+ * Folders whose code runs only in workers. Modules that `main` loads statically may import their types but not their values,
+ * which keeps that code out of the page's bundle.
  */
 const behindWall = [
   'raft',
@@ -108,20 +113,21 @@ const screenPackages = ['react', 'react-dom', 'framer-motion', 'radix-ui', 'luci
 const testPackages = ['vitest', 'fast-check'];
 const highestRankWithoutPackages = 3;
 const lowestRankOfPage = 7;
-/** Text of others is read by our own code alone. */
+/** Folders that may not use packages: third-party input is parsed only by our own code. */
 const placesWithoutPackages = ['importers'];
 
 type Facts = SourceFacts & { readonly path: string };
 
 /**
- * @param files text by path, relative to the project's top folder with `/` (as `src/raft/log.ts`); every
- *   TypeScript file of src/, tests included
+ * Parses source files for `findArchitectureViolations` and `findTypeCycles`.
+ * @param files the text of every TypeScript file in src/, tests included, by path from the project root (such as
+ * `src/raft/log.ts`)
  */
 export function parseSources(files: ReadonlyMap<string, string>): Facts[] {
   return [...files].map(([path, text]) => ({ path, ...readSource(path, text, threadWords) }));
 }
 
-/** What breaks a rule, in the order of the files. */
+/** Returns all violations of the architecture rules: those of single files in file order, then those that span files. */
 export function violations(all: readonly Facts[]): BrokenRule[] {
   return [...all.flatMap((file) => violationsOf(file)), ...holesInWall(all), ...cycles(all), ...sharedNames(all)];
 }
@@ -158,12 +164,12 @@ function complaintAboutPath(path: string, { kind, specifier }: Edge): Complaint 
     return { rule: 'path', message: `imports ${specifier} without saying its ending` };
   }
   const to = placeOf(target);
-  // The bench builds and serves what it measures.
+  // The benchmark uses the tools to build and serve what it measures.
   if (to === null && path.startsWith('src/cli/') && target.startsWith('tools/')) return null;
   if (to === null) return { rule: 'place', message: `reaches ${target}, which is no part of src/` };
-  // A thread is started at its composition root, by its address.
+  // A worker is started by the URL of its entry file.
   if (to === 'main' && kind === 'url') return null;
-  // Tests of every folder size their loops with it, and ask for the programs that they need.
+  // Tests in any folder may import the helpers that size their loops and require external programs.
   if (/\.test\.tsx?$/.test(path) && /^src\/testing\/(sweep|installed)\.ts$/.test(target)) return null;
   const from = placeOf(path);
   if (from === null || from === to) return from !== null && from in partRanks ? complaintInside(from, path, target) : null;
@@ -183,7 +189,7 @@ function complaintInside(place: string, path: string, target: string): Complaint
   if (from === null || to === null) {
     return { rule: 'place', message: `${from === null ? path : target} is in no part of src/${place}/ that has a rank` };
   }
-  // What is told of a run is tried on runs that the engine makes.
+  // Tests in `session` may import any subfolder, because they check facts against runs made by the engine.
   if (place === 'session' && isTest(path)) return null;
   if (from.name === 'features' && to.name === 'features' && from.feature !== to.feature) {
     return { rule: 'feature', message: `feature ${from.feature} imports feature ${to.feature}; share through components, viz or session` };
@@ -196,7 +202,7 @@ function complaintAboutPackage(path: string, { specifier, kind }: Edge): Complai
   if (kind === 'url') return null;
   const name = packageOf(specifier);
   const place = placeOf(path) ?? '';
-  // What only tests use is named for it, such as node.testkit.ts.
+  // Test helpers, which have the suffix "testkit", count as tests.
   if (isTest(path) && (testPackages.includes(name) || name === 'node')) return null;
   if (place === 'testing' || (place === 'cli' && !screenPackages.includes(name))) return null;
   const rank = ranks[place] ?? ranks.ui ?? 0;
@@ -219,7 +225,7 @@ function complaintAboutPackage(path: string, { specifier, kind }: Edge): Complai
   return null;
 }
 
-/** Where what the page loads at once reaches the workers' code. */
+/** Finds static import chains from src/main.tsx to code that should run only in workers. */
 function holesInWall(all: readonly Facts[]): BrokenRule[] {
   const files = new Map(all.map((file) => [file.path, file]));
   const found: BrokenRule[] = [];
@@ -238,7 +244,7 @@ function holesInWall(all: readonly Facts[]): BrokenRule[] {
   return found;
 }
 
-/** Files that need each other at run time; types may refer to each other freely within a folder. */
+/** Finds cycles of value imports. Type imports are handled by `findTypeCycles`. */
 function cycles(all: readonly Facts[]): BrokenRule[] {
   const targets = new Map<string, string[]>();
   for (const { path, edges } of all) {
@@ -265,7 +271,7 @@ function cycles(all: readonly Facts[]): BrokenRule[] {
   return found;
 }
 
-/** Exported types of one name: a reader, and a search, would take one for the other. What a test keeps to itself is its own matter. */
+/** Finds exported types that share a name, which would confuse readers and searches. Test files are exempt. */
 function sharedNames(all: readonly Facts[]): BrokenRule[] {
   const declaredIn = new Map<string, string>();
   const found: BrokenRule[] = [];
@@ -281,8 +287,8 @@ function sharedNames(all: readonly Facts[]): BrokenRule[] {
 }
 
 /**
- * Groups of files that need each other's types, the tests aside: each is one idea in several files, or a noun in the
- * wrong one. Their number is held by tools/boundaries.ts and may only fall.
+ * Returns the groups of non-test files that import each other in a cycle, counting type imports. Such a group suggests that one
+ * concept is split across files, or that a type is in the wrong file. tools/boundaries.ts limits their number.
  */
 export function typeCircles(all: readonly Facts[]): string[][] {
   const targets = new Map(
@@ -318,14 +324,17 @@ export function typeCircles(all: readonly Facts[]): string[][] {
   return [...groups.values()];
 }
 
-/** The folder under src/, `main` for the composition roots of the page and of the network worker, null for anything that has no rank. */
+/**
+ * Returns the file's folder under src/, `main` for the entry files of the page and the workers, or null for a path that the rules
+ * don't cover.
+ */
 function placeOf(path: string): string | null {
   if (/^src\/(main\.tsx|(engine|sandbox|service)Worker\.ts)$/.test(path) || /^src\/[\w-]+\.(d\.ts|css)$/.test(path)) return 'main';
   const folder = /^src\/([^/]+)\//.exec(path)?.[1];
   return folder !== undefined && (folder in ranks || folder in barredFrom) ? folder : null;
 }
 
-/** Which part of its folder a file belongs to; what lies at the top of src/ui/ (tokens, types) counts as the lowest. */
+/** Returns the ranked subfolder that a file belongs to. Files directly in src/ui/ (tokens, types) get the lowest rank. */
 function partOf(place: string, path: string): { name: string; rank: number; feature: string } | null {
   const [name = '', feature = '', deeper] = path.replace(`src/${place}/`, '').split('/');
   if (feature === '' && place === 'ui') return { name: 'styles', rank: 0, feature: '' };

@@ -1,4 +1,4 @@
-// An archive that is past a limit is reported with that limit, and a damaged one is not.
+// Checks that an archive which exceeds a size limit is reported with that limit, and that a damaged archive is reported as damaged instead.
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

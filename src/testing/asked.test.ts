@@ -1,6 +1,6 @@
 /**
- * While a lesson asks, the page says what is so and draws no conclusion: one of them might be the answer, or argue with the
- * question. Held here for every question, over all that is worked out from a moment; on the page itself by e2e/support/lessons.ts.
+ * While a lesson asks a question, the page must show facts but no conclusions, which could give away or contradict the answer.
+ * This checks all text derived from the frame, for every question. e2e/support/lessons.ts checks the rendered page.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { challenges, courseLessons } from '../scenarios/course.ts';

@@ -1,6 +1,6 @@
 /**
- * Does the suite see each rule? For every broken variant a small scenario has
- * to come out differently than by the rules of the paper.
+ * Checks that every rule of the Raft core is covered: for each variant in brokenVariants.ts, a small scenario must end
+ * differently than under the paper's rules.
  */
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';

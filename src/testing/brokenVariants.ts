@@ -1,10 +1,10 @@
-/** Every rule of the core, broken in ways that real implementations have been. */
+/** Lists deliberately wrong versions of every rule of the Raft core, modelled on bugs that real implementations have had. */
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DurableState } from '../raft/state.ts';
 
 export interface BrokenVariant {
   readonly rule: keyof Rules;
-  /** What this variant does instead. */
+  /** A description of the wrong behaviour, which also identifies the variant within its rule. */
   readonly does: string;
   readonly rules: Rules;
 }
@@ -140,7 +140,10 @@ export const brokenVariants: readonly BrokenVariant[] = [
   broken('isRepeated', 'takes each next command for a retry of the last', (seq, lastSeq) => seq <= lastSeq + 1),
 ];
 
-/** The variant of `rule` that does this. @throws if there is none */
+/**
+ * Returns the rules in which `rule` is replaced by the variant with the description `does`.
+ * @throws if there is no such variant
+ */
 export function variantOf(rule: keyof Rules, does: string): Rules {
   const found = brokenVariants.find((variant) => variant.rule === rule && variant.does === does);
   if (found === undefined) throw new Error(`no broken ${rule} that ${does}`);

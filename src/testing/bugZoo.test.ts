@@ -1,7 +1,6 @@
 /**
- * Every bug of the zoo on its own schedule: with the bug the invariant that it
- * is said to break is violated (or nobody leads for too long), with the paper's
- * rule back the same schedule violates nothing.
+ * Runs each known bug on its own schedule. With the bug, its stated invariant must be violated (or the cluster must stay
+ * leaderless for too long). With the paper's rule restored, the same schedule must violate nothing.
  */
 import { describe, expect, it } from 'vitest';
 import { rulesWithBugs } from '../bugs/registry.ts';

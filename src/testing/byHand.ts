@@ -1,4 +1,4 @@
-// A simulated cluster in manual mode that a test moves message by message, watched by the checkers.
+// Provides a simulated cluster that a test advances one message at a time, with the invariant checker attached.
 
 import { createChecker, type Checker } from '../checking/checker.ts';
 import { startInlineRun, applyCommandNow, type InlineHost, runUntil } from '../hosts/inline/inlineHost.ts';
@@ -7,7 +7,7 @@ import type { MessageType } from '../raft/messages.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork } from '../trace/run.ts';
 
-/** A cluster in manual mode, moved by hand. */
+/** A cluster on a manual network: a message arrives only when the test delivers it. */
 export class ByHand {
   readonly simulation: Simulation;
   readonly host: InlineHost;
@@ -37,7 +37,7 @@ export class ByHand {
     return this.settleDisks();
   }
 
-  /** Delivers between these nodes until nothing is left between them; the rest waits. */
+  /** Delivers messages between these nodes until none is left. Messages to or from other nodes stay in flight. */
   deliverAmong(...nodes: string[]): this {
     for (;;) {
       const next = this.simulation.inFlight().find(({ message: { from, to } }) => nodes.includes(from) && nodes.includes(to));

@@ -1,5 +1,5 @@
-// The invariants on the real simulation: none breaks under the paper's rules whatever happens, each famous
-// mistake breaks the one it is known for, and looking only at what changed finds what comparing all finds.
+// Tests the invariant checker on real simulations. Nothing is violated under the paper's rules, each well-known mistake violates
+// the invariant that it is known for, and incremental checking finds the same as a full comparison.
 
 import { describe, expect, it } from 'vitest';
 import { createChecker, type Checker } from '../checking/checker.ts';

@@ -1,4 +1,5 @@
-// Famous mistakes by the schedule that shows them, and the same schedule without the mistake.
+// Runs well-known Raft mistakes on hand-written schedules that expose them, and checks that the same schedules are clean without
+// the mistake.
 
 import { describe, expect, it } from 'vitest';
 import type { Rules } from '../raft/rules.ts';

@@ -1,7 +1,7 @@
 /**
- * Both ways of checking on random runs with everything in them: snapshots, changes of members, nodes that join,
- * transfers, pre-votes, reads of every kind, sessions with retries. The paper's rules break nothing, and comparing
- * everything after every event finds no more than looking at what changed.
+ * Runs the incremental and the full checker on random runs with every feature: snapshots, membership changes, joining nodes,
+ * leadership transfers, pre-votes, all read modes, and sessions with retries. The paper's rules must violate nothing, and the
+ * full comparison must find no more than the incremental one.
  */
 import { describe, expect, it } from 'vitest';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';

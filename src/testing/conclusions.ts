@@ -1,6 +1,6 @@
 /**
- * How the page speaks where it concludes something: what a majority can do, what will happen, what was broken. While a lesson
- * asks, nothing on it may read like that, since one of these may be the answer.
+ * Matches the phrases with which the page states a conclusion: what a majority can do, what will happen, or what was violated.
+ * While a lesson asks a question, no text may match, because it could give away the answer.
  */
 export const CONCLUSION = new RegExp(
   [
@@ -9,22 +9,22 @@ export const CONCLUSION = new RegExp(
     'no majority',
     'may fail',
     '(\\d|none) can fail',
-    'too few left', // who can still decide
+    'too few left', // whether a majority is left
     'needs? (\\d|an?\\b)',
     'has enough copies',
-    'can’t (commit|win|reach|lead)', // what is missing
+    'can’t (commit|win|reach|lead)', // what a node still needs
     'old leader',
     'superseded',
     'replaced by',
     'cut off',
-    'fires? first', // what somebody will do
+    'fires? first', // stale leaders and the next timeout
     'will be',
     'will try',
     'will time out first',
     'It takes \\w+ to win',
     'overwritten',
     'another log differs',
-    'has other entries here', // what will become of an entry
+    'has other entries here', // predictions, and conflicting entries
     'violated',
     'is broken',
     'believes?\\b',
@@ -32,7 +32,7 @@ export const CONCLUSION = new RegExp(
     'another entry is committed',
     '\\d (is|are) behind',
     'differs',
-    'propert(y|ies) hold', // what was judged
+    'propert(y|ies) hold', // verdicts
   ].join('|'),
   'i',
 );

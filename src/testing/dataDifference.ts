@@ -1,4 +1,7 @@
-/** Where two pieces of plain data differ, Maps and Sets included; the order of an object's fields doesn't matter. */
+/**
+ * Describes the first difference between two plain data values, or returns null if they are equal. Maps are compared by their
+ * entries, and the order of an object's fields doesn't matter.
+ */
 export function dataDifference(a: unknown, b: unknown, at = ''): string | null {
   if (Object.is(a, b)) return null;
   const here = at === '' ? 'the value' : at.slice(1);

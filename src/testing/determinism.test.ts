@@ -1,4 +1,7 @@
-/** The same run gives the same trace: again, replayed, from a checkpoint, looked at on the way, in other slices of time. */
+/**
+ * Checks that a run always produces the same trace: when repeated, replayed, resumed from a checkpoint, inspected on the way, or
+ * advanced in different time slices.
+ */
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';

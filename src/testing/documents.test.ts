@@ -1,4 +1,5 @@
-// A fixed part of `npm run documents`: hostile documents are refused in a short sentence, or read, or run.
+// Runs a fixed sample of `npm run documents`, the file format fuzzer. Each malformed document must be rejected with a short
+// message, or else load or run normally.
 
 import { describe, expect, it } from 'vitest';
 import { mutatedDocument } from '../cli/formatFuzz/mutate.ts';

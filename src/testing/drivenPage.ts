@@ -1,4 +1,4 @@
-/** The driver of the Playwright fixture on a page without a browser, and the `scenario` command to hold it against. */
+/** Helpers for testing the Playwright fixture's driver without a browser, and for comparing its results with the `scenario` command. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,6 +25,7 @@ const sandboxThread: SandboxThreadFactory = (_role, { onMessage }) => {
   return { send: (message) => line.send(message as Parameters<FakeEngineWorker['send']>[0]), terminate: () => line.close() };
 };
 
+/** Creates a page that runs on this thread with a one-node run open, and a driver for it. */
 export async function drivenPage(): Promise<{ readonly page: Page; readonly driver: PlaygroundDriver }> {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('location', { search: '' });
@@ -35,6 +36,7 @@ export async function drivenPage(): Promise<{ readonly page: Page; readonly driv
   return { page, driver: driverOf(page) };
 }
 
+/** Runs the `scenario` command on a document, with user code allowed, and returns its exit status and output. */
 export async function scenarioCommand(document: ScenarioDocument | string): Promise<{ status: number; stdout: string; stderr: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'driven-'));
   const file = join(folder, 'scenario.json');
@@ -47,7 +49,7 @@ export async function scenarioCommand(document: ScenarioDocument | string): Prom
   return { status, stdout, stderr };
 }
 
-/** The message of the error; null: there was none. */
+/** Returns the message with which `call` rejects, or null if it resolves. */
 export function errorOf(call: Promise<unknown>): Promise<string | null> {
   return call.then(
     () => null,
@@ -57,18 +59,21 @@ export function errorOf(call: Promise<unknown>): Promise<string | null> {
 
 export const ELECTION: readonly StepDocument[] = [{ campaign: 'S1' }, { settle: true }];
 
-/** Three nodes on a manual network. */
+/** Returns a scenario with these steps, by default for three nodes, on a manual network. */
 export function manualScenario(steps: readonly StepDocument[], cluster: Partial<ScenarioDocument['cluster']> = {}): ScenarioDocument {
   return { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'], ...cluster }, network: { mode: 'manual' }, steps };
 }
 
 const ON_TIMEOUT = 'export function onElectionTimeout(node) {';
 
-/** A right Raft, with this statement first in its handler of the election timer, in line `TIMEOUT_LINE`. */
+/** Returns the built-in Raft source with `statement` inserted at the start of `onElectionTimeout`, on line `ELECTION_TIMEOUT_LINE`. */
 export const raftWith = (statement: string): string => WHOLE_RAFT.replace(ON_TIMEOUT, `${ON_TIMEOUT} ${statement}`);
 export const TIMEOUT_LINE = WHOLE_RAFT.split('\n').findIndex((line) => line.includes(ON_TIMEOUT)) + 1;
 
-/** More appends of unknown outcome than the checker of linearizability keeps, and then a read that needs all of them. */
+/**
+ * Steps that leave linearizability undecided: more appends with unknown outcome than the checker can track, then a read that
+ * depends on all of them.
+ */
 export const UNDECIDED_STEPS: readonly StepDocument[] = [
   ...ELECTION,
   ...Array.from({ length: 70 }, (_, i): StepDocument => ({ propose: { to: 'S1', append: ['x', `${i}`] } })),

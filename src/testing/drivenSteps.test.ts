@@ -1,4 +1,4 @@
-/** The driver's `step` takes every step of a scenario file, and makes the same trace of it. */
+/** Checks that the driver's `step` accepts every kind of scenario step and produces the same trace as the scenario file does. */
 import { beforeEach, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';

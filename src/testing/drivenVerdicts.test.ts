@@ -1,4 +1,7 @@
-/** The fixture and the `scenario` command give the same verdict, and neither says that all is well without evidence. */
+/**
+ * Checks that the Playwright fixture and the `scenario` command reach the same verdict, and that neither reports success for
+ * something it hasn't checked.
+ */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';

@@ -1,4 +1,4 @@
-/** The driver's waits: how long they wait, and what they say when they fail. */
+/** Tests the driver's waiting methods: how long they wait, and their error messages when they time out. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepDocument } from '../trace/scenario.ts';

@@ -1,4 +1,7 @@
-/** For brokenRules.test.ts: a small scenario for each rule of the later features that comes out by that rule. */
+/**
+ * Gives brokenRules.test.ts one small scenario for each rule of the advanced features (snapshots, membership, reads, pre-vote,
+ * sessions). Each scenario's result depends on its rule.
+ */
 import { createPrng } from '../base/prng.ts';
 import { createNode } from '../raft/node.ts';
 import type { Rules } from '../raft/rules.ts';
@@ -25,7 +28,7 @@ import type { Outcome } from '../raft/contract.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { RaftOptions } from '../raft/types.ts';
 
-/** What comes of it, to be compared between the right rules and broken ones. */
+/** Runs a scenario under `rules` and returns its observable result, to be compared between correct and broken rules. */
 export type FeatureScenario = (rules: Rules) => unknown;
 
 type FeatureRule =
@@ -54,12 +57,12 @@ type FeatureRule =
   | 'leaseMs'
   | 'isRepeated';
 
-/** What somebody sees of a step: kinds of reasons, messages out, answers to clients. */
+/** Returns the observable part of a step's outcome: the kinds of its notes, its outgoing messages and its client replies. */
 function seen({ sendNow, sendAfterPersist, replies, notes }: Outcome): unknown {
   return [notes.map(({ what }) => what), sendNow.length, sendAfterPersist, replies.map(({ status, result }) => [status, result])];
 }
 
-/** Leads since 1000 ms, after a log of one earlier term. */
+/** Returns a node that was elected at 1000 ms, with two committed entries from term 1 in its log. */
 function leading(rules: Rules, options: Partial<RaftOptions> = {}): RaftNode {
   const node = createTestNode({ log: [1, 1], commitIndex: 2, options, rules });
   electLeader(node, 1000, rules);
@@ -69,7 +72,10 @@ function leading(rules: Rules, options: Partial<RaftOptions> = {}): RaftNode {
 const ack = (node: RaftNode, from: string, matchIndex: number, now: number, rules: Rules): Outcome =>
   deliver(node, appendReply({ from, term: 2, matchIndex, prevLogIndex: matchIndex, round: node.round }), now, rules);
 
-/** Leads, its no-op committed: a learner, then another, then a voter is asked for. */
+/**
+ * Asks a leader for three membership changes: add a learner, add another, then remove the learners. With `commitFirst`, its no-op
+ * is committed beforehand.
+ */
 function changing(rules: Rules, commitFirst: boolean): unknown {
   const node = leading(rules, { membership: 'single' });
   const voters = ['S1', 'S2', 'S3'];
@@ -77,7 +83,7 @@ function changing(rules: Rules, commitFirst: boolean): unknown {
   const ask = (request: number, learners: string[]): unknown =>
     seen(feedInput(node, { kind: 'change', request, voters, learners }, 1000, rules));
   const first = ask(1, ['S4']);
-  // The request is forgotten, as by the next leader: the rule alone sees the entry that isn't committed.
+  // Forget the pending request, as a new leader would, so that only the rule under test can notice the uncommitted entry.
   node.change = null;
   const second = ask(2, ['S4', 'S5']);
   persistAll(node, 1000, rules);

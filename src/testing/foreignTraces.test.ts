@@ -1,4 +1,5 @@
-// Our own runs, read back as if another program had written them: lanes are those of the run, and nothing false is found.
+// Imports our own traces as if another program had written them. The imported lanes must match the original run, and no false
+// violation may be reported.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,9 +1,7 @@
 /**
- * What is foretold is what happens: random runs with every feature, made a
- * second time, in which each event is foretold before it happens. By the core
- * (`raft/foresee`) for every input of every node, by the cluster
- * (`hosts/inline/foretell`) for what somebody may suppose: a message, a crash,
- * a restart, a timer that fires now.
+ * Checks that dry runs predict what really happens. Random runs with every feature are replayed, and each event is dry-run just
+ * before it occurs: on a single node for every input, and on the cluster for every input that the user can try (a message, a
+ * crash, a restart, or a timer firing now).
  */
 import { describe, expect, it } from 'vitest';
 import { rulesWithBugs } from '../bugs/registry.ts';

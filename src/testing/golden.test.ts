@@ -1,7 +1,6 @@
 /**
- * Transcripts that read like a story and are reviewed as diffs: whole scenarios
- * from the library, one line an event. After a change that is meant,
- * `UPDATE_GOLDEN=1 npx vitest run src/testing/golden.test.ts` writes them anew.
+ * Compares scenarios from the library with their golden transcripts, which have one readable line per event and are reviewed as
+ * diffs. After an intended change, `UPDATE_GOLDEN=1 npx vitest run src/testing/golden.test.ts` rewrites them.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * What every host has to do, as plain functions: run by vitest for hosts of
- * this thread (hostContract.ts), and in a real browser for those of workers.
+ * The checks that every `NodeHost` must pass, written as plain functions so that they run anywhere: in Vitest for in-thread hosts
+ * (hostContract.ts), and in a real browser for the worker host.
  */
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
@@ -20,12 +20,12 @@ import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { defaultNetwork, defaultRaftOptions, freshCluster, type Run } from '../trace/run.ts';
 import { dataDifference } from './dataDifference.ts';
 
-/** Makes a fresh host; the check that asked for it disposes of it. */
+/** Creates a fresh host. The check that calls it disposes of the host. */
 export type MakeHost = () => NodeHost;
 
 export interface HostCheck {
   readonly name: string;
-  /** Rejects with what is wrong. */
+  /** Runs the check, and rejects with a description of the problem if it fails. */
   run(makeHost: MakeHost): Promise<void>;
 }
 
@@ -34,7 +34,10 @@ function equal(a: unknown, b: unknown, what: string): void {
   if (difference !== null) throw new Error(`${what}: ${difference}`);
 }
 
-/** S1 of three, with an empty disk. Every call gives a new one, as a host takes over what it is given. */
+/**
+ * Returns start parameters for one of three nodes, with an empty disk. Each call creates new objects, because a host takes
+ * ownership of them.
+ */
 function startOf(id: NodeId = 'S1'): NodeStartParams {
   return {
     id,
@@ -55,7 +58,7 @@ const TO_LEAD: readonly NodeInput[] = [
   { kind: 'message', now: 12, message: { type: 'RequestVoteReply', from: 'S2', to: 'S1', term: 1, forTerm: 1, voteGranted: true } },
 ];
 
-/** A second leader of S1's term cannot be: the core stops at it. */
+/** A message from a second leader in S1's own term. That can't happen in Raft, so the core throws. */
 const IMPOSSIBLE: NodeInput = {
   kind: 'message',
   now: 20,
@@ -82,7 +85,7 @@ async function failureOf(work: () => unknown): Promise<NodeFailure> {
   throw new Error('it should fail and does not');
 }
 
-/** Passes everything on to `host`, and holds what it gives against what the core gives. */
+/** Wraps a host and compares every outcome and node state that it returns with the result of calling the Raft core directly. */
 class Compared implements NodeHost {
   compared = 0;
   readonly #host: NodeHost;
@@ -149,10 +152,10 @@ class Compared implements NodeHost {
   }
 }
 
-/** Seeds whose random runs have crashes, restarts, conflicts, lists of entries in flight and clients. */
+/** Seeds whose random runs include crashes, restarts, log conflicts, batches of entries in flight, and clients. */
 const RUN_SEEDS = [1, 3, 7, 12];
 
-/** The trace of `run` with its nodes on this thread. */
+/** Returns the trace hash of `run` with its nodes on this thread. */
 function inlineTrace(run: Run, events: number): string {
   const { simulation, host } = startInlineRun(run, run.commands);
   const hash = createTraceHash();
@@ -173,8 +176,8 @@ async function traceOn(host: NodeHost, run: Run, events: number): Promise<string
 }
 
 /**
- * A busy run whose commands are given as it goes, so that steps may begin
- * before their turn; `to` runs it to a time. Gives the hash of its trace.
+ * Drives a busy run and returns its trace hash. Commands are issued while it runs, so a host may start steps ahead of their turn.
+ * `to` advances the run to a given time.
  */
 async function busyTrace(simulation: Simulation, to: (until: VirtualMs) => unknown): Promise<string> {
   const hash = createTraceHash();
@@ -264,7 +267,7 @@ const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<voi
       await withHost(makeHost, async (host) => {
         const there = Simulation.create(setup);
         await bootNodes(there, host);
-        // A host that is all wrong may never let time go on.
+        // Limit the number of events: with a badly broken host, time may never advance.
         const enough = (): boolean => there.eventCount > 2 * here.eventCount;
         equal(await busyTrace(there, (until) => driveUntil(there, host, until, enough)), expected, 'trace');
       });
@@ -314,7 +317,7 @@ const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<voi
       const left = inputs.slice();
       while (left.length > 0) {
         const outcomes = await host.steps('S1', left);
-        // A proposal writes: that the write is done comes before anything else.
+        // A proposal starts a disk write, and its completion must be handled before any further input.
         if (left.length === 4 && outcomes.length > 3) throw new Error('it went on after a write');
         for (const outcome of outcomes) {
           equal(outcome, await other.step('S1', left.shift() as NodeInput), 'outcome');
@@ -344,13 +347,13 @@ const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<voi
   },
 };
 
-/** Every check, by name. */
+/** All host checks, each of which creates and disposes of its own host. */
 export const hostChecks: readonly HostCheck[] = Object.entries(checks).map(([name, check]) => ({
   name,
   run: (makeHost) => withHost(makeHost, (host) => check(host, makeHost)),
 }));
 
-/** Runs every check; gives one sentence for each that fails. */
+/** Runs every check and returns one message per failure. */
 export async function hostFailures(makeHost: MakeHost): Promise<string[]> {
   const failures: string[] = [];
   for (const { name, run } of hostChecks) {

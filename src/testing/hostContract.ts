@@ -1,8 +1,8 @@
-/** The contract of hosts as a suite of vitest; in a browser use `hostFailures` of hostChecks.ts. */
+/** Wraps the checks of hostChecks.ts as a Vitest suite. In a browser, use `runHostChecks` instead. */
 import { describe, it } from 'vitest';
 import { hostChecks, type MakeHost } from './hostChecks.ts';
 
-/** Describes what a host has to do, one test a check. */
+/** Registers one test per host check for the hosts that `makeHost` creates. */
 export function hostContract(name: string, makeHost: MakeHost): void {
   describe(`${name} keeps the contract of hosts`, () => {
     it.each(hostChecks.map((check) => [check.name, check] as const))('%s', async (_name, check) => {

@@ -1,14 +1,14 @@
-// What a source file says about other files, read with TypeScript's own parser: imports of every kind,
-// `new URL('./x.ts', import.meta.url)` (how a worker is started) and the words that only some may say.
+// Extracts what the architecture rules need from a source file, using TypeScript's parser: imports of every kind, worker URLs
+// such as `new URL('./x.ts', import.meta.url)`, uses of restricted globals, and exported types.
 
 import ts from 'typescript';
 
-/** How one file reaches another. A `url` edge is a file that is started or loaded by address, not imported. */
+/** How one file refers to another. `url` means that the file is started or loaded by URL rather than imported. */
 export type EdgeKind = 'value' | 'type' | 'dynamic' | 'url';
 
 export interface Edge {
   readonly kind: EdgeKind;
-  /** As written: a relative path, or the name of a package. */
+  /** The specifier as written: a relative path or a package name. */
   readonly specifier: string;
   readonly line: number;
 }
@@ -20,13 +20,13 @@ export interface Mention {
 
 export interface SourceFacts {
   readonly edges: readonly Edge[];
-  /** Uses of the global names that were asked for; a name that the file itself imports or declares is not one. */
+  /** Uses of the requested global names. A name that the file imports or declares itself doesn't count. */
   readonly mentions: readonly Mention[];
-  /** Lines with `import.meta.glob`, whose edges no reader of the text can tell. */
+  /** The lines that use `import.meta.glob`, whose targets can't be determined from the source. */
   readonly globs: readonly number[];
-  /** Types that the file declares for others, classes among them. */
+  /** The interfaces, type aliases and classes that the file exports. */
   readonly types: readonly ExportedType[];
-  /** Whether the file does nothing but pass on what others export. */
+  /** Whether the file only re-exports from other files. */
   readonly isBarrel: boolean;
 }
 
@@ -36,8 +36,9 @@ export interface ExportedType {
 }
 
 /**
- * @param path only its ending matters: `.tsx` is parsed with JSX
- * @param words global names whose uses are reported
+ * Parses one source file.
+ * @param path only its extension matters: `.tsx` is parsed with JSX
+ * @param words the global names whose uses are reported
  */
 export function readSource(path: string, text: string, words: ReadonlySet<string>): SourceFacts {
   const kind = path.endsWith('x') ? ts.ScriptKind.TSX : ts.ScriptKind.TS;
@@ -100,7 +101,7 @@ function isTypeExport({ isTypeOnly, exportClause }: ts.ExportDeclaration): boole
   return exportClause.elements.length > 0 && exportClause.elements.every((element) => element.isTypeOnly);
 }
 
-/** The names of types that are exported where they are declared, or by a list at the file's end. */
+/** Returns the names of the types that are exported, either at their declaration or in an export list. */
 function exportedTypes({ statements }: ts.SourceFile): ts.Identifier[] {
   const listed = new Set<string>();
   for (const statement of statements) {
@@ -116,14 +117,14 @@ function exportedTypes({ statements }: ts.SourceFile): ts.Identifier[] {
   });
 }
 
-/** `new URL('…', import.meta.url)` */
+/** Checks whether a node has the form `new URL('…', import.meta.url)`. */
 function isUrlOfModule(node: ts.Node): node is ts.NewExpression {
   if (!ts.isNewExpression(node) || !ts.isIdentifier(node.expression) || node.expression.text !== 'URL') return false;
   const base = node.arguments?.[1];
   return base !== undefined && ts.isPropertyAccessExpression(base) && ts.isMetaProperty(base.expression);
 }
 
-/** Whether this identifier gives the name a meaning of the file's own. */
+/** Checks whether this identifier declares or imports the name, and so shadows the global. */
 function isDeclaredBy(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isImportSpecifier(parent) || ts.isImportClause(parent) || ts.isNamespaceImport(parent)) return true;
@@ -137,7 +138,7 @@ function isDeclaredBy(node: ts.Identifier): boolean {
   return declares && parent.name === node;
 }
 
-/** Whether this identifier stands for a value or a type, and is not merely the name of a member. */
+/** Checks whether this identifier refers to a value or type, rather than merely naming a member. */
 function isUse(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isPropertyAccessExpression(parent) && parent.name === node) {
@@ -155,7 +156,6 @@ function isUse(node: ts.Identifier): boolean {
   return !ts.isExportSpecifier(parent) && !ts.isBindingElement(parent);
 }
 
-/** Whether a statement only hands on what another file exports, or imports it in order to. */
 function passesOn(statement: ts.Statement): boolean {
   return ts.isImportDeclaration(statement) || ts.isExportDeclaration(statement);
 }

@@ -1,4 +1,7 @@
-/** Programs that tests of the full tier need. A missing one fails the test, and the message says what to install. */
+/**
+ * Checks for the external programs that full-tier tests need. A missing program fails the test with a message that names the
+ * package to install.
+ */
 import { spawnSync } from 'node:child_process';
 
 const programs = {

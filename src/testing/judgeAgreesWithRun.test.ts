@@ -1,4 +1,5 @@
-// A run and `judge` on its exported trace have separate checkers. They have to come to the same verdict on safety.
+// A live run and the `judge` command use separate checkers. These tests check that `judge`, given the run's exported trace,
+// reaches the same safety verdict.
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/pieces.ts';
 import { bugZoo } from '../bugs/zoo.ts';

@@ -1,4 +1,5 @@
-// Recordings of real clusters, to which one known thing was done. etcd-faults is etcd 3.4.23 with PreVote, three members on loopback.
+// Checks the diagnosis of leader loss on recorded logs of real clusters, each with one known fault, both complete and reduced.
+// The etcd-faults recordings are of etcd 3.4.23 with PreVote, three members on loopback.
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { decode, loadExcerpts, type NamedText, importNamedTexts, sampleBytes } from '../importers/read.testkit.ts';

@@ -1,30 +1,37 @@
-/** With less evidence, the answer to "Why did we lose our leader?" may get vaguer, never wrong. This takes evidence away, and checks that. */
+/**
+ * Checks that the diagnosis for "Why did we lose our leader?" may get vaguer with less evidence, but never wrong. Generates
+ * filtered and truncated versions of a cluster's logs, and compares each diagnosis with the known fault.
+ */
 import { type NamedText, importNamedTexts } from '../importers/read.testkit.ts';
 import type { LeaderChange, LeaderReport, LeaderLossCause, StatementKind } from '../importers/why/leaderReport.ts';
 
 export interface ReducedLogs {
-  /** What was taken away. */
+  /** How the logs were reduced, written like a shell command. */
   readonly how: string;
   readonly files: readonly NamedText[];
 }
 
-/** What was really done to a cluster. */
+/** The fault that was really injected into a recorded cluster. */
 export interface KnownFault {
-  /** The causes that are true of it. A stop is also a hand-over, and a process that ends. */
+  /** All causes that describe it correctly. For example, a clean stop is both a leadership transfer and a process exit. */
   readonly causes: readonly LeaderLossCause[];
-  /** A bound on the time without a leader, from the whole logs. */
+  /** An upper bound on the time without a leader, taken from the complete logs. */
   readonly leaderlessMs: number;
+  /** Whether the change of leader was intended by the operator. */
   readonly isWanted: boolean;
-  /** Each leader that was lost was killed. */
+  /** Whether every leader that was lost had been killed. */
   readonly isLeaderKilled: boolean;
-  /** Another member led afterwards, or the same one throughout. */
+  /** Whether the recording ends with a leader, either a new one or the same one throughout. */
   readonly endsWithLeader: boolean;
   readonly keepsLeader: boolean;
 }
 
 const linesOf = (text: string): string[] => text.split(/(?<=\n)/);
 
-/** Beside the other logs, one that begins late is tried at every fourth line: those cases cost the most and differ the least. */
+/**
+ * When a log with its beginning removed is combined with the others, only every fourth cut is tried: these cases are the slowest
+ * and the most alike.
+ */
 const TAIL_STEP = 4;
 
 const KEPT = [/leader/, /elect/i, /raft/, /term/, /leader|vote/i, /warn|WARN|ERR|error"| [WEC] \| /];
@@ -44,11 +51,14 @@ const DROPPED = [
   /warn|WARN/,
 ];
 
-/** Every subset of the files but the empty one. */
+/** Returns every non-empty subset of the files. */
 export const memberChoices = (files: readonly NamedText[]): NamedText[][] =>
   Array.from({ length: 2 ** files.length - 1 }, (_, n) => files.filter((_file, i) => ((n + 1) >> i) % 2 === 1));
 
-/** Each choice of members' logs, whole and through each filter; and each log cut at every line, alone and beside the others. */
+/**
+ * Returns all reduced versions of the logs: each subset of files, unfiltered and through each grep filter, and each log cut at
+ * every line, both alone and with the others.
+ */
 export function reductions(files: readonly NamedText[]): ReducedLogs[] {
   const filtered = memberChoices(files).flatMap((chosen) => {
     const names = chosen.map(([name]) => name).join(' ');
@@ -79,7 +89,10 @@ export function reductions(files: readonly NamedText[]): ReducedLogs[] {
   return [...filtered, ...cut];
 }
 
-/** Everything that the answer for these logs claims against the truth. @param whole the changes that the whole logs show */
+/**
+ * Diagnoses the reduced logs and returns every claim that contradicts the known fault.
+ * @param whole the leader changes that the complete logs show
+ */
 export function falseClaims({ how, files }: ReducedLogs, truth: KnownFault, whole: readonly LeaderChange[] = []): string[] {
   const claims = importNamedTexts(files).why.flatMap((report) => [
     ...contradictions(report, whole),
@@ -97,7 +110,7 @@ function falseOfChange({ electionTimeout }: LeaderReport, change: LeaderChange, 
   const [least = 0] = withoutLeaderMs ?? [];
   const rulesOut = (kind: StatementKind): boolean => change.wasnt.some((each) => each.kind === kind);
   const suspects = (other: LeaderLossCause): boolean => [cause, ...rivals].includes(other) && change.who.includes(from ?? '');
-  // Recordings begin with a first election, before which there is no leader either.
+  // Allow extra time for the first election, with which every recording begins.
   const claims = {
     [`${certain ? 'certainly' : 'probably'} ${named.join(' or ')}`]: !isTrue,
     [`no leader for ${least} ms`]: least > truth.leaderlessMs + (from === null ? 2 * electionTimeout.ms : 0),
@@ -110,12 +123,12 @@ function falseOfChange({ electionTimeout }: LeaderReport, change: LeaderChange, 
   return Object.keys(claims).filter((claim) => claims[claim]);
 }
 
-/** Times of two members that differ by less may be the same moment: some stamps are whole seconds. */
+/** Timestamps of two nodes that are closer than this may be the same moment, because some logs only have whole seconds. */
 const STAMP_MS = 1000;
 /** A follower's timer starts at the last heartbeat, and so up to one heartbeat before the leader was lost. */
 const HEARTBEAT_MS = 100;
 
-/** Where the answer for reduced logs contradicts itself, or the times without a leader that the whole logs give. */
+/** Returns the places where a report on reduced logs contradicts itself, or contradicts the leaderless times from the complete logs. */
 export function contradictions({ changes, coverage }: LeaderReport, whole: readonly LeaderChange[]): string[] {
   const silences = changes
     .flatMap(({ went }) => went)
@@ -131,7 +144,7 @@ export function contradictions({ changes, coverage }: LeaderReport, whole: reado
   return [...silences.map(({ who }) => `cites the silence of the filtered log of ${who.join()}`), ...bounds];
 }
 
-/** The changes of the whole logs that this one stands for: by their terms, else by their times. */
+/** Returns the leader changes in the complete logs that this change corresponds to, matched by term or else by time. */
 function changesWithin({ went: [led], term, until }: LeaderChange, whole: readonly LeaderChange[]): LeaderChange[] {
   const [oldTerm, since] = [led?.term ?? null, led?.at ?? -Infinity];
   const ended = whole.filter(({ from, to }) => from !== null && to !== null);

@@ -1,7 +1,7 @@
 /**
- * Every lesson of the course, played without a page: of each prediction's answers exactly one is right, every rule that is
- * shown has decided, every goal can be reached, in each way that is known, and isn't reached before or by what nearly does it.
- * The same of every challenge. And of each bug to find: it breaks what it is said to, and one rule is it.
+ * Plays every lesson and challenge without a page. Each prediction must have exactly one right answer, and each rule shown must
+ * really have decided the outcome. Each goal must be reachable in every known way, but not too early or by a near miss. Each
+ * find-the-bug exercise must violate what it claims to, with one rule responsible.
  */
 import { describe, expect, it } from 'vitest';
 import { bugNames } from '../bugs/registry.ts';

@@ -1,4 +1,7 @@
-/** Steps of the core that broke Configurations (invariant 13) until random runs with every check showed them; and changes that got in the way of a transfer. */
+/**
+ * Regression tests for membership changes: violations of the Configurations invariant (number 13) that fuzzing found, and changes
+ * that interfered with a leadership transfer.
+ */
 import { describe, expect, it, test } from 'vitest';
 import { createNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';

@@ -1,4 +1,4 @@
-/** A run with somebody's code is the same the second time, from any checkpoint, in workers, and while it is traced. */
+/** Checks that a run with user code is deterministic: when repeated, resumed from any checkpoint, run in workers, or traced. */
 import { describe, expect, it } from 'vitest';
 import { bootNodes, driveUntil, restoreOnHost } from '../hosts/drive.ts';
 import { startInlineRun, InlineHost, restoreInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';

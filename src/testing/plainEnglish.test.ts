@@ -1,4 +1,4 @@
-/** Habits of speech that make a reader stop. Each number is what is left of one, and may only fall. */
+/** Counts awkward phrases in all user-visible text and documentation. Each phrase has a limit, which may only be lowered. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

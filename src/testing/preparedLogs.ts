@@ -1,12 +1,12 @@
-// Prepared starts in the paper's short form: a log is a list of terms.
+// Builds initial node states for tests in the paper's notation, where a log is a list of terms.
 
 import type { Entry } from '../raft/types.ts';
 import { freshNode, type PreparedNode } from '../trace/run.ts';
 
-/** No-ops with these terms, from index 1 on. */
+/** Returns no-op entries with these terms, starting at index 1. */
 export const terms = (...of: number[]): Entry[] => of.map((term, i) => ({ index: i + 1, term, command: null }));
 
-/** Nodes in `term` with these logs; S1 knows the first `committed` entries to be committed. */
+/** Returns nodes S1, S2, … in `term` with these logs. S1's commit index is `committed`, and that of the others is 0. */
 export function prepared(term: number, logs: readonly (readonly Entry[])[], committed = 0): PreparedNode[] {
   return logs.map((log, i) => ({
     ...freshNode(`S${i + 1}`),

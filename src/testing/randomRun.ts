@@ -1,7 +1,6 @@
 /**
- * Runs with random faults: everything that can happen to a cluster, drawn from
- * one seed. What a run does is a pure function of its setup and seed, so a
- * seed that fails names the failure.
+ * Generates runs with random settings, faults and client requests for tests. A run depends only on its options and seed, so a
+ * failing seed reproduces the failure.
  */
 import { createPrng, nextIntBelow, nextFloat, type Prng } from '../base/prng.ts';
 import { startInlineRun, applyCommandNow, type InlineHost, runOneEvent } from '../hosts/inline/inlineHost.ts';
@@ -14,7 +13,7 @@ import { freshCluster, type PreparedNode, type RunSetup } from '../trace/run.ts'
 export interface RandomRun {
   readonly simulation: Simulation;
   readonly host: InlineHost;
-  /** Carries out the next event or the next random command; false when nothing will ever happen again. */
+  /** Processes the next event or issues a random command. Always returns true: when no event is left, it issues a command. */
   advance(): boolean;
 }
 
@@ -22,20 +21,20 @@ export interface RandomRunOptions {
   readonly seed: number;
   readonly rules?: Rules;
   readonly size?: number;
-  /** How the nodes stand at the start, instead of fresh. */
+  /** The nodes' initial state. Fresh nodes by default. */
   readonly nodes?: readonly PreparedNode[];
-  /** Hears of every event, from the first on. */
+  /** Creates a listener that receives every event, starting with the first. */
   readonly listener?: (simulation: Simulation) => EventListener;
 }
 
-/** A run from `seed`, booted and at time 0. */
+/** Creates the run for `options.seed`, booted and at time 0. */
 export function createRandomRun(options: RandomRunOptions): RandomRun {
   const { seed, rules = paperRules, nodes, listener } = options;
   const prng = createPrng(seed, 0x66757a7a);
   const setup = randomSetup(prng, seed, options.size ?? nodes?.length ?? 2 + nextIntBelow(prng, 4), nodes);
   const { simulation, host } = startInlineRun(setup, [], rules);
   if (listener !== undefined) simulation.onEvent(listener(simulation));
-  // Some runs are nearly quiet, some are all trouble.
+  // Vary the fault rate, from nearly quiet runs to very faulty ones.
   const trouble = pick(prng, [0.01, 0.03, 0.1]);
   return {
     simulation,

@@ -1,4 +1,5 @@
-// Things are done to three members of the etcd that is installed here, and their logs have to say what it was.
+// Injects faults into a real three-member etcd cluster, and checks that the diagnosis of its logs names the right fault. Needs
+// etcd installed.
 import { describe, it } from 'vitest';
 import { runToCompletion } from '../base/pieces.ts';
 import { checkImportedTrace } from '../importers/checks/checkForeign.ts';

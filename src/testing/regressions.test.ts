@@ -1,4 +1,7 @@
-/** What once failed, by what it showed. Seeds are those of `npm run fuzz -- --seed N`, with `--arm broad` in the list. */
+/**
+ * Regression tests for past failures, each named by its symptom. Seeds are those of `npm run fuzz -- --seed N`, with
+ * `--arm broad` for the seeds in the list.
+ */
 import { expect, test } from 'vitest';
 import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';

@@ -1,4 +1,4 @@
-/** Runs a recorded run again on this thread. */
+/** Replays a recorded run on this thread, for tests. */
 import { startInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { EventListener, Simulation } from '../simulation/simulation.ts';
@@ -6,7 +6,7 @@ import type { EventId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 
-/** Events 1 to `last` of `run`; `listener` hears of each. */
+/** Replays events 1 to `last` of `run`, calling `listener` for each, and returns the simulation. */
 export function replayRun(run: Run, last: EventId, listener: EventListener, rules: Rules = paperRules): Simulation {
   const { simulation, host } = startInlineRun(run, run.commands, rules);
   simulation.onEvent(listener);
@@ -14,7 +14,7 @@ export function replayRun(run: Run, last: EventId, listener: EventListener, rule
   return simulation;
 }
 
-/** The hash of events 1 to `last`. */
+/** Replays `run` and returns the trace hash of events 1 to `last`. */
 export function traceOfRun(run: Run, last: EventId): string {
   const hash = createTraceHash();
   replayRun(run, last, (event) => hashEvent(hash, event));

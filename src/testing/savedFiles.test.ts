@@ -1,4 +1,4 @@
-// Files as shells, archivers and spreadsheets save them, and the same files damaged.
+// Checks that input files are read in the forms in which shells, archivers and spreadsheets save them, and that damaged ones are handled.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

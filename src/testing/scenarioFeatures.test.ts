@@ -1,4 +1,4 @@
-/** Scenario steps about snapshots, members, reads, sessions and hand-overs, as the contract words them. */
+/** Tests the scenario steps for snapshots, membership changes, reads, sessions and leadership transfers against their specification. */
 import { describe, expect, it } from 'vitest';
 import type { Note } from '../raft/notes.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';

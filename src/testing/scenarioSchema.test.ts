@@ -1,6 +1,7 @@
 /**
- * docs/scenario.schema.json, with which editors complete and check scenario files: made from the format's own types, and
- * never stricter than the reader. `FULL=1 UPDATE_SCHEMA=1 npm run unit -- src/testing/scenarioSchema.test.ts` writes it anew.
+ * Checks docs/scenario.schema.json, which editors use to complete and validate scenario files. It must match the format's
+ * TypeScript types and never be stricter than the parser. `FULL=1 UPDATE_SCHEMA=1 npm run unit --
+ * src/testing/scenarioSchema.test.ts` regenerates it.
  */
 import { Ajv } from 'ajv';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** A follower catches up from a snapshot while a client keeps writing, and the log that its leader keeps for it is bounded. P7 */
+/**
+ * Checks that a follower catches up from a snapshot while a client keeps writing, and that the log which the leader retains for
+ * it is bounded (paper §7).
+ */
 import { describe, expect, it } from 'vitest';
 import { CheckedRun } from '../fuzzer/watchedRun.ts';
 import type { ObservedMemory } from '../checking/logView.ts';

@@ -1,6 +1,6 @@
 /**
- * Every run that the page offers tells a story, and it holds what it says: chapters end one after the other, what is to be
- * looked at is there when its chapter ends, and what is to be tried exists. How long texts may be, the reader of documents holds.
+ * Checks the story of every built-in run: chapters end in order, whatever a chapter points at exists when it ends, and the
+ * suggested runs exist. Text lengths are checked by the scenario parser instead.
  */
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/pieces.ts';

@@ -1,4 +1,7 @@
-/** The runner finds what the full tier adds by the import of sweep.ts, so no test may learn its size in another way. */
+/**
+ * Tests sweep.ts, and checks that no test picks its size in any other way. The test runner relies on that import to find the
+ * tests that the full tier enlarges.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -2,15 +2,15 @@
 
 const isFull = process.env['FULL'] === '1';
 
-/** `sample` in the quick tier, `full` in the full tier. */
+/** Returns `sample` in the quick tier and `full` in the full tier. */
 export function sweep<T>(sample: T, full: T): T {
   return isFull ? full : sample;
 }
 
 /**
- * The whole list in the full tier. In the quick tier a fixed sample of it: that many items at even distances from the first on, or
- * those that the function accepts.
- * @throws if the sample is empty, as it is after the items that it names were renamed
+ * Returns the whole list in the full tier, and a fixed sample in the quick tier. `which` is either a number of evenly spaced
+ * items, starting with the first, or a filter.
+ * @throws if the sample is empty, for example after the items that the filter names were renamed
  */
 export function sampleOf<T>(list: readonly T[], which: number | ((item: T) => boolean)): readonly T[] {
   const sample = list.filter(typeof which === 'number' ? (_, i) => (i * which) % list.length < which : which);

@@ -1,13 +1,16 @@
-/** What the browser tests and benches call in a page without the playground: hosts with real workers. */
+/**
+ * The entry script of a bare test page without the playground's UI. It exposes `window.harness`, through which browser tests and
+ * benchmarks exercise hosts with real workers.
+ */
 import { hostFailures } from '../hostChecks.ts';
 import { benchWorkers, type WorkerFigures } from '../../cli/bench/workerBench.ts';
 import { tracesOf, type Script, type Traces } from './traces.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 
 export interface Harness {
-  /** What of the host contract the worker host breaks; empty: nothing. */
+  /** Runs the host checks on the worker host and returns the failures. */
   contract(): Promise<readonly string[]>;
-  /** The hashes of one run with its nodes in workers and on one thread. */
+  /** Runs a script both in workers and on this thread, and returns the two trace hashes. */
   traces(script: Script): Promise<Traces>;
   benchWorkers(virtualMs: number): Promise<WorkerFigures>;
 }

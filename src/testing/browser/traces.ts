@@ -1,4 +1,4 @@
-/** One run on both hosts. */
+/** Runs the same commands on the worker host and on the inline host, so that a browser test can compare their traces. */
 import { bootNodes, driveUntil } from '../../hosts/drive.ts';
 import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
@@ -7,7 +7,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 
-/** Commands, each at its virtual time; times don't fall. */
+/** A run's setup and its commands, each with a virtual time. The times must not decrease. */
 export interface Script {
   readonly setup: RunSetup;
   readonly steps: readonly { readonly at: number; readonly command: RunCommand | 'crash the leader' | 'set' }[];
@@ -18,11 +18,11 @@ export interface Traces {
   readonly workers: string;
   readonly inline: string;
   readonly events: number;
-  /** The nodes' memories at the end are equal, mirror for node. */
+  /** Whether every node ends with the same in-memory state on both hosts. */
   readonly sameMemories: boolean;
 }
 
-/** Runs `script` with the nodes in workers, then on this thread. */
+/** Runs `script` with the nodes in workers and then on this thread, and returns both trace hashes. */
 export async function tracesOf(script: Script): Promise<Traces> {
   const workerHost = new WorkerHost();
   const there = watched(Simulation.create(script.setup));
@@ -67,7 +67,7 @@ function give(simulation: Simulation, command: Script['steps'][number]['command'
   if (chosen !== null) simulation.recordCommand(chosen);
 }
 
-/** Null when the command can't be carried out at this moment; both hosts skip it then. */
+/** Resolves a script step to a command. Returns null if it can't be applied at this moment, in which case both hosts skip it. */
 function chosenCommand(simulation: Simulation, command: Script['steps'][number]['command']): RunCommand | null {
   const leader = simulation.observed.find(({ node }) => node?.role === 'leader');
   const chosen: RunCommand | null =

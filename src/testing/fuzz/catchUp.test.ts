@@ -1,4 +1,7 @@
-/** The check that followers catch up while writes continue: it reaches a verdict, and it finds a leader that doesn't keep its log. */
+/**
+ * Tests the fuzzer's check that followers catch up while writes continue: it must reach a verdict, and must catch a leader that
+ * compacts entries which a follower still needs.
+ */
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { firstFailure } from '../../cli/fuzz/firstFailure.ts';

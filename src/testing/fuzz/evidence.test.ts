@@ -1,4 +1,4 @@
-/** `hunt` and `fuzz` don't exit with 0 for runs that they didn't make, or didn't check to the end. */
+/** Checks that the `hunt` and `fuzz` commands don't exit with 0 when runs were abandoned or couldn't be checked to the end. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,7 +1,6 @@
 /**
- * Random runs with every invariant on, and the good end after all is repaired.
- * The budget is counted in seeds and events, so that it is the same everywhere;
- * `npm run fuzz` goes on from here for as long as one likes.
+ * Checks every invariant on random runs, and that each cluster converges once all faults are repaired. The budget is counted in
+ * seeds and events, so it is the same on every machine. `npm run fuzz` runs the same check for longer.
  */
 import { describe, expect, it } from 'vitest';
 import { armForSeed, FUZZ_ARMS, fuzzSeed, runBroadFaults, type FuzzArm } from '../../fuzzer/fuzzRun.ts';

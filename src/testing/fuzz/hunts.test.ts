@@ -1,4 +1,7 @@
-/** The hunt finds what is there, makes it short, names the line, and leaves what is right alone. Budgets are in events. */
+/**
+ * Checks that the fuzzer finds real bugs, shrinks the counterexample and blames the right line, and that it reports nothing for
+ * correct code. Budgets are counted in events.
+ */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

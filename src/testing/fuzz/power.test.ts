@@ -1,4 +1,7 @@
-/** Does fuzzing find what is wrong? With a rule broken, some runs from a fixed seed on have to show it, and shrink to a short story. */
+/**
+ * Measures the fuzzer's ability to find bugs: with a rule broken, some run from a fixed range of seeds must fail and shrink to a
+ * short scenario.
+ */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';

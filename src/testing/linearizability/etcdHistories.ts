@@ -1,9 +1,9 @@
-/** The recorded etcd histories of the fixture, with the verdict that each is known to have. */
+/** Loads the recorded etcd register histories in fixtures/, each with its known linearizability verdict. */
 import { readFileSync } from 'node:fs';
 import type { CallOutcome } from '../../checking/linearizability/linearizability.ts';
 import type { RegisterCall } from '../../checking/linearizability/objectModel.ts';
 
-/** One line of a history: an operation begins, or ends. `operation` counts from 1. */
+/** The invocation or the completion of an operation in a history. Operations are numbered from 1. */
 export type HistoryEvent =
   | { readonly operation: number; readonly call: RegisterCall }
   | { readonly operation: number; readonly outcome: CallOutcome };
@@ -18,7 +18,7 @@ interface Fixture {
   readonly histories: Readonly<Record<string, { readonly linearizable: boolean; readonly events: string }>>;
 }
 
-/** All of them, by name. */
+/** Reads and parses all recorded histories. */
 export function etcdHistories(): KnownHistory[] {
   const text = readFileSync(new URL('./fixtures/etcdRegister.json', import.meta.url), 'utf8');
   const { histories } = JSON.parse(text) as Fixture;

@@ -1,4 +1,4 @@
-/** For tests: random histories, and a checker that tries every order. */
+/** Generates random client histories, and provides a brute-force reference against which the linearizability checker is tested. */
 import fc from 'fast-check';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import type { CallOutcome, LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
@@ -7,7 +7,7 @@ export type TestEvent =
   | { readonly operation: number; readonly call: DictCall }
   | { readonly operation: number; readonly outcome: CallOutcome };
 
-/** Feeds one event of the history of key `x`. */
+/** Passes one history event to the checker, as an operation on the key `x`. */
 export function feed(check: LinearizabilityChecker<DictCall>, event: TestEvent): void {
   if ('call' in event) check.invoke(event.operation, 'x', event.call);
   else check.return(event.operation, event.outcome);
@@ -21,7 +21,10 @@ interface Whole {
   refused: boolean;
 }
 
-/** Is there an order? Simply tries each one; of what was in vain it remembers only what was left in which state. */
+/**
+ * Decides linearizability by trying every order of the operations. Its only optimisation is to remember which combinations of
+ * state and remaining operations have already failed.
+ */
 export function bruteForce(events: readonly TestEvent[], start: string | null = dictModel.start): boolean {
   const whole = new Map<number, Whole>();
   for (const [at, event] of events.entries()) {
@@ -76,14 +79,13 @@ const anyStep = fc.record({ client: fc.nat(4), call: anyCall, luck: fc.nat(399) 
 interface Client {
   readonly operation: number;
   readonly call: DictCall;
-  /** undefined: it hasn't taken effect. */
+  /** Undefined until the operation has taken effect. */
   answer?: CallAnswer;
 }
 
 /**
- * A history of up to `most` operations of five clients on a real object, in
- * which some answers may be exchanged for wrong ones: about half of the
- * histories with a `lie` are not linearizable.
+ * Generates a history of up to `maxOperations` operations by five clients on a correct object. With `lies`, some replies are
+ * replaced by wrong ones, which makes about half of the histories non-linearizable.
  */
 export function anyHistory(most: number, lies: boolean): fc.Arbitrary<TestEvent[]> {
   const steps = fc.array(anyStep, { minLength: 3 * most, maxLength: 3 * most });
@@ -95,7 +97,7 @@ function played(
   most: number,
   lying: number,
 ): TestEvent[] {
-  // The longer the history, the rarer: an operation of unknown outcome makes every later search longer.
+  // Make failures rarer in longer histories, because each operation with an unknown outcome slows every later search.
   const trouble = Math.ceil(600 / most);
   const events: TestEvent[] = [];
   const clients = new Map<number, Client>();

@@ -1,14 +1,13 @@
 /**
- * The cases that etcd's tests cite the paper for, and where each stands here:
- * in this folder, or where the core's own tests had it already. Every case has
- * one place, is written from the paper's text, and names its section.
+ * Maps each case for which etcd's tests cite the Raft paper to the test that covers it here, either in this folder or among the
+ * core's own tests. Each case has one test, is written from the paper's text, and names its section.
  */
 export interface PaperCase {
   readonly section: string;
   readonly says: string;
-  /** Below src/. */
+  /** The test file's path, relative to src/. */
   readonly file: string;
-  /** Words of the test's name. */
+  /** A part of the test's title. */
   readonly test: string;
 }
 

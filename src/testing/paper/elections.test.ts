@@ -1,4 +1,4 @@
-/** P5.1 and P5.2: terms, and who gets to lead. cases.ts says which cases stand elsewhere. */
+/** Tests terms and leader election against §5.1 and §5.2 of the Raft paper. cases.ts lists the cases that are tested elsewhere. */
 import { expect, test } from 'vitest';
 import { startInlineRun, applyCommandNow } from '../../hosts/inline/inlineHost.ts';
 import {

@@ -1,4 +1,7 @@
-/** P5.3: how entries reach the others, commit and are applied. cases.ts says which cases stand elsewhere. */
+/**
+ * Tests how entries are replicated, committed and applied, against §5.3 of the Raft paper. cases.ts lists the cases that are
+ * tested elsewhere.
+ */
 import { expect, test } from 'vitest';
 import {
   appendEntries,

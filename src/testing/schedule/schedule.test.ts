@@ -1,6 +1,6 @@
 /**
- * A schedule is the same run by hand, over random runs with every feature and
- * fault; `npm run fuzz -- --schedules 3` goes on from here for as long as one likes.
+ * Checks that a run converted to a schedule (explicit steps on a manual network) replays as the same run, for random runs with
+ * every feature and fault. `npm run fuzz -- --schedules 3` runs the same check for longer.
  */
 import { describe, expect, it } from 'vitest';
 import { runManualFaults, runBroadFaults } from '../../fuzzer/fuzzRun.ts';

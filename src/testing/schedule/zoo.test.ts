@@ -1,4 +1,7 @@
-/** The zoo's runs as schedules: each shows its violation by hand as well, and so does what led to it; by the paper's rules both are clean. */
+/**
+ * Converts each known bug's run to a schedule. Both the full schedule and the part that causally leads to the violation must
+ * reproduce it, and both must be clean under the paper's rules.
+ */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { compareSchedule } from '../../cli/fuzz/schedules.ts';

@@ -1,6 +1,6 @@
 /**
- * What the documents for teachers say is so. Each question of the quiz is a run: its table is how the run stands, and of its
- * answers that one is right which holds after going on. The lectures are those that the page gives.
+ * Checks the documents for teachers against the code. Each quiz question has a run: its table must match the run's state, and its
+ * marked answer must be the one that holds when the run continues. The listed lectures must be those that the page offers.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

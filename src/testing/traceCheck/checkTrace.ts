@@ -1,4 +1,7 @@
-/** Reads a full trace and checks it, from its text alone. */
+/**
+ * An independent checker for exported full traces. It runs every check in this folder on the trace's text and shares no code with
+ * the simulator.
+ */
 import { commitsByQuorum, followersCommitWhatIsProven, leadersAreComplete, matchIsHeld } from './commits.ts';
 import { changesAreSafe, latestConfigInForce } from './configs.ts';
 import { disksChangeByWrites, persistsBeforeSending } from './disks.ts';
@@ -37,20 +40,23 @@ const checks: Readonly<Record<string, () => TracedCheck>> = {
 
 export interface Complaint {
   readonly event: number;
-  /** The name of the check. */
+  /** The name of the check that failed. */
   readonly check: string;
   readonly detail: string;
 }
 
-/** The format that the checks were written for. */
+/** The version of the trace format that the checks understand. */
 const FORMAT = 2;
 
-/** The text is no trace that can be checked; the message says why. */
+/** Thrown when the text isn't a full trace in the supported format. The message gives the reason. */
 export class UnknownTrace extends Error {
   override readonly name = 'UnknownTrace';
 }
 
-/** Everything that is wrong with the trace, in the order of its events. @throws UnknownTrace */
+/**
+ * Runs all checks on an NDJSON trace and returns the problems in event order.
+ * @throws UnknownTrace if the text isn't a full trace in the supported format
+ */
 export function checkTrace(text: string): Complaint[] {
   const running = Object.entries(checks).map(([name, create]) => ({ name, check: create() }));
   const found: Complaint[] = [];
@@ -76,7 +82,7 @@ function readLine(written: string, number: number): Line {
   }
 }
 
-/** What another format says would be taken for violations. */
+/** Rejects anything but a full trace in the supported format, since another format would produce false violations. */
 function checkStart(line: Partial<Line> | null): void {
   const { kind, format } = line ?? {};
   if (format !== undefined && format !== FORMAT) {
@@ -87,5 +93,4 @@ function checkStart(line: Partial<Line> | null): void {
   if (kind !== 'start' || format === undefined) throw new UnknownTrace('This isn’t a full trace. Write one with --trace FILE --full.');
 }
 
-/** The names of all checks. */
 export const checkNames = Object.keys(checks);

@@ -1,6 +1,10 @@
+/** Trace checks for commitment: commit indexes, match indexes and Leader Completeness. */
 import { consumedIn, isQuorum, lastIndex, type Line, nodesOf, termAt, type TracedCheck } from './format.ts';
 
-/** P5.4.2: a leader commits an entry of its own term that a quorum holds on disk; the others what a leader has committed. */
+/**
+ * Checks that a leader only commits an entry of its own term that a quorum has on disk, and that other nodes only commit what a
+ * leader has committed (paper §5.4.2).
+ */
 export function commitsByQuorum(): TracedCheck {
   let highest = 0;
   return function* ({ line, before }) {
@@ -28,7 +32,10 @@ function holdsOnDisk(line: Line, id: string, index: number, term: number | undef
   return disk !== undefined && (disk.snapshotIndex >= index || termAt(disk, index) === term);
 }
 
-/** P Figure 2: matchIndex never exceeds what the follower holds on disk and shares with the leader; it never falls in a term. */
+/**
+ * Checks that a leader's matchIndex never falls within a term, and never exceeds the part of the follower's on-disk log that
+ * matches the leader's (paper, Figure 2).
+ */
 export function matchIsHeld(): TracedCheck {
   return function* ({ line, before }) {
     for (const { id, node } of nodesOf(line)) {
@@ -52,7 +59,7 @@ export function matchIsHeld(): TracedCheck {
   };
 }
 
-/** P Figure 2: a follower commits min(leaderCommit, the last entry that this message proves). */
+/** Checks that a follower commits no further than min(leaderCommit, the last index that the message verified) (paper, Figure 2). */
 export function followersCommitWhatIsProven(): TracedCheck {
   return function* ({ line, before }) {
     const came = consumedIn(line);
@@ -67,7 +74,7 @@ export function followersCommitWhatIsProven(): TracedCheck {
   };
 }
 
-/** P5.4.3: who leads holds every entry that was committed in an earlier term. */
+/** Checks Leader Completeness: a new leader has every entry that was committed in an earlier term (paper §5.4.3). */
 export function leadersAreComplete(): TracedCheck {
   const committed = new Map<number, { readonly term: number | undefined; readonly in: number }>();
   return function* ({ line, before }) {
@@ -79,7 +86,8 @@ export function leadersAreComplete(): TracedCheck {
           yield `${id} leads term ${node.term} without entry ${index} of term ${entry.term ?? 'unknown'}, committed in term ${entry.in}`;
         }
       }
-      // At the start nobody leads: what counts as committed then was so before the term of whoever says it.
+      // There is no leader in the initial state, so entries that are already committed are recorded under the term of the node
+      // that reports them.
       const says = before === null || node.role === 'leader';
       if (!says || !node.up) continue;
       const from = before === null ? 1 : (was?.commitIndex ?? 0) + 1;

@@ -1,3 +1,4 @@
+/** Trace checks for cluster configurations and membership changes. */
 import { type Config, lastIndex, nodesOf, termAt, type TracedCheck, type TracedEntry } from './format.ts';
 import { TracedHistory } from './history.ts';
 
@@ -5,7 +6,7 @@ function configOf({ command }: TracedEntry): Config | null {
   return (command as { readonly config?: Config } | null)?.config ?? null;
 }
 
-/** P6: a node goes by the latest configuration in its log, committed or not; what is compacted counts. */
+/** Checks that each node uses the latest configuration in its log, whether committed or not, including compacted entries (paper §6). */
 export function latestConfigInForce(): TracedCheck {
   const history = new TracedHistory();
   const boot = new Map<string, Config>();
@@ -29,7 +30,10 @@ export function latestConfigInForce(): TracedCheck {
   };
 }
 
-/** P6, T4.1: one change at a time, none before the leader's term has committed something, and majorities overlap. */
+/**
+ * Checks that membership changes happen one at a time, only after the leader has committed an entry of its term, and with
+ * overlapping majorities (paper §6, dissertation §4.1).
+ */
 export function changesAreSafe(): TracedCheck {
   let committed = 0;
   return function* ({ line, before }) {
@@ -51,7 +55,7 @@ export function changesAreSafe(): TracedCheck {
   };
 }
 
-/** One voter more or less, or into a joint configuration and out of it. */
+/** Checks that a change adds or removes at most one voter, or enters or leaves a joint configuration. */
 function overlaps(from: Config, to: Config): boolean {
   const same = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((id) => b.includes(id));
   if (to.voters.length === 0) return false;

@@ -1,6 +1,10 @@
+/** Trace checks for durability: how disks change, and what must be on disk before a message is sent. */
 import { type DiskState, lastIndex, type Line, nodesOf, termAt, type TracedCheck, type Write } from './format.ts';
 
-/** A disk changes by whole writes only, in the order in which they were handed out, and a process starts with what it holds. */
+/**
+ * Checks that a disk changes only by whole writes, in the order in which they were issued, and that a node restarts with exactly
+ * its disk's state.
+ */
 export function disksChangeByWrites(): TracedCheck {
   const pending = new Map<string, Write[]>();
   return function* ({ line, before }) {
@@ -29,7 +33,7 @@ function holdsSame(disk: DiskState, { term, votedFor, logTerms, snapshotIndex, s
   return JSON.stringify(disk) === JSON.stringify({ term, votedFor, logTerms, snapshotIndex, snapshotTerm });
 }
 
-/** The truncation first, then the snapshot, then what is appended. */
+/** Returns the disk after a write, applying the truncation first, then the snapshot, then the appended entries. */
 function afterWrite(disk: DiskState, { hardState, truncateFrom, snapshot, append }: Write): DiskState {
   const term = hardState?.currentTerm ?? disk.term;
   const votedFor = hardState === null ? disk.votedFor : hardState.votedFor;
@@ -45,7 +49,7 @@ function afterWrite(disk: DiskState, { hardState, truncateFrom, snapshot, append
   return { term, votedFor, logTerms: terms, snapshotIndex, snapshotTerm };
 }
 
-/** P Figure 2: what a message promises is durable before it is sent. */
+/** Checks that the term, vote or entries that a message vouches for are on disk before it is sent (paper, Figure 2). */
 export function persistsBeforeSending(): TracedCheck {
   const leaderLogs = new Map<number, Map<number, number>>();
   return function* ({ line }) {
@@ -80,7 +84,7 @@ function rememberLog(logs: Map<number, Map<number, number>>, term: number, { log
   for (const entry of log) known.set(entry.index, entry.term);
 }
 
-/** What this event's node put on the network, without what was only moved. */
+/** Returns the messages that this event put on the network, excluding those that were only rescheduled. */
 function newlySent(line: Line): Line['sent'] {
   return line.sent.filter(({ id }) => !line.removed.includes(id));
 }

@@ -1,6 +1,10 @@
+/** Trace checks for terms, votes and elections. */
 import { consumedIn, isQuorum, lastIndex, nodesOf, termAt, type TracedCheck } from './format.ts';
 
-/** P5.2: one leader a term, with a majority that voted for it; and a node that follows somebody follows that one. */
+/**
+ * Checks that each term has at most one leader, elected by a majority, and that followers in that term name no other leader
+ * (paper §5.2).
+ */
 export function oneLeaderPerTerm(): TracedCheck {
   const leaders = new Map<number, string>();
   return function* ({ line, before }) {
@@ -23,7 +27,10 @@ export function oneLeaderPerTerm(): TracedCheck {
   };
 }
 
-/** P5.2: a node votes once a term, across crashes; a vote that is counted was given, is on the voter's disk, and isn't taken back. */
+/**
+ * Checks that a node votes at most once per term, even across crashes, and that every counted vote was received, is on the
+ * voter's disk and is never withdrawn (paper §5.2).
+ */
 export function oneVotePerTerm(): TracedCheck {
   const votes = new Map<string, string>();
   const heard = new Set<string>();
@@ -60,7 +67,10 @@ export function oneVotePerTerm(): TracedCheck {
   };
 }
 
-/** P5.2: who has heard the votes of a majority for its term leads; its own counts once it says that it does. */
+/**
+ * Checks that a candidate becomes leader once it has received a majority of votes for its term (paper §5.2). Its own vote counts
+ * once it appears in `votesGranted`.
+ */
 export function wonElectionsAreTaken(): TracedCheck {
   const heard = new Set<string>();
   return function* ({ line, before }) {
@@ -77,7 +87,7 @@ export function wonElectionsAreTaken(): TracedCheck {
   };
 }
 
-/** P5.1: terms never fall, and whoever hears the leader of a later term is in that term. */
+/** Checks that terms never decrease, and that a node which hears from the leader of a later term adopts that term (paper §5.1). */
 export function termsNeverFall(): TracedCheck {
   return function* ({ line, before }) {
     for (const { id, node, process } of nodesOf(line)) {
@@ -95,7 +105,7 @@ export function termsNeverFall(): TracedCheck {
   };
 }
 
-/** P5.4.1: a vote goes to a log that is at least as up to date as the voter's. */
+/** Checks that a node only votes for a candidate whose log is at least as up to date as its own (paper §5.4.1). */
 export function votesForUpToDateLogs(): TracedCheck {
   return function* ({ line, before }) {
     const asks = consumedIn(line);

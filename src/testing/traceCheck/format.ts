@@ -1,7 +1,6 @@
 /**
- * A full trace as docs/trace-format.md describes it, as far as the checks look.
- * Written from that text and importing nothing of the project, so that checking
- * a trace here is what checking it anywhere else would be.
+ * Types and helpers for the parts of a full trace that the checks read. They are written from docs/trace-format.md and import
+ * nothing from the project, so that the checks prove that the documented format is enough to verify a run.
  */
 
 export interface TracedEntry {
@@ -59,7 +58,7 @@ export interface Write {
   readonly append: readonly TracedEntry[];
 }
 
-/** What all messages have; the rest by type. */
+/** A Raft message. The optional fields depend on `type`. */
 export interface TracedMessage {
   readonly type: string;
   readonly from: string;
@@ -89,6 +88,7 @@ export interface TracedEnvelope {
   readonly copyOf: number | null;
 }
 
+/** One line of a full trace: an event, and the state of the whole cluster after it. */
 export interface Line {
   readonly id: number;
   readonly time: number;
@@ -105,7 +105,7 @@ export interface Line {
   readonly requests: readonly { readonly id: number; readonly status: string }[];
   readonly nodes: Readonly<Record<string, TracedNode>>;
   readonly processes: Readonly<Record<string, Process>>;
-  /** Of the start only, as is `run`. */
+  /** The format version. Like `run`, it is only present on the first line. */
   readonly format?: number;
   readonly run?: {
     readonly cluster: {
@@ -117,36 +117,36 @@ export interface Line {
   readonly inFlight: readonly (TracedMessage & Omit<TracedEnvelope, 'message'>)[];
 }
 
-/** One event with the line before it; the start has none. */
+/** A trace line together with the previous one, which is null for the first line. */
 export interface TracedStep {
   readonly line: Line;
   readonly before: Line | null;
 }
 
-/** Looks at every step in order; says what is wrong, in sentences. */
+/** A check that is called with every line in order, and yields one message per problem. */
 export type TracedCheck = (step: TracedStep) => Iterable<string>;
 
-/** Index of the last entry that a log holds. */
+/** Returns the index of a log's last entry. */
 export function lastIndex({ snapshotIndex, logTerms }: Pick<DiskState, 'snapshotIndex' | 'logTerms'>): number {
   return snapshotIndex + logTerms.length;
 }
 
-/** The term at `index`; undefined when the log doesn't hold it or has compacted it. */
+/** Returns the term at `index`, or undefined if the log doesn't reach that index or has compacted it. */
 export function termAt(log: Pick<DiskState, 'snapshotIndex' | 'snapshotTerm' | 'logTerms'>, index: number): number | undefined {
   return index === log.snapshotIndex ? log.snapshotTerm : log.logTerms[index - log.snapshotIndex - 1];
 }
 
-/** Is there a majority of `voters`, and of the outgoing ones when the configuration is joint? */
+/** Checks whether the nodes that `yes` accepts are a majority of the voters, and also of the outgoing voters in a joint configuration. */
 export function isQuorum({ voters, votersOutgoing }: Config, yes: (id: string) => boolean): boolean {
   return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(yes).length * 2 > half.length);
 }
 
-/** The message that this event's node handled. */
+/** Returns the message that this event's node handled, or null. */
 export function consumedIn({ consumed, message }: Line): TracedMessage | null {
   return consumed === null ? null : (message?.message ?? null);
 }
 
-/** The nodes of a line, with what lies around each. */
+/** Returns each node of a line together with its process state (status, disk and inbox). */
 export function nodesOf({ nodes, processes }: Line): { id: string; node: TracedNode; process: Process }[] {
   return Object.entries(nodes).map(([id, node]) => ({ id, node, process: processes[id] as Process }));
 }

@@ -1,11 +1,12 @@
+/** Lets the trace checks reconstruct a node's complete log, including compacted entries. */
 import type { Line, TracedEntry } from './format.ts';
 import { termAt } from './format.ts';
 
-/** Every entry that ever stood in a log or in a message, with the term of the one before it: so what is compacted is still known. */
+/** Remembers every entry that ever appeared in a log or a message, together with the term of the entry before it. */
 export class TracedHistory {
   readonly #entries = new Map<string, { readonly command: unknown; readonly termBefore: number }>();
 
-  /** Takes in what this line shows for the first time. */
+  /** Records the entries that appear for the first time in this line. */
   see(line: Line, before: Line | null): void {
     for (const [id, node] of Object.entries(line.nodes)) {
       if (before !== null && id !== line.node) continue;
@@ -25,7 +26,7 @@ export class TracedHistory {
     if (termBefore !== undefined && !this.#entries.has(key)) this.#entries.set(key, { command, termBefore });
   }
 
-  /** The entries after `from` that lead to the one with this index and term, in order; null when one was never seen. */
+  /** Returns the entries after index `from` up to the one with this index and term, in order. Null if one of them was never seen. */
   chain(index: number, term: number, from: number): TracedEntry[] | null {
     const found: TracedEntry[] = [];
     for (let at = index, wanted = term; at > from; at -= 1) {

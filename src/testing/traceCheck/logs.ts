@@ -1,6 +1,10 @@
+/** Trace checks for logs: Log Matching, Leader Append-Only, truncation, and State Machine Safety. */
 import { type TracedCheck, consumedIn, type TracedEntry, lastIndex, type TracedNode, nodesOf, termAt } from './format.ts';
 
-/** P5.3: entries of one index and term are the same entry after the same one, in every log at any time. */
+/**
+ * Checks Log Matching: entries with the same index and term have the same command and the same preceding term, in every log and
+ * message at any time (paper §5.3).
+ */
 export function logsMatch(): TracedCheck {
   const known = new Map<string, string>();
   const compare = function* (who: string, { index, term, command }: TracedEntry, previousTerm: number | undefined): Iterable<string> {
@@ -41,7 +45,7 @@ function* isWellFormed(id: string, node: TracedNode): Iterable<string> {
   if (!inOrder) yield `${id}: not snapshot ${snapshotIndex} ≤ applied ${lastApplied} ≤ committed ${commitIndex} ≤ last ${lastIndex(node)}`;
 }
 
-/** P5.3: a leader never cuts or overwrites its own log. */
+/** Checks that a leader never deletes or overwrites entries in its own log (paper §5.3). */
 export function leadersAppendOnly(): TracedCheck {
   return function* ({ line, before }) {
     for (const { id, node } of nodesOf(line)) {
@@ -53,7 +57,7 @@ export function leadersAppendOnly(): TracedCheck {
   };
 }
 
-/** P5.3: a follower cuts its log only where an entry that came differs from its own. */
+/** Checks that a follower truncates its log only where a received entry conflicts with its own (paper §5.3). */
 export function followersCutConflictsOnly(): TracedCheck {
   return function* ({ line, before }) {
     const came = consumedIn(line);
@@ -68,7 +72,10 @@ export function followersCutConflictsOnly(): TracedCheck {
   };
 }
 
-/** P5.4.3: at each index everybody commits the same entry, for ever; equal logs applied give equal states. */
+/**
+ * Checks State Machine Safety: all nodes commit the same entry at each index for good, and nodes that have applied the same
+ * entries have the same state (paper §5.4.3).
+ */
 export function committedIsForEver(): TracedCheck {
   const committed = new Map<number, string>();
   const states = new Map<number, string>();

@@ -1,4 +1,7 @@
-/** `npx tsx src/testing/traceCheck/main.ts TRACE.ndjson`: says what is wrong with a full trace; exit 1 if anything is, 2 if it can't be read. */
+/**
+ * The command line of the independent trace checker: `npx tsx src/testing/traceCheck/main.ts TRACE.ndjson`. Prints each problem
+ * in a full trace. Exits with 1 if there are any, and with 2 if the trace can't be read.
+ */
 import { readFileSync } from 'node:fs';
 import { checkTrace, UnknownTrace } from './checkTrace.ts';
 

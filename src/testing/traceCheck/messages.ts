@@ -1,3 +1,4 @@
+/** The trace check that accounts for every message, from sending to delivery or loss. */
 import type { Line, TracedCheck, TracedEnvelope } from './format.ts';
 
 interface Carried {
@@ -6,8 +7,8 @@ interface Carried {
 }
 
 /**
- * Every message is sent once and then handled once, or lost, or still under
- * way: what is in flight is what was sent less what was consumed or lost.
+ * Checks that every message is sent once and is then handled once, lost or still pending. The messages in flight and in inboxes
+ * must be exactly those sent minus those handled or lost.
  */
 export function messagesBalance(): TracedCheck {
   const sent = new Map<number, TracedEnvelope>();
@@ -37,7 +38,7 @@ export function messagesBalance(): TracedCheck {
   };
 }
 
-/** Takes off the network what this event says has left it. */
+/** Removes the messages that this event delivered, queued or lost from the tracked network, and yields any inconsistency. */
 function* leaving(
   line: Line,
   { inFlight, inboxes }: Carried,
@@ -90,7 +91,7 @@ function* comparison(line: Line, { inFlight, inboxes }: Carried, sent: ReadonlyM
   }
 }
 
-/** Equal as JSON, whatever the order of keys. */
+/** Compares two values as JSON, ignoring the order of keys. */
 function same(a: unknown, b: unknown): boolean {
   return a === b || JSON.stringify(sorted(a)) === JSON.stringify(sorted(b));
 }

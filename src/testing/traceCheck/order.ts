@@ -1,6 +1,7 @@
+/** Trace checks for the order of events and of client requests. */
 import type { TracedCheck } from './format.ts';
 
-/** Events are counted from the start, time never goes back, and no event happens to two nodes. */
+/** Checks that event ids are consecutive, that time never goes backwards, and that an event changes only its own node. */
 export function eventsInOrder(): TracedCheck {
   return function* ({ line, before }) {
     if (before === null) return;
@@ -15,7 +16,7 @@ export function eventsInOrder(): TracedCheck {
   };
 }
 
-/** A request is answered once. */
+/** Checks that client requests are numbered consecutively and that each gets at most one reply. */
 export function requestsAnsweredOnce(): TracedCheck {
   const status = new Map<number, string>();
   return function* ({ line }) {

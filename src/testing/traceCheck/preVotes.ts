@@ -1,6 +1,10 @@
+/** The trace check for the PreVote extension. */
 import { consumedIn, isQuorum, nodesOf, type TracedCheck } from './format.ts';
 
-/** T9.6: a pre-vote changes neither term nor vote, and nobody raises the term without a majority's, unless its leader hands over. */
+/**
+ * Checks that a pre-vote changes neither term nor vote, and that a node only starts a real election with a majority of pre-votes
+ * or on a leadership transfer (dissertation §9.6).
+ */
 export function preVotesChangeNothing(): TracedCheck {
   let preVote = false;
   return function* ({ line, before }) {

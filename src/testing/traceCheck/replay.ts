@@ -1,3 +1,4 @@
+/** The trace check for the key-value state machine, which it reimplements from docs/trace-format.md. */
 import { nodesOf, termAt, type TracedCheck } from './format.ts';
 import { TracedHistory } from './history.ts';
 
@@ -16,7 +17,7 @@ interface Command {
   readonly append?: readonly [string, string];
 }
 
-/** A state machine written anew, from docs/trace-format.md: what a node shows as its state is what its entries make. */
+/** Checks that each node's state equals the result of applying its entries to an independent state machine, including client sessions. */
 export function stateIsReplayed(): TracedCheck {
   const history = new TracedHistory();
   const dict = new Map<string, unknown>();

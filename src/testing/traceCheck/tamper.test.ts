@@ -1,4 +1,4 @@
-// Whatever is changed in a trace that holds, the check that is there for it says so.
+// Corrupts a valid trace in many ways, and checks that the responsible trace check reports each corruption.
 
 import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../sweep.ts';

@@ -1,4 +1,4 @@
-// The trace says all that is needed to check it from outside, and what it says agrees with the core.
+// Checks that a full trace contains everything an outside checker needs, and that the independent checker agrees with the simulator.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// docs/trace-format.md names every field that a trace has, and its example is a real line.
+// Checks that docs/trace-format.md documents every field of a trace, and that its example is a line from a real run.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

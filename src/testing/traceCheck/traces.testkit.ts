@@ -1,4 +1,4 @@
-// Full traces as the command line writes them, as text.
+// Produces traces for tests, as the same text that the command line writes.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { PreparedNode } from '../../trace/run.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 
-/** The trace of a scenario document, by way of a file. */
+/** Runs a scenario document and returns its trace, written through a temporary file. */
 export function scenarioTrace(document: string, isFull = true): string {
   const folder = mkdtempSync(join(tmpdir(), 'trace-'));
   try {
@@ -37,11 +37,11 @@ export interface RandomTraceOptions {
   readonly seed: number;
   readonly events: number;
   readonly rules?: Partial<Rules>;
-  /** How the nodes stand at the start, instead of fresh. */
+  /** The nodes' initial state. Fresh nodes by default. */
   readonly nodes?: readonly PreparedNode[];
 }
 
-/** The trace of a run as fuzzing makes them: anything that can be done to a cluster, and nobody but the trace watching. */
+/** Returns the full trace of a run with the fuzzer's random faults and requests. No invariant checker is attached. */
 export function randomTrace({ seed, events, rules = {}, nodes }: RandomTraceOptions): string {
   const prng = createPrng(seed, 0x7472);
   const setup = randomSetup(prng, seed);

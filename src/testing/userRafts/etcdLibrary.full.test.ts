@@ -1,4 +1,4 @@
-/** etcd's Raft library behind `test --exec`. It needs Go and Debian's golang-etcd-server-dev. */
+/** Runs the grader on etcd's Raft library through `test --exec`. Needs Go and Debian's golang-etcd-server-dev. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,7 @@
-/** Both sides of a grading on this thread, with the lines between them in reach. src/cli/commands/homework.test.ts has real processes. */
+/**
+ * Tests homework grading with both the grader and the user code on this thread, so that a test can access the messages between
+ * them. src/cli/homeworkProgram.test.ts uses real processes.
+ */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';

@@ -1,4 +1,7 @@
-/** The judge on right and wrong Rafts. The quick tier has a few of each, and leaves out the lab and random faults. */
+/**
+ * Runs the grader on correct and incorrect Raft implementations. The quick tier uses a few of each, and skips the lab tests and
+ * random faults.
+ */
 import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';

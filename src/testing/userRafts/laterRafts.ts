@@ -1,4 +1,7 @@
-/** Rafts that were written after the judge's tests, to see how it does on what it wasn't made for. Model-written and model-labelled. */
+/**
+ * A held-out set of correct and incorrect Rafts, written after the grader's tests to measure how it does on code that it wasn't
+ * designed for. Model-written and model-labelled.
+ */
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * Rafts that leave Figure 2 in ways that are safe and live. Each was written to be hard on some test or check, with the
- * argument for its safety beside it where that isn't obvious. Model-written and model-labelled.
+ * Rafts that deviate from Figure 2 of the paper but are still safe and live, so the grader must accept them. Each was written to
+ * stress some test or check, and has its safety argument beside it where that isn't obvious. Model-written and model-labelled.
  */
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
@@ -31,7 +31,10 @@ const EMPTY_ENTRY = noOp('{ term: node.currentTerm }');
 
 const firstInOnMessage = (code: string): TextEdit => [ON_MESSAGE, `onMessage(node, message) {\n  const { type, term } = message;\n${code}`];
 
-/** `code` runs only when the heartbeat timer runs out. A new leader and a new command still send to all peers. */
+/**
+ * Returns edits that run `code` only when the heartbeat timer fires. A new leader still sends to all peers; add
+ * `commandsBroadcast` for a new command to do so too.
+ */
 const onTick = (code: string): readonly TextEdit[] => [
   ['  }\n  onHeartbeatTimeout(node);', '  }\n  broadcast(node);'],
   after(ON_HEARTBEAT, `${code}\n}\n\nfunction broadcast(node) {\n`),
@@ -47,7 +50,7 @@ const checkQuorum = (beats: number): readonly TextEdit[] => [
   else node.role = 'follower';`),
 ];
 
-/** Commands wait in a queue for as long as `isBusy` holds. `drained` takes them out. */
+/** Returns edits that queue commands while the expression `isBusy` is true. The expression `drained` takes them out of the queue. */
 const queued = (isBusy: string, drained = 'node.queue.splice(0)'): readonly TextEdit[] => [
   volatile('queue: []'),
   after(WINS, '  node.queue = [];\n'),
@@ -81,7 +84,7 @@ const elections: Readonly<Record<string, string>> = {
     ],
     ['  node.votes = new Set([node.id]);', '  if (!isAgain) node.votes = new Set([node.id]);'],
   ),
-  // In these two, nobody else has counted the vote that the candidate gave itself.
+  // The next two are safe because no other node has counted the candidate's vote for itself.
   'gives way to a rival with a later name': ours(
     before(
       '  const isFree',
@@ -90,7 +93,7 @@ const elections: Readonly<Record<string, string>> = {
     ),
   ),
   'frees the vote for itself when it has lost': ours(before(FOLLOWS, "  if (node.role === 'candidate') node.votedFor = null;\n")),
-  // The leader has won already, and any vote keeps a node from voting for a rival.
+  // Safe because the leader has already won, and any recorded vote stops the node from voting for a rival.
   'notes the leader as its vote': ours(after(FOLLOWS, '  node.votedFor = from;\n')),
   'skips a term when an election has failed': ours(['node.currentTerm += 1', "node.currentTerm += node.role === 'candidate' ? 2 : 1"]),
   'has terms of its own, like ballots in Paxos': ours([
@@ -149,7 +152,7 @@ const replication: Readonly<Record<string, string>> = {
     ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex: prevLogIndex + had })'],
   ),
   'holds commands until its empty entry is committed': ours(EMPTY_ENTRY, ...queued('node.log[node.commitIndex].term < node.currentTerm')),
-  // Commands that wait together are concurrent, so any order is right.
+  // Commands that are queued together are concurrent, so any order is linearizable.
   'has one batch under way, the newest command first': ours(
     EMPTY_ENTRY,
     ...queued(
@@ -160,7 +163,7 @@ const replication: Readonly<Record<string, string>> = {
 };
 
 const commitment: Readonly<Record<string, string>> = {
-  // Whoever leads next has it too. P5.4.2
+  // Safe because every possible future leader has the entry too (paper §5.4.2).
   'commits an old entry that all nodes have': ours([
     'isOfMyTerm && isMajority(node, holders.length + 1)',
     'holders.length === node.peers.length || (isOfMyTerm && isMajority(node, holders.length + 1))',
@@ -199,12 +202,12 @@ const storage: Readonly<Record<string, string>> = {
     after(ON_HEARTBEAT, '  node.save();\n'),
     after('node.lastApplied].command);\n', '    node.save();\n'),
   ),
-  // T10.2.1
+  // See §10.2.1 of the dissertation.
   'as the leader, sends first and saves then': edited(MANUAL_SAVE_RAFT_SOURCE, [
     'command });\n  node.save();\n  onHeartbeatTimeout(node);\n',
     'command });\n  onHeartbeatTimeout(node);\n  node.save();\n',
   ]),
-  // Whatever it sends later waits for that write.
+  // Safe because everything that it sends later waits for that write.
   'asks for votes first and saves then': edited(
     MANUAL_SAVE_RAFT_SOURCE,
     ['  node.votedFor = node.id;\n  node.save();\n', '  node.votedFor = node.id;\n'],
@@ -249,7 +252,7 @@ const storage: Readonly<Record<string, string>> = {
     ),
     ['  onSnapshot(node, { last', '  compact(node, { last'],
   ),
-  // A snapshot holds only what is committed, whoever sends it.
+  // Safe because a snapshot contains only committed entries, whoever sends it.
   'takes the data of an old leader’s snapshot, and nothing else': edited(SNAPSHOT_RAFT_SOURCE, [
     "  if (term < node.currentTerm) return reply(false);\n  node.role = 'follower';\n  node.leaderId = from;\n  node.resetElectionTimer();\n",
     `  if (term < node.currentTerm && node.role === 'leader') return reply(false);

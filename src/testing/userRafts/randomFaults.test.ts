@@ -1,4 +1,7 @@
-/** The test with random faults passes, and `test` says "Nothing broke", only on the evidence of its runs. */
+/**
+ * Checks that the grader's random-fault test passes, and that the `test` command prints "Nothing broke", only when runs were
+ * really checked to their end.
+ */
 import { afterEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { judgementDocument, TestReport } from '../../cli/reports/testReport.ts';

@@ -1,12 +1,19 @@
-/** Rafts that are right, and written otherwise than ours. The judge must pass every one: a false alarm costs more trust than a miss. */
+/**
+ * Correct Raft implementations written differently from the built-in one, and helpers that derive such variants by editing source
+ * text. The grader must pass them all: a false alarm costs more trust than a missed bug.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 
+/** A search string and its replacement. */
 export type TextEdit = readonly [was: string, is: string];
 
-/** @throws Error when the text doesn't have a place exactly once */
+/**
+ * Applies the search-and-replace edits in order.
+ * @throws Error unless each search string occurs exactly once
+ */
 export function edited(text: string, ...edits: readonly TextEdit[]): string {
   return edits.reduce((now, [was, is]) => {
     if (now.split(was).length !== 2) throw new Error(`This stands ${now.split(was).length - 1} times in the text: ${was}`);
@@ -21,6 +28,7 @@ function style(file: string): string {
   return readFileSync(join(import.meta.dirname, 'styles', `${file}.txt`), 'utf8');
 }
 
+/** Complete Rafts in different coding styles, read from the styles/ folder. */
 export const styles = {
   assistant: style('assistant.js'),
   typed: style('typed.ts'),
@@ -30,7 +38,7 @@ export const styles = {
   closures: style('closures.js'),
 };
 
-/** Whole Rafts, each built another way, that were written after the judge's tests. Model-written and model-labelled. */
+/** Complete Rafts with different designs, written after the grader's tests. Model-written and model-labelled. */
 export const laterStyles = Object.fromEntries(
   ['hashicorpLike', 'reducer', 'specActions', 'pulling', 'callbacks', 'fromCommit'].map((name) => [name, style(`${name}.js`)]),
 );
@@ -39,12 +47,14 @@ const ours = (...edits: readonly TextEdit[]): string => edited(WHOLE_RAFT, ...ed
 
 export const noOp = (entry: string): TextEdit => after('    node.matchIndex[peer] = 0;\n  }\n', `  node.log.push(${entry});\n`);
 export const batchOf = (most: number): TextEdit => ['slice(prevLogIndex + 1)', `slice(prevLogIndex + 1, prevLogIndex + 1 + ${most})`];
+/** Returns an edit that sets nextIndex to the expression `next` after a rejected AppendEntries. */
 export const backTo = (next: string): TextEdit => ['Math.ceil(between / 2)', next];
 export const volatile = (field: string): TextEdit => after('export const volatileState = {\n', `  ${field},\n`);
 export const persistent = (field: string): TextEdit => after('export const persistentState = {\n', `  ${field},\n`);
+/** An edit that advances nextIndex as soon as entries are sent. */
 export const optimistic = after('    leaderCommit: node.commitIndex,\n  });\n', '  node.nextIndex[peer] = node.log.length;\n');
 
-/** Commits the matchIndex in the middle. `sorted`: of the list `all`. */
+/** Returns an edit that makes the leader commit the median matchIndex. `sorted` is the expression that picks it from the array `all`. */
 export const median = (sorted: string): TextEdit =>
   after(
     'function advanceCommitIndex(node) {\n',

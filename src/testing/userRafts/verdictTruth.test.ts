@@ -1,4 +1,7 @@
-/** A verdict says no more than its run has shown: no pass without a check, no harm that didn't happen, and no failure for what is harmless. */
+/**
+ * Checks that a grader verdict claims no more than its run showed: no pass without a check, no reported failure that didn't
+ * happen, and no failure for a harmless deviation.
+ */
 import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';

@@ -1,4 +1,4 @@
-/** Rafts with one mistake each, and what the judge has to say of them. All are model-written and model-labelled. */
+/** Raft implementations with one mistake each, and the grader test that must catch it. All are model-written and model-labelled. */
 import type { GraderTestId } from '../../grader/testList.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
@@ -19,10 +19,10 @@ import {
 
 export interface WrongRaft {
   readonly does: string;
-  /** The first test that fails. */
+  /** The first spec test that must fail. */
   readonly told: GraderTestId;
   readonly text: string;
-  /** Some run of the judge breaks a property with it. */
+  /** Set if one of the grader's runs also violates a safety property. */
   readonly breaks?: true;
 }
 
@@ -42,7 +42,7 @@ const CONFLICT = 'node.log[index]?.term !== entry.term';
 const FOLLOWS = "  node.role = 'follower';\n  node.leaderId = from;\n";
 const LOG = '  log: [{ term: 0 }], // A placeholder, so that the first entry is log[1].\n';
 
-/** The mistakes that people who write Raft are known to make. */
+/** Rafts with the mistakes that implementers commonly make. */
 export const commonMistakes: readonly WrongRaft[] = [
   breaks('takes half of the nodes for a majority', 'halfIsTooFew', [MAJORITY, 'count > node.peers.length / 2']),
   wrong('never switches to a higher term', 'takesHigherTerm', [HIGHER_TERM, 'return;']),
@@ -112,7 +112,7 @@ const classes = from(styles.classes);
 const literal = from(styles.literal);
 const unsaved = (line: string): TextEdit => [`${line}\n${/^ */.exec(line)?.[0]}node.save();`, line];
 
-/** Mistakes that show only with some sizes, numbers or orders of messages, and mistakes in Rafts of other styles. */
+/** Rafts whose mistake only shows with certain cluster sizes, values or message orders, and mistakes in Rafts of other coding styles. */
 export const subtleMistakes: readonly WrongRaft[] = [
   wrong('has a majority that is right for odd sizes', 'halfIsTooFew', [MAJORITY, 'count >= Math.ceil((node.peers.length + 1) / 2)']),
   wrong('takes three for a majority of seven', 'halfIsTooFew', [MAJORITY, `count >= 3 || ${MAJORITY}`]),

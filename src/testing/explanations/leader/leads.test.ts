@@ -1,6 +1,6 @@
 /**
- * Who leads? Every view gives the same answer at every moment of every run that comes with the page, and it is right:
- * whoever is said to lead can commit, which the core itself tries, and whoever is said to be unable can't.
+ * Checks that all views agree on who leads at every moment of every built-in run, and that they are right. A node shown as leader
+ * must be able to commit, and one shown as unable must not, as tested with the Raft core itself.
  */
 import { describe, expect, it } from 'vitest';
 import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';

@@ -1,4 +1,7 @@
-/** Can a leader commit something now? Tried with the core itself, on copies of the nodes: nobody's word is taken for it. */
+/**
+ * Finds out whether a leader can commit right now by running the Raft core on copies of the nodes, independently of what the page
+ * derives.
+ */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeInput } from '../../../raft/contract.ts';
@@ -10,15 +13,16 @@ import { isCut } from '../../../simulation/network.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { NodeSlot } from '../../../simulation/slots.ts';
 
-/** Heartbeats within which everything that is missing has been sent again, a snapshot in small pieces included. */
+/** Enough heartbeat rounds to resend everything that a follower lacks, including a snapshot in small chunks. */
 const ROUNDS = 400;
 
-/** Without the time it would take: `now` is the node's own clock. */
+/** A node input without `now`, which is filled in from the receiving node's own clock. */
 type Timeless = NodeInput extends infer Input ? (Input extends NodeInput ? Omit<Input, 'now'> : never) : never;
 
 /**
- * An entry more, and whether it is committed in the best of cases: messages to and from the leader arrive at once where
- * both ways are open, every write is done at once, no other timer fires, and whoever is in a later term is heard last.
+ * Proposes one more entry and returns whether it commits under the best conditions: messages to and from the leader arrive
+ * instantly wherever both directions are open, disk writes finish instantly, no other timer fires, and messages to or from nodes
+ * in a later term are delivered last.
  */
 export function canCommit(simulation: Simulation, leader: NodeId): boolean {
   const { slots, network, setup } = simulation.checkpoint();
@@ -59,7 +63,7 @@ export function canCommit(simulation: Simulation, leader: NodeId): boolean {
     }
   memory.transfer = null;
   handle(leader, { kind: 'propose', request: Number.MAX_SAFE_INTEGER, command: { set: ['tried', '1'] } });
-  // A leader that is being removed steps down as soon as that is committed. P6
+  // A leader that is being removed steps down as soon as its removal commits (paper §6), so wait for that entry instead.
   const isLeaving = !allVoters(memory.config).includes(leader);
   const wanted = isLeaving ? memory.configIndex : memory.log.snapshotIndex + memory.log.entries.length;
   const isDone = (): boolean => memory.currentTerm === led && memory.commitIndex >= wanted;

@@ -1,4 +1,4 @@
-/** What each view says of who leads, read from the very words and marks that are shown. */
+/** Extracts who each view of the page presents as leader, by parsing the same text and labels that the user sees. */
 import type { NodeId, RaftOptions } from '../../../raft/types.ts';
 import { compareMetrics } from '../../../session/facts/comparedFigures.ts';
 import { documentTitleFacts, isLeaderBlocked, isStaleLeader, currentLeaders, displayedTerm } from '../../../session/facts/clusterFacts.ts';
@@ -17,10 +17,10 @@ import { stageWords } from '../../../i18n/en/stageWords.ts';
 import { timelineWords } from '../../../i18n/en/timelineWords.ts';
 import { plainText } from '../../../i18n/text.ts';
 
-/** `S4`, `S4, can’t commit`, `S1, S3`, `none`. */
+/** A view's statement of who leads, normalised for comparison: `S4`, `S4, can’t commit`, `S1, S3` or `none`. */
 export type LeaderText = string;
 
-/** Who leads, as each view tells it. One that says nothing of it now is left out. */
+/** Returns the leader according to each view. Views that don't mention the leader at this moment are left out. */
 export function whoLeads(frame: Frame, options: RaftOptions): Readonly<Record<string, LeaderText>> {
   const leaders = currentLeaders(frame).map(({ id }) => id);
   const title = buildHeadline(headlineFacts(frame, options))
@@ -40,7 +40,7 @@ export function whoLeads(frame: Frame, options: RaftOptions): Readonly<Record<st
   return Object.fromEntries(Object.entries(views).filter(([, told]) => told !== ''));
 }
 
-/** Empty: the sentence is about something else. */
+/** Extracts the leader from a sentence. Returns an empty string if the sentence is about something else. */
 function inSentence(text: string): LeaderText {
   if (/^(Nobody|No node) (leads|can lead)|^Every node is down/.test(text)) return 'none';
   const [, who, rest = ''] = /^(.+?) (?:both |all )?leads? term \d+([^.·]*)/.exec(text) ?? [];
@@ -49,7 +49,7 @@ function inSentence(text: string): LeaderText {
   return `${who.replace(' and ', ', ')}${hindered ? ', can’t commit' : ''}`;
 }
 
-/** What each view draws or calls this node: a leader, an old one, or none. */
+/** Returns the role that each view shows for a node, such as `leader`, `old leader` or `other`. */
 export function formsOf(frame: Frame, id: NodeId): Readonly<Record<string, string>> {
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(`no node ${id}`);

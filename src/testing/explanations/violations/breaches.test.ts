@@ -1,6 +1,6 @@
 /**
- * Whatever a checker says of a broken property is so: claim by claim, against a naive copy of the run, in every run of the
- * zoo and in random ones with each of its bugs, which go on after the first breach.
+ * Checks that every detail which a checker reports about a violation is true, by comparing it with a plain copy of the run's
+ * history. Covers the run of each known bug, and random runs with each bug that continue past the first violation.
  */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../../bugs/zoo.ts';

@@ -1,4 +1,4 @@
-/** What each sentence about a broken property claims, read as its reader does, and asked of the run beside it. */
+/** States, for each kind of violation detail, what its message claims about the run, as a predicate over the recorded node history. */
 import type { Message } from '../../../raft/messages.ts';
 import { decodeSnapshotState } from '../../../raft/snapshotState.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
@@ -21,7 +21,7 @@ const majority = (ids: readonly NodeId[], voters: readonly NodeId[]): boolean =>
 const isQuorum = (ids: readonly NodeId[], { voters, votersOutgoing }: Pick<Configuration, 'voters' | 'votersOutgoing'>): boolean =>
   majority(ids, voters) && (votersOutgoing.length === 0 || majority(ids, votersOutgoing));
 
-/** Has this node voted so, as memory or disk showed? */
+/** Checks whether the voter's memory or disk ever showed this vote. */
 const hasVoted = (run: BreachHistory, voter: NodeId, term: Term, candidate: NodeId): boolean =>
   run
     .all(voter)
@@ -33,7 +33,10 @@ const leads = ({ node }: NodeStood, term: Term): boolean => node?.role === 'lead
 const sent = (run: BreachHistory, wanted: (message: Message) => boolean): boolean =>
   run.event?.sent.some(({ message }) => wanted(message)) === true;
 
-/** Had `id` this entry committed, at some time while it was in `commitTerm`? A prepared start doesn't tell the term. */
+/**
+ * Checks whether `id` ever had this entry committed while it was in `commitTerm`. The term isn't compared for the initial state,
+ * where it is unknown.
+ */
 function hadCommitted(run: BreachHistory, id: NodeId, index: LogIndex, term: Term, commitTerm: Term | null): boolean {
   const held = run.all(id).map((stood) => logsOf(stood).some((log) => termOf(log, index) === term));
   return run.all(id).some(({ node }, i) => {
@@ -43,13 +46,13 @@ function hadCommitted(run: BreachHistory, id: NodeId, index: LogIndex, term: Ter
   });
 }
 
-/** What was in the log, memory's or the disk's, before the event: a process that has just started had what its disk has. */
+/** Returns the node's in-memory or on-disk log before the latest event. For a node that was down, both are the log on its disk. */
 function oldLog(run: BreachHistory, id: NodeId, where: 'log' | 'disk'): LogEverSeen {
   const { node, disk } = run.before(id);
   return where === 'disk' || node === null ? disk.log : node.log;
 }
 
-/** Is the entry at `index` gone, or another, or was it written anew? */
+/** Checks whether the latest event removed, changed or rewrote the entry at `index`. */
 function isReplaced(run: BreachHistory, id: NodeId, where: 'log' | 'disk', index: LogIndex): boolean {
   const { node, disk } = run.now(id);
   const log = where === 'disk' || node === null ? disk.log : node.log;
@@ -69,7 +72,7 @@ function isCut(
 const acknowledges = (run: BreachHistory, matchIndex: LogIndex): boolean =>
   sent(run, (message) => message.type === 'AppendEntriesReply' && message.success && message.matchIndex === matchIndex);
 
-/** Does some log of `other` hold, or has it held, an entry of `index` and `term` after one of `prevTerm`? */
+/** Checks whether any log of `other` ever held an entry with `index` and `term` directly after one of `prevTerm`. */
 const followed = (run: BreachHistory, other: NodeId, index: LogIndex, term: Term, prevTerm: Term): boolean =>
   run
     .all(other)
@@ -171,7 +174,7 @@ export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run:
   },
   commitsOther: ({ node, entry, other, otherEntry, commitTerm }, run) => {
     const message = run.event?.message?.message;
-    // One that is committed and compacted in the step in which it comes is on no disk and in no log.
+    // An entry that arrives, commits and is compacted in one step never appears in a log, so look in the message and the writes too.
     const came = message?.type === 'AppendEntries' && message.entries.some((each) => same(each, entry));
     const appended = came || run.event?.persist.some(({ append }) => append.some((each) => same(each, entry))) === true;
     return (
@@ -316,11 +319,12 @@ export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run:
     );
   },
 
-  // Of orders: testing/linearizability has histories with known verdicts.
+  // Linearizability isn't verified here: testing/linearizability has histories with known verdicts for that.
   noOrder: () => true,
   answeredTwoWays: () => true,
 };
 
+/** Checks whether a violation detail's claim agrees with the recorded history. */
 export function isTrue(of: ViolationDetail, run: BreachHistory): boolean {
   return (claims[of.kind] as (of: ViolationDetail, run: BreachHistory) => boolean)(of, run);
 }

@@ -1,14 +1,14 @@
-/** How every node stood after each event of a run, copied naively: what the checkers say of a run is held against it. */
+/** Records a plain copy of every node's state after each event of a run, as ground truth for the checkers' violation reports. */
 import type { NodeId } from '../../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
 
 export type LogEverSeen = ObservedNode['disk']['log'];
 
-/** One node after an event. What changes in place is copied. */
+/** One node's memory and disk after an event, with the mutable parts copied. */
 export type NodeStood = Pick<ObservedNode, 'id' | 'node' | 'disk'>;
 
 export class BreachHistory {
-  /** By node: the states that it went through, oldest first. */
+  /** The states that each node went through, oldest first. */
   readonly #stood = new Map<NodeId, NodeStood[]>();
   event: TraceEvent | null = null;
 
@@ -16,7 +16,7 @@ export class BreachHistory {
     for (const each of observed) this.#keep(each);
   }
 
-  /** `event` has taken effect; only its node can have changed. */
+  /** Records the state after `event`. Only the event's own node can have changed. */
   add(event: TraceEvent, observed: readonly ObservedNode[]): void {
     this.event = event;
     for (const each of observed) if (each.id === event.node || !this.#stood.has(each.id)) this.#keep(each);
@@ -37,7 +37,7 @@ export class BreachHistory {
     return this.#at(id, -1);
   }
 
-  /** Before the latest event; of a node that it didn't touch, now. */
+  /** Returns the node's state before the latest event, which is its current state if that event didn't involve it. */
   before(id: NodeId): NodeStood {
     return this.event?.node === id && this.all(id).length > 1 ? this.#at(id, -2) : this.now(id);
   }

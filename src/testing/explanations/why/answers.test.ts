@@ -1,9 +1,9 @@
 /**
- * Whatever the page answers is so. Every question about every node, entry and message is asked at many moments, and each
- * claim of the answer is held against the simulation itself: what it says of now against the nodes, what it says will or
- * can’t be against the rest of the run, what would happen against a copy in which it does.
+ * Checks that the page's "Why?" explanations are true. At many moments it requests every explanation for every node, entry and
+ * message, and verifies each claim against the simulation: claims about the present against the nodes, predictions against the
+ * rest of the run, and what-if claims against a copy in which the action is taken.
  *
- * The full tier has runs in which every question comes up, and the quick tier some of them.
+ * The full tier's runs cover every kind of explanation; the quick tier uses some of those runs.
  */
 import { expect, it } from 'vitest';
 import { fullOnly, sampleOf, sweep } from '../../sweep.ts';

@@ -1,4 +1,4 @@
-/** Every question that the page can be asked at a moment, with its answer. */
+/** Enumerates all "Why?" explanations that the page can give at one moment of a run. */
 import { dryRunInput } from '../../../session/engine/foreseeing.ts';
 import { messageStatus, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
@@ -14,7 +14,7 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 
 type Events = readonly TraceEvent[];
 
-/** Of every node, and of every entry of its log. */
+/** Yields the explanations for every node and for every entry in its log. */
 export function* askedOfNodes(frame: Frame, events: Events): Generator<Explanation> {
   for (const node of frame.nodes) {
     yield* explainNode(frame, events, node);
@@ -25,7 +25,7 @@ export function* askedOfNodes(frame: Frame, events: Events): Generator<Explanati
   }
 }
 
-/** What would become of every node if something happened to it, and the answer to the latest event. */
+/** Yields the explanation of the latest event, and the what-if explanation for every action available on every node. */
 export function* askedOfWhatMayCome(frame: Frame, events: Events, simulation: Simulation): Generator<Explanation> {
   const latest = events[frame.eventCount - 1];
   if (latest !== undefined) yield explainEvent(events, latest);
@@ -44,10 +44,10 @@ export interface AskedMessage {
   readonly why: Explanation | null;
 }
 
-/** So many events back somebody may still ask what became of a message that was lost. */
+/** How many events back to look for lost messages that the user could still ask about. */
 const LOST_SINCE = 100;
 
-/** Of every message under way, of those that were sent or came a moment ago, and of those that were lost before. */
+/** Yields the explanation for every message that is in flight, was sent or received in the last three events, or was lost recently. */
 export function* askedOfMessages(frame: Frame, events: Events, simulation: Simulation): Generator<AskedMessage> {
   const recent = events
     .slice(Math.max(0, frame.eventCount - 3), frame.eventCount)

@@ -1,17 +1,18 @@
-/** What an answer claims, claim by claim, and whether it is so. */
+/** Types for splitting an explanation into individual claims, each of which is checked against the run. */
 import type { WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { Now } from './now.ts';
 
-/** By what is claimed. */
+/** Maps the description of each claim to whether it is true. */
 export type Claims = Readonly<Record<string, boolean>>;
 
 export interface Held {
+  /** Claims that must always be true. */
   readonly is: Claims;
-  /** What is said only while the paper’s rules hold. */
+  /** Claims that are only guaranteed under the paper's rules. They are skipped when the explanation is marked as uncertain. */
   readonly promised?: Claims;
 }
 
-/** One entry a kind: an answer that nobody holds against the run doesn’t compile. */
+/** One check per kind of explanation, so that adding a kind without a check is a compile error. */
 export type Checks<M extends Partial<WhyQuestions>> = {
   readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>, now: Now) => Held;
 };

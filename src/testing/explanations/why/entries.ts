@@ -1,4 +1,4 @@
-/** What is claimed of an entry: who has it, what its leader knows, whether it can stay. */
+/** Verifies explanations of log entries: which nodes have the entry, what its leader knows, and whether it can survive. */
 import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { EntryCopyState, EntryQuestions, ExplainedEntry } from '../../../session/facts/why/whyQuestions.ts';
@@ -169,7 +169,7 @@ function stands({ node, index, command }: ExplainedEntry, now: Now): Claims {
   return { 'it stands there': entries[index - snapshotIndex - 1]?.command === command };
 }
 
-/** What stands between each voter and a copy that counts. */
+/** Verifies the state that the explanation gives for each voter's copy of an entry, such as counted, in flight or being written. */
 function copiesAre(now: Now, leader: NodeId, index: LogIndex, states: ReadonlyMap<NodeId, EntryCopyState>): Claims {
   const { config, progress = {} } = now.memory(leader);
   const term = now.termAt(leader, index);

@@ -1,4 +1,4 @@
-/** What is claimed of events, of messages, and of what would happen if somebody had a hand in it. */
+/** Verifies explanations of events, of messages, and of what would happen if the user intervened. */
 import type { EventQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { EventId } from '../../../trace/names.ts';
@@ -7,13 +7,13 @@ import { comesOf } from './supposedSteps.ts';
 import { tells } from './notes.ts';
 import type { Now } from './now.ts';
 
-/** Was the node down when that event had happened? */
+/** Checks whether the node was down right after that event. */
 function isDown(now: Now, event: EventId, id: NodeId): boolean {
   const stood = now.run.stoodThen(event, id);
   return stood === null ? now.simulation.setup.cluster.nodes.some((node) => node.id === id && !node.up) : stood.status === 'down';
 }
 
-/** Which reasons answer a question; none: any does. */
+/** The kinds of note that can answer each question about an event. An empty list accepts any note. */
 const told: { readonly [A in EventQuestions['event']['asks']]: readonly string[] } = {
   why: [],
   did: [],

@@ -1,4 +1,4 @@
-/** Which claims of an answer aren't so. */
+/** Checks one explanation against the run, using the check for its kind. */
 import type { Explanation, WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { Checks, Held } from './claims.ts';
 import { entryChecks } from './entries.ts';
@@ -12,6 +12,7 @@ const checks: Checks<WhyQuestions> = { ...nodeChecks, ...memberChecks, ...entryC
 
 export const kindsOfAnswers: readonly string[] = Object.keys(checks);
 
+/** Returns the descriptions of the explanation's claims that are false. */
 export function untrue(why: Explanation, now: Now): string[] {
   const { about, uncertainty } = why;
   const check = checks[about.kind] as (question: WhyQuestionOf<keyof WhyQuestions>, now: Now) => Held;

@@ -1,4 +1,4 @@
-/** A run gone through, every question asked at some of its moments, and each answer held against the run. */
+/** Steps through a run, requests every explanation at regular intervals, and checks each against the run. */
 import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
@@ -11,13 +11,16 @@ import { Now } from './now.ts';
 import { RunRecord } from './record.ts';
 import type { MadeRun } from './runs.ts';
 
-/** After every so many events: questions about nodes and entries, and those that the engine has to foresee, which cost ten times as much. */
+/**
+ * How many events lie between checks. Explanations that need a dry run cost ten times as much as those of nodes and entries, so
+ * they have their own interval.
+ */
 export interface HowOften {
   readonly asked: number;
   readonly foreseen: number;
 }
 
-/** Counts what was asked, over all runs. */
+/** Counts the moments and the kinds of explanation that were checked, across all runs. */
 export class Asked {
   moments = 0;
   readonly kinds = new Map<string, number>();
@@ -27,7 +30,7 @@ export class Asked {
   }
 }
 
-/** The first answer in which each claim isn’t so, as a reader would see it. */
+/** Returns one message per false claim, with the text of the first explanation that made it. */
 export function untrueIn(made: MadeRun, { asked: every, foreseen }: HowOften, asked: Asked): string[] {
   const run = new RunRecord(made);
   const found = new Map<string, string>();

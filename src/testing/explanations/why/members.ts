@@ -1,4 +1,4 @@
-/** What is claimed of who votes, who doesn’t yet, and who does no more. */
+/** Verifies explanations of membership: joint configurations, and nodes that are joining or have been removed. */
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { MemberQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { Checks } from './claims.ts';
@@ -72,6 +72,7 @@ export const memberChecks: Checks<MemberQuestions> = {
   }),
 };
 
+/** Returns the last index that `leader` knows to be stored on `id`: the match index, or its own durable index. */
 export function knownTo(now: Now, leader: NodeId, id: NodeId): LogIndex {
   const { durableIndex = 0, progress = {} } = now.memory(leader);
   return id === leader ? durableIndex : (progress[id]?.matchIndex ?? 0);
@@ -81,7 +82,7 @@ function isIn(config: Configuration | undefined, id: NodeId): boolean {
   return config !== undefined && [...config.voters, ...config.votersOutgoing, ...config.learners].includes(id);
 }
 
-/** Is there an entry at `index` (null: anywhere) whose configuration leaves the node out, and was it in the one before? */
+/** Checks whether a configuration entry at `index` (null: at any index) has removed the node from the cluster. */
 function tookOut(now: Now, node: NodeId, index: LogIndex | null): boolean {
   return now.run.events
     .slice(0, now.at)

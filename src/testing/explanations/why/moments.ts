@@ -1,4 +1,4 @@
-/** A run gone through event by event: what the page would show of each moment, and beside it the state of the simulation itself. */
+/** Replays a run event by event, yielding the frame that the page would show together with the simulation's real state. */
 import { startInlineRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import { initialClusterState } from '../../../session/page/opening.ts';
 import { FrameBuilder } from '../../../session/engine/frameBuilder.ts';
@@ -10,7 +10,7 @@ import type { Simulation } from '../../../simulation/simulation.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { MadeRun } from './runs.ts';
 
-/** All events of a run, in their order. */
+/** Replays a run and returns all its events in order. */
 export function eventsOf({ setup, commands, events: count }: MadeRun): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
   const { simulation, host } = startInlineRun(setup, commands);
@@ -20,12 +20,15 @@ export function eventsOf({ setup, commands, events: count }: MadeRun): readonly 
 }
 
 export interface RunMoment {
-  /** What the page has. */
+  /** The frame that the page would receive at this moment. */
   readonly frame: Frame;
   readonly simulation: Simulation;
 }
 
-/** The moments after the events that are `wanted`; each is over when the next is asked for. */
+/**
+ * Yields the moment after each event whose number `wanted` accepts. The simulation is shared, so a moment is only valid until the
+ * next one is requested.
+ */
 export function* momentsOf({ setup, commands, events }: MadeRun, wanted: (event: number) => boolean): Generator<RunMoment> {
   const { simulation, host } = startInlineRun(setup, commands);
   const frames = new FrameBuilder();

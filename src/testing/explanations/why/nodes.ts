@@ -1,4 +1,4 @@
-/** What is claimed of a node that leads, follows, waits or is silent. */
+/** Verifies explanations of a node's state: why it leads, follows, campaigns, lags behind, or is frozen or down. */
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { MissingVotes, NodeQuestions } from '../../../session/facts/why/whyQuestions.ts';
@@ -180,7 +180,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
     const latest = now.run.before(now.at, ({ notes }) => notes.some(({ what }) => what === 'becameLeader'));
     return {
       is: {
-        // A leader that was replaced may not know it, and whoever replaced it may be gone.
+        // A replaced leader may not know it yet, and its successor may be gone again.
         'nobody leads': now.slots.every(({ node: each }) => each?.role !== 'leader' || each.currentTerm < (last?.term ?? 0)),
         'that one led last': last === null ? latest === null : latest?.node === last.node && !now.leads(last.node, last.term),
         'it is down': last === null || last.down === (now.slot(last.node).status === 'down'),
@@ -224,7 +224,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
   },
 };
 
-/** Has it handled a message of that leader? */
+/** Checks whether the node has handled a message from that leader in that term. */
 function heard(now: Now, node: NodeId, leader: NodeId, term: Term): boolean {
   return (
     now.run.before(
@@ -235,7 +235,7 @@ function heard(now: Now, node: NodeId, leader: NodeId, term: Term): boolean {
   );
 }
 
-/** Was such a message lost, dropped by hand, or never sent since `voter` crashed first? */
+/** Checks whether a matching message was lost or dropped by the user, or may never have been sent because `voter` crashed. */
 function wasLost(now: Now, voter: NodeId, fits: (message: Message) => boolean): boolean {
   return (
     now.run.before(
@@ -248,7 +248,7 @@ function wasLost(now: Now, voter: NodeId, fits: (message: Message) => boolean): 
   );
 }
 
-/** Of a candidate, or of a node that asks first: who has said yes, and why the others haven’t. */
+/** Verifies the tally of a candidate or pre-candidate: who has granted a vote, and the reason given for each missing vote. */
 function votes(
   now: Now,
   node: NodeId,

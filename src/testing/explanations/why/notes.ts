@@ -1,4 +1,4 @@
-/** What is said of an event, held against the nodes as they stand after it: one entry a kind of note. */
+/** Verifies the notes of an event against the node's state right after it, with one check per kind of note. */
 import type { Message, MessageType } from '../../../raft/messages.ts';
 import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RaftNode } from '../../../raft/state.ts';
@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { Claims } from './claims.ts';
 import type { Now } from './now.ts';
 
-/** Right after the event. */
+/** An event and the state of its node right after it. */
 interface After {
   readonly now: Now;
   readonly event: TraceEvent;
@@ -17,13 +17,13 @@ interface After {
 
 type Saying = { readonly [K in NoteKind]: (values: NoteValues[K], after: After) => boolean };
 
-/** Does the same event say that as well? What comes later in an event may undo what came first. */
+/** Checks whether the event also has a note of one of these kinds. A later action in an event can undo an earlier one. */
 const also = ({ event }: After, ...kinds: NoteKind[]): boolean => event.notes.some(({ what }) => kinds.includes(what));
 
 const heard = <T extends MessageType>({ event }: After, type: T): Extract<Message, { type: T }> | null =>
   event.message?.message.type === type ? (event.message.message as Extract<Message, { type: T }>) : null;
 
-/** Its log ends there. */
+/** Checks whether the node's log ends at this index and term. */
 const ends = ({ now, id }: After, last: LogIndex, term: Term): boolean => now.last(id) === last && (now.termAt(id, last) ?? 0) === term;
 
 const yes = ({ node }: After): number =>
@@ -31,7 +31,7 @@ const yes = ({ node }: After): number =>
 
 const answered = ({ event }: After, request: RequestId): boolean => event.replies.some((reply) => reply.request === request);
 
-/** What a vote decision says of both logs. */
+/** Checks the last index and term that a vote note reports for both the candidate's and the voter's log. */
 function compared(after: After, values: NoteValues['voteGranted'] | NoteValues['preVoteGranted']): boolean {
   const asked = heard(after, 'RequestVote') ?? heard(after, 'PreVote');
   return (
@@ -200,7 +200,7 @@ function same(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** Every sentence about `event`, which has just happened. */
+/** Checks every note of `event`, which must be the event that has just happened. */
 export function tells(event: TraceEvent, now: Now): Claims {
   const slot = now.slots.find(({ id }) => id === event.node);
   const node = slot?.node;
@@ -211,6 +211,6 @@ export function tells(event: TraceEvent, now: Now): Claims {
     (note) =>
       [`${note.what}: it is so`, (sayings[note.what] as (values: Note['values'], after: After) => boolean)(note.values, after)] as const,
   );
-  // One that doesn't hold must not be hidden by another of its name that does.
+  // Put false claims last, so that a true claim with the same key can't overwrite them.
   return Object.fromEntries(said.sort(([, a], [, b]) => Number(b) - Number(a)));
 }

@@ -1,4 +1,7 @@
-/** One moment as the simulation has it. Nothing here is asked of the page, or of what it works out from a frame. */
+/**
+ * Answers questions about one moment of a run directly from the simulation. It uses nothing that the page derives from frames, so
+ * the page's explanations can be checked against it.
+ */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { RaftNode } from '../../../raft/state.ts';
@@ -19,7 +22,7 @@ export class Now {
     this.simulation = simulation;
   }
 
-  /** The event that has just happened. */
+  /** The id of the event that has just happened. */
   get at(): EventId {
     return this.simulation.eventCount;
   }
@@ -38,7 +41,7 @@ export class Now {
     return this.slots.some((slot) => slot.id === id && slot.status === 'up');
   }
 
-  /** What its process has in mind; of one that is down, nothing. */
+  /** Returns the node's in-memory state, or an empty object if it is down. */
   memory(id: NodeId): Partial<RaftNode> {
     return this.slots.find((slot) => slot.id === id)?.node ?? {};
   }
@@ -62,24 +65,24 @@ export class Now {
     return node?.log ?? disk.log;
   }
 
-  /** Null: there is no entry, or it is compacted away. */
+  /** Returns the term of the node's entry at `index`, or null if there is none or it has been compacted. */
   termAt(id: NodeId, index: LogIndex): Term | null {
     const { snapshotIndex, snapshotTerm, entries } = this.log(id);
     return index === snapshotIndex ? snapshotTerm : (entries[index - snapshotIndex - 1]?.term ?? null);
   }
 
-  /** Does the node hold this very entry, or a snapshot that has its effect? */
+  /** Checks whether the node has this exact entry, or a snapshot that covers its index. */
   has(id: NodeId, index: LogIndex, term: Term | null): boolean {
     return index <= this.log(id).snapshotIndex || (term !== null && this.termAt(id, index) === term);
   }
 
-  /** The same of its disk. */
+  /** Like `has`, but for the node's disk. */
   hasOnDisk(id: NodeId, index: LogIndex, term: Term | null): boolean {
     const { snapshotIndex, entries } = this.slot(id).disk.log;
     return index <= snapshotIndex || (term !== null && entries[index - snapshotIndex - 1]?.term === term);
   }
 
-  /** From the first time that somebody took the entry at `index` for committed; null: nobody ever has. */
+  /** Returns the first commit of the entry at `index` by any node, or null if none has committed it yet. */
   committed(index: LogIndex): Commit | null {
     return this.run.commits.find((commit) => commit.index === index && commit.event <= this.at) ?? null;
   }
@@ -96,19 +99,19 @@ export class Now {
     return a === b || (this.isUp(a) && this.isUp(b) && this.isOpen(a, b) && this.isOpen(b, a));
   }
 
-  /** Is such a message on its way, to arrive if nothing changes? */
+  /** Checks whether a matching message is in flight and will arrive if nothing changes. */
   comes(fits: (message: Message) => boolean): boolean {
     return this.simulation
       .inFlight()
       .some(({ message }) => fits(message) && this.isOpen(message.from, message.to) && this.slot(message.to).status !== 'down');
   }
 
-  /** Does such a message of `id` wait for its disk? */
+  /** Checks whether a matching message from `id` is waiting for a disk write before it is sent. */
   isHeldBack(id: NodeId, fits: (message: Message) => boolean): boolean {
     return this.slot(id).writes.some(({ gated }) => gated.some(fits));
   }
 
-  /** Is such a message in the inbox of `id`, or just taken out of it? */
+  /** Checks whether a matching message has entered the inbox of `id` and hasn't been handled yet. */
   isInInbox(id: NodeId, fits: (message: Message) => boolean): boolean {
     const { node, events } = { node: id, events: this.run.events };
     for (let i = this.at - 1; i >= 0; i -= 1) {
@@ -122,23 +125,23 @@ export class Now {
     return false;
   }
 
-  /** Are these a majority, of both halves while there are two? */
+  /** Checks whether the nodes that `agrees` accepts form a majority; in a joint configuration, of both voter sets. */
   isMajority({ voters, votersOutgoing }: Configuration, agrees: (id: NodeId) => boolean): boolean {
     return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(agrees).length * 2 > half.length);
   }
 
-  /** The same as these nodes count, bugs included. */
+  /** Like `isMajority`, but with the quorum size that this cluster's rules use, which a bug may change. */
   isEnough({ voters, votersOutgoing }: Configuration, agrees: (id: NodeId) => boolean): boolean {
     const { quorumSize } = rulesWithBugs(this.simulation.setup.cluster.bugs);
     return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(agrees).length >= quorumSize(half.length));
   }
 
-  /** Does `id` win an election that it begins now, as far as the network lets it? */
+  /** Checks whether `id` would win an election started now, with the current network cuts. */
   wouldWin(id: NodeId): boolean {
     return new Trial(this.simulation).elects(id).wins;
   }
 
-  /** What is so after `command`, while nothing else happens. */
+  /** Returns the state that would result from applying `command` with nothing else happening. */
   having(command: RunCommand): Now {
     const trial = new Trial(this.simulation);
     trial.does(command);

@@ -1,4 +1,4 @@
-/** What a run came to, from its beginning to its end, read off the nodes themselves after every event. */
+/** Records a whole run by reading the nodes' state after every event, so that claims about the past and the future can be checked. */
 import { startInlineRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
@@ -6,7 +6,7 @@ import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { MadeRun } from './runs.ts';
 
-/** How the node of an event stood after it. */
+/** The state of an event's node right after the event. */
 export interface NodeAfterEvent {
   readonly node: NodeId;
   readonly status: ObservedNode['status'];
@@ -15,7 +15,7 @@ export interface NodeAfterEvent {
   readonly commitIndex: LogIndex;
 }
 
-/** From this event on some node took the entry for committed. */
+/** The event at which a node marked an entry as committed. */
 export interface Commit {
   readonly event: EventId;
   readonly node: NodeId;
@@ -25,14 +25,14 @@ export interface Commit {
 
 export class RunRecord {
   readonly events: TraceEvent[] = [];
-  /** By event id; null: the event was about no node. */
+  /** The state of each event's node, by event id. Null for an event without a node. */
   readonly #stood: (NodeAfterEvent | null)[] = [null];
   readonly commits: Commit[] = [];
-  /** By event id: the directions that were cut after it. */
+  /** The link directions that were cut after each event, by event id. */
   readonly #cuts: (readonly LinkEnd[])[] = [];
-  /** By event id: up to where the log had been committed. */
+  /** The highest commit index that any node had reached, by event id. */
   readonly #reached: LogIndex[] = [];
-  /** Of each node's log, by index; what it compacted stays. */
+  /** The terms in each node's log by index, including entries that have since been compacted. */
   readonly #terms = new Map<NodeId, (Term | undefined)[]>();
 
   constructor({ setup, commands, events: count }: MadeRun) {
@@ -57,11 +57,11 @@ export class RunRecord {
 
   #commit(event: TraceEvent | null, { id, node }: ObservedNode, before: LogIndex): void {
     if (node === null) return;
-    // What is committed and compacted at once has been in the log before.
+    // Remember terms across events: an entry that is committed and compacted in one event was in the log before.
     const terms: (Term | undefined)[] = this.#terms.get(id) ?? [];
     this.#terms.set(id, terms);
     for (const { index, term } of node.log.entries) terms[index] = term;
-    // Of what a snapshot brought, nobody can say here which entries it stands for.
+    // An installed snapshot doesn't reveal the terms of the entries that it covers, so forget them.
     const brought = event?.message?.message.type === 'InstallSnapshot' ? node.log.snapshotIndex : 0;
     if (brought > 0) terms.fill(undefined, 0, brought + 1);
     for (let index = before + 1; index <= node.commitIndex; index += 1) {
@@ -70,17 +70,17 @@ export class RunRecord {
     }
   }
 
-  /** Up to where somebody had taken the log for committed. */
+  /** Returns the highest commit index that any node had reached by event `at`. */
   committedTo(at: EventId): LogIndex {
     return this.#reached[at] ?? 0;
   }
 
-  /** Was that direction cut when the event had happened? */
+  /** Checks whether the link from `from` to `to` was cut right after the event. */
   wasCut(event: EventId, from: NodeId, to: NodeId): boolean {
     return (this.#cuts[event] ?? []).some((cut) => cut.from === from && cut.to === to);
   }
 
-  /** How the node stood when the event had happened; null: nothing had happened to it. */
+  /** Returns the node's state right after the event, or null if no event had involved the node by then. */
   stoodThen(event: EventId, node: NodeId): NodeAfterEvent | null {
     const last = this.before(event, (each) => each.node === node);
     return last === null ? null : this.stoodAfter(last.id);
@@ -90,7 +90,7 @@ export class RunRecord {
     return this.#stood[event] ?? null;
   }
 
-  /** The first event after `at` that `wanted` accepts. */
+  /** Returns the first event after `at`, up to `until`, that `wanted` accepts, or null. */
   after(at: EventId, wanted: (event: TraceEvent, stood: NodeAfterEvent | null) => boolean, until: EventId = Infinity): TraceEvent | null {
     for (let i = at; i < this.events.length && i < until; i += 1) {
       const event = this.events[i];
@@ -99,7 +99,7 @@ export class RunRecord {
     return null;
   }
 
-  /** The last event up to `at` that `wanted` accepts. */
+  /** Returns the last event up to and including `at` that `wanted` accepts, or null. */
   before(at: EventId, wanted: (event: TraceEvent, stood: NodeAfterEvent | null) => boolean): TraceEvent | null {
     for (let i = at - 1; i >= 0; i -= 1) {
       const event = this.events[i];
@@ -108,7 +108,10 @@ export class RunRecord {
     return null;
   }
 
-  /** The last event after `at` before somebody helps: starts a node again, mends a link, changes the members. */
+  /**
+   * Returns the last event before the next command after `at` that could help the cluster, such as a restart, a healed link or a
+   * membership change. Infinity if there is none.
+   */
   unhelped(at: EventId): EventId {
     return (this.after(at, ({ command }) => command !== null && helps.has(command.type))?.id ?? Infinity) - 1;
   }

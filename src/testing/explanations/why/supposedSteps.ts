@@ -1,4 +1,7 @@
-/** What somebody could do is done, to a copy of the run, and what was foretold of it is held against what has happened there. */
+/**
+ * Verifies what-if explanations by really performing the action on a copy of the run and comparing the result with the dry run's
+ * prediction.
+ */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
@@ -10,7 +13,7 @@ import { tells } from './notes.ts';
 import { Now } from './now.ts';
 import { type Election, Trial } from './trial.ts';
 
-/** What is claimed of `step`, whatever it is, and of what comes after it. */
+/** Performs `step` on a copy of the run, and checks the predicted event and its consequences. */
 export function comesOf(step: WhatIfStep, foresight: DryRunResult, now: Now): Claims {
   const { event, before, after, paper } = foresight;
   const trial = new Trial(now.simulation);
@@ -31,13 +34,13 @@ export function comesOf(step: WhatIfStep, foresight: DryRunResult, now: Now): Cl
   };
 }
 
-/** Is that what comes of it? */
+/** Checks whether performing `step` on a copy of the run produces the predicted `event`. */
 export function happensSo(step: WhatIfStep, event: TraceEvent, now: Now): boolean {
   const happened = carriedOut(new Trial(now.simulation), step, event);
   return happened !== null && same(toldOf(happened), toldOf(event));
 }
 
-/** A message that waits for a paused node is handled when that goes on. */
+/** Performs `step` and returns its event. To deliver a message to a frozen node, the node is resumed first. */
 function carriedOut(trial: Trial, step: WhatIfStep, { node, kind, message }: TraceEvent): TraceEvent | null {
   if (node === null) return null;
   if (step !== 'hear') return trial.does({ type: step, node });
@@ -45,7 +48,7 @@ function carriedOut(trial: Trial, step: WhatIfStep, { node, kind, message }: Tra
   return message === null ? null : trial.hears(message);
 }
 
-/** What is told of an event, whoever made it happen; chance has no part in a trial, so what it does to messages is left out. */
+/** Returns the parts of an event that a prediction must match. Message loss and duplication are random, so they are left out. */
 function toldOf({ notes, error, sent, replies, persist }: TraceEvent) {
   return { notes, error, replies, persist, sent: [...new Set(sent.map(({ message }) => JSON.stringify(message)))] };
 }
@@ -63,17 +66,18 @@ export function stoodOf(now: Now, id: NodeId): DryRunNodeState {
   };
 }
 
+/** Compares two values as JSON, ignoring the order of top-level keys. */
 export function same(a: unknown, b: unknown): boolean {
   return JSON.stringify(sorted(a)) === JSON.stringify(sorted(b));
 }
 
-/** Whatever the order in which an object got its fields. */
+/** Sorts an object's top-level keys, so that their order doesn't affect a comparison. */
 function sorted(of: unknown): unknown {
   if (typeof of !== 'object' || of === null || Array.isArray(of)) return of;
   return Object.fromEntries(Object.entries(of).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** What a node has after a crash and a restart, against what it had before. */
+/** Crashes and restarts the node on a copy of the run, and checks the predicted impact on the node and on the rest of the cluster. */
 function crashTakes(now: Now, id: NodeId, loss: CrashImpact | null, polls: readonly DryRunElection[]): Claims {
   if (loss === null) return { 'a crash takes something or nothing': false };
   const { unsent, leader, goesOn } = loss;
@@ -103,7 +107,7 @@ function crashTakes(now: Now, id: NodeId, loss: CrashImpact | null, polls: reado
   };
 }
 
-/** What a node has when it starts again, against what it had before the crash. */
+/** Compares the node's state after a restart with its state before the crash, and checks the predicted loss. */
 function comesBack(
   now: Now,
   then: Now,
@@ -127,20 +131,23 @@ function comesBack(
   };
 }
 
-/** Can the leader commit one more entry? One that hands over takes none, so it can’t be tried; one that isn’t a voter any more leads until that is committed. */
+/**
+ * Checks the prediction of whether the leader can commit another entry. A leader that is transferring leadership accepts no
+ * entries, so it can't be tested. One that is no longer a voter only leads until its removal commits.
+ */
 function commits(now: Now, leader: NodeId, goesOn: boolean): Claims {
   const { transfer, commitIndex = 0, config } = now.memory(leader);
   if (transfer !== null) return {};
   const trial = new Trial(now.simulation);
   const does = trial.commitsMore(leader);
   const more = (new Now(now.run, trial.simulation).memory(leader).commitIndex ?? 0) > commitIndex;
-  // With a bug on that is promised of nobody.
+  // With a bug enabled, progress isn't guaranteed.
   if (goesOn)
     return now.simulation.setup.cluster.bugs.length > 0 ? {} : { 'it can commit': does || (more && !config?.voters.includes(leader)) };
   return { 'it can’t commit anything new': !does };
 }
 
-/** A node that has just come back: its dict is that of its snapshot, or empty. */
+/** Checks that a restarted node's key-value data is that of its snapshot, or empty. */
 function returns(then: Now, { node: id, commitIndex }: DryRunNodeState): Claims {
   const { dict, snapshot, lastApplied, log } = then.memory(id);
   return {
@@ -151,7 +158,7 @@ function returns(then: Now, { node: id, commitIndex }: DryRunNodeState): Claims 
   };
 }
 
-/** An election that begins now: who says what, and what comes of it. */
+/** Holds each predicted election on a copy of the run, and checks the votes and the result. */
 function polled(now: Now, polls: readonly DryRunElection[]): Claims {
   const held = polls.map((poll) => ({ poll, election: new Trial(now.simulation).elects(poll.candidate) }));
   const every = (holds: (poll: DryRunElection, election: Election) => boolean): boolean =>

@@ -1,4 +1,7 @@
-/** The cluster of a moment, in which nothing happens by itself: no time passes, no message arrives and no write is done before somebody says so. */
+/**
+ * Forks a simulation into a copy where nothing happens by itself: no time passes, no message arrives and no disk write finishes
+ * until the test says so. Used to try out what an explanation predicts.
+ */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import { applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import { BuiltInRaftProgram } from '../../../hosts/nodeProgram.ts';
@@ -11,16 +14,16 @@ import type { SimulationState } from '../../../simulation/simulationState.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 
-/** Most heartbeats until a leader has found out where the logs of the others agree with its own. */
+/** The most heartbeat rounds that a leader needs to find where the other logs match its own. */
 const ROUNDS = 40;
 
-/** Most elections until a candidate is above all terms that it is told of, and in one in which nobody has voted. */
+/** The most elections that a candidate needs to pass every term it hears of and reach one in which no node has voted. */
 const TRIES = 4;
 
-/** How an election went. */
+/** The result of an election held on a fork. */
 export interface Election {
   readonly wins: boolean;
-  /** Who said yes, and who said no, in the last answer that the candidate heard. */
+  /** The nodes whose last reply to the candidate granted the vote. Those whose last reply refused it are in `no`. */
   readonly yes: ReadonlySet<NodeId>;
   readonly no: ReadonlySet<NodeId>;
 }
@@ -36,7 +39,10 @@ export class Trial {
     this.simulation.onEvent((event) => this.events.push(event));
   }
 
-  /** So much later that nobody refuses a vote for a leader that it heard. T4.2.3 */
+  /**
+   * A further fork, advanced by the longest election timeout, so that no node ignores a vote request because it recently heard a
+   * leader (dissertation §4.2.3).
+   */
   get later(): Trial {
     const trial = new Trial(this.simulation);
     const [, longest] = this.simulation.setup.cluster.options.electionTimeoutMs;
@@ -44,7 +50,7 @@ export class Trial {
     return trial;
   }
 
-  /** The event of the command itself. */
+  /** Applies a command, processes the events that are due immediately, and returns the command's own event. */
   does(command: RunCommand): TraceEvent | null {
     const before = this.events.length;
     applyCommandNow(this.simulation, this.#host, command);
@@ -52,13 +58,13 @@ export class Trial {
     return this.events[before] ?? null;
   }
 
-  /** A paused node goes on; what waits for it does so still. */
+  /** Resumes a frozen node, leaving its queued inputs in the inbox. */
   goesOn(node: NodeId): void {
     const command = { type: 'resume', node, keepInbox: true } as const;
     if (this.simulation.checkCommand(command) === null) this.does(command);
   }
 
-  /** The message comes to its receiver, over the network or out of its inbox; null: it is in neither. */
+  /** Delivers a message from the network or from its receiver's inbox, and returns the event. Null if the message is in neither. */
   hears({ id, message: { to } }: Envelope): TraceEvent | null {
     const waits =
       this.#slots.find((each) => each.id === to)?.inbox.findIndex((item) => item.kind === 'message' && item.envelope.id === id) ?? -1;
@@ -68,7 +74,7 @@ export class Trial {
     return this.events.slice(before).find(({ kind, message }) => kind !== 'command' && message?.id === id) ?? null;
   }
 
-  /** Everything that anybody writes is on disk. */
+  /** Completes the pending disk writes of all nodes that are up. */
   writes(): void {
     for (let writer; (writer = this.#slots.find(({ status, writes }) => status === 'up' && writes.length > 0)) !== undefined;)
       this.does({ type: 'write', node: writer.id });
@@ -78,13 +84,13 @@ export class Trial {
     }
   }
 
-  /** What comes of an election that `candidate` begins: its requests and their answers arrive wherever a link is open. */
+  /** Starts an election on `candidate` and delivers its vote requests and replies wherever a link is open. */
   elects(candidate: NodeId): Election {
     const answers = new Map<NodeId, boolean>();
     const command = { type: 'campaign', node: candidate } as const;
     const leads = (): boolean => this.#slots.some(({ id, node }) => id === candidate && node?.role === 'leader');
     if (this.simulation.checkCommand(command) !== null || leads()) return { wins: false, ...sides(answers) };
-    // What waits for a disk now leaves before that, and isn’t of this election.
+    // Flush the disks first, so that messages which were waiting for a write aren't counted as part of this election.
     this.writes();
     const began = this.simulation.eventCount;
     this.does(command);
@@ -96,7 +102,7 @@ export class Trial {
     return { wins: leads(), ...sides(answers) };
   }
 
-  /** Leaders hear of later terms: by what is on its way to them, and from those that refuse a heartbeat for it. */
+  /** Lets every leader learn of later terms, from messages already in flight and from nodes that reject a heartbeat. */
   bringsLaterTerms(): void {
     const leaders = this.#slots.filter(({ status, node }) => status === 'up' && node?.role === 'leader').map(({ id }) => id);
     const termOf = (id: NodeId): Term => this.#slots.find((slot) => slot.id === id)?.node?.currentTerm ?? 0;
@@ -109,13 +115,13 @@ export class Trial {
     );
   }
 
-  /** Does `candidate` win sooner or later, if it alone goes on asking? */
+  /** Checks whether `candidate` eventually wins if it is the only node that keeps starting elections. */
   couldWin(candidate: NodeId): boolean {
     const { later } = this;
     return Array.from({ length: TRIES }).some(() => later.elects(candidate).wins);
   }
 
-  /** Can `leader` commit one more entry, if no message of it and none to it is lost? */
+  /** Checks whether `leader` can commit one more entry if no message to or from it is lost. */
   commitsMore(leader: NodeId): boolean {
     const commitIndex = (): number => this.#slots.find(({ id }) => id === leader)?.node?.commitIndex ?? 0;
     this.does({ type: 'propose', to: leader, command: null });
@@ -133,7 +139,7 @@ export class Trial {
     return done();
   }
 
-  /** All that is written is on disk, and what `matters` arrives, one after the other, until it is `enough`. */
+  /** Alternately flushes the disks and delivers the next message that `matters` accepts, until none is left or `enough` returns true. */
   #carries(matters: (envelope: Envelope) => boolean, enough: () => boolean, heard: (message: Message) => unknown = () => null): void {
     for (;;) {
       this.writes();
@@ -160,7 +166,7 @@ function stoodStill(state: SimulationState): SimulationState {
     ...state.queue.flatMap((item) => (item.kind === 'message' && !item.arrived ? [item.envelope] : [])),
   ];
   for (const slot of slots) for (const write of slot.writes) write.doneAt = Infinity;
-  // What a process finds when it goes on after a pause waits in its inbox again.
+  // Inputs that were queued for a just-resumed node go back into its inbox.
   for (const item of state.queue)
     if ((item.kind === 'message' && item.arrived) || (item.kind === 'disk' && item.durable)) slots[item.position]?.inbox.push(item);
   return {

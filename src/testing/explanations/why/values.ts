@@ -1,4 +1,4 @@
-/** What stands at the side of an answer: named values, remarks, and how it came about. */
+/** Verifies the details shown beside an explanation: its named values, its remarks and its chain of causes. */
 import type { ExplanationCheck, CheckComparison, FactCheck, FactCheckName, CheckOperand } from '../../../session/facts/why/check.ts';
 import type { CauseChainLink, ExplanationRemark, Explanation, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
 import type { Configuration, NodeId } from '../../../raft/types.ts';
@@ -12,7 +12,7 @@ import type { Now } from './now.ts';
 
 type Fact = (fact: FactCheck, now: Now, about: WhyQuestion) => boolean;
 
-/** The left side of what is compared, or the value itself. */
+/** Returns the left side of a comparison, or the value itself if it isn't one. */
 function first({ value }: FactCheck): CheckOperand {
   return typeof value === 'object' && value !== null && 'left' in value ? value.left : (value as CheckOperand);
 }
@@ -25,14 +25,14 @@ function nodeOf(about: WhyQuestion): NodeId {
   return 'dryRun' in about ? about.dryRun.before.node : (about as { readonly node: NodeId }).node;
 }
 
-/** Are so many of each half of the voters like this? */
+/** Checks a tally: in each voter set, the stated number of voters must satisfy `is`, and the stated majority must be right. */
 function counts({ value }: FactCheck, is: (id: NodeId) => boolean): boolean {
   return (value as VoteCount).halves.every(
     ({ voters, have, majority }) => have === voters.filter(is).length && majority === Math.floor(voters.length / 2) + 1,
   );
 }
 
-/** Before and after something that would happen; that it stands like that afterwards is held with the answer itself. */
+/** Builds the check for a before-and-after value of a what-if. `checkWhatIf` verifies that the predicted state really results. */
 const changes =
   (of: (stood: DryRunNodeState) => CheckOperand): Fact =>
   (fact, now, about) =>
@@ -61,7 +61,7 @@ const facts: { readonly [F in FactCheckName]: Fact } = {
   copies: (fact, now, about) => {
     const index = fact.of as number;
     const term = now.termAt(nodeOf(about), index);
-    // What is compacted there was committed, and this one isn’t.
+    // A compacted entry was committed and this one isn't, so a snapshot doesn't count as a copy.
     const held = (id: NodeId): boolean => index > now.log(id).snapshotIndex && now.termAt(id, index) === term;
     if (about.kind === 'waits' || about.kind === 'joint') return counts(fact, (id) => knownTo(now, ofLeader(about), id) >= index);
     if (about.kind === 'undecided') return counts(fact, held);
@@ -103,7 +103,7 @@ const facts: { readonly [F in FactCheckName]: Fact } = {
     ),
 };
 
-/** Of clients that asked this node. */
+/** Returns the pending client requests that were sent to this node. */
 function unanswered({ simulation }: Now, node: NodeId): readonly RequestRecord[] {
   return simulation.requests.filter(({ to, status }) => to === node && status === 'pending');
 }
@@ -112,7 +112,7 @@ function sameMembers(config: Configuration | undefined, { value }: FactCheck): b
   return JSON.stringify(config) === JSON.stringify((value as { readonly config: Configuration }).config);
 }
 
-/** Do both sides stand as the sign says? */
+/** Checks whether a displayed comparison is true for its operator. */
 function compares({ left, is, right }: CheckComparison): boolean {
   const order = is === '→' || is === '=' || is === '≠' ? 0 : compared(left, right);
   return {
@@ -126,7 +126,7 @@ function compares({ left, is, right }: CheckComparison): boolean {
   }[is];
 }
 
-/** Of logs the later term is more, then the longer one. P5.4.1 */
+/** Orders two operands. Log positions compare by term first and then by index (paper §5.4.1). */
 function compared(left: CheckOperand, right: CheckOperand): number {
   const [[a, lower = 0], [b, upper = 0]] = [numbersOf(left), numbersOf(right)];
   return a === b ? lower - upper : a - b;
@@ -151,7 +151,7 @@ const remarks: {
   read: (_, __, about) => 'command' in about && about.command !== null && 'read' in about.command,
   repeats: ({ index, later, again, client }, now, about) => {
     if (!('command' in about)) return false;
-    // Once it is applied, the run has said what came of it.
+    // Once the entry is applied, the run's notes show whether it was treated as a repeat.
     const applied = now.run.after(
       0,
       ({ notes, node }) =>
@@ -177,14 +177,17 @@ const remarks: {
     );
   },
   foreseen: ({ dryRun, spared }, now, about) =>
-    // What a node has refused is asked again right of its process, paused or not.
+    // The dry run for a past refusal goes straight to the node, so it doesn't wait even if the node is frozen.
     (about.kind === 'event' || dryRun.waits === (now.slot(dryRun.before.node).status === 'paused' && dryRun.event.kind === 'deliver')) &&
     same(stoodOf(now, dryRun.before.node), dryRun.before) &&
     spared === sparedBy(dryRun, now) &&
     means(dryRun),
 };
 
-/** How many committed entries would go if the node took what it refuses: none if its log and the message’s don’t meet, as then it refuses for that. */
+/**
+ * Returns how many committed entries the node would lose if it accepted the AppendEntries that it refuses. Zero if the
+ * consistency check fails, because it then refuses for that reason.
+ */
 function sparedBy({ before: { node }, event }: DryRunResult, now: Now): number {
   const message = event.message?.message;
   if (message?.type !== 'AppendEntries' || !event.notes.some(({ what }) => what === 'appendRefused')) return 0;
@@ -196,7 +199,10 @@ function sparedBy({ before: { node }, event }: DryRunResult, now: Now): number {
   ).length;
 }
 
-/** What is told of a kind of message, whatever becomes of this one. */
+/**
+ * Checks the general statements about a message type: a transfer's RequestVote is never ignored, and a PreVote changes neither
+ * term nor vote.
+ */
 function means({ event, before, after }: DryRunResult): boolean {
   const message = event.kind === 'deliver' ? event.message?.message : undefined;
   if (message?.type === 'RequestVote') return !message.transfer || event.notes.every(({ what }) => what !== 'voteIgnored');
@@ -215,7 +221,7 @@ const links: {
   campaigns: ({ node, time }, now) => now.simulation.timersOf(node).electionAt === time && now.isUp(node),
 };
 
-/** Of all that stands beside the answer. */
+/** Checks all values, remarks and cause links of an explanation, and that the causes are in time order. */
 export function beside({ about, checks, remarks: told, chain }: Explanation, now: Now): Claims {
   const named = checks.map(
     (check) => ['fact' in check ? `value of ${check.fact}` : `numbers of ${check.rule}`, checkHolds(check, now, about)] as const,
@@ -241,6 +247,6 @@ export function beside({ about, checks, remarks: told, chain }: Explanation, now
     ...came,
     ['the chain is in order of time', times.every((time, i) => time >= (times[i - 1] ?? 0))] as const,
   ];
-  // One that doesn't hold must not be hidden by another of its name that does.
+  // Put false claims last, so that a true claim with the same key can't overwrite them.
   return Object.fromEntries(all.sort(([, a], [, b]) => Number(b) - Number(a)));
 }
