@@ -1,3 +1,7 @@
+/**
+ * The root component. It provides the language and the page to the React tree, keeps the document's theme and title up to date,
+ * and shows a skeleton while the engine starts or an error if it fails to.
+ */
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
@@ -18,10 +22,10 @@ import { ErrorBoundary, Failure } from './ErrorBoundary.tsx';
 import { Shell } from './Shell.tsx';
 import styles from './App.module.css';
 
-/** The page's lines while the workers start (a tenth of a second as a rule); words only when it takes longer. */
+/** Shows the outline of the layout while the workers start, usually for about 100 ms. Its text appears only if starting takes longer. */
 function BootSkeleton() {
   const { app: words } = useWords();
-  // The calm page's first screen has none.
+  // The first screen of the calm page has no dividing lines, so its skeleton has none either.
   const bare = useRoom(({ everything, layout }) => !everything && layout !== 'mobile');
   return (
     <main className={styles.page} aria-busy="true" data-bare={bare || undefined}>
@@ -35,13 +39,13 @@ function BootSkeleton() {
   );
 }
 
-/** Nothing is under way: browser tests wait for this instead of sleeping. */
+/** Returns true if the page isn't starting, playing or waiting for work. Browser tests wait for this instead of sleeping. */
 export function isIdle(state: Pick<PageState, 'phase' | 'playing' | 'pending'> & Partial<PageState>): boolean {
   if (state.codeAwaitingConsent) return !state.playing;
   return state.phase !== 'boot' && !state.playing && (state.pending ?? 0) === 0;
 }
 
-// What the page says outside of React's tree: theme, colours of terms, title, and whether it is idle.
+// The following hooks and components update the document outside React's tree: theme, term colours, title and the `data-idle` attribute.
 
 function useTheme(): void {
   const page = usePage();
@@ -49,7 +53,7 @@ function useTheme(): void {
   const systemIsDark = useMediaQuery('(prefers-color-scheme: dark)');
   const recalled = useRef(false);
   useLayoutEffect(() => {
-    // Before the first paint the remembered choice wins; from then on every choice is remembered.
+    // Before the first paint, restore the saved theme. After that, save every change.
     if (!recalled.current) {
       recalled.current = true;
       const remembered = rememberedTheme();
@@ -64,7 +68,10 @@ function useTheme(): void {
   }, [page, choice, systemIsDark]);
 }
 
-/** Theme, size of type, document title and the idle mark, kept in step with the page. Components of their own: they change with every step, and nothing else has to be drawn again for them. */
+/**
+ * Keeps the document's theme, text scale, title, term colours and idle attribute in step with the page. The parts that change
+ * with every step are separate components, so that nothing else re-renders with them.
+ */
 function DocumentMarks() {
   useTheme();
   useLayoutEffect(watchWindow, []);
@@ -93,7 +100,7 @@ function ColoursOfTerms(): null {
   const second = usePageState((state) => state.second);
   const ofFirst = useStateOf(first, ({ frame }) => frame.termsByColor ?? []);
   const ofSecond = useStateOf(second ?? first, ({ frame }) => frame.termsByColor ?? []);
-  // Another system's logs have terms of their own.
+  // Imported logs have their own terms and assign the colours themselves.
   const foreign = useUi((state) => state.over === 'foreign');
   useTermColours(foreign ? null : mergeTermColorSlots(ofFirst, ofSecond));
   return null;
@@ -105,7 +112,7 @@ function IdleMark(): null {
     const mark = () => {
       document.documentElement.dataset['idle'] = String(idle);
     };
-    // Idle is said when what came last is drawn, busy at once.
+    // Report "busy" at once, but "idle" only after the latest state has been painted.
     if (idle) return frameLoop.onFrame('paint', mark);
     mark();
     return undefined;
@@ -113,11 +120,10 @@ function IdleMark(): null {
   return null;
 }
 
-// The theme choice in the browser's storage, and on the document.
-
+/** The theme choice is saved in the browser's storage. */
 const storage = deviceStorage('theme');
 
-/** The remembered choice; `system` when there is none, or storage is forbidden. */
+/** Returns the saved theme, or `system` if none is saved or storage is unavailable. */
 function rememberedTheme(): ThemeChoice {
   const stored = storage.read();
   return stored === 'light' || stored === 'dark' ? stored : 'system';
@@ -127,17 +133,17 @@ function rememberTheme(choice: ThemeChoice): void {
   storage.write(choice);
 }
 
-/** Puts the choice in force. */
+/** Sets the theme on the document. */
 function applyTheme(choice: ThemeChoice, systemIsDark: boolean): void {
   const dark = choice === 'dark' || (choice === 'system' && systemIsDark);
   const page = document.documentElement;
   page.dataset['theme'] = dark ? 'dark' : 'light';
-  // What the browser draws around the page.
+  // `theme-color` colours the browser's own toolbars.
   const colour = getComputedStyle(page).getPropertyValue('--bg');
   for (const meta of document.querySelectorAll<HTMLMetaElement>('[name=theme-color]')) meta.content = colour;
 }
 
-/** Most characters of why the engine stopped; the details have all of it. */
+/** Maximum characters of the engine's error in the summary. The details show all of it. */
 const SENTENCE_MAX = 300;
 
 function Whole({ children }: { children: ReactNode }) {
@@ -155,13 +161,16 @@ function Whole({ children }: { children: ReactNode }) {
 
 const HeldText = lazyPart(async () => (await import('../features/editor/HeldText.tsx')).CodeConsentDialog);
 
-/** Code from outside waits for a click on every kind of page, also before the first run is there. */
+/** Asks for consent before untrusted code runs. It is mounted in every layout, even before the first run has opened. */
 function Held() {
   const held = usePageState((state) => state.codeAwaitingConsent);
   return <Late>{held !== null && <HeldText held={held} />}</Late>;
 }
 
-/** All that is seen, in one language. A thrown render ends in a sentence, never in a blank page. `children`: in place of the usual layouts. */
+/**
+ * Renders the whole application in one language. A render error shows a message, never a blank page. `children` replaces the
+ * usual layouts, as in an embedded page.
+ */
 export function App({ page, words, children }: { page: Page; words: FirstWords; children?: ReactNode }) {
   return (
     <WordsProvider words={words}>

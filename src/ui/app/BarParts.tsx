@@ -1,4 +1,5 @@
-// What the top bar of every layout has: the logo, the bugs that are on, and the switch between the two pages.
+// Components that the top bars of all layouts share: the logo, the chip that lists enabled bugs, and the switch between the calm
+// page and the full layout.
 
 import { PanelsTopLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -11,7 +12,7 @@ import { useRoom } from '../state/roomStore.ts';
 import { toggleEverything } from './partKeys.ts';
 import styles from './BarParts.module.css';
 
-/** Five nodes' ring and the leader in it. */
+/** Draws the logo: a pentagon for five nodes, with a dot for the leader. */
 export function Logo() {
   return (
     <svg width="18" height="18" viewBox="0 0 32 32" aria-hidden style={{ flex: 'none' }}>
@@ -21,7 +22,7 @@ export function Logo() {
   );
 }
 
-/** The bar of the calm page, of a lesson and of a story: whose page this is, `title`, and at the far end `children`. */
+/** Renders the top bar of the calm page, a lesson or a story: the product name, then `title`, then `children` at the far end. */
 export function PlainBar({ title, phone, children }: { title?: ReactNode; phone?: true; children: ReactNode }) {
   const { name } = useWords().app;
   return (
@@ -38,9 +39,9 @@ export function PlainBar({ title, phone, children }: { title?: ReactNode; phone?
 
 const Chip = lazyPart(async () => (await import('../features/zoo/BugList.tsx')).EnabledBugsChip);
 
-/** Says that this run breaks rules on purpose; loaded only where it does. */
+/** Lists the bugs that are enabled in this run. The list's code is loaded only if there are any. */
 export function BugChip() {
-  // A lesson may ask which.
+  // Hide the chip in lessons, which may ask the user to find the bug.
   const any = useClusterState((state) => state.setup.cluster.bugs.length > 0 && !showsLesson(state));
   if (!any) return null;
   return (
@@ -50,7 +51,10 @@ export function BugChip() {
   );
 }
 
-/** In the same corner of both pages, so that a second click undoes the first. */
+/**
+ * Switches between the calm page and the full layout (*Show everything*). It has the same position in both, so a second click
+ * switches back.
+ */
 export function EverythingSwitch() {
   const { everything: words } = useWords().calm;
   const on = useRoom((state) => state.everything);

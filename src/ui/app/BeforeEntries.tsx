@@ -1,3 +1,4 @@
+/** Fills the Logs panel while no node has a log entry yet. */
 import { Button } from '../components/Button.tsx';
 import { daysAgo } from '../features/library/librarySteps.ts';
 import { TimelineThumbnail } from '../features/library/LibraryCard.tsx';
@@ -9,7 +10,7 @@ import styles from './BeforeEntries.module.css';
 
 const RUNS_SHOWN = 4;
 
-/** What stands in place of the logs until they have an entry: this run's settings, and the last runs. */
+/** Shows the current run's settings and the most recent saved runs. */
 export function BeforeEntries() {
   const { emptyLogs: words, fields } = useAskedWords().run;
   const { logs } = useAllWords();

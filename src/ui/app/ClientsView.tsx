@@ -1,7 +1,8 @@
+/** Assembles the Clients panel from features that may not import each other. */
 import { ManualRequestsSection } from '../features/client/RequestList.tsx';
 import { ClientsPanel } from '../features/clients/ClientsPanel.tsx';
 
-/** Everything that was asked of the cluster: by the reader, and by automatic clients. */
+/** Lists all requests to the cluster, from the user and from automatic clients. */
 export function ClientsView() {
   return <ClientsPanel manualRequests={<ManualRequestsSection />} />;
 }

@@ -1,3 +1,7 @@
+/**
+ * The command palette (*Find*, Ctrl+K), a searchable list of everything that the page can show, do or open. Its items come from
+ * paletteItems.ts and paletteLibraryItems.ts.
+ */
 import { Search } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useMemo, useState, type KeyboardEvent } from 'react';
 import { createSearch } from '../../base/search.ts';
@@ -11,7 +15,7 @@ import { type GlossaryWord, listedOffers, type Offer, type OfferGroup, searchabl
 import { usePageTools } from './usePageTools.ts';
 import styles from './CommandPalette.module.css';
 
-/** What the palette lists for `query`. It's about the moment in which the palette was opened. */
+/** Returns the palette's items for `query`. They refer to the cluster's state at the time the palette was opened. */
 function useOffers(query: string, explain: (word: GlossaryWord) => void): readonly OfferGroup[] {
   const asked = useAskedWords();
   const pageTools = usePageTools();
@@ -22,7 +26,7 @@ function useOffers(query: string, explain: (word: GlossaryWord) => void): readon
   useEffect(() => {
     Promise.all([import('./openables.ts'), loadWords('library')]).then(
       ([{ openables }, words]) => setLibrary(openables(tools, { ...tools.words, ...words })),
-      // Everything else is still found.
+      // If the library can't be loaded, the other items remain searchable.
       () => setLibrary([]),
     );
   }, [tools]);
@@ -35,11 +39,11 @@ function useOffers(query: string, explain: (word: GlossaryWord) => void): readon
   const typed = typedOffer(tools, frame, query);
   if (typed !== null) return [{ title: null, offers: [typed, ...(guessed ? [] : items.filter(({ label }) => label !== typed.label))] }];
   if (!guessed) return [{ title: null, offers: items }];
-  // Enter mustn't take a guess while the match may be on its way.
+  // While the library is loading, list no approximate matches: Enter would run one, although an exact match may still arrive.
   return [library === null ? { title: asked.find.looking, offers: [] } : { title: asked.find.nearest, offers: items }];
 }
 
-/** All that can be shown, done and opened, in one list, found by typing. */
+/** Renders the search field and its results, and runs the item that the user picks. */
 export function CommandPalette({ onClose }: { onClose: () => void }) {
   const { find: words } = useAskedWords();
   const listId = useId();
@@ -114,7 +118,7 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
           </div>
         )}
       </div>
-      {/* A click leaves the focus in the field. */}
+      {/* Keep the focus in the search field when an item is clicked. */}
       <div id={listId} role="listbox" aria-label={words.list} className={styles.list} onMouseDown={(event) => event.preventDefault()}>
         {groups.map(({ title, offers }) => (
           <div key={title ?? ''} role="group" aria-label={title ?? undefined}>

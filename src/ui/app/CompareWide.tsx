@@ -1,4 +1,4 @@
-// Two clusters side by side, and the panels that show both; loaded when somebody compares.
+// Lays out two clusters side by side, with the panels that show both. Loaded when the user starts a comparison.
 
 import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -23,7 +23,7 @@ import { docked, isPresent, type Panel, phoneTabs, phoneWords } from './panel.ts
 import { PanelView } from './PanelView.tsx';
 import styles from './CompareWide.module.css';
 
-/** One time for both clusters, and the key of the timeline under it. */
+/** Renders the playback controls that both clusters share, and the timeline's legend. */
 function CompareTransport() {
   return (
     <div className={styles.compareTransport}>
@@ -44,12 +44,12 @@ interface CompareProps {
   readonly panels: readonly Panel[];
 }
 
-/** Two clusters side by side, their figures, and one time for both. What is under the top bar. */
+/** Renders everything below the top bar during a comparison: both clusters, their metrics and a shared timeline. */
 export function CompareWide({ second, layout, panels }: CompareProps) {
   const sides = useComparisonLabels(second);
   const { first } = usePage();
   const { app: words } = useWords();
-  // One thing is selected on the page, in one of the clusters.
+  // Only one cluster has a selection at a time, and the inspector shows that cluster.
   const inB = useStateOf(second, (state) => docked(panels, 'over').some((panel) => isPresent(panel, state)));
   return (
     <>
@@ -92,7 +92,7 @@ export function CompareWide({ second, layout, panels }: CompareProps) {
   );
 }
 
-/** One of the two. */
+/** Renders one of the two clusters, with its heading and status line. */
 function Half({ side, title, panels }: { side: 'A' | 'B'; title: string; panels: readonly Panel[] }) {
   const { regions } = useWords().app;
   return (
@@ -110,7 +110,7 @@ function Half({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
   );
 }
 
-/** Which of the two clusters a phone shows, or a panel about both. */
+/** Lets a phone user switch between the two clusters and the panels that compare them. */
 export function CompareSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
   const words = useWords();
   const side = useUi((state) => state.compareSide);
@@ -131,12 +131,12 @@ export function CompareSwitch({ second, panels }: { second: Cluster; panels: rea
   );
 }
 
-// Panels that show both clusters of a comparison; loaded when somebody compares.
+// Panels that show both clusters.
 
-/** px for the names of the two rows. */
+/** Width of the labels of the timeline's two rows, in px. */
 const GUTTER = 168;
 
-/** What differs, and what came of it. */
+/** Shows which settings differ between the two clusters, and compares their metrics. */
 export function FiguresView() {
   const { downloadB } = useWords().app;
   const second = usePageState((state) => state.second);
@@ -154,13 +154,13 @@ export function FiguresView() {
   );
 }
 
-/** Both runs under one axis. */
+/** Shows both runs on one time axis. */
 export function BothTimesView() {
   const second = usePageState((state) => state.second);
   return second === null ? null : <CompareTimeline second={second} gutter={GUTTER} />;
 }
 
-/** Saves the run of the cluster that is shown here as a scenario. */
+/** Downloads the run of the enclosing cluster as a scenario file. */
 function ExportButton({ children }: { children: ReactNode }) {
   const files = useRunFiles();
   return (

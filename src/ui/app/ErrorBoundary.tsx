@@ -1,4 +1,4 @@
-// A part of the page that has thrown: caught, and said in its place.
+// Catches render errors and shows an error message in place of the part of the page that threw.
 
 import { Component, type ErrorInfo, type ReactNode, useState } from 'react';
 import { formatErrorWithStack } from '../../base/assert.ts';
@@ -9,15 +9,16 @@ import { isMissingPart, useWords } from '../state/language.tsx';
 import styles from './ErrorBoundary.module.css';
 
 export interface FailureProps {
+  /** The name of the part that failed. */
   what: string;
   sentence: string;
   details: string | null;
   words: Words['failure'];
-  /** For a part of the page that may work at the second try. */
+  /** Adds a Retry button, for a part that may work on a second attempt. */
   onRetry?: () => void;
 }
 
-/** Says what broke, and offers what helps: trying or loading again, and the details for a report. */
+/** Says what failed, with buttons to retry, to reload and to copy the details for a bug report. */
 export function Failure({ what, sentence, details, words, onRetry }: FailureProps) {
   const [copied, setCopied] = useState<'copied' | 'refused' | null>(null);
   const copy = () => {
@@ -53,18 +54,18 @@ export function Failure({ what, sentence, details, words, onRetry }: FailureProp
 }
 
 interface BoundaryState {
-  /** What was thrown; null as long as nothing was. */
+  /** The thrown value, or null if nothing has been thrown. */
   readonly error: {} | null;
   readonly stack: string;
 }
 
 interface Props {
   children: ReactNode;
-  /** Names the part in the sentence; without it the whole page is meant, and only reloading helps. */
+  /** The part's name for the error message. Omit it for the boundary around the whole page, which offers only a reload. */
   part?: string;
 }
 
-/** Catches what a render below throws and shows it in place of that part; the rest of the page lives on. */
+/** Catches errors thrown while its children render, and shows a message in their place. The rest of the page keeps working. */
 export class ErrorBoundary extends Component<Props, BoundaryState> {
   override state: BoundaryState = { error: null, stack: '' };
 
@@ -74,7 +75,7 @@ export class ErrorBoundary extends Component<Props, BoundaryState> {
 
   override componentDidCatch(_error: unknown, info: ErrorInfo): void {
     this.setState({ stack: info.componentStack ?? '' });
-    // If the run has code, a reload mustn't open it unasked (session/page/code/codeRuns.ts).
+    // If the run has user code, a reload must not open it again without asking (see session/page/code/codeRuns.ts).
     if (this.props.part === undefined) dispatchEvent(new Event('drawingfailed'));
   }
 
@@ -91,6 +92,6 @@ function Broken({ error, stack, part, onRetry }: { error: {}; stack: string; par
   const isMissing = isMissingPart(error);
   const shared = { sentence: isMissing ? words.missing : message, details: `${formatErrorWithStack(error)}\n${stack}`, words };
   const what = part === null ? words.page : words.part(part);
-  // What could not be fetched is not asked for again before the page is loaded again.
+  // The browser doesn't fetch a failed chunk again until the page is reloaded, so a retry wouldn't help.
   return part === null || isMissing ? <Failure {...shared} what={what} /> : <Failure {...shared} what={what} onRetry={onRetry} />;
 }

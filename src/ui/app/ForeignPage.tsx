@@ -1,4 +1,4 @@
-// The page for another system's logs, with the playground's run beside them if wanted.
+// The page that shows log files imported from another system, optionally with the playground's own run beside them.
 
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/colouredTerms.ts';
@@ -16,14 +16,15 @@ import { docked, type Panel } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import styles from './ForeignPage.module.css';
 
+/** The components that an overlay page needs in order to show the current run beside its own content. */
 export interface RunBesideProps {
   readonly panels: readonly Panel[];
-  /** Whether everything holds in it. */
+  /** The badge that says whether all properties hold in the run. */
   readonly pill: ReactNode;
   readonly transport: ReactNode;
 }
 
-/** The playground's run beside other systems' logs: its stage, and its own time. */
+/** Renders the playground's run, with its stage and playback controls, beside the imported logs. */
 function RunBeside({ panels, pill, transport }: RunBesideProps) {
   const { parts } = useWords().app;
   const words = useForeignWords().played;
@@ -52,7 +53,7 @@ function RunBeside({ panels, pill, transport }: RunBesideProps) {
 
 export { ImportedLogsBar as ForeignBar } from '../features/importedLogs/ForeignView.tsx';
 
-/** Logs of another system, and beside them, if wanted, the playground's run. */
+/** Renders the imported logs and, on request, the playground's run beside them. */
 export function ForeignPage(run: RunBesideProps) {
   return (
     <>
@@ -62,7 +63,10 @@ export function ForeignPage(run: RunBesideProps) {
   );
 }
 
-/** A log is read as a whole, so leaders after the selected line have colours too, while some are free. The run beside it gets what's left. */
+/**
+ * Assigns colours to the terms of the imported logs. Logs are read as a whole, so terms after the selected line also get a colour
+ * while some are unused. The run beside the logs gets the remaining colours.
+ */
 function ColoursOfLogs(): null {
   const logs = useLogs();
   const led = useMemo(() => termsWithLeader(logs.read.trace, logs.read.terms), [logs]);

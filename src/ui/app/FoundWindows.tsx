@@ -1,4 +1,7 @@
-/** What has its button only on the page with everything. The palette opens these in its own place, on any page. */
+/**
+ * Windows for the network settings and the list of properties. Only the full layout has buttons for these, so the command palette
+ * opens them at its own position, in any layout.
+ */
 import { BarWindow } from '../components/AtButton.tsx';
 import { NetworkDials } from '../features/faults/NetworkDials.tsx';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';

@@ -1,3 +1,4 @@
+/** The Help dialog. Its table of keyboard shortcuts is generated from actions.ts. */
 import { useStore } from 'zustand';
 import { offlineStatusStore } from '../../session/offline/keptSite.ts';
 import { Button, Kbd } from '../components/Button.tsx';
@@ -11,7 +12,7 @@ import styles from './HelpDialog.module.css';
 
 const groups: readonly ActionGroup[] = ['time', 'nodes', 'network', 'page'];
 
-/** Keys, pointer, and how to read the picture, on one page. */
+/** Explains the keyboard shortcuts, the pointer gestures and how to read the stage. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
   const { actions: words } = useWords();
   const { help } = useAskedWords();
@@ -75,7 +76,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** That the page works without a connection, where it does; and the way to a newer version, if there is one. */
+/** Says that the site works offline, and offers a newer version if there is one. Renders nothing until the whole site is cached. */
 function KeptSiteLines({ className }: { className: string | undefined }) {
   const page = usePage();
   const notices = useNoticeWords();

@@ -1,3 +1,4 @@
+/** Assembles the Logs panel: the nodes' Raft logs, and below them the key-value data that results from applying them. */
 import { Suspense } from 'react';
 import { lastLogIndex } from '../../session/facts/clusterFacts.ts';
 import { Late, lazyPart } from '../components/lazyPart.tsx';
@@ -6,8 +7,8 @@ import { LogsPanel } from '../features/logs/LogsPanel.tsx';
 import { useRoom } from '../state/roomStore.ts';
 import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 
-// For those that draw the same logs in a size of their own: pictures, and pages that are embedded or in front of a class. In a file by themselves
-// these parts would cost every visitor.
+// These re-exports serve views that draw the logs at their own size: exported images, embedded pages and the presenter. As a
+// separate chunk they would add to every visitor's download.
 export { keyItems, keyTerms, rowFates } from '../features/logs/matrixModel.ts';
 export { axisOf, cellWidth, sizesFor } from '../features/logs/geometry.ts';
 export { LogKey } from '../features/logs/LogKey.tsx';
@@ -19,17 +20,20 @@ export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 
 const BeforeEntries = lazyPart(async () => (await import('./BeforeEntries.tsx')).BeforeEntries);
 
-/** In free play with everything shown, empty logs would leave half of the page blank. */
+/**
+ * Returns true if a placeholder should replace the logs. In the full layout without a story, empty logs would leave half the page
+ * blank.
+ */
 function useBlank(): boolean {
   const whole = useRoom(({ everything, layout, presenting }) => everything && layout !== 'mobile' && !presenting);
   const alone = usePageState(({ second }) => second === null);
   const empty = useClusterState(({ story, frame }) => story === null && frame.nodes.every((node) => lastLogIndex(node) === 0));
-  // A reader who goes back in time keeps the logs.
+  // Keep showing the logs when the user has only rewound to before the first entry.
   const newest = useClusterState(({ frame }) => frame.eventCount === frame.endEvents && frame.branches.length <= 1);
   return whole && alone && empty && newest;
 }
 
-/** The logs, and under them what they make. */
+/** Renders the logs and the data, or a placeholder while all logs are empty. */
 export function LogsView() {
   if (useBlank())
     return (

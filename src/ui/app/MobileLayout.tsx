@@ -1,4 +1,4 @@
-// The page on a phone: one view at a time, and the tabs between them.
+// The phone layout, which shows one panel at a time and a tab bar to switch between them.
 
 import type { ReactNode } from 'react';
 import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
@@ -15,7 +15,7 @@ import { PanelView } from './PanelView.tsx';
 import { MobileHeader } from './TopBar.tsx';
 import styles from './MobileLayout.module.css';
 
-/** The views of a phone. */
+/** Renders the tab bar. Panels that are reached through the menu get no tab. */
 function MobileTabs({ tabs, current }: { tabs: readonly PhonePanel[]; current: PhonePanel | null }) {
   const words = useWords();
   return (
@@ -38,11 +38,11 @@ function MobileTabs({ tabs, current }: { tabs: readonly PhonePanel[]; current: P
   );
 }
 
-/** One panel, and what stands under it. */
+/** Renders the current tab's panel and the components below it. */
 function View({ panel, panels }: { panel: PhonePanel; panels: readonly Panel[] }) {
   const { Below } = panel.phone;
   const { name } = phoneWords(panel, useWords());
-  // Where an action puts the focus, as on a wide page.
+  // Actions such as *Why?* move the focus to this region, as in the wide layouts.
   const goal = panel.dock === 'over' ? { 'data-region': panel.id, tabIndex: -1 } : {};
   return (
     <>
@@ -55,7 +55,7 @@ function View({ panel, panels }: { panel: PhonePanel; panels: readonly Panel[] }
   );
 }
 
-/** The panels that have their place under this tab's, once there is something in them. */
+/** Renders the panels that belong below this tab's panel, once they have content. */
 function Under({ tab, panels }: { tab: string; panels: readonly Panel[] }) {
   const under = useClusterState(
     (state) => panels.filter(({ phone }) => phone !== null && 'under' in phone && phone.under === tab && phone.when(state)),
@@ -69,7 +69,7 @@ function Under({ tab, panels }: { tab: string; panels: readonly Panel[] }) {
   ));
 }
 
-/** Below 768 px: one view at a time, time always at hand. */
+/** Renders the layout for widths below 768 px: one panel at a time, with the playback controls always visible. */
 export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly Panel[]; chip?: ReactNode; foot?: ReactNode }) {
   const { app: words } = useWords();
   const { first } = usePage();

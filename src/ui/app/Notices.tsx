@@ -1,4 +1,4 @@
-// What floats over the page: notices, and how far long work is.
+// Components that float above the page: notices (toasts), and the progress bar for long operations.
 
 import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
@@ -15,7 +15,10 @@ import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
 import styles from './Notices.module.css';
 
-/** How long a notice stays that says `text`, in ms: time to read it, more when something can be done about it; null until closed. */
+/**
+ * Returns how long a notice stays visible, in ms: long enough to read `text`, and at least 10 s if it has a button. Null for
+ * errors and for the offer of a newer version, which stay until closed.
+ */
 export function noticeLifeMs({ tone, action }: Pick<Notice, 'tone' | 'action'>, text: string): number | null {
   if (tone === 'bad' || (typeof action === 'object' && action?.kind === 'takeNewer')) return null;
   const reading = 2500 + 50 * text.length;
@@ -54,7 +57,7 @@ function NoticeLine({ notice }: { notice: Notice }) {
   );
 }
 
-/** A step that found nothing answers at its button, where there is one. */
+/** Renders a notice. If a step found no further event, the notice appears at the step button, where the layout has one. */
 function PlacedNotice({ notice }: { notice: Notice }) {
   const words = useNoticeWords();
   const { id, message } = notice;
@@ -63,7 +66,7 @@ function PlacedNotice({ notice }: { notice: Notice }) {
   return <NoticeLine notice={notice} />;
 }
 
-/** What notices keep clear of, by the name that Notices.module.css has for it. */
+/** Selectors of the elements that notices must not cover, by the name that Notices.module.css uses for each. */
 const PLACES = {
   left: '[data-region=left]',
   folded: '[data-region=left] [data-folded]',
@@ -73,8 +76,9 @@ const PLACES = {
 };
 
 /**
- * Writes into `data-place` which of `PLACES` the page has, as long as there are notices. `body:has()` could say the same, but the
- * browser would then search the whole page for styles to update whenever an element comes or goes, as messages do all the time.
+ * While notices are visible, writes to the list's `data-place` attribute which of `AVOIDED_REGIONS` are on the page. `body:has()`
+ * could do the same in CSS, but the browser would then recalculate styles for the whole page whenever an element is added or
+ * removed, which happens with every message on the stage.
  */
 function usePlace(shown: boolean): RefObject<HTMLUListElement | null> {
   const list = useRef<HTMLUListElement>(null);
@@ -93,7 +97,7 @@ function usePlace(shown: boolean): RefObject<HTMLUListElement | null> {
   return list;
 }
 
-/** Short messages, above the timeline; told politely to those who listen. */
+/** Lists the current notices above the timeline, in a polite live region for screen readers. */
 export function Notices() {
   const words = useNoticeWords();
   const notices = usePageState((state) => state.notices);
@@ -112,10 +116,10 @@ export function Notices() {
   );
 }
 
-/** A screen reader hears of it this often. */
+/** Minimum interval between progress announcements for screen readers. */
 const SAID_EVERY_MS = 5000;
 
-/** What takes long, how far it is, and the way to call it off: by its button or by Escape. */
+/** Shows the progress of a long operation. The user can cancel it with the button or with Escape. */
 export function WorkStrip() {
   const work = usePageState((state) => state.work ?? null);
   return work === null ? null : <Strip {...work} />;
@@ -124,7 +128,7 @@ export function WorkStrip() {
 function Strip({ op, progress, cancelling }: LongWorkStatus) {
   const page = usePage();
   useEffect(() => {
-    // Before anything else on the page: the key means this, and not the window under it.
+    // Listen in the capture phase, so that Escape cancels the work and doesn't close a dialog beneath it.
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
       event.preventDefault();

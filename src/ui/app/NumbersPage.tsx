@@ -1,4 +1,4 @@
-/** "Ask with numbers": the question at the left, its answer at the right, and under them the run of one dot. */
+/** The Experiments page: the experiment's settings on the left, its results on the right, and the run of the selected trial below. */
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { ReplayableTrial } from '../../experiments/askDots.ts';
@@ -29,7 +29,7 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
   const hasRun = useExperiment(({ played }) => played !== null);
   const lanes = useExperiment(({ plan }) => Math.min(TIME.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
   useEffect(() => attachExperimentPage(page), [page]);
-  // Esc closes the inspector before it leaves the page.
+  // Escape closes the inspector first, and leaves the page only when nothing is selected.
   const onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !hasRun || page.first.store.getState().selection === null) return;
     page.first.select(null);
@@ -73,7 +73,10 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
   );
 }
 
-/** px for the transport, the flags and the axis, and for each node's lane. */
+/**
+ * Heights in px: `frame` for the playback controls, flags and axis together, and `lane` for each node. `lanes` is the maximum
+ * number of lanes that get space.
+ */
 const TIME = { frame: 118, lane: 22, lanes: 7 };
 
 function DotRun({ panels, transport, lanes, isPhone }: RunBesideProps & { readonly lanes: number; readonly isPhone: boolean }) {
@@ -81,7 +84,7 @@ function DotRun({ panels, transport, lanes, isPhone }: RunBesideProps & { readon
   const { parts } = useWords().app;
   const plan = useExperiment((state) => state.plan);
   const played = useExperiment((state) => state.played);
-  // It has its height before a dot is chosen, so that no dot moves away from under the pointer.
+  // Reserve the height before a trial is selected, so that the plot's dots don't move under the pointer.
   const height = { '--time': `${TIME.frame + TIME.lane * lanes}px` } as CSSProperties;
   return (
     <section className={styles.run} style={height} aria-label={words.run.label}>
@@ -105,7 +108,7 @@ function DotRun({ panels, transport, lanes, isPhone }: RunBesideProps & { readon
   );
 }
 
-/** Why the dot is where it is. While the reader steps through its run, the line tells each event instead. */
+/** Explains the selected trial's result. While the user steps through its run, describes the current event instead. */
 function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: boolean }) {
   const tools = usePageTools();
   const words = useNumbersWords();
@@ -142,7 +145,7 @@ function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: bool
   );
 }
 
-/** The stretches of the timeline that add up to the dot. */
+/** Highlights the intervals of the timeline that add up to the trial's measured value. */
 function MeasuredSpans({ played }: { played: ReplayableTrial }) {
   const words = useNumbersWords().run;
   const plan = useExperiment((state) => state.plan);

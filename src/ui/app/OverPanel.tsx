@@ -1,3 +1,4 @@
+/** The container that slides in for panels with the dock `over`, such as the inspector. */
 import { AnimatePresence } from 'framer-motion';
 import type { HTMLAttributes, ReactNode } from 'react';
 import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
@@ -14,14 +15,14 @@ const slides = {
 };
 
 interface OverPanelProps {
-  /** In a column beside its panels, over what fills the page, or as a sheet from below. */
+  /** Where the panel appears: `beside` the other panels of a column, `over` the main area, or as a bottom `sheet`. */
   readonly place: 'beside' | 'over' | 'sheet';
   readonly panels: readonly Panel[];
-  /** Whose it is, where there are two clusters. */
+  /** A heading that says which cluster the panel belongs to, during a comparison. */
   readonly head?: ReactNode;
 }
 
-/** The first panel over the others that is there. */
+/** Slides in the first available panel with the dock `over`. Renders nothing if none is available. */
 export function OverPanel({ place, panels, head }: OverPanelProps) {
   const [panel] = usePresent(docked(panels, 'over'));
   const words = useWords();

@@ -1,4 +1,5 @@
-// The pages that stand in place of the run (library, course, logs, homework, numbers), and their frame.
+// Lists the overlay pages, which replace the run on screen (library, course, imported logs, homework and experiments), and
+// renders the frame around them.
 
 import { type ComponentType, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../components/Button.tsx';
@@ -18,7 +19,10 @@ import type { Panel } from './panel.ts';
 import { TopBar } from './TopBar.tsx';
 import styles from './OverRunPage.module.css';
 
-/** One of OverRunPage.tsx in place of the run, which waits. Whatever opens another run, or a second cluster, shows that. */
+/**
+ * Renders one of `overlayPages` and pauses the run behind it. Opening another run or starting a comparison closes the overlay
+ * page, unless it shows the run beside its own content.
+ */
 export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonly Panel[] }) {
   const page = usePage();
   const layout = useLayout();
@@ -26,7 +30,7 @@ export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonl
   const files = useRunFiles();
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // What was pressed is hidden with the run. What is at hand already has taken the focus itself.
+    // The button that opened this page is hidden with the run, so take the focus, unless the page's content already has.
     if (root.current?.contains(document.activeElement) === false) focusUnseen(root.current);
     page.pause();
     const stops = [
@@ -74,21 +78,21 @@ export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonl
   );
 }
 
-// What can be on show in place of the run, in one list. Another page is one more entry, and its name in state/address/historyEntry.ts; the
-// compiler then asks for its words.
+// To add an overlay page, add an entry to `overlayPages` below and its name to state/address/historyEntry.ts. The compiler then
+// asks for its texts.
 
-/** What a page is given to take from: the run, for who wants it in sight, and a way to open files. */
+/** Props of every overlay page: the components for showing the run, and a callback that opens the file picker. */
 interface OverRunProps extends RunBesideProps {
   readonly onFile: () => void;
 }
 
 interface OverRunEntry {
   readonly View: ComponentType<OverRunProps>;
-  /** Stands in the page's bar, in place of its name. */
+  /** Replaces the page's title in the top bar. */
   readonly Bar?: ComponentType<{ short: boolean }>;
 }
 
-// With each come its runs and their texts.
+// Each page is loaded on demand, together with its runs and texts.
 const foreign = () => import('./ForeignPage.tsx');
 
 const overRunPages: Readonly<Record<OverRun, OverRunEntry>> = {

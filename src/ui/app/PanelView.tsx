@@ -1,3 +1,4 @@
+/** Renders any entry of panels.ts, and loads its code on first use. */
 import { Suspense, type ComponentType } from 'react';
 import { Fetching, lazyPart } from '../components/lazyPart.tsx';
 import { useWords } from '../state/language.tsx';
@@ -7,7 +8,7 @@ import type { Panel } from './panel.ts';
 
 const views = new WeakMap<Panel, ComponentType<PanelProps>>();
 
-/** Its component; one in a file of its own is fetched when it is first shown. */
+/** Returns the panel's component. A lazily loaded one is fetched when it is first rendered. */
 function viewOf(panel: Panel): ComponentType<PanelProps> {
   const known = views.get(panel);
   if (known !== undefined) return known;
@@ -17,7 +18,7 @@ function viewOf(panel: Panel): ComponentType<PanelProps> {
   return view;
 }
 
-/** A panel, whatever its place: what it throws is said in its stead, and nothing else waits for its file. */
+/** Renders a panel inside its own error and Suspense boundaries, so that a panel that fails or is still loading affects nothing else. */
 export function PanelView({ panel, half = false }: { panel: Panel; half?: boolean }) {
   const words = useWords();
   const View = viewOf(panel);

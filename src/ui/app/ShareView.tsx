@@ -1,4 +1,7 @@
-/** Share, with what its pictures can show: no feature knows another. */
+/**
+ * Gives the Share dialog the components that it draws into exported images. They are wired up here because features may not
+ * import each other.
+ */
 import { lazy } from 'react';
 import { LogsPicture } from '../features/logs/LogsPicture.tsx';
 import type { ExportableViews } from '../features/share/picture/Sheet.tsx';
@@ -19,7 +22,7 @@ const Logs = lazy(async () => {
   };
 });
 
-/** `stage`: its parts, which the page has from the first. */
+/** Returns the Share dialog's component. The caller passes in the stage's components, which are part of the initial bundle. */
 export function shareWith(stage: Pick<ExportableViews, 'Headline' | 'Stage'>) {
   const parts: ExportableViews = { ...stage, Logs, Timeline: TimelinePicture };
   return function Share({ onClose }: { onClose: () => void }) {

@@ -1,4 +1,5 @@
-// The page once the cluster runs: its layout, its dialogs, files that are dropped on it, and what it says when the engine fails.
+// The top-level component once the cluster has started. It picks the layout, hosts dialogs and notices, accepts dropped and
+// pasted files, and reports engine failures.
 
 import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
@@ -21,7 +22,7 @@ import { panels } from './panels.ts';
 import { useKeyboard } from './useKeyboard.ts';
 import styles from './Shell.module.css';
 
-/** What is wrong with the engine, and what one can do. The page under it stays as it was. */
+/** Shows a card when the engine has died or stopped responding, with ways to recover. The page beneath it is left unchanged. */
 function EngineTrouble() {
   const trouble = usePageState((state) => state.trouble ?? null);
   return trouble === null ? null : <Card trouble={trouble} />;
@@ -61,7 +62,7 @@ function Card({ trouble }: { trouble: Trouble }) {
   );
 }
 
-// Dialogs are loaded when first opened: the first load stays small.
+// Each dialog is loaded when it is first opened, to keep the initial bundle small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   newRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).NewRunDialog),
   changeRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).ChangeRunDialog),
@@ -78,10 +79,10 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   palette: lazyPart(async () => (await import('./CommandPalette.tsx')).CommandPalette),
 };
 
-/** They ask about the present: while somebody thinks, it stays. */
+/** These dialogs refer to the cluster's current state, so playback pauses while one is open. */
 const aboutNow: readonly (DialogName | null)[] = ['partition', 'members', 'share', 'marks'];
 
-/** The one open dialog, if any. */
+/** Renders the open dialog, if any. */
 function Dialogs() {
   const name = useUi((state) => state.dialog);
   const page = usePage();
@@ -101,10 +102,10 @@ function Dialogs() {
 
 const carriesFiles = (event: DragEvent) => event.dataTransfer.types.includes('Files');
 
-/** Fields take what is pasted into them. */
+/** Elements that handle pasting themselves. */
 const TAKES_TEXT = 'input, textarea, [contenteditable=true]';
 
-/** Opens what is brought to the page; a window that was open would hide it. */
+/** Opens dropped or pasted data, and closes any dialog that would hide it. Returns false if there was nothing to open. */
 function open(files: RunFileActions, carried: DataTransfer): boolean {
   const some = files.openDataTransfer(carried);
   if (some) openDialog(null);
@@ -123,7 +124,7 @@ function usePaste(files: RunFileActions): void {
   }, [files]);
 }
 
-/** Opens the files that `raft-playground FILE…` names; its address says that there are some. */
+/** Opens the files named by `raft-playground FILE…`. The query parameter `handed` signals that there are some. */
 function useHandedFiles(files: RunFileActions): void {
   const page = usePage();
   const { notHanded } = useWords().files;
@@ -133,14 +134,14 @@ function useHandedFiles(files: RunFileActions): void {
   }, [files, page, notHanded]);
 }
 
-/** Lets a scenario file be dropped anywhere on the page, and a file or a document's text be pasted. */
+/** Lets the user drop files anywhere on the page, or paste a file or a document's text. */
 function DropZone({ children }: { children: ReactNode }) {
   const { drop } = useWords().app;
   const files = useRunFiles();
   const [over, setOver] = useState(false);
   usePaste(files);
   useHandedFiles(files);
-  // A drag enters a child before it leaves the parent, so entries are counted.
+  // `dragenter` on a child fires before `dragleave` on its parent, so count the nesting depth.
   const depth = useRef(0);
   const settle = (change: number) => {
     depth.current = change === 0 ? 0 : depth.current + change;
@@ -155,7 +156,7 @@ function DropZone({ children }: { children: ReactNode }) {
       onDrop={(event) => {
         if (!carriesFiles(event)) return;
         settle(0);
-        // A view has taken the files itself.
+        // A nested view has already handled the drop.
         if (event.isDefaultPrevented()) return;
         event.preventDefault();
         open(files, event.dataTransfer);
@@ -167,7 +168,7 @@ function DropZone({ children }: { children: ReactNode }) {
   );
 }
 
-/** What the first picture doesn't need: it is fetched and started behind it. */
+/** Loads and starts everything that the first paint doesn't need. */
 function LaterParts() {
   const page = usePage();
   const words = useWords();
@@ -189,13 +190,13 @@ function LaterParts() {
   );
 }
 
-/** The page once the cluster runs: one of its layouts or the library, and what floats above each. */
+/** Renders the current layout, overlay page or presentation, with dialogs and notices above it. */
 export function Shell() {
   const page = usePage();
   const layout = useLayout();
   const over = useUi((state) => state.over);
   const presenting = useRoom((state) => state.presenting);
-  // Two clusters need the whole page.
+  // A comparison always uses the full layout.
   const compared = usePageState((state) => state.second !== null);
   const calm = useRoom((state) => !state.everything) && !compared;
   const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
@@ -213,7 +214,7 @@ export function Shell() {
           </Late>
         </ErrorBoundary>
       )}
-      {/* What was typed, opened and scrolled is there again afterwards. */}
+      {/* Hide the layout instead of unmounting it, to preserve typed text, open sections and scroll positions. */}
       <Activity mode={over !== null || presenting ? 'hidden' : 'visible'}>
         <Suspense fallback={<Fetching />}>
           {hasCode && !compared ? (
@@ -238,8 +239,7 @@ export function Shell() {
   );
 }
 
-// Errors outside of React's renders (in a handler, in a promise) are shown too, each sentence once.
-
+/** Shows errors thrown outside rendering, in event handlers or promises, as notices. Each distinct message appears once. */
 function useUncaughtErrors(): void {
   const page = usePage();
   const { failure: words } = useWords();
@@ -251,7 +251,7 @@ function useUncaughtErrors(): void {
         return;
       }
       const sentence = thrown instanceof Error ? thrown.message : String(thrown);
-      // The browser's own remark about slow observers is no error of the page.
+      // The browser's warning about a ResizeObserver loop is not an error of the page.
       if (told.has(sentence) || sentence.startsWith('ResizeObserver loop')) return;
       told.add(sentence);
       page.notify('bad', words.inPage(sentence));

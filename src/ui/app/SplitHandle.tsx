@@ -1,3 +1,4 @@
+/** The draggable divider that resizes the stage, the inspector or the timeline. */
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import { pointIn } from '../state/pointing.ts';
 import { bounds, setSize, useRoom, type PanelSize } from '../state/roomStore.ts';
@@ -6,11 +7,11 @@ import styles from './SplitHandle.module.css';
 
 interface HandleKind {
   readonly across: 'x' | 'y';
-  /** Whether what it sizes lies before it, left or above. */
+  /** True if the resized panel is to the left of the handle or above it. */
   readonly before: boolean;
-  /** What one press of an arrow key changes. */
+  /** The change in size for one press of an arrow key. */
   readonly step: number;
-  /** Of a size as it is said: whole numbers. */
+  /** The factor that turns a size into the whole number that screen readers announce. */
   readonly said: number;
 }
 
@@ -20,7 +21,10 @@ const kinds: Record<PanelSize, HandleKind> = {
   timeline: { across: 'y', before: false, step: 16, said: 1 },
 };
 
-/** A line between two panels of its parent: drag it, or move it with arrow keys; a double click puts it back. */
+/**
+ * Renders a divider between two panels of its parent element. Dragging or the arrow keys resize the panel `of`; a double click
+ * restores its default size.
+ */
 export function SplitHandle({ of, usual }: { of: PanelSize; usual: number }) {
   const words = useWords().app.split[of];
   const size = useRoom((state) => state[of]) ?? usual;

@@ -1,4 +1,4 @@
-// The bar over the page with everything, on a desk and on a phone: which run, its facts, and what can be done.
+// The top bar of the full layout and the header of the phone layout. Both show the run's title, the cluster's status and the main menus.
 
 import { ALargeSmall, CircleHelp, Contrast, Download, Ellipsis, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -24,7 +24,7 @@ import styles from './TopBar.module.css';
 
 const themes: readonly ThemeChoice[] = ['system', 'light', 'dark'];
 
-/** Light or dark, or as the system has it. */
+/** Lets the user choose the light, dark or system theme. */
 function ThemeMenu() {
   const { theme: words } = useWords().app;
   const page = usePage();
@@ -42,7 +42,7 @@ function ThemeMenu() {
   );
 }
 
-/** The three facts everybody asks for first. */
+/** Shows the current leader, term and commit index. */
 export function Facts({ short = false }: { short?: boolean }) {
   const { facts: words } = useWords().app;
   const term = useClusterState(({ frame }) => displayedTerm(frame));
@@ -50,7 +50,7 @@ export function Facts({ short = false }: { short?: boolean }) {
   const hindered = useClusterState(({ frame }) => isLeaderBlocked(frame));
   const leader = leaders.length === 0 ? words.nobody : leaders.join(', ');
   const commitIndex = useClusterState((state) => committedIndex(state.frame));
-  // With a bug on it is no more than what this node takes for committed.
+  // With a bug enabled, the commit index may only be what this node believes to be committed.
   const believer = useClusterState((state) => nodesAssumingCommit(state.frame)?.[0] ?? null);
   return (
     <dl className={styles.facts} aria-label={words.label}>
@@ -134,8 +134,8 @@ function RunButtons({ compact }: { compact: boolean }) {
 }
 
 /**
- * 44 px: whose page this is, which run, the facts, whether everything holds, and what can be done with the run.
- * Above what is on show in its place nothing is said of the run, but how to get back to it; `children` say what that is, where its name isn't enough.
+ * Renders the 44 px top bar: product name, run title, cluster status, properties badge and actions. Above an overlay page
+ * (`over`), a Back button replaces the run's details, and `children` can replace the page's title.
  */
 export function TopBar({
   compact,
@@ -152,7 +152,7 @@ export function TopBar({
   const { name, bar } = words.app;
   const run = useClusterState((state) => state.title);
   const title = over === null ? run : words.app.over[over];
-  // Two clusters have their facts side by side below.
+  // In a comparison, each cluster shows its own status below the bar.
   const alone = usePageState((state) => state.second === null) && over === null;
   return (
     <header className={styles.bar} data-code={chip !== undefined || undefined}>
@@ -190,7 +190,7 @@ export function TopBar({
   );
 }
 
-/** Larger type, for a projector or for tired eyes. */
+/** Lets the user enlarge the text, for example for a projector. */
 function TextSizeMenu() {
   const { textSize: words } = useWords().app;
   const size = useRoom((state) => state.textSize);
@@ -207,7 +207,7 @@ function TextSizeMenu() {
   );
 }
 
-/** `own`: the lines of a lesson or a story, which come first. */
+/** Renders the phone's overflow menu. `own` holds the entries of a lesson or story, which come first. */
 export function MoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]; own?: readonly MenuEntry[] }) {
   const page = usePage();
   const theme = usePageState((state) => state.theme);
@@ -248,11 +248,11 @@ export function MoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]
   );
 }
 
-/** 48 px of name and state, 27 px of facts. */
+/** Renders the phone's header: a 48 px row with the name and the properties badge, and a 27 px row with the cluster's status. */
 export function MobileHeader({ tabs, chip }: { tabs: readonly PhonePanel[]; chip?: ReactNode }) {
   const { name } = useWords().app;
   const title = useClusterState((state) => state.title);
-  // There isn't room for both, and the bug says more.
+  // There isn't space for both the title and the bug chip, and the chip matters more.
   const buggy = useClusterState((state) => state.setup.cluster.bugs.length > 0);
   return (
     <header className={styles.header}>

@@ -1,3 +1,7 @@
+/**
+ * The full layout (*Show everything*) for widths from 768 px: top bar, stage, tabbed side columns and timeline. The editor's
+ * layout reuses its columns and its timeline region.
+ */
 import { ChevronDown, ChevronUp, PanelRightClose, PanelRightOpen } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
@@ -24,15 +28,18 @@ import styles from './WideLayout.module.css';
 interface ColumnProps {
   readonly side: 'left' | 'right';
   readonly panels: readonly Panel[];
-  /** Shares the room with the panels. */
+  /** Rendered beside the panels, sharing their width. */
   readonly beside?: ReactNode;
-  /** Stands at the right of the tabs. */
+  /** Rendered to the right of the tabs. */
   readonly status?: ReactNode;
-  /** Stays under each. */
+  /** Rendered below the panels, whichever tab is open. */
   readonly children?: ReactNode;
 }
 
-/** The panels of one side, each with a tab. Nothing where the side has none; a rail when the right side is folded. */
+/**
+ * Renders the panels docked on one side as tabs. Renders nothing if there are none, and a narrow strip if the right column is
+ * collapsed.
+ */
 export function Column({ side, panels, beside, status, children }: ColumnProps) {
   const words = useWords();
   const present = usePresent(docked(panels, side));
@@ -44,7 +51,7 @@ export function Column({ side, panels, beside, status, children }: ColumnProps) 
   if (shown === null) return null;
   if (folded) return <Rail panels={present} />;
   if (side === 'left' && present.length === 1) {
-    // Alone it needs no tab.
+    // A single panel needs no tab.
     return (
       <section className={styles.column} data-region={side} aria-label={shown.words(words).label}>
         <PanelView panel={shown} />
@@ -71,7 +78,7 @@ export function Column({ side, panels, beside, status, children }: ColumnProps) 
               <IconButton
                 label={words.app.fold.right}
                 className={styles.fold}
-                // The inspector's × was here a moment ago: a double click on that folds nothing.
+                // The inspector's close button has the same position, so ignore the second click of a double click.
                 onClick={({ detail }) => detail < 2 && setRoom({ rightFolded: true })}
               >
                 <PanelRightClose size={15} />
@@ -91,7 +98,7 @@ export function Column({ side, panels, beside, status, children }: ColumnProps) 
   );
 }
 
-/** What is left of a folded column: the names of its panels, each of which opens it again. */
+/** Renders a collapsed column as a strip of panel names, each of which expands it again. */
 function Rail({ panels }: { panels: readonly Panel[] }) {
   const words = useWords();
   return (
@@ -108,13 +115,16 @@ function Rail({ panels }: { panels: readonly Panel[] }) {
   );
 }
 
-/** px with the transport, as the design has them: on a tablet, elsewhere, and of what is left when the timeline is folded. */
+/** Default heights of the timeline with its playback controls, in px: on a tablet, on wider screens, and when collapsed. */
 const HEIGHTS = { tablet: 180, wide: 224, folded: 78 } as const;
 
-/** px of what stands above the transport; a low page has no more than a line for it. */
+/** Height of the status line in px, by its content. In a short window it is capped at the height for a violation. */
 const STATUS_LINE: Record<StatusKind, number> = { invitation: 80, violation: 44, happened: 36 };
 
-/** What the page says, the transport, and under it the timeline, or a strip of it where room is short or somebody has folded it. */
+/**
+ * Renders the status line, the playback controls and the timeline. The timeline shrinks to a strip in a short window, or when the
+ * user collapses it.
+ */
 export function TimeRegion({ panels, tight = false }: { panels: readonly Panel[]; tight?: boolean }) {
   const { app: words } = useWords();
   const usual = useRoom((state) => (tight || state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
@@ -150,7 +160,7 @@ export function TimeRegion({ panels, tight = false }: { panels: readonly Panel[]
   );
 }
 
-/** Free play, 55 : 45. */
+/** The stage's default share of the width. */
 const STAGE_SHARE = 0.55;
 
 interface WideProps {
@@ -158,7 +168,7 @@ interface WideProps {
   readonly panels: readonly Panel[];
 }
 
-/** From 768 px on, with everything shown: the top bar, and under it one cluster or two. */
+/** Renders the top bar, and below it one cluster or a comparison of two. */
 export function WideLayout({ layout, panels = all }: { layout: WideProps['layout']; panels?: readonly Panel[] }) {
   const { parts } = useWords().app;
   const second = usePageState((state) => state.second);
@@ -185,7 +195,7 @@ export function WideLayout({ layout, panels = all }: { layout: WideProps['layout
   );
 }
 
-/** Stage and right column with the inspector, and what is under the transport. */
+/** Renders the stage, the right column with the inspector, and the timeline region. */
 function OneCluster({ layout, panels }: WideProps) {
   const words = useWords();
   const share = useRoom((state) => state.stageShare) ?? STAGE_SHARE;

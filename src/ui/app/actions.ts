@@ -1,6 +1,5 @@
-// Everything the page can be told to do, in one list: the keyboard, the help, the
-// command palette, the top bar and a phone's menu all read it, in its order. A new
-// action is one more entry.
+// Lists every user action with its keyboard shortcuts. The keyboard handler, the Help dialog, the command palette, the top bar
+// and the phone's menu all read this list, in this order. To add an action, add an entry.
 
 import { Code, Columns2, FolderOpen, GraduationCap, type LucideIcon, Plus, Share } from 'lucide-react';
 import type { NodeId } from '../../raft/types.ts';
@@ -20,7 +19,7 @@ import { hurry, nextInStory, previousInStory, toggleOrAgain } from '../state/sto
 import { type DialogName, foldStatusLine, invite, showOverRun, showTab, uiStore } from '../state/uiStore.ts';
 import { toggleEverything, toggleLogs, toggleTimeline } from './partKeys.ts';
 
-/** The node that the selection is about: itself, of the entry, or where the event happened; null for a message, a link or nothing. */
+/** Returns the selected node, or the node of the selected entry or event. Null if a message, a link or nothing is selected. */
 function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'events'>): NodeId | null {
   switch (selection?.kind) {
     case 'node':
@@ -33,57 +32,60 @@ function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'e
   }
 }
 
-/** What actions are done with. */
+/** The objects and callbacks that an action can use. */
 export interface PageTools {
   readonly page: Page;
-  /** The one that keys are about. */
+  /** The cluster that actions apply to. */
   readonly cluster: Cluster;
   readonly words: FirstWords;
   openDialog(name: DialogName): void;
   readonly files: RunFileActions;
-  /** Saves the run up to the cursor by hand. */
+  /** Downloads the run up to the cursor as a manual schedule, with one step for each delivery. */
   schedule(event: null): void;
   /** Moves the focus to the client bar. */
   focusClient(): void;
-  /** Moves the focus to the lesson, which has keys of its own. */
+  /** Moves the focus to the lesson, which has its own keyboard shortcuts. */
   focusLesson(): void;
-  /** Shows why: the inspector, or the phone's Why tab. */
+  /** Opens the explanation of the selection or the latest event: the inspector, or the Why tab on a phone. */
   showWhy(): void;
 }
 
-/** Every action has words. */
+/** An action's id. It is derived from the message catalogue, so an action without a label doesn't compile. */
 export type ActionId = keyof FirstWords['actions']['names'];
 export type ActionGroup = keyof FirstWords['actions']['groups'];
 
-/** Parts of menus: runs and lessons to open, what can be made of the run on show, and what is done to its cluster. */
+/** The sections of the menus: opening runs and lessons, exporting the current run, changing its cluster, and the page itself. */
 export type MenuPart = 'runs' | 'export' | 'cluster' | 'page';
 
 interface ActionEntry {
   readonly id: ActionId;
   readonly group: ActionGroup;
-  /** As matchAction compares them: a key's name, with `Shift+` or `Mod+` before it. Empty: only in the palette. */
+  /**
+   * Shortcuts in the form that `matchAction` compares: a key's name, optionally prefixed with `Shift+` or `Mod+`. Empty if the
+   * action has none.
+   */
   readonly keys: readonly string[];
-  /** How the keys are printed, when not as they are. */
+  /** The shortcut's label, if it differs from `keys`. */
   readonly printed?: string;
-  /** Elsewhere its keys are the browser's; without it, always. */
+  /** Whether the action is available; always, if omitted. While it isn't, its keys are left to the browser. */
   readonly when?: (state: ClusterState) => boolean;
-  /** Without it, no menu has it. */
+  /** The menu section that lists the action. If omitted, no menu does. */
   readonly menu?: MenuPart;
-  /** The page on which menus have it: elsewhere it has another place, or is no use. */
+  /** Limits the menu entry to one layout, because the other offers the action elsewhere or has no use for it. */
   readonly only?: 'wide' | 'phone';
   readonly run: (tools: PageTools, key: string) => void;
 }
 
-/** It has a button of its own where the top bar has room. */
+/** An action that gets its own button when the top bar is wide enough. */
 export interface BarAction extends ActionEntry {
   readonly id: keyof FirstWords['app']['bar']['buttons'];
-  /** `px`: its size. `alone`: it may stand there without its word. */
+  /** The button's icon and its size in `px`. With `alone`, the label may be hidden to save space. */
   readonly icon: { readonly Icon: LucideIcon; readonly px: number; readonly alone?: true };
 }
 
 export type Action = BarAction | (ActionEntry & { readonly icon?: undefined });
 
-/** Runs `then` with the selected node, or says what to do first. */
+/** Calls `then` with the selected node, or asks the user to select one first. */
 function withNode(
   { page, cluster, words: { actions: words } }: PageTools,
   purpose: keyof FirstWords['actions']['purposes'],
@@ -152,7 +154,7 @@ const time: readonly Action[] = [
   { id: 'faster', group: 'time', keys: [']'], run: ({ page }) => stepSpeed(page, 1) },
 ];
 
-/** What can be done to the selected node's place, leadership and snapshot. */
+/** Actions on the selected node: membership changes, leadership transfer and taking a snapshot. */
 const memberKeys: readonly Action[] = [
   memberKey('learner', []),
   memberKey('voter', []),
@@ -171,7 +173,10 @@ function memberKey(id: MemberAction['id'], keys: readonly string[]): Action {
   return { id: `node.${id}`, group: 'nodes', keys, run };
 }
 
-/** The command of an action, or why it can't be done. A leader's transfer goes to whoever has most of its log. */
+/**
+ * Returns the command for a membership action, or the reason why it isn't possible. A leader transfers leadership to the node
+ * with the most of its log.
+ */
 function commandFor({ cluster }: PageTools, id: NodeId, what: MemberAction['id']): RunCommand | MemberActionBlocker {
   const { frame } = cluster.store.getState();
   const node = frame.nodes.find((each) => each.id === id);
@@ -319,7 +324,7 @@ const page: readonly Action[] = [
 
 export const actions: readonly Action[] = [...time, ...nodes, ...network, ...page];
 
-/** The keys as printed on the page; empty for an action without one. */
+/** Returns the action's shortcut as it is displayed, or an empty string if it has none. */
 export function printedKeys(action: Action): string {
   return action.printed ?? action.keys.map((key) => (key.length === 1 ? key.toUpperCase() : key)).join(' ');
 }

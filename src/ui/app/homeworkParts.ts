@@ -1,4 +1,7 @@
-/** What homework shows, behind one door: what the page loads first names each file that it may fetch, and these are rarely wanted. */
+/**
+ * Loads the homework components through one intermediate module. The initial bundle lists every chunk that it can import
+ * directly, and homework is used too rarely to deserve several entries.
+ */
 export const homeworkParts = {
   page: async () => (await import('../features/homework/Homework.tsx')).HomeworkPage,
   panel: async () => (await import('../features/homework/TaskPanel.tsx')).HomeworkTaskPanel,

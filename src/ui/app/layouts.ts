@@ -1,4 +1,4 @@
-/** The page with everything, and a phone's. A newcomer's first screen needs neither. */
+/** Loads the full layout and the phone layout lazily, because the calm page that a new visitor sees needs neither. */
 import { lazyPart } from '../components/lazyPart.tsx';
 import { roomStore } from '../state/roomStore.ts';
 
@@ -12,10 +12,10 @@ export async function preloadLayouts(): Promise<void> {
   await Promise.all([WideLayout, MobileLayout, StageView, ReasonBelow, ClientBelow].map(({ preload }) => preload()));
 }
 
-/** Fetches what this browser's first picture is made of. */
+/** Loads the layout that this browser shows first, according to its saved preference and window size. */
 export async function preloadFirstLayout(): Promise<void> {
   const { everything, layout } = roomStore.getState();
-  // Asked for now, they come while the workers start. What fails here says so where it is shown.
+  // Start these downloads now, so that they overlap with the workers' start. A failure is reported when the panel is rendered.
   if (everything) Promise.all([import('./LogsView.tsx'), import('../features/timeline/Timeline.tsx')]).catch(() => undefined);
   if (everything || layout === 'mobile') await preloadLayouts();
 }

@@ -1,6 +1,6 @@
 /**
- * Layouts that come in files of their own, so that the stage is there sooner;
- * and what is fetched after the first picture, before anybody wants it.
+ * Declares the lazily loaded layouts and overlays, which are kept out of the initial bundle so that the stage appears sooner.
+ * Also starts the downloads and background services that follow the first paint.
  */
 import { lazyPart } from '../components/lazyPart.tsx';
 import { loadOverlays } from '../components/Menu.tsx';
@@ -21,7 +21,10 @@ export const ToldLayout = lazyPart(async () => (await import('./guided/ToldLayou
 export const WriteFrame = lazyPart(async () => (await import('./editor/WriteFrame.tsx')).WriteFrame);
 export const Presenter = lazyPart(async () => (await import('./presenter/Presenter.tsx')).Presenter);
 
-/** Fetches one cluster's panels and the rest of the words in the background. What can't be fetched now is asked for again when it is opened. */
+/**
+ * Prefetches the common single-cluster panels, the layouts and the remaining messages. Failures are ignored here; the part is
+ * requested again when it is opened.
+ */
 export function preloadParts(words: FirstWords): void {
   preloadWords(words);
   void loadOverlays();
@@ -30,16 +33,19 @@ export function preloadParts(words: FirstWords): void {
     if (of === 'cluster' && 'load' in content && content.rare !== true) content.load().catch(() => undefined);
 }
 
-/** In the built site: this browser keeps all of it, and newer versions are offered. */
+/** In production builds, caches the site for offline use and offers newer versions when they appear. */
 export function followVersions(page: Page): void {
   if (import.meta.env.PROD) import('../state/newerVersion.ts').then((versions) => versions.followVersions(page)).catch(() => undefined);
 }
 
-/** From now on the address and the browser's history go with the runs that are opened, and the rules that they show are remembered. */
+/**
+ * Starts the services that follow the open run: syncing the URL and browser history, warning if it can't be saved, and recording
+ * which rules the user has seen.
+ */
 export function followRuns(page: Page): void {
   import('../state/address/runHistory.ts').then(({ RunHistory }) => new RunHistory(page)).catch(() => undefined);
   import('../state/unkept.ts').then(({ warnUnkept }) => warnUnkept(page)).catch(() => undefined);
-  // Before the first event no rule has been at work.
+  // No rule can have fired before the first event, so delay the download until then.
   const stop = page.first.store.subscribe(({ frame }) => {
     if (frame.eventCount === 0) return;
     stop();

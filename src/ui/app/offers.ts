@@ -1,4 +1,5 @@
-// All that the palette offers: what was typed in full, parts of the page, its actions, nodes, cuts, speeds, and words of the glossary.
+// Builds the command palette's items: panels, actions, node commands, partitions, playback speeds, glossary terms, and commands
+// typed in full such as `set x=1`.
 
 import type { Searchable } from '../../base/search.ts';
 import type { DictCommand } from '../../raft/types.ts';
@@ -18,17 +19,19 @@ import { type Action, type ActionId, actions, type PageTools, printedKeys } from
 import type { Panel } from './panel.ts';
 import { panels } from './panels.ts';
 
-// What was typed in full: a moment, a speed, or a client’s command, read off the words themselves.
-
+/** A command that the user typed in full into the palette: a time or event to jump to, a playback speed, or a client request. */
 export type TypedWish =
   | { readonly is: 'time'; readonly time: VirtualMs }
   | { readonly is: 'event'; readonly event: EventId }
-  /** Virtual seconds per second. */
+  /** Virtual seconds per real second. */
   | { readonly is: 'speed'; readonly speed: number }
   | { readonly is: 'propose'; readonly command: DictCommand }
   | { readonly is: 'read'; readonly key: string };
 
-/** `12.4 s`, `350 ms`, `event 154`, `1/100`, `2x`, `set x=1`, `append x=1`, `delete x`, `get x`; null: nothing of these. */
+/**
+ * Parses input such as `12.4 s`, `350 ms`, `event 154`, `1/100`, `2x`, `set x=1`, `append x=1`, `delete x` or `get x`. Returns
+ * null for anything else.
+ */
 export function typedWish(typed: string): TypedWish | null {
   const text = typed.trim();
   const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(s|ms)$/i.exec(text) ?? [];
@@ -53,10 +56,11 @@ export interface Offer {
   readonly id: string;
   readonly label: string;
   readonly detail?: string;
-  /** More texts by which it's found, the keywords first. */
+  /** Additional texts that the search matches. The first holds the keywords. */
   readonly also?: readonly string[];
+  /** The keyboard shortcut, as it is displayed. */
   readonly printedKeys?: string;
-  /** It answers inside the palette, which stays open. */
+  /** The item shows its result inside the palette, which stays open. */
   readonly stays?: true;
   readonly run: () => void;
 }
@@ -72,10 +76,16 @@ export interface OfferGroup {
 
 export type GlossaryWord = keyof OnDemandWords['glossary']['terms'];
 
-/** Numbers need a key, the palette is open already, and parts are offered to be shown, never hidden. */
+/**
+ * Actions that the palette omits: selecting a node needs a digit key, the palette is already open, and panels have items that
+ * only show them and never hide them.
+ */
 const unlisted: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];
 
-/** What's listed before anything is typed: what people look for most, by Show, Do, Open and Page, and then every other action. */
+/**
+ * Returns the items listed before the user types: the most common ones, grouped under Show, Do, Open and Page, and then all other
+ * actions.
+ */
 export function listedOffers(tools: FindTools): OfferGroup[] {
   const { groups, network, ownLogs, file } = tools.asked.find;
   const state = tools.cluster.store.getState();
@@ -108,7 +118,7 @@ export function listedOffers(tools: FindTools): OfferGroup[] {
   return [...first, { title: groups.more, offers: [...rest, ...sizes, { id: 'file', ...file, run: () => tools.files.open() }] }];
 }
 
-/** What's found only by typing. */
+/** Returns the items that appear only as search results: node commands, partitions, speeds and glossary terms. */
 export function unlistedOffers(tools: FindTools, frame: Frame, explain: (word: GlossaryWord) => void): Offer[] {
   const { find, glossary } = tools.asked;
   return [
@@ -125,7 +135,7 @@ export function unlistedOffers(tools: FindTools, frame: Frame, explain: (word: G
   ];
 }
 
-/** An offer with its texts as the search wants them. */
+/** Adds the texts that the search indexes to an item. */
 export function searchable(offer: Offer): Offer & Searchable {
   const [keywords = '', ...rest] = offer.also ?? [];
   return { ...offer, texts: [offer.label, `${offer.detail ?? ''} ${keywords} ${offer.printedKeys ?? ''}`, ...rest] };
@@ -159,7 +169,7 @@ function partOffers({ cluster, asked: { find } }: FindTools): Offer[] {
   });
 }
 
-/** These could give a lesson's answer away. */
+/** Returns the items that could give away the answer to a lesson's question. */
 function tellingOffers(tools: FindTools): Offer[] {
   const { knows, properties } = tools.asked.find;
   const showKnows = (): void => {
@@ -172,7 +182,7 @@ function tellingOffers(tools: FindTools): Offer[] {
   ];
 }
 
-/** Opens a panel and leaves it there, on whichever page is on show. */
+/** Opens a panel in whichever layout is active. A panel that is already open stays open. */
 function reveal({ id, dock, phone }: Panel): void {
   const { layout, everything } = roomStore.getState();
   showOverRun(null);
@@ -182,7 +192,10 @@ function reveal({ id, dock, phone }: Panel): void {
   else showTab('right', id);
 }
 
-/** What was typed in full comes before all that is found. */
+/**
+ * Returns the item for a command typed in full, which is listed before the search results. Null if `typed` is no such command, or
+ * no node is up to take the request.
+ */
 export function typedOffer(tools: FindTools, frame: Frame, typed: string): Offer | null {
   const { find } = tools.asked;
   const wish = typedWish(typed);

@@ -1,4 +1,7 @@
-/** What the palette can open: runs and lessons. It's large, so it comes after the palette. */
+/**
+ * Builds the command palette's items for opening built-in runs and lessons. The library is large, so this module is loaded after
+ * the palette itself.
+ */
 import type { LibraryWords } from '../../i18n/catalogue.ts';
 import { buildLibrarySections } from '../features/library/librarySteps.ts';
 import { lessonsOfKind, openLesson } from '../state/lessons/walk.ts';

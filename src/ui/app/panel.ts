@@ -1,4 +1,5 @@
-// What a panel is, and which of them stand where. The list is in panels.ts: a part that loads later imports only this.
+// Defines the `Panel` type and the helpers that select panels for a layout. The list itself is in panels.ts, so that lazily
+// loaded layouts can import this file without it.
 
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentType } from 'react';
@@ -8,51 +9,50 @@ import { useClusterState } from '../state/PageProvider.tsx';
 import type { PanelProps } from './panelParts.tsx';
 
 /**
- * Where a page from 768 px on has a panel: in the middle; in a column at the
- * left or right, each with a tab; over them, beside or below, as there is room;
- * or under the transport.
+ * A panel's position in layouts from 768 px: the `stage` in the middle, a tab in the `left` or `right` column, an overlay
+ * (`over`), or below the playback controls (`time`).
  */
 export type Dock = 'stage' | 'left' | 'right' | 'over' | 'time';
 
-/** A phone shows one panel at a time. */
+/** Describes a panel's tab in the phone layout, which shows one panel at a time. */
 export interface PhoneTab {
-  /** Null where tabs have words only, as beside A and B of a comparison. */
+  /** Null for a tab that has only a label, such as those beside A and B in a comparison. */
   readonly Icon: LucideIcon | null;
-  /** Stands under it. */
+  /** Rendered below the panel. */
   readonly Below?: ComponentType;
-  /** Reached through the menu, since a phone’s row of tabs has room for four. */
+  /** The panel is reached through the menu, because the tab bar has space for only four tabs. */
   readonly inMenu?: true;
 }
 
 export interface PanelWords {
-  /** On its tab, or its region's name. */
+  /** The text on the panel's tab, and the accessible name of its region. */
   readonly label: string;
-  /** How the sentence begins that says that it failed. */
+  /** The panel's name at the start of an error message. */
   readonly part: string;
-  /** What a phone has on its tab, and as its region's name, for who can't see it; without it, the label. */
+  /** The tab text and accessible name on a phone. Both default to `label`. */
   readonly phone?: { readonly label: string; readonly name: string };
 }
 
 export interface Panel {
   readonly id: string;
   readonly words: (words: FirstWords) => PanelWords;
-  /** One cluster, or the comparison of two, which a page has no room to show all panels of. */
+  /** Whether the panel shows one cluster, or compares two. A comparison has no space for all the panels of each cluster. */
   readonly of: 'cluster' | 'comparison';
   readonly dock: Dock;
-  /** Null: not on a phone. Otherwise a tab of its own, or its place under another's while `when` holds. */
+  /** The panel's place on a phone: its own tab, or below another tab's panel while `when` is true. Null if phones don't show it. */
   readonly phone: PhoneTab | { readonly under: string; readonly when: (state: ClusterState) => boolean } | null;
-  /** Whether it is in its dock now; without it, always. */
+  /** Whether the panel is currently available; always, if omitted. */
   readonly when?: (state: ClusterState) => boolean;
-  /** Its place scrolls it; otherwise it fills its place. */
+  /** True if the container should scroll the panel, false if the panel fills the container. */
   readonly scrolls: boolean;
-  /** At hand, or in a file of its own; `rare`: that is fetched when it is first shown, and not before. */
+  /** The panel's component, or a function that loads it. Loaded panels are prefetched after the first paint, unless they are `rare`. */
   readonly content: { readonly View: ComponentType<PanelProps> } | { load(): Promise<ComponentType<PanelProps>>; readonly rare?: true };
 }
 
-/** How wide the panel over the others is as the design has it, in px. */
+/** Default width of the overlay panel that holds the inspector, in px. */
 export const INSPECTOR = 368;
 
-/** Those with this dock, in their order. */
+/** Returns the panels with the given dock, in list order. */
 export function docked(all: readonly Panel[], dock: Dock, of: Panel['of'] = 'cluster'): readonly Panel[] {
   return all.filter((panel) => panel.dock === dock && panel.of === of);
 }
@@ -61,18 +61,18 @@ export interface PhonePanel extends Panel {
   readonly phone: PhoneTab;
 }
 
-/** A phone's tabs, in their order. */
+/** Returns the panels that have their own tab on a phone, in list order. */
 export function phoneTabs(all: readonly Panel[], of: Panel['of'] = 'cluster'): readonly PhonePanel[] {
   return all.filter((panel): panel is PhonePanel => panel.of === of && panel.phone !== null && !('under' in panel.phone));
 }
 
-/** What a phone calls it. */
+/** Returns the panel's tab text and accessible name on a phone. */
 export function phoneWords(panel: Panel, words: FirstWords): { readonly label: string; readonly name: string } {
   const { label, phone = { label, name: label } } = panel.words(words);
   return phone;
 }
 
-/** The one with this id, else the first. */
+/** Returns the panel with the given id, or else the first one. Null if the list is empty. */
 export function chosen<T extends Panel>(among: readonly T[], id: string | null): T | null {
   return among.find((panel) => panel.id === id) ?? among[0] ?? null;
 }
@@ -81,7 +81,7 @@ export function isPresent(panel: Panel, state: ClusterState): boolean {
   return panel.when === undefined || panel.when(state);
 }
 
-/** Those of `panels` that are in their dock now. */
+/** Returns those of `panels` that are available in the cluster's current state. */
 export function usePresent(panels: readonly Panel[]): readonly Panel[] {
   return useClusterState((state) => panels.filter((panel) => isPresent(panel, state)), 'shallow');
 }

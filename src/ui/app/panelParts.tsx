@@ -1,4 +1,5 @@
-// Panels that are there from the first picture on, and what stands under a phone's.
+// Components that the full and phone layouts need for their first paint: the stage panel with its toolbar, and the footers below
+// a phone's panels.
 
 import { Ellipsis } from 'lucide-react';
 import { showsStory } from '../../session/facts/story/storyMoments.ts';
@@ -18,7 +19,7 @@ import styles from './MobileLayout.module.css';
 
 const paces = [null, 'calm', 'lively', 'wild'] as const;
 
-/** What is wanted less often than a crash: another node, other members, trouble that comes by itself. */
+/** Renders the stage toolbar's overflow menu, with the less common actions: adding a node, changing membership and the fault autopilot. */
 export function MoreTools() {
   const page = usePage();
   const menu = useActionMenu('wide');
@@ -45,7 +46,7 @@ export function MoreTools() {
   );
 }
 
-/** What the stage's toolbar offers besides the tools: faults, members and the network. */
+/** Renders the toolbar's buttons for faults, membership and network settings. */
 function StageExtras() {
   return (
     <>
@@ -60,7 +61,7 @@ function StageExtras() {
 const StoryStrip = lazyPart(async () => (await import('../features/story/StoryPage.tsx')).StoryStrip);
 
 export interface PanelProps {
-  /** It has half of the page, beside the other cluster of a comparison. */
+  /** True if the panel shares the page with another view, such as the second cluster of a comparison. */
   readonly half?: boolean;
 }
 
@@ -68,10 +69,11 @@ export function StageView() {
   const phone = useLayout() === 'mobile';
   const invited = useStatusKind() === 'invitation';
   const told = useClusterState(showsStory);
-  // There is room for one of them; a phone's menu and a long press have the tools as well.
+  // A phone has no space for the toolbar beside the invitation or a story. Its menu and a long press offer the same tools.
   return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} away={phone && (invited || told)} />;
 }
 
+/** Renders the story strip and the status line below the stage on a phone. */
 export function ReasonBelow() {
   const told = useClusterState(showsStory);
   return (

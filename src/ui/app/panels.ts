@@ -1,6 +1,6 @@
 /**
- * Everything the page can show beside its bars, in one list: each layout reads
- * it and gives a panel its place. A new panel is one more entry.
+ * Lists every panel of the page, with its dock, its place on a phone and its component. All layouts read this list. To add a
+ * panel, add an entry.
  */
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
 import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
@@ -90,7 +90,7 @@ export const panels: readonly Panel[] = [
     dock: 'right',
     phone: { Icon: null, inMenu: true },
     scrolls: false,
-    // What a rule has just decided is what somebody may be asked.
+    // Hidden while a lesson asks a question, because the rule that just fired may be the answer.
     when: ({ frame }) => frame.hidesConclusions !== true,
     content: { load: async () => (await import('../features/figure2/Figure2Panel.tsx')).Figure2Panel, rare: true },
   },
@@ -119,7 +119,7 @@ export const panels: readonly Panel[] = [
     of: 'cluster',
     dock: 'over',
     scrolls: true,
-    // Where somebody is asked what will come, the answer isn't a click away.
+    // Hidden while a lesson asks for a prediction, because the inspector would give away the answer.
     when: ({ selection, frame }) => selection !== null && frame.hidesConclusions !== true,
     phone: { Icon: CircleHelp },
     content: { load: async () => (await import('../features/inspector/Inspector.tsx')).Inspector },

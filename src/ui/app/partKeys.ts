@@ -1,4 +1,7 @@
-/** Opens and closes parts of the page, whichever page is on show. */
+/**
+ * Toggles the full layout, the logs and the timeline. The toggles for the logs and the timeline do the right thing for whichever
+ * layout is active.
+ */
 import { choosePart, isPartShown } from '../state/calmParts.ts';
 import { roomStore, setRoom } from '../state/roomStore.ts';
 import { showTab, uiStore } from '../state/uiStore.ts';

@@ -1,9 +1,13 @@
+/** Builds menu entries from the list in actions.ts. */
 import type { MenuAction } from '../components/menuEntry.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import { type Action, type ActionId, actions, type MenuPart, printedKeys } from './actions.ts';
 import { usePageTools } from './usePageTools.ts';
 
-/** A part of a menu, as lines that do something to the cluster that is shown here. A phone has no keys to print. */
+/**
+ * Returns a function that lists the entries of one menu section, bound to the enclosing cluster. On a phone the entries have no
+ * shortcut labels.
+ */
 export function useActionMenu(on: 'wide' | 'phone'): (part: MenuPart) => readonly (MenuAction & { readonly action: Action })[] {
   const tools = { ...usePageTools(), cluster: useCluster() };
   const {

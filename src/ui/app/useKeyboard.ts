@@ -1,4 +1,4 @@
-// The one listener for the page's keys.
+// Handles the page's keyboard shortcuts: one global listener matches key presses against the list in actions.ts.
 
 import { useEffect } from 'react';
 import { reachedByKeyboard, watchFocus } from '../state/focus.ts';
@@ -22,12 +22,12 @@ function focusFacts(target: EventTarget | null): FocusFacts {
   return {
     inWindow: target.closest(WINDOWS) !== null,
     takesKeys: target.closest(TAKES_KEYS) !== null,
-    // A button that was clicked keeps the focus unseen; Space then plays and doesn't click it again.
+    // A clicked button keeps the focus without a focus ring. Space should then toggle playback, not click the button again.
     pressable: target.closest('button,a,summary,[role=button],[role=tab]') !== null && reachedByKeyboard(target),
   };
 }
 
-/** Runs actions on key presses, except while typing and where a part of the page has used the key itself. */
+/** Runs the matching action on each key press, unless the user is typing or a component has already handled the key. */
 export function useKeyboard(): void {
   const tools = usePageTools();
   useEffect(watchFocus, []);
@@ -43,13 +43,13 @@ export function useKeyboard(): void {
       const action = matchAction(event);
       if (action?.when?.(tools.page.first.store.getState()) === false) return;
       if (action === null || !mayAct(keyName(event), focus)) return;
-      // The run is out of sight.
+      // An overlay page hides the run, so ignore actions on the run.
       const { over, inSight } = uiStore.getState();
       if (over !== null && !inSight && action.group !== 'page') return;
       event.preventDefault();
       action.run(tools, event.key);
     };
-    // A menu's button would open it, though only a pointer has been there.
+    // Space would open the menu of a button that was focused by a click. Intercept it and treat it as a shortcut.
     const onSpace = (event: KeyboardEvent) => {
       const button = event.target instanceof Element ? event.target.closest('[aria-haspopup]') : null;
       if (event.key !== ' ' || button === null || reachedByKeyboard(button)) return;
@@ -65,9 +65,9 @@ export function useKeyboard(): void {
   }, [tools]);
 }
 
-// From a key press to an action, as a pure function.
+// The pure functions below map a key press to an action.
 
-/** The part of a KeyboardEvent that decides. */
+/** The fields of a KeyboardEvent that shortcut matching needs. */
 export interface KeyPress {
   readonly key: string;
   readonly shiftKey: boolean;
@@ -76,34 +76,40 @@ export interface KeyPress {
   readonly altKey: boolean;
 }
 
-/** The press as the registry writes it: `Mod+k`, `Shift+ArrowLeft`, `Space`, `?`. */
+/** Returns the key press in the notation of actions.ts, such as `Mod+k`, `Shift+ArrowLeft`, `Space` or `?`. */
 function keyName(press: KeyPress): string {
   const named = press.key === ' ' ? 'Space' : press.key;
-  // A letter is the same with caps lock; shift is already in the sign that a key prints.
+  // Lower-case letters, so that Caps Lock makes no difference.
   const key = named.length === 1 ? named.toLowerCase() : named;
   if (press.ctrlKey || press.metaKey) return `Mod+${press.shiftKey && /^[a-z]$/.test(key) ? 'Shift+' : ''}${key}`;
-  // A sign that needs shift, such as "?", is itself.
+  // A symbol that is typed with Shift, such as "?", gets no prefix.
   return press.shiftKey && (named.length > 1 || /^[a-z]$/.test(key)) ? `Shift+${key}` : key;
 }
 
-/** The action for a press; null when there is none. Alt belongs to pointers and to the system. */
+/**
+ * Returns the action for a key press, or null if there is none. Combinations with Alt are left to pointer gestures and the
+ * operating system.
+ */
 export function matchAction(press: KeyPress): Action | null {
   if (press.altKey) return null;
   const name = keyName(press);
   return actions.find((action) => action.keys.includes(name)) ?? null;
 }
 
-/** What the focused element is, as far as keys are concerned. */
+/** Describes which keys the focused element handles itself. */
 export interface FocusFacts {
-  /** In an open window or menu, which keeps every key. */
+  /** The focus is in a dialog, menu or list box, which handles all keys itself. */
   readonly inWindow: boolean;
-  /** A field that takes text, a slider, a separator. */
+  /** The focus is in a text field, slider or separator. */
   readonly takesKeys: boolean;
-  /** A button or link that was reached by keyboard: Space is its own. */
+  /** The focus is on a button or link that was reached by keyboard, so Space should activate it. */
   readonly pressable: boolean;
 }
 
-/** Whether the page may act on this press, given where the focus is. A key with Ctrl or ⌘ is never typing, but a field undoes its own text. */
+/**
+ * Returns true if the shortcut `name` may run, given the focus. In a text field only Ctrl or ⌘ shortcuts run, except for undo and
+ * redo, which the field handles.
+ */
 export function mayAct(name: string, focus: FocusFacts): boolean {
   if (focus.inWindow) return false;
   if (focus.takesKeys) return name.startsWith('Mod+') && !/[zy]$/.test(name);

@@ -1,4 +1,4 @@
-// What the page's actions work with: the cluster that they are about, and the event that a reader would ask about.
+// Builds the context that the actions in actions.ts run with, and finds the event that the *Why?* action explains.
 
 import { useMemo } from 'react';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
@@ -17,13 +17,13 @@ function focusIn(region: string, selector: string): void {
   afterFrame(() => document.querySelector<HTMLElement>(`[data-region=${region}] ${selector}`)?.focus());
 }
 
-/** Keys are about the cluster in which something is selected. */
+/** Returns the cluster that actions apply to: the second one if it has a selection, or else the first. */
 function selectedCluster({ first, store }: Page): Cluster {
   const { second } = store.getState();
   return second !== null && second.store.getState().selection !== null ? second : first;
 }
 
-/** The hands of the actions: page, cluster, dialogs, files, and where the focus goes. */
+/** Returns the context for actions: the page, the selected cluster, and callbacks for dialogs, files and focus. */
 export function usePageTools(): PageTools {
   const page = usePage();
   const words = useWords();
@@ -61,8 +61,8 @@ export function usePageTools(): PageTools {
 }
 
 /**
- * The event a reader would ask about: the selected one; the one that handled
- * or sent the selected message; else the last one before the cursor.
+ * Returns the event that *Why?* should explain: the selected event; the event that handled, or else sent, the selected message;
+ * or the last event before the cursor. Null if that event isn't loaded.
  */
 export function eventToExplain(state: Pick<ClusterState, 'selection' | 'events' | 'frame'>): TraceEvent | null {
   const { selection, events, frame } = state;

@@ -1,4 +1,7 @@
-/** Each view that can say "holds", "passes" or "nothing wrong" is rendered once where it must, and then where it must not. */
+/**
+ * Checks that no view claims success wrongly. Each view that can say "holds", "passes" or "nothing wrong" is rendered in a state
+ * where it must say so, and in states where it must not.
+ */
 import type { ReactNode } from 'react';
 import { prerender } from 'react-dom/static';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';

@@ -1,11 +1,15 @@
-// The calm page's frame: words, stage and side, with time under them.
+// The grid of the calm page, the simplified layout that new visitors see: a text column, the stage and an optional side panel,
+// with the playback controls below.
 
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useWords } from '../../state/language.tsx';
 import type { LayoutName } from '../../state/roomStore.ts';
 import styles from './CalmFrame.module.css';
 
-/** Notices stand above the region of time, outside of the layout, so the whole page knows its height. */
+/**
+ * Publishes the timeline region's height as the CSS variable `--timeline` on the document. Notices are rendered outside the
+ * layout and need it to sit above that region.
+ */
 export function useTimeHeight(px: number): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement;
@@ -14,30 +18,33 @@ export function useTimeHeight(px: number): void {
   }, [px]);
 }
 
-/** px of what stands under the stage: with a strip of time, and with the lanes. */
+/** Height of the region below the stage in px, with the one-line strip and with the full timeline. */
 const HEIGHTS = { strip: 80, lanes: 196 } as const;
 
 export interface CalmFrameProps {
   readonly layout: Exclude<LayoutName, 'mobile'>;
   readonly bar: ReactNode;
-  /** The words: a landmark with a name of its own. */
+  /** The text column. It must be a landmark with its own accessible name. */
   readonly column: ReactNode;
-  /** Under the words, always in the same place. Null: the column has its own, and reaches down. */
+  /** Controls at a fixed position below the text column. If null, the column extends to the bottom and brings its own. */
   readonly foot: ReactNode;
   readonly stage: ReactNode;
-  /** Null: closed. */
+  /** The side panel, or null if it is closed. */
   readonly logs: ReactNode;
-  /** Right of the foot. */
+  /** The timeline or its strip, to the right of `foot`. */
   readonly time: ReactNode;
-  /** `time` has the height of lanes, not of a strip. */
+  /** Gives `time` the height of the full timeline instead of a strip. */
   readonly lanes?: boolean;
-  /** The words are read for long, as in a lesson or a story: they have 448 px in place of 336. */
+  /** Widens the text column from 336 px to 448 px, for the longer texts of lessons and stories. */
   readonly wide?: boolean;
-  /** Before the first click nothing is parted from anything by a line. */
+  /** Hides the dividing lines, for the screen before the first click. */
   readonly bare?: boolean;
 }
 
-/** Words and buttons at the left, pictures at the right, time below. What stands where, for free play, lessons and stories alike. */
+/**
+ * Arranges text and buttons on the left, the stage and logs on the right, and the timeline below. Free play, lessons and stories
+ * all use this grid.
+ */
 export function CalmFrame({ layout, bar, column, foot, stage, logs, time, lanes = false, wide = false, bare = false }: CalmFrameProps) {
   const { panels, regions } = useWords().app;
   useTimeHeight(lanes ? HEIGHTS.lanes : HEIGHTS.strip);

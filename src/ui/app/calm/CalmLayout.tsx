@@ -1,3 +1,7 @@
+/**
+ * The calm page, the simplified layout that new visitors see. It starts with the stage, a short text and a Start button, and adds
+ * the logs and the timeline when the user first needs them.
+ */
 import { PanelRight, Pause, Play, RotateCcw, Search } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { plainText } from '../../../i18n/text.ts';
@@ -24,10 +28,10 @@ import { CalmFrame } from './CalmFrame.tsx';
 import styles from './CalmLayout.module.css';
 import nowColumnStyles from './NowColumn.module.css';
 
-/** In their order. What comes later comes at the left end, so that nothing that is there moves. */
+/** The top bar's buttons, from left to right. Share appears later, so it is leftmost, where it doesn't shift the others. */
 const shown: readonly BarAction['id'][] = ['share', 'write', 'course', 'open', 'newRun'];
 
-/** Whose page this is, the ways to other runs, and the way to everything else. */
+/** Renders the calm page's top bar: buttons that open other runs, the command palette, and the switch to the full layout. */
 function CalmBar() {
   const words = useWords();
   const { bar } = words.app;
@@ -68,7 +72,7 @@ function CalmBar() {
   );
 }
 
-// What the first screen doesn't need. It is fetched behind that, so it is there by the first click.
+// The first screen doesn't need these. They are prefetched after it is painted, so that they are ready by the first click.
 
 const Questions = lazyPart(async () => (await import('./Questions.tsx')).Questions);
 const Answer = lazyPart(async () => (await import('./Questions.tsx')).Answer);
@@ -85,7 +89,7 @@ function PreloadCalmParts(): null {
   return null;
 }
 
-/** Time in the reader's hand. Before the first click there is only that to do. */
+/** Renders the playback controls. Before the run has started (`first`), there is only the Start button. */
 function Foot({ first }: { first: boolean }) {
   return (
     <div className={styles.foot}>
@@ -102,7 +106,7 @@ const icons = {
   again: <RotateCcw size={16} />,
 };
 
-/** The one black button: *Start*, then *Pause* and *Play* in the same place. `first`: nothing has happened yet. */
+/** Renders the primary button, which reads *Start* before the run has started (`first`), and then *Pause* or *Play*. */
 function PlayWord({ first }: { first: boolean }) {
   const page = usePage();
   const { transport, calm } = useWords();
@@ -123,7 +127,7 @@ function PlayWord({ first }: { first: boolean }) {
       data-fresh={(fresh && !first) || undefined}
       title={title[does]}
       disabledReason={does === 'off' ? transport.atEnd : null}
-      // Nothing was here before Start, so no click can be meant for something else.
+      // Start needs no guard against stray clicks, because it didn't replace another button.
       onClick={first ? () => page.play() : guarded(() => toggleOrAgain(page))}
     >
       {label}
@@ -133,7 +137,10 @@ function PlayWord({ first }: { first: boolean }) {
 
 const QUIET_MS = 1000;
 
-/** What is so now, in words. `first`: nothing has happened yet. `answer`: the panel about what was clicked, which takes their place. */
+/**
+ * Renders the text column, which describes the cluster's current state, or introduces Raft before the run has started (`first`).
+ * The panel `answer`, which explains the selection, replaces that text.
+ */
 function NowColumn({ first, answer }: { first: boolean; answer: Panel | null }) {
   const { title, detail } = useHeadline();
   const { now, first: words } = useWords().calm;
@@ -179,11 +186,11 @@ interface CalmProps {
   readonly panels: readonly Panel[];
 }
 
-/** The page that grows with its user: what isn't needed yet isn't there, and has its name in sight. */
+/** Renders the calm page: the guided layout for a lesson, story or task, and free play otherwise. */
 export function CalmLayout(props: CalmProps) {
   const page = usePage();
   const told = usePresent(docked(props.panels, 'left')).length > 0;
-  // What is told opens the parts that it needs.
+  // Lessons and stories open the parts that they need themselves.
   useEffect(() => (told ? undefined : followParts(page)), [page, told]);
   return (
     <CalmPage value>
@@ -195,10 +202,10 @@ export function CalmLayout(props: CalmProps) {
   );
 }
 
-/** Nobody tells anything: the reader plays. */
+/** Renders the calm page when no lesson, story or task is open. */
 function FreePlay({ layout, panels }: CalmProps) {
   const first = useFirstScreen();
-  // With the client in hand, a click on a node says whom to ask.
+  // While the request form is open, clicking a node picks the request's target and doesn't open the inspector.
   const typing = usePageState((state) => state.tool === 'client');
   const [over = null] = usePresent(docked(panels, 'over'));
   const answer = typing ? null : over;
@@ -230,7 +237,7 @@ function FreePlay({ layout, panels }: CalmProps) {
   );
 }
 
-/** New nodes whose timers are about to run, until the reader starts them. A pause doesn't bring it back. */
+/** Returns true for a fresh cluster that the user hasn't started yet. Pausing afterwards doesn't make it true again. */
 function useFirstScreen(): boolean {
   const setup = useClusterState((state) => state.setup);
   const playing = usePageState((state) => state.playing);

@@ -1,4 +1,4 @@
-// What the calm page adds beside and under the stage: logs and time.
+// The parts that the calm page adds after its first screen: the side panel with the logs, the timeline, and the step and speed controls.
 
 import { PanelBottom, Plus, X } from 'lucide-react';
 import { useState } from 'react';
@@ -20,7 +20,7 @@ import { chosen, docked, type Panel, usePresent } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './CalmSides.module.css';
 
-/** One panel of the right side, under its name; the others are in a menu. */
+/** Renders one of the right-hand panels under its name, with a menu for switching to the others. */
 export function LogsSide({ panels }: { panels: readonly Panel[] }) {
   const all = useWords();
   const { calm: words } = all;
@@ -73,12 +73,12 @@ export function LogsSide({ panels }: { panels: readonly Panel[] }) {
   );
 }
 
-/** The run in one line, and the way to its lanes. */
+/** Renders the run as a one-line strip, with a button that expands it to the full timeline. */
 export function TimeStrip() {
   const { timeline: words } = useWords().calm;
   return (
     <div className={styles.strip}>
-      {/* Once the pointer lets go: the strip has to stay while it's dragged. */}
+      {/* Expand only on pointer up, because the strip must stay in place while it is dragged. */}
       <div className={styles.line} data-mark="time" onPointerUp={() => bringPart('timeline')}>
         <Strip />
       </div>
@@ -91,7 +91,7 @@ export function TimeStrip() {
   );
 }
 
-/** Every node's lane, with the messages between them. */
+/** Renders the full timeline, with a lane for each node and the messages between them. */
 export function TimeLanes({ panels }: { panels: readonly Panel[] }) {
   const { timeline: words } = useWords().calm;
   const [menuAt, setMenuAt] = useState<Point | null>(null);
@@ -118,7 +118,7 @@ export function TimeLanes({ panels }: { panels: readonly Panel[] }) {
   );
 }
 
-/** Which messages the lanes show, and how far a step goes. */
+/** Returns the context menu's entries, which set the message filter and the step unit. */
 function useKinds(): MenuEntry[] {
   const { ui, transport } = useWords();
   const filter = useTimelineState((state) => state.filter);
@@ -134,7 +134,7 @@ function useKinds(): MenuEntry[] {
   ];
 }
 
-/** Beside the play button. */
+/** Renders the step buttons and the speed control beside the play button. */
 export function StepsAndSpeed() {
   return (
     <div className={styles.steps}>

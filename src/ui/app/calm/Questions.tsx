@@ -1,4 +1,4 @@
-// The words column under the headline: what the reader can ask, and what they can do.
+// The calm page's text column below the headline: suggested questions, the explanation of the selection, and suggested actions.
 
 import { ArrowLeft, ChevronDown, ChevronUp, Link, Pencil, Power, Split, X, Zap } from 'lucide-react';
 import { memo, useEffect, useRef, useState } from 'react';
@@ -25,13 +25,14 @@ import type { Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './Questions.module.css';
 
-// Asking why on the calm page: the questions under the headline, and the answer that takes the column.
-
 const NetworkDials = lazyPart(async () => (await import('../../features/faults/NetworkDials.tsx')).NetworkDials);
 
 const QUIET_MS = 1000;
 
-/** One question worth asking, and while time stands still what happened last. A property that has just broken comes before both. */
+/**
+ * Suggests one question about the current state and, while paused, describes the last event. If that event violated a property,
+ * shows the violation instead.
+ */
 export const Questions = memo(function Questions() {
   const playing = usePageState((state) => state.playing);
   if (useClusterState(violationHere) !== null) {
@@ -49,7 +50,7 @@ export const Questions = memo(function Questions() {
   );
 });
 
-/** The request form hides the answer about the selection, so it has to go when the reader asks for one. */
+/** Closes the request form, which would otherwise hide the explanation of the selection. */
 function closeRequestForm(page: Page): void {
   if (page.store.getState().tool === 'client') page.setTool('select');
 }
@@ -66,7 +67,7 @@ function Offered() {
   const ask = () => {
     const question = suggestQuestion(cluster.store.getState().frame);
     if (question === null) return;
-    // The question is about this moment, which would be over before the answer is read.
+    // Pause, because the question is about this moment, which would pass before the user has read the answer.
     page.pause();
     closeRequestForm(page);
     askWhy(cluster, question.about, question.kind);
@@ -78,7 +79,7 @@ function Offered() {
   );
 }
 
-/** What a step did. */
+/** Describes the last event. */
 function JustNow() {
   const cluster = useCluster();
   const { why, yourTurn: words } = useAllWords();
@@ -99,16 +100,16 @@ function JustNow() {
   );
 }
 
-/** About what was clicked. `back`: the headline that it stands in place of. */
+/** Shows the inspector `panel` for the selection in place of the column's text. `back` labels the button that returns to that text. */
 export function Answer({ panel, back }: { panel: Panel; back: string }) {
   const cluster = useCluster();
   const words = useAllWords();
   const ofLink = useClusterState(({ selection }) => selection?.kind === 'link');
-  // Unless the answer is about that event.
+  // Keep the violation visible, unless the user has selected an event.
   const broken = useClusterState((state) => violationHere(state) !== null && state.selection?.kind !== 'event');
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // The question that had the focus is gone.
+    // The question's button had the focus and has been removed.
     if (document.activeElement === document.body) answer.current?.focus({ preventScroll: true });
   }, []);
   return (
@@ -142,11 +143,11 @@ export function Answer({ panel, back }: { panel: Panel; back: string }) {
   );
 }
 
-// The lower end of the words column: what the reader can do. It grows upwards, so the three buttons never move.
+// The bottom of the text column offers actions. It grows upwards, so that its three buttons never move.
 
 const icons = { write: Pencil, crash: Zap, restart: Power, cut: Split, heal: Link };
 
-/** `away`: an answer needs the room of the three buttons. */
+/** Renders three suggested actions and the controls of the active tool. `away` hides the three buttons to make space for an explanation. */
 export const YourTurn = memo(function YourTurn({ away }: { away: boolean }) {
   const words = useAllWords().yourTurn;
   const led = useHadLeader();
@@ -163,7 +164,7 @@ export const YourTurn = memo(function YourTurn({ away }: { away: boolean }) {
   );
 });
 
-/** From a run's first leader on, also for a reader who goes back to before that. */
+/** Returns true once this run has had a leader, even if the user then rewinds to before the first election. */
 function useHadLeader(): boolean {
   const setup = useClusterState((state) => state.setup);
   const led = useClusterState(({ frame }) => (frame.ledTerm ?? 0) > 0 || currentLeader(frame) !== null);
@@ -174,7 +175,7 @@ function useHadLeader(): boolean {
 
 function Offers() {
   const words = useAllWords().yourTurn;
-  // Compared as text: most frames offer the same.
+  // Select a JSON string, so that frames with the same suggestions don't cause a re-render.
   const offers = JSON.parse(useClusterState(({ frame }) => JSON.stringify(suggestActions(frame)))) as SuggestedAction[];
   return (
     <div className={styles.offers} role="group" aria-label={words.label}>
@@ -225,13 +226,14 @@ function Offer({ offer }: { offer: SuggestedAction }) {
   );
 }
 
-/** This page has no toolbar: the tool in hand says what it does, and how to put it down. */
+/** Shows the active tool's form or hint, with a button to close it. The calm page has no toolbar that could show this. */
 function Tool() {
   const page = usePage();
   const { request, slice } = useAllWords().yourTurn;
   const tool = usePageState((state) => state.tool);
   const { store } = useCluster();
-  // The form takes a node as whom to ask, and an entry as the key. Whatever else is selected is a question.
+  // The form uses a selected node as its target and a selected entry as its key. Any other selection asks for an explanation, so
+  // close the form.
   useEffect(
     () =>
       store.subscribe(({ selection }, before) => {
@@ -260,7 +262,7 @@ function Tool() {
   );
 }
 
-/** The ways to begin, for a reader who has asked for them, until one is taken. */
+/** Shows the invitation with ways to get started, after the user has asked for it and until playback starts. */
 function Ways() {
   const asked = useCalmPart('ways');
   const invites = useStatusLine((state) => state.invites);

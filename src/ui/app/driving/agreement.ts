@@ -1,11 +1,17 @@
-/** Whether nodes have the same log, all of it committed, applied and on disk; and if not, which of them differ. */
+/**
+ * Checks whether nodes agree, meaning that they have the same log and all of it is committed, applied and on disk. If they don't,
+ * describes the differences for the test driver's error message.
+ */
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
 import { workingLeader } from './clusterNow.ts';
 import { noLeaderLine } from './obstacles.ts';
 
-/** `named`: with none, the members that run, by the configuration of a leader that can commit. */
+/**
+ * Returns true if the `named` nodes agree. If `named` is empty, checks all members that are up, according to the configuration of
+ * a leader that can commit; without such a leader the result is false.
+ */
 export function agree(frame: Frame, named: readonly NodeId[]): boolean {
   const nodes = nodesMeant(frame, named);
   const [first] = nodes;
@@ -14,6 +20,7 @@ export function agree(frame: Frame, named: readonly NodeId[]): boolean {
   return nodes.every((node) => firstDifference(node, fullest) === null);
 }
 
+/** Returns one line for each node that differs from the leader or, without one, from the node that has applied the most. */
 export function disagreementLines(frame: Frame, named: readonly NodeId[]): string[] {
   const nodes = nodesMeant(frame, named);
   const leader = workingLeader(frame);
@@ -50,7 +57,10 @@ function endOf(node: NodeFrame): string {
   return last === 0 ? 'is empty' : `ends at index ${last} in term ${termAt(node, last)}`;
 }
 
-/** Equal ends mean equal logs only while Log Matching holds, so the entries that both still have are compared. */
+/**
+ * Returns the first index at which the two logs differ, or null. Equal last entries imply equal logs only while Log Matching
+ * holds, so this compares every entry that both nodes still have.
+ */
 function firstDifference(node: NodeFrame, other: NodeFrame): LogIndex | null {
   const differing = node.entries.find(({ index, term, command }) => {
     const theirs = entryAt(other, index);

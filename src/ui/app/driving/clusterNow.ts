@@ -1,4 +1,4 @@
-/** The moment on show as programs read it. */
+/** Converts the page's current frame into the plain cluster state that the test driver returns to its callers. */
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DriverNodeState } from '../../../session/driving/drivingContract.ts';
@@ -10,7 +10,7 @@ export function frameOf(page: Page): Frame {
   return page.first.store.getState().frame;
 }
 
-/** The node that leads and can commit. */
+/** Returns the leader if it is able to commit, or else null. */
 export function workingLeader(frame: Frame): NodeFrame | null {
   const { leader, blockedBy } = leadershipInFrame(frame);
   return blockedBy === null ? leader : null;
@@ -30,7 +30,7 @@ export function nowOf(frame: Frame): ClusterNow {
     term: displayedTerm(frame),
     inFlight: frame.inFlight.map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
     requests: frame.requests.map(answerOf),
-    // While a lesson asks a question, `invariants` is empty.
+    // While a lesson asks a question, `invariants` is empty, so prefer `judged`.
     violations: (frame.unmaskedInvariants ?? frame.invariants).flatMap(({ violation }) =>
       violation === null
         ? []

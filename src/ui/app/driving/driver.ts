@@ -1,4 +1,4 @@
-// The page in the hands of a program: what drivingContract.ts promises.
+// Implements the `PlaygroundDriver` interface of `drivingContract.ts`, through which tests and scripts control the page.
 
 import { quote } from '../../../base/quote.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
@@ -18,7 +18,7 @@ import { request, waitForAgreement, waitForAnswers, waitForCondition, waitForLea
 
 export function driverOf(page: Page): PlaygroundDriver {
   let steps = new StepPlayer(page);
-  /** Every call waits until the page is idle, and throws what the engine refuses as a sentence. */
+  /** Runs `work` once the page is idle, and turns a refusal by the engine into an Error with a readable message. */
   const call = async <T>(work: () => T | Promise<T>): Promise<T> => {
     await settled(page);
     try {
@@ -73,7 +73,7 @@ function opened(page: Page, source: RunSource): Promise<boolean> {
   if ('link' in source) return openAddress(page, source.link.slice(Math.max(0, source.link.indexOf('#'))));
   const document = 'scenario' in source ? source.scenario : newCluster(source);
   const text = typeof document === 'string' ? document : JSON.stringify(document);
-  // Its own words for what is wrong with it are the most exact ones.
+  // Decode the scenario here only to throw the parser's own error, which is more precise than the page's notice.
   decodeScenario(text);
   return page.openScenario(text, 'the run');
 }

@@ -1,4 +1,4 @@
-/** What may keep a cluster from making progress, as lines for the error of a wait that failed. */
+/** Describes what may be keeping a cluster from making progress. The test driver puts these lines into the error when a wait fails. */
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -52,7 +52,7 @@ export function pendingLines(frame: Frame, pending: readonly RequestRecord[]): s
   return pending.length > REQUESTS_SHOWN ? [...lines, `${pending.length - REQUESTS_SHOWN} more requests are pending.`] : lines;
 }
 
-/** Everything that is wrong with nodes, network and disks. */
+/** Returns one line for each fault or unusual setting of the nodes, the network and the disks. */
 export function faultLines(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: FaultsOutsideFrame): string[] {
   const { nodes, network, inFlight, inFlightCount } = frame;
   const are = (what: string, ids: readonly NodeId[]): string | false => ids.length > 0 && `${subject(ids)} ${what}.`;
@@ -89,7 +89,10 @@ export function faultLines(frame: Frame, { cluster }: RunSetup, { stops, isDiskM
   return lines.filter((line) => line !== false);
 }
 
-/** Nodes that are cut off from the same others share a line. The smaller side comes first, and no link is named twice. */
+/**
+ * Describes the cut links. Nodes that are cut off from the same peers share a line, the smaller side comes first, and no link is
+ * mentioned twice.
+ */
 function cutLines(frame: Frame): string[] {
   const ids = frame.nodes.map(({ id }) => id);
   const sides = new Map<string, { readonly inside: NodeId[]; readonly outside: NodeId[] }>();
@@ -116,6 +119,7 @@ function subject(ids: readonly NodeId[]): string {
   return `${ids.join(', ')} ${ids.length === 1 ? 'is' : 'are'}`;
 }
 
+/** Returns one line with the time, the term, and each node's role and commit index. */
 export function summary(frame: Frame): string {
   const each = frame.nodes.map(
     ({ id, status, role, commitIndex }) => `${id}: ${status === 'up' ? role : status}, committed ${commitIndex}`,

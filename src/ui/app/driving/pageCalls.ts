@@ -1,4 +1,7 @@
-/** Calling the page as a program needs it: wait until it is idle, throw its notices, and draw only the last of many steps. */
+/**
+ * Adapts the page's interactive API for the test driver: waits until the page is idle, turns notices into exceptions, answers
+ * consent prompts, and skips rendering during long sequences of steps.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
@@ -7,7 +10,7 @@ import { loadWords } from '../../state/language.tsx';
 import { isIdle } from '../App.tsx';
 import { noticeText } from '../noticeText.ts';
 
-/** Waits for what the page does of its own accord, such as starting; not for the end of playing. */
+/** Resolves when the page has finished starting and has no pending work. It doesn't wait for playback to stop. */
 export function settled({ store }: Page): Promise<void> {
   const owesNothing = (): boolean => isIdle({ ...store.getState(), playing: false });
   return new Promise((resolve) => {
@@ -20,7 +23,10 @@ export function settled({ store }: Page): Promise<void> {
   });
 }
 
-/** What the page would tell a person about why it can't be, a program is thrown. */
+/**
+ * Runs `act` and waits until the page is idle. If `act` returns false or null, throws the first notice that the page showed
+ * meanwhile, or `otherwise` if there was none.
+ */
 export async function said(page: Page, act: () => Promise<unknown>, otherwise = 'The page refused, and gave no reason.'): Promise<void> {
   const before = new Set(page.store.getState().notices.map(({ id }) => id));
   const outcome = await act();
@@ -31,7 +37,7 @@ export async function said(page: Page, act: () => Promise<unknown>, otherwise = 
   throw new Error(why === undefined ? otherwise : noticeText(why, notices));
 }
 
-/** A program can't be asked whether code may run, so it has said that beforehand. */
+/** Runs `act` and answers any prompt for consent to run user code: accepts it if `runs` is true, and declines it otherwise. */
 export async function answering<T>({ store }: Page, runs: boolean, act: () => Promise<T>): Promise<T> {
   const stop = store.subscribe(({ codeAwaitingConsent }) => (runs ? codeAwaitingConsent?.run() : codeAwaitingConsent?.drop()));
   try {
@@ -41,8 +47,7 @@ export async function answering<T>({ store }: Page, runs: boolean, act: () => Pr
   }
 }
 
-// Many steps, of which the page shows where they end: drawing each costs more than playing a hundred.
-
+/** Runs `work` and renders only its final state. Rendering one step costs more than simulating a hundred. */
 export function unseen<T>(page: Page, work: () => Promise<T>): Promise<T> {
   return whileBusy(page.store, async () => {
     frameLoop.hold(1);
@@ -54,7 +59,10 @@ export function unseen<T>(page: Page, work: () => Promise<T>): Promise<T> {
   });
 }
 
-/** Whoever listens to `store` hears of all changes in `work` as one, when it is done. Whoever asks it is told how it stands. */
+/**
+ * Runs `work` and notifies the subscribers of `store` only once, at the end. In the meantime, `getState()` still returns the
+ * latest state.
+ */
 export async function heardOnce<State, Result>(store: StoreApi<State>, work: () => Promise<Result>): Promise<Result> {
   const { getState, setState } = store;
   let state = getState();

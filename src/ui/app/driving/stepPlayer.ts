@@ -1,9 +1,9 @@
 /**
- * Plays the steps of the scenario format on the page, one call each.
+ * Plays steps of the scenario format on the page for the test driver, one step per call.
  *
- * A step that stands for many commands (`settle`, `deliver`, …) is first run by the scenario runner on a copy in the engine. The commands
- * that it made there are then given to the page like a person's. So the step means what it means in a file, and the nodes' workers, undo
- * and a comparison's second cluster all take part as usual.
+ * A step that expands to many commands (`settle`, `deliver`, …) is first run by the scenario runner on a copy of the simulation
+ * in the engine. The commands that it produced there are then sent to the page as if the user had given them. The step therefore
+ * means the same as in a scenario file, while the node workers, undo and a comparison's second cluster all work as usual.
  */
 import { assertDefined } from '../../../base/assert.ts';
 import { readStep } from '../../../scenarios/decode/readStep.ts';
@@ -21,7 +21,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { frameOf } from './clusterNow.ts';
 import { answering, said, unseen } from './pageCalls.ts';
 
-/** The steps of a run so far, as far as an `expect` of `refusals` needs them. */
+/** The number of steps played so far and those that were refused, which an `expect` step on `refusals` needs. */
 export interface PlayedSteps extends Pick<ScenarioState, 'refusals'> {
   readonly count: number;
 }
@@ -29,19 +29,22 @@ export interface PlayedSteps extends Pick<ScenarioState, 'refusals'> {
 export class StepPlayer {
   readonly #page: Page;
   #played: PlayedSteps = { count: 0, refusals: [] };
-  /** Of the newest command's own event; null: another kind of step came last. */
+  /** The event of the latest step, if that step was a single command. Null otherwise. */
   #commandEvent: EventId | null = null;
 
   constructor(page: Page) {
     this.#page = page;
   }
 
-  /** Later steps are numbered on from those of this scenario, unless steps were given before. */
+  /** Continues the step numbering and refusals of a scenario that was played to its end, unless this player has already played steps. */
   continueAfter(scenario: PlayedSteps | null): void {
     if (scenario !== null && this.#played.count === 0) this.#played = scenario;
   }
 
-  /** Gives what the step became, if it is one command. Throws where a scenario file would fail, or note that it had nothing to do. */
+  /**
+   * Plays one step. Returns the command's result if the step is a single command, or else null. Throws wherever a scenario file
+   * would fail, or would report that the step had nothing to do.
+   */
   async play(document: StepDocument): Promise<CommandResult | null> {
     const { nodes, network, time } = frameOf(this.#page);
     const { at, ...step } = readStep(
@@ -97,8 +100,8 @@ export class StepPlayer {
   }
 
   /**
-   * A command on the page also plays the events that it causes at once. Steps copied from a run with `exact` ask for those events
-   * afterwards, so it is no failure if as many are missing.
+   * Plays `count` events. On the page, a command also plays the events that it causes immediately. Steps exported from a run with
+   * `exact` ask for those events afterwards, so a shortfall of that many events is not a failure.
    */
   async #runEvents({ count, until }: Extract<ScenarioAction, { kind: 'runEvents' }>): Promise<void> {
     const page = this.#page;
@@ -116,7 +119,7 @@ export class StepPlayer {
     if (report?.kind === 'idle') this.#refuse(englishReasonFormatter.idle(report.reason));
     if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeStepFailure(report.reason))}`);
     const { eventCount, endEvents } = frameOf(page);
-    // Where the step begins with events and not with a command, these must not be the recorded ones.
+    // If the step begins with events instead of a command, leave the recorded future first, so that those events are simulated afresh.
     if (eventCount < Math.min(endEvents, commands[0]?.afterEvents ?? endEvent)) await branchAtCursor(page);
     for (const batch of byInstant(commands)) {
       await this.#playToEvent(assertDefined(batch[0], 'a command').afterEvents);
@@ -125,7 +128,7 @@ export class StepPlayer {
     await this.#playToEvent(endEvent);
   }
 
-  /** Stops earlier if nothing more happens. */
+  /** Plays up to `event`, or until no events are left. */
   async #playToEvent(event: EventId): Promise<void> {
     const page = this.#page;
     const hasNext = (): boolean => {
@@ -140,7 +143,7 @@ export class StepPlayer {
   }
 }
 
-/** Commands of one virtual time go to the engine together. Between two batches the step waits for a disk. */
+/** Groups commands by virtual time, so that each group goes to the engine together. Between two groups the step waits for a disk write. */
 function byInstant(commands: readonly RecordedCommand[]): RecordedCommand[][] {
   const batches: RecordedCommand[][] = [];
   for (const command of commands) {

@@ -1,4 +1,7 @@
-/** Playing a scenario to its end, and the verdict on a run. A run holds only if all of it was played and every check had an answer. */
+/**
+ * Implements the test driver's `playToEnd` and `checkProperties`. The verdict is "holds" only if the whole run has been played
+ * and every check reached a conclusion.
+ */
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
 import { setupToDocument } from '../../../scenarios/export/writeRun.ts';
@@ -19,14 +22,18 @@ import { frameOf } from './clusterNow.ts';
 import { answering, said, settled } from './pageCalls.ts';
 import type { PlayedSteps } from './stepPlayer.ts';
 
-/** Gives the steps of the scenario; null: the run is no scenario's. */
+/**
+ * Plays the run to its end, and throws if a scenario step fails. Returns the scenario's played steps, or null if the run didn't
+ * come from a scenario.
+ */
 export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
   const { story, setup, frame } = page.first.store.getState();
   const document = documentOnShow(page);
   let { scenario } = await inspectEngine(page, 'audit', document);
   if (document !== null && scenario === null) {
     if (story?.changed === true) {
-      // The page replays the old commands with the new code. But `settle` and `deliver` stand for other commands now.
+      // The page replays the old commands with the changed code, but `settle` and `deliver` may expand to different commands now.
+      // Reopen the scenario.
       const text = JSON.stringify({ ...(parseJson(document) as object), ...setupToDocument(setup) });
       await said(page, () => answering(page, true, () => page.openScenario(text, 'the run')));
       ({ scenario } = await inspectEngine(page, 'audit', text));
@@ -62,7 +69,10 @@ export async function checkProperties(page: Page): Promise<PropertyCheck> {
   return { verdict: reasons.length === 0 ? 'holds' : 'unknown', reasons };
 }
 
-/** Null: nothing that matters. Recorded events without commands may lie ahead, if they were checked and found clean. */
+/**
+ * Describes the part of the run that hasn't been played, or returns null if nothing relevant is left. Recorded events may lie
+ * ahead if they contain no commands and were checked without a failure.
+ */
 function whatIsUnplayed({ scenario, commandsAhead, failsAt }: RunAudit): string | null {
   if (scenario !== null && scenario.nextStep !== null)
     return `${formatStepPosition(scenario.nextStep, scenario.steps)} of its scenario is unplayed`;
@@ -70,7 +80,10 @@ function whatIsUnplayed({ scenario, commandsAhead, failsAt }: RunAudit): string 
   return failsAt === null ? null : `it goes wrong later, in event ${failsAt}`;
 }
 
-/** The lines that the `scenario` command prints for them. A false `expect` also says where to look on the page. */
+/**
+ * Returns the lines that the `scenario` command prints for failed steps. A failed `expect` also names its event, so that it can
+ * be found on the page.
+ */
 function failureLines({ steps, reports }: NonNullable<RunAudit['scenario']>): string[] {
   return reports
     .filter(({ kind }) => kind !== 'idle')
@@ -80,7 +93,7 @@ function failureLines({ steps, reports }: NonNullable<RunAudit['scenario']>): st
     .map((line) => escapeAndTruncate(line, MAX_REPORT_LINE_LENGTH));
 }
 
-/** Lessons and homework have a story too, but no document. */
+/** Returns the open scenario's source, or null if there is none. Lessons and homework have a story but no document. */
 function documentOnShow(page: Page): string | null {
   const document = page.first.store.getState().story?.document ?? '';
   return document === '' ? null : document;

@@ -1,4 +1,7 @@
-/** Playing until something is so. A wait that fails says what it waited for, and what stood in the way. */
+/**
+ * Implements the test driver's waits, which play the run until a condition holds. When a wait fails, its error says what it
+ * waited for and what may have prevented it.
+ */
 import { assertDefined } from '../../../base/assert.ts';
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
@@ -15,16 +18,16 @@ import { answerOf, frameOf, nowOf, workingLeader } from './clusterNow.ts';
 import { faultLines, noLeaderLine, pendingLines, requestName, summary } from './obstacles.ts';
 import { said, settled, unseen } from './pageCalls.ts';
 
-/** So long in virtual time a wait may take, unless its caller says otherwise: some thirty elections. */
+/** Default timeout of a wait in virtual ms, enough for about thirty elections. */
 const WITHIN_MS = 10_000;
-/** Most characters of a condition's source in an error. */
+/** Maximum characters of a condition's source in an error message. */
 const NAME_MAX = 200;
 
 interface Goal {
-  /** Completes "Waited for …". */
+  /** Completes the sentence "Waited for …". */
   readonly name: string;
   isReached(frame: Frame): boolean | Promise<boolean>;
-  /** What is missing at the moment when the wait ends. */
+  /** Describes what is still missing when the wait gives up. */
   missing(frame: Frame): readonly string[] | Promise<readonly string[]>;
 }
 
@@ -56,7 +59,7 @@ export function waitForAgreement(page: Page, nodes: readonly NodeId[], within?: 
 }
 
 export async function waitForAnswers(page: Page, within?: VirtualMs): Promise<Answer> {
-  /** A frame has only the newest requests. */
+  /** A frame holds only the latest requests, so ask the engine about older ones. */
   const pending = async ({ requests }: Frame): Promise<RequestRecord[]> => {
     const shown = requests.filter(({ status }) => status === 'pending');
     const older = shown.length > 0 || (requests[0]?.id ?? 1) === 1 ? null : await inspectEngine(page, 'request', null);
@@ -73,7 +76,10 @@ export async function waitForAnswers(page: Page, within?: VirtualMs): Promise<An
   return answerOf(newest);
 }
 
-/** Has `send` ask `node`, or else the leader, and waits for the answer. `within` covers the wait for a leader too. */
+/**
+ * Calls `send` with `node`, or with the leader if `node` is undefined, and waits for the reply. The timeout `within` includes the
+ * wait for a leader. If it is given, the result may have the status "pending"; otherwise a missing reply throws.
+ */
 export async function request(
   page: Page,
   node: NodeId | undefined,
@@ -111,7 +117,7 @@ async function waitFor(page: Page, goal: Goal, within = WITHIN_MS): Promise<void
   throw new Error([`Waited for ${goal.name}, but ${why}.`, ...obstacles.map((line) => `- ${line}`), summary(frame)].join('\n'));
 }
 
-/** Plays event by event. If the goal isn't reached, the run stands after the last event by `deadline`. */
+/** Plays one event at a time until the goal is reached. Otherwise stops at the last event that isn't later than `deadline`. */
 async function playUntil(page: Page, { isReached }: Pick<Goal, 'isReached'>, deadline: VirtualMs): Promise<'reached' | 'atRest' | 'late'> {
   let end: 'reached' | 'atRest' | 'late' = 'reached';
   const play = async (): Promise<boolean> => {
@@ -128,7 +134,7 @@ async function playUntil(page: Page, { isReached }: Pick<Goal, 'isReached'>, dea
   return end;
 }
 
-/** Tests in JavaScript can pass anything, and a wait for NaN ms would never end. */
+/** Validates a timeout. Tests in JavaScript can pass any value, and a wait of NaN ms would never end. */
 function checked(within: unknown): VirtualMs {
   if (typeof within === 'number' && within >= 0) return within;
   throw new Error(`within: expected a number of milliseconds of at least 0, found ${describeValue(within)}`);

@@ -1,4 +1,7 @@
-/** What the course makes of several features: the column of one rule, and a rule or a step in front of a class. */
+/**
+ * Views of the Write Raft course that combine several features: the column for a one-rule exercise, and an exercise or step in
+ * presentation mode.
+ */
 import { useEffect, useState } from 'react';
 import { declarationLineRanges } from '../../../grader/course/stepTexts.ts';
 import { Late } from '../../components/lazyPart.tsx';
@@ -19,7 +22,7 @@ import { type CoursePlace, placeBeside } from '../../state/editor/writePlaces.ts
 import { LogsView } from '../LogsView.tsx';
 import styles from './CourseParts.module.css';
 
-/** A rule's signature and its closing brace are given. */
+/** The first and last line of a rule, its signature and closing brace, are read-only. */
 const SIGNATURE = [1, 1] as const;
 
 export function RuleColumn() {
@@ -42,19 +45,22 @@ export function RuleColumn() {
   );
 }
 
-/** Beside the stage and under it. Each press of the clicker brings one thing more. */
+/** Shows the open rule or step in presentation mode, beside and below the stage. Each press of the clicker reveals one more thing. */
 export function PresentedCourse() {
   const place = useCoursePlace();
   return place === null ? null : <PresentedPlace key={place.id} place={place} />;
 }
 
-/** One press. What it changes in the text is put back by the function that it gives. */
+/** One press of the clicker. If `act` changes the source, it returns a function that undoes the change. */
 interface Beat {
   readonly hint?: string;
   readonly act?: () => (() => void) | void;
 }
 
-/** A tempting mistake and its run, then the solution. For a step: the run of the test that fails, the hints, then the solution. */
+/**
+ * Returns the sequence of presses. For a rule: a tempting mistake, its run, then the solution. For a step: the failing test's
+ * run, the hints, then the solution.
+ */
 function useBeats(place: CoursePlace): readonly Beat[] {
   const page = usePage();
   const words = useWriteWords();
@@ -86,7 +92,8 @@ function PresentedPlace({ place }: { place: CoursePlace }) {
   });
   const task = place.is === 'rule' ? words.rules[place.exercise.rule] : words.steps[place.step.id];
   const writes = place.is === 'step' ? place.step.functions : null;
-  // After each press the step's function is in sight, and the keys stay the room's.
+  // After each press, scroll the step's function into view, then take the focus back from the editor so that the presenter's keys
+  // keep working.
   useEffect(() => {
     const [lines] = declarationLineRanges(deskStore.getState().text, writes ?? []);
     if (lines === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** A run with somebody's code: rail, stage and code side by side, over the timeline. It's made of the other pages' panels. */
+/**
+ * The layout for a run with user code (Write Raft): the rail, the stage and the editor side by side, above the timeline. It
+ * reuses the panels of the other layouts.
+ */
 import { Code as CodeIcon, ListChecks } from 'lucide-react';
 import { type ComponentType, type CSSProperties, useEffect, useLayoutEffect, useMemo } from 'react';
 import { Late } from '../../components/lazyPart.tsx';
@@ -26,7 +29,7 @@ import wide from '../WideLayout.module.css';
 import { rails, statuses } from './slots.tsx';
 import styles from './WriteFrame.module.css';
 
-/** The stage's part of what the rail leaves. */
+/** The stage's default share of the width beside the rail. */
 const STAGE_SHARE = 0.42;
 
 function useRail() {
@@ -63,7 +66,7 @@ function usePanels(phone: boolean): readonly Panel[] {
       dock: 'right',
       phone: { Icon: CodeIcon },
     };
-    // A phone has room for four tabs, and its Code has the stage too.
+    // A phone has space for four tabs, and its Code tab already includes the stage.
     const hidden = rail === undefined ? ['inspector'] : ['inspector', 'stage'];
     const others = usual.map((each): Panel =>
       phone && hidden.includes(each.id) ? { ...each, phone: { Icon: null, inMenu: true } } : each,
@@ -93,13 +96,16 @@ export function WriteFrame({ layout }: { layout: LayoutName }) {
   const page = usePage();
   const panels = usePanels(layout === 'mobile');
   useLayoutEffect(() => void writingOf(page), [page]);
-  // Whoever is here has found a way in.
+  // A user who has opened the editor no longer needs the invitation to get started.
   useEffect(endInvitation, []);
   if (layout === 'mobile') return <MobileLayout panels={panels} chip={<CodeFileMenu />} foot={<Statuses />} />;
   return <WideFrame layout={layout} panels={panels} />;
 }
 
-/** Beside the code a selection shows its lines, and the inspector waits until somebody asks why. A phone's tab says whether they have. */
+/**
+ * Returns true if the inspector should open for a selection. Beside the editor, a selection only highlights its lines until the
+ * user asks *Why?*. That action selects the phone's inspector tab in every layout, so the tab serves as the flag.
+ */
 function useInspects(): boolean {
   const selected = useClusterState(({ selection }) => selection !== null);
   const { right, phone } = useUi((state) => state.tabs);
@@ -115,7 +121,7 @@ function WideFrame({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; 
   const inspector = useRoom((state) => state.inspector) ?? INSPECTOR;
   const folded = useRoom((state) => state.rightFolded);
   const inspects = useInspects();
-  // A laptop's screen needs its height for the code.
+  // On a laptop screen, use a lower timeline to leave the height to the editor.
   const isLow = useMediaQuery('(max-height: 800px)');
   const stacked = layout === 'tablet';
   return (

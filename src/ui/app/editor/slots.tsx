@@ -1,14 +1,17 @@
-/** What other features put into the frame of "Write Raft". Each comes in a file of its own, by `lazyPart`. */
+/**
+ * Lists the components that other features contribute to the editor's layout: the rails (side panels) and the status lines. Each
+ * is loaded lazily.
+ */
 import type { ComponentType } from 'react';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { lazyPart } from '../../components/lazyPart.tsx';
 
 interface RailEntry {
-  /** What its region, and its tab on a phone, is called. */
+  /** The key of the label for the rail's region, and for its tab on a phone. */
   readonly called: keyof WordsOf<'editor'>['rails'];
-  /** Fills its place, 304 px beside the stage or a phone's whole view, and scrolls itself. */
+  /** The rail's content. It fills 304 px beside the stage, or the whole view on a phone, and does its own scrolling. */
   readonly Rail: ComponentType;
-  /** Stands in the tab *Code* in place of the usual editor. */
+  /** Replaces the usual editor in the *Code* tab. */
   readonly Code?: ComponentType;
 }
 
@@ -16,7 +19,7 @@ const found = () => import('../../features/fuzzer/FoundRail.tsx');
 const course = () => import('../../features/editor/CourseRail.tsx');
 const step: RailEntry = { called: 'task', Rail: lazyPart(async () => (await course()).CourseStepRail) };
 
-/** By the id that `showRail` takes. */
+/** The available rails, by the id that `showRail` takes. */
 export const rails: Readonly<Record<string, RailEntry>> = {
   found: { called: 'found', Rail: lazyPart(async () => (await found()).CounterexampleRail) },
   tests: { called: 'tests', Rail: lazyPart(async () => (await course()).TestsRail) },
@@ -30,7 +33,7 @@ export const rails: Readonly<Record<string, RailEntry>> = {
   },
 };
 
-/** Short lines under the code, in this order. They're mounted for as long as the frame is, whichever tab is open. */
+/** The status lines below the editor, in order. They stay mounted for as long as the editor's layout does, whichever tab is open. */
 export const statuses: readonly ComponentType[] = [
   lazyPart(async () => (await import('../../features/editor/TestList.tsx')).TestsStatus),
   lazyPart(async () => (await found()).BackgroundFuzzStatus),

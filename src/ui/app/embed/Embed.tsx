@@ -1,4 +1,4 @@
-// A run inside another page: how it starts, its panels and its controls.
+// Starts and renders the embedded page (`?embed=1`), which shows one run in an iframe with the requested panels and a row of controls.
 
 import { lazy, type MouseEvent, Suspense, type SyntheticEvent, use, useMemo, useRef } from 'react';
 import type { Root } from 'react-dom/client';
@@ -27,11 +27,11 @@ import { noticeText } from '../noticeText.ts';
 import { follow, hear, tell } from './embedTalk.ts';
 import styles from './Embed.module.css';
 
-/** Leads to the whole page, at the moment on show when it is used. */
+/** Links to the full page, at the moment that is shown when the link is used. */
 function OpenLink() {
   const page = usePage();
   const words = useWords().app.embedded;
-  // Written when it is wanted: the link holds the run, which would be much work for each moment.
+  // Update the URL only on use. It encodes the whole run, which is too expensive to do for every frame.
   const renew = ({ currentTarget }: SyntheticEvent<HTMLAnchorElement>) => {
     currentTarget.href = addressOf(page);
   };
@@ -58,7 +58,7 @@ function addressOf(page: Page): string {
     : whole + addressOfRun(page, { branches: true, moment: true, view: namedOnShow(page) === null });
 }
 
-/** Time in one row: steps, chapters, and the run as a line unless a timeline has that. */
+/** Renders the row of playback controls and chapter buttons. `strip` adds a one-line timeline, for embeds without the timeline panel. */
 function Controls({ strip }: { strip: boolean }) {
   const { app } = useWords();
   return (
@@ -71,7 +71,7 @@ function Controls({ strip }: { strip: boolean }) {
   );
 }
 
-/** Each leads to where its chapter ends, which is what the chapter is about. */
+/** Renders a button for each chapter. It jumps to the chapter's end, the moment that the chapter describes. */
 function Chapters() {
   const page = usePage();
   const words = useWords().story;
@@ -96,13 +96,13 @@ function Chapters() {
   );
 }
 
-/** px of a cell: of a short log, and where more columns want room. */
+/** Width of a log cell in px, for a short log and for a longer one. */
 const CELL = { few: 44, many: 38 } as const;
 const FEW = 4;
-/** px of a row: what cells and their marks need, and what is enough. */
+/** Minimum and maximum height of a log row, in px. */
 const PITCH = { least: 42, most: 51 } as const;
 
-/** Every node's log as it is on the disks, in rows as high as there is room for. */
+/** Shows every node's log as stored on its disk, with rows as tall as the space allows. */
 const Logs = lazy(async () => {
   const { axisOf, LogMatrix, sizesFor } = await import('../LogsView.tsx');
   return {
@@ -130,12 +130,12 @@ const Logs = lazy(async () => {
 const Timeline = lazyPart(async () => (await import('../../features/timeline/Timeline.tsx')).Timeline);
 
 interface EmbedProps {
-  /** Why there is no run to be seen; null: there is one. */
+  /** Resolves to null once the run is open, or to the reason why it couldn't be opened. */
   readonly opening: Promise<string | null>;
   readonly panels: readonly EmbedPanel[];
 }
 
-/** A run in a frame of another page: what happens in a sentence, the panels that were asked for, and one row of controls. */
+/** Renders the embedded run: a caption, the requested panels and one row of controls. */
 function Embed({ opening, panels }: EmbedProps) {
   return (
     <div className={styles.page} data-embed onClick={giveFocusBack}>
@@ -149,9 +149,12 @@ function Embed({ opening, panels }: EmbedProps) {
   );
 }
 
-/** After a click keys are for the page around again: arrows go on turning its slides. A click by a key or a screen reader has no `detail`. */
+/**
+ * Returns the focus to the host page after a mouse click, so that the arrow keys keep turning its slides. Clicks by keyboard or
+ * screen reader have a `detail` of 0 and keep the focus here.
+ */
 function giveFocusBack({ detail }: MouseEvent): void {
-  // What somebody has selected is there to be copied.
+  // Keep the focus if text is selected, so that it can be copied.
   if (detail > 0 && getSelection()?.isCollapsed !== false) parent.focus();
 }
 
@@ -191,7 +194,7 @@ function Panels({ panels }: Pick<EmbedProps, 'panels'>) {
   const { app, stage } = useWords();
   const nodes = useClusterState(({ frame }) => frame.nodes.length);
   const views = {
-    // To be looked at: where one acts is a click away, and a page's figure stays as its author left it.
+    // The stage is read-only, so that the figure stays as its author made it. The full page is one click away.
     stage: (
       <div className={styles.look} role="img" aria-label={stage.cluster(nodes)}>
         <div className={styles.look} inert>
@@ -224,9 +227,10 @@ function Unopened({ why }: { why: string }) {
   );
 }
 
-// The page inside another one (`?embed=1`): its run and no more of it. It keeps nothing, hears no keys but on its own controls, and starts
-// its cluster when somebody comes to see it, so that a page can have many. docs/embedding.md
-
+/**
+ * Starts the embedded page. It saves nothing and has no global keyboard shortcuts. The cluster starts only when the iframe
+ * scrolls into view, so a host page can have many embeds. See docs/embedding.md.
+ */
 export async function startEmbed(root: Root): Promise<void> {
   const page = createBrowserPage();
   const words = await loadWords('first');
@@ -238,7 +242,7 @@ export async function startEmbed(root: Root): Promise<void> {
       <Embed opening={opening} panels={wishes.panels} />
     </App>,
   );
-  // Opened by itself, it has nobody to talk to.
+  // When opened outside an iframe, there is no host page to talk to.
   const around = parent === window ? null : parent;
   if (around !== null) hear(around, page, opening);
   const trouble = await opening;
@@ -251,7 +255,7 @@ export async function startEmbed(root: Root): Promise<void> {
   if (wishes.autoplay && !matchMedia('(prefers-reduced-motion: reduce)').matches) page.play();
 }
 
-/** Somebody sees a part of this frame. */
+/** Resolves when any part of this iframe becomes visible. */
 function inView(): Promise<void> {
   return new Promise((resolve) => {
     const observer = new IntersectionObserver((entries) => {
@@ -263,7 +267,7 @@ function inView(): Promise<void> {
   });
 }
 
-/** Opens the run of the address, or without one the first run. Gives why there is none to be seen; null: there is. */
+/** Opens the run named in the URL, or the default run if the URL has no hash. Returns null on success, or else an error message. */
 async function openRun(page: Page): Promise<string | null> {
   const { hash } = location;
   if (hash.length <= 1) {
@@ -271,7 +275,7 @@ async function openRun(page: Page): Promise<string | null> {
     return null;
   }
   if (await openAddress(page, hash)) {
-    // There is room for one cluster.
+    // An embed has space for only one cluster.
     page.endComparison();
     return null;
   }

@@ -1,4 +1,5 @@
-// An embedded page's talk with the one around it: does what that asks for, and tells what is on show.
+// Implements the `postMessage` protocol between an embedded page and its host page. It carries out the host's commands and
+// reports the playback state.
 
 import {
   MAX_DOCUMENT_NUMBER,
@@ -26,18 +27,24 @@ import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { goToMoment, toggleOrAgain } from '../../state/storyWalk.ts';
 
-/** Real ms between two moments that are told. */
+/** Minimum interval between two `moment` messages, in real ms. */
 const TOLD_EVERY_MS = 100;
 
-/** The page around, as far as this one knows it. */
+/** The window of the page that contains the iframe. */
 export type Around = Pick<Window, 'postMessage'>;
 
-/** What is told is on the screen of whoever has the frame, and holds nothing of its reader: any page may hear it. */
+/**
+ * Posts a message to the host page, whatever its origin. That is safe because messages hold only what the embed displays, and
+ * nothing about the user.
+ */
 export function tell(around: Around, told: EmbedMessage): void {
   around.postMessage(written(told), '*');
 }
 
-/** Does what `around` asks for, and nobody else, once `opening` is done: with null, or with why there is no run. */
+/**
+ * Carries out commands from `host` and ignores all other senders. Commands wait until `opening` resolves. If it resolves to an
+ * error, or a command is invalid, the host gets an `error` message.
+ */
 export function hear(around: Around, page: Page, opening: Promise<string | null>): void {
   const answer = async (message: unknown): Promise<void> => {
     const trouble = await opening;
@@ -56,7 +63,7 @@ export function hear(around: Around, page: Page, opening: Promise<string | null>
   });
 }
 
-/** Tells that the run is there, and from now on each moment. */
+/** Sends the host a `ready` message, then a `moment` message whenever the state changes, and `end` when the run finishes. */
 export function follow(around: Around, page: Page, words: FirstWords): void {
   const chapters = chaptersOf(page).map(({ letter, chapter }) => ({ letter, name: chapter.name }));
   tell(around, { type: 'ready', title: page.first.store.getState().title, chapters });
@@ -125,7 +132,10 @@ function isAtEnd(state: ClusterState): boolean {
   return hasReachedMoment(frame, story.end) && !isPastMoment(frame, story.end);
 }
 
-/** `run` soon after a call, and seldom enough for who listens: of several calls the last counts. */
+/**
+ * Returns a function that schedules `run`, at most once every `REPORT_INTERVAL_MS`. Calls made while one is scheduled are merged
+ * into it.
+ */
 function sparingly(run: () => void): () => void {
   let last = -Infinity;
   let waits = false;
@@ -143,26 +153,26 @@ function sparingly(run: () => void): () => void {
   };
 }
 
-// What an embedded page and the one around it say to each other, version 1: docs/embedding.md. A message is a plain object with our mark.
-// What comes is data and nothing else: it is read key by key, like a document of a stranger.
+// The message format, version 1, as described in docs/embedding.md. A message is a plain object with the key `raftPlayground`.
+// Incoming messages are untrusted and are validated field by field.
 
 const MARK = 'raftPlayground';
 const VERSION = 1;
 
-/** What the page around may ask for. */
+/** A command that the host page can send to the embed. */
 export type Order =
   | { readonly type: 'play' }
   | { readonly type: 'pause' }
   | { readonly type: 'seek'; readonly ms: VirtualMs }
   | { readonly type: 'seek'; readonly event: EventId }
-  /** By its letter. */
+  /** Jumps to the chapter with this letter. */
   | { readonly type: 'chapter'; readonly chapter: string }
-  /** Virtual seconds a second. */
+  /** Sets the playback speed, in virtual seconds per real second. */
   | { readonly type: 'speed'; readonly speed: number };
 
-/** What it is told. */
+/** A message that the embed sends to the host page. */
 export type EmbedMessage =
-  /** The run is there. */
+  /** The run has opened. */
   | {
       readonly type: 'ready';
       readonly title: string | null;
@@ -176,21 +186,21 @@ export type EmbedMessage =
       readonly headline: string;
       readonly playing: boolean;
     }
-  /** The run stands where its story ends, or where nothing is left to happen. */
+  /** The run has reached the end of its story, or has no events left. */
   | { readonly type: 'end' }
   | { readonly type: 'error'; readonly error: string };
 
-/** `told` as it is sent. */
+/** Adds the protocol's marker and version to an outgoing message. */
 export function written(told: EmbedMessage): object {
   return { [MARK]: VERSION, ...told };
 }
 
-/** Whether a message says that it is meant for us; what others say to each other is none of our business. */
+/** Returns true if the message carries this protocol's marker. Other messages are ignored. */
 export function isForEmbed(message: unknown): boolean {
   return typeof message === 'object' && message !== null && Object.hasOwn(message, MARK);
 }
 
-/** The keys of each order, besides its type. */
+/** The keys that each command may have besides `type`. */
 const keys = {
   play: [],
   pause: [],
@@ -200,7 +210,10 @@ const keys = {
 } as const satisfies Record<Order['type'], readonly string[]>;
 const types = Object.keys(keys) as Order['type'][];
 
-/** `letters`: those of the run's chapters. @throws ScenarioDefect, which says what was expected */
+/**
+ * Validates a message from the host and returns its command. `letters` are the letters of the run's chapters.
+ * @throws `ScenarioDefect` with a description of what was expected
+ */
 export function readOrder(message: unknown, letters: readonly string[]): Order {
   const place: DocumentValue = { path: 'message', value: message as Json };
   const all = readFields(place, null);
@@ -229,7 +242,7 @@ function readSeek(fields: DocumentFields): Order {
   return { type: 'seek', event: readInteger(fields.at('event'), 'the number of an event', { low: 0, high: EVENTS_MAX }) };
 }
 
-/** `c`, or 3. */
+/** Reads a chapter given by letter (`c`) or by 1-based number (3), and returns its letter. */
 function readChapter(place: DocumentValue, letters: readonly string[]): string {
   if (letters.length === 0) return rejectValue(place, 'a run that has chapters', 'one without');
   if (typeof place.value !== 'number') return readEnum(place, letters);

@@ -1,4 +1,5 @@
-// The frame of a lesson, a story or a task: its bar, its text, and what the text needs beside it.
+// The frame that lessons, stories and homework tasks share: a top bar with progress, the text, the stage, and the panels that the
+// current step needs.
 
 import { CircleDot, Ellipsis, PanelBottom, PanelRight, X } from 'lucide-react';
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
@@ -27,21 +28,21 @@ import { useActionMenu } from '../useActionMenu.ts';
 import { RunTime, ToldStage } from './ToldStage.tsx';
 import styles from './ToldFrame.module.css';
 
-/** What is told, and how far it is. */
+/** The title, progress and menu entries of a lesson, story or task. */
 export interface ToldHead {
-  /** `Lesson 3`, `Story`. */
+  /** The label before the name, such as `Lesson 3` or `Story`. */
   readonly kind: string;
   readonly name: string;
-  /** From 0; -1 before the first step, and `of` after the last. */
+  /** The current step, from 0. It is -1 before the first step, and equal to `of` after the last. */
   readonly at: number;
   readonly of: number;
-  /** To jump to. */
+  /** Menu entries that jump to each chapter. */
   readonly chapters?: readonly MenuEntry[];
-  /** Its own lines in the menu. */
+  /** Extra entries for the overflow menu. */
   readonly more?: readonly MenuEntry[];
 }
 
-/** The name, the steps, the way out, and a menu for the rest. */
+/** Renders the top bar: title, progress, overflow menu and the Leave button. */
 function ToldBar({ head, more }: { head: ToldHead; more: readonly MenuEntry[] }) {
   const page = usePage();
   const { app, calm, told } = useAllWords();
@@ -77,7 +78,7 @@ function ToldBar({ head, more }: { head: ToldHead; more: readonly MenuEntry[] })
   );
 }
 
-/** On a phone. `side`: the name of what can take the stage's place; null: something has. */
+/** Renders the top bar on a phone. `side` names the panel that can replace the stage, and is null while a panel has replaced it. */
 function PhoneBar({ more, side }: { more: readonly MenuEntry[]; side: string | null }) {
   const page = usePage();
   const { told } = useAllWords();
@@ -96,7 +97,7 @@ function PhoneBar({ more, side }: { more: readonly MenuEntry[]; side: string | n
   );
 }
 
-/** A phone has name and steps over the text. */
+/** Renders the title and progress above the text, as phones show them. */
 function PhoneHead({ head }: { head: ToldHead }) {
   return (
     <div className={styles.head}>
@@ -139,26 +140,29 @@ export interface ToldPlace {
 }
 
 interface ToldFrameProps extends ToldPlace {
-  /** The name of the text's landmark. */
+  /** The accessible name of the text's region. */
   readonly label: string;
-  /** What the reader opens, closes and types lasts as long as this stays the same. */
+  /** Identifies the current step. Panels that the user opens or closes, and typed input, are reset when it changes. */
   readonly scene: string;
   readonly head: ToldHead;
-  /** Without it, everything. */
+  /** The panels and tools that the step needs. Defaults to all of them. */
   readonly needs?: StepUiNeeds | undefined;
-  /** The logs show what the leader knows of them. */
+  /** Whether the logs start with the leader's view of them (nextIndex and matchIndex) shown. */
   readonly knows?: boolean;
   readonly time: ReactNode;
-  /** The text, with its buttons. */
+  /** The step's text and buttons. */
   readonly children: ReactNode;
 }
 
 const everything: StepUiNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
 
-/** Stage and text, and what the text needs beside them. From 1024 px on the text is at the left; below that it's under the stage. */
+/**
+ * Renders the text, the stage and the panels that the step needs. From 1024 px the text is on the left; below that, it is under
+ * the stage.
+ */
 export function ToldFrame({ layout, panels, label, scene, head, needs = everything, knows = false, time, children }: ToldFrameProps) {
   const words = useAllWords();
-  // A phone on its side is a phone, whatever its width.
+  // Treat a phone in landscape as a phone, whatever its width.
   const turned = useMediaQuery('(max-height: 560px) and (max-width: 1023px) and (orientation: landscape)');
   const phone = layout === 'mobile' || turned;
   const { free, setFree, open } = useScene(scene, needs.side, phone);
@@ -237,7 +241,10 @@ function showSide(panel: string, phone: boolean): void {
   showPart('logs', !phone);
 }
 
-/** Whether the part is on show. Each lesson or story starts it as `shown`, and free play gets it back as it was. */
+/**
+ * Returns whether a part of the calm page is visible. Each lesson or story (`name`) starts with it set to `shown`, and the
+ * previous state is restored afterwards.
+ */
 function usePartFrom(part: CalmPart, shown: boolean, name: string): boolean {
   useLayoutEffect(() => {
     const before = isPartShown(part);
@@ -247,7 +254,10 @@ function usePartFrom(part: CalmPart, shown: boolean, name: string): boolean {
   return useCalmPart(part);
 }
 
-/** A scene starts with what it needs. `open`: the side is on show. `free`: the reader has asked for all tools. */
+/**
+ * Resets the tool, tabs and side panel whenever `scene` changes. Returns whether the side panel is `open`, and whether the user
+ * has asked for all tools (`free`).
+ */
 function useScene(scene: string, side: StepUiNeeds['side'], phone: boolean) {
   const page = usePage();
   const [freeIn, setFreeIn] = useState<string | null>(null);
@@ -260,10 +270,10 @@ function useScene(scene: string, side: StepUiNeeds['side'], phone: boolean) {
     page.setTool('select');
     showTab('phone', 'stage');
     if (special) showTab('right', side);
-    // A link may have named a view.
+    // A link may have asked for a particular panel.
     showPart('logs', !phone && (side !== null || (uiStore.getState().tabs.right ?? 'logs') !== 'logs'));
     return () => {
-      // The lab's console doesn't stay for the next run.
+      // Don't leave a special panel, such as the RaftOS lab's console, open for the next run.
       if (special && page.first.store.getState().title !== title) showTab('right', 'logs');
       showPart('logs', false);
     };
@@ -276,7 +286,7 @@ function useScene(scene: string, side: StepUiNeeds['side'], phone: boolean) {
   return { open: phone ? instead : beside, free: freeIn === scene, setFree: (free: boolean) => setFreeIn(free ? scene : null) };
 }
 
-/** The logs or another view, and under it the form for writes and reads. */
+/** Renders the logs or another panel, with the form for writes and reads below it. */
 function Side({ view, data, client, closes }: { view: Panel; data: boolean; client: boolean; closes: boolean }) {
   const words = useAllWords();
   const writes = usePageState((state) => state.tool === 'client');
@@ -310,7 +320,10 @@ interface TextProps extends Pick<ToldFrameProps, 'label' | 'panels' | 'children'
   readonly size: 'wide' | 'narrow' | 'phone';
 }
 
-/** A click on a mark is answered where the text is. While the reader `acts` a click only chooses, and the answer waits for *Why?*. */
+/**
+ * Renders the text, or the inspector over it while something is selected. In steps where the user acts on the cluster (`acts`), a
+ * click only selects, and the inspector waits for *Why?*.
+ */
 function TextOrWhy({ label, panels, acts, size, children }: TextProps) {
   const words = useAllWords();
   const [inspector] = usePresent(docked(panels, 'over'));
@@ -321,7 +334,7 @@ function TextOrWhy({ label, panels, acts, size, children }: TextProps) {
   const why = acts && !wanted ? undefined : inspector;
   const text = useRef<HTMLElement>(null);
   useEffect(() => {
-    // The way back had the focus, and is gone.
+    // The inspector's Back button had the focus and has been removed.
     if (why === undefined && document.activeElement === document.body)
       text.current?.querySelector<HTMLElement>('[data-heading]')?.focus({ preventScroll: true });
   }, [why]);

@@ -1,3 +1,7 @@
+/**
+ * The guided layout, the variant of the calm page for lessons, stories and homework tasks. It decides what each of them puts into
+ * `GuidedFrame`.
+ */
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import { showsLesson, showsHomework } from '../../../session/facts/story/storyMoments.ts';
@@ -13,10 +17,10 @@ import { PanelView } from '../PanelView.tsx';
 import { ToldFrame, type ToldPlace } from './ToldFrame.tsx';
 import { RunTime } from './ToldStage.tsx';
 
-/** It brings the whole course along. */
+/** Loaded lazily, because it imports the whole course. */
 const ToldLesson = lazyPart(async () => (await import('./ToldLesson.tsx')).ToldLesson);
 
-/** The calm page of a story, a lesson or a task, at every width. */
+/** Renders the open lesson, task or story, at any screen width. */
 export function ToldLayout(place: ToldPlace) {
   const lesson = useClusterState(showsLesson);
   const task = useClusterState(showsHomework);
@@ -56,14 +60,14 @@ function ToldStory(place: ToldPlace) {
   );
 }
 
-/** The view that a story's text speaks of; null: the stage says it all. */
+/** Returns the side panel that a story's text refers to, judging by keywords. Null if the stage is enough. */
 function sideOf({ name, description, chapters }: RunStory): LessonSidePanel | null {
   const text = [description, ...chapters.flatMap((chapter) => chapter.text)].join(' ');
   if (/\braftos lab\b/i.test(name ?? '')) return 'console';
   return chapters.length === 0 || /\b(logs?|entry|entries|snapshots?|dictionar\w+)\b/i.test(text) ? 'logs' : null;
 }
 
-/** A teacher may ask for anything, so every tool is there. */
+/** Renders a homework task. All tools are available, because a teacher may ask for anything. */
 function ToldTask(place: ToldPlace) {
   const { label } = useAllWords().app.panels.task;
   const name = useClusterState((state) => state.title) ?? '';

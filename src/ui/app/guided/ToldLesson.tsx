@@ -1,3 +1,4 @@
+/** Shows a lesson in the guided layout. */
 import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
 import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';
@@ -12,7 +13,7 @@ import { useClusterState, usePage, usePageState } from '../../state/PageProvider
 import { ToldFrame, type ToldPlace } from './ToldFrame.tsx';
 import { RunTime, StretchTime } from './ToldStage.tsx';
 
-/** A lesson, a challenge or a bug to find, with what its step needs and no more. */
+/** Renders the current step of a lesson, challenge or find-the-bug exercise, with only the panels and tools that it needs. */
 export function ToldLesson(place: ToldPlace) {
   const view = useLesson();
   return view === null ? null : <Step place={place} view={view} />;
@@ -26,7 +27,7 @@ function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
   const card = useCard(lesson.id);
   const kind = kindOf(lesson.id);
   const needs = useMemo(() => stepUiNeeds(lesson, at), [lesson, at]);
-  // In a challenge, or a search for a bug, a choice of parts would tell where to look.
+  // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
   const free = kind === 'challenge' && needs.acts;
   return (
     <ToldFrame
@@ -49,7 +50,7 @@ function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
   );
 }
 
-/** The stretch that the step plays, with the moments that its text speaks of. */
+/** Renders the playback bar for the step's segment of the run, with markers for the moments that its text mentions. */
 function StepTime({ view: { lesson, at, step } }: { view: LessonView }) {
   const page = usePage();
   const words = useLessonWords();

@@ -1,4 +1,4 @@
-// The stage of a lesson, a story or a task, and time under it.
+// The stage and the playback bars of the guided layout, which shows lessons, stories and tasks.
 
 import { Ellipsis, Pause, Play, Scissors, SquareTerminal } from 'lucide-react';
 import { type ReactNode, useContext, useRef, useState } from 'react';
@@ -36,22 +36,22 @@ import { shownActions } from './shownActions.ts';
 import frameStyles from './ToldFrame.module.css';
 import styles from './ToldStage.module.css';
 
-// The stage of a lesson, a story or a task: one line over it, and under it what the reader can do.
-
+/** Minimum interval between screen reader announcements of the headline. */
 const QUIET_MS = 1000;
 
 interface ToldStageProps {
   readonly acts: boolean;
   readonly tools: boolean;
-  /** Shows the client's form; null: it's in sight, or isn't needed. */
+  /** Opens the request form. Null if the form is already visible or isn't needed. */
   readonly onWrite: (() => void) | null;
-  /** Stands at the end of the line. */
+  /** Rendered at the end of the headline. */
   readonly corner: ReactNode;
 }
 
+/** Renders the stage, with a one-line headline above it and the actions that the step allows below it. */
 export function ToldStage({ acts, tools, onWrite, corner }: ToldStageProps) {
   const page = usePage();
-  // A click that skips to a question's outcome chooses nothing, or its answer would cover the text.
+  // A click that skips to a question's outcome must not select anything, or the inspector would cover the text.
   const skip = (): void => {
     if (hurry(page)) page.first.select(null);
   };
@@ -119,7 +119,7 @@ function Line() {
   );
 }
 
-/** What went wrong, in one plain sentence; null: nothing has. A story says that in its text. */
+/** Describes the latest violation in one sentence. Null if there is none, and in stories, whose text describes it. */
 function alarmOf(state: ClusterState, { told, breach }: Words): string | null {
   const violation = showsStory(state) ? null : latestViolation(state.frame);
   if (violation === null) return null;
@@ -130,7 +130,7 @@ function alarmOf(state: ClusterState, { told, breach }: Words): string | null {
   return told.differs(key, sides);
 }
 
-/** The menu of the chosen node or message as a row, so that a task's goals stay in view while the reader acts. */
+/** Renders the menu of the selected node or message as a row of buttons, so that a task's goals stay visible while the user acts. */
 function Acts() {
   const page = usePage();
   const cluster = useCluster();
@@ -171,12 +171,15 @@ function Acts() {
   );
 }
 
-// Time under the stage of a lesson, a story or a task. The black button is the text's, so these are plain.
+// The playback bars below the stage. The primary button belongs to the text, so these use plain buttons.
 
-/** px from one numbered moment to the next, at least. */
+/** Minimum distance between two numbered markers, in px. */
 const APART = 24;
 
-/** `instead`: what it says and does where there is nothing to play. It stays one button, and keeps the focus. */
+/**
+ * Renders the play button. `instead` replaces its label and action when there is nothing to play; it remains the same element, so
+ * it keeps the focus.
+ */
 function PlayButton({ instead = null }: { instead?: ButtonProps | null }) {
   const page = usePage();
   const { transport: words } = useWords();
@@ -191,7 +194,7 @@ function PlayButton({ instead = null }: { instead?: ButtonProps | null }) {
   return <Button className={styles.play} {...props} />;
 }
 
-/** The whole run, in the reader's hand. */
+/** Renders playback controls for the whole run: play, step, scrub and speed. */
 export function RunTime() {
   return (
     <div className={styles.time}>
@@ -214,7 +217,7 @@ interface StretchProps {
   readonly moments: readonly (StoryMoment & { readonly number: number; readonly label: string })[];
 }
 
-/** One stretch to watch. The strip marks where it ends, and the numbered moments in it. */
+/** Renders playback controls for one segment of a run. The strip marks the segment's end and its numbered moments. */
 export function StretchTime({ instead, moments }: StretchProps) {
   const cluster = useCluster();
   const marks = useRef<HTMLDivElement>(null);
@@ -238,7 +241,7 @@ export function StretchTime({ instead, moments }: StretchProps) {
             <button
               key={number}
               type="button"
-              // By keyboard they are reached in the text.
+              // Keyboard users reach these moments through the text.
               tabIndex={-1}
               className={styles.moment}
               style={{ left: Math.min(...inOrder.slice(i).map((later, after) => px(later) - after * APART)) }}

@@ -1,13 +1,14 @@
-/** Chooses which entries of a node's or a message's menu stand under the stage as buttons. */
+/** Picks the entries of a node's or message's menu that appear as buttons below the stage in the guided layout. */
 import type { Words } from '../../../i18n/catalogue.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 
-/** A phone has room for this many. */
+/** The number of buttons that fit on a phone. */
 const SHOWN_MAX = 2;
 
 /**
- * The usual actions. Where a task forbids one of them, an action that it allows takes the place: one with a short label if there is
- * any, or else the first of the menu. `forbidden`: command types.
+ * Returns the common actions among `entries`: crash, restart, start an election, deliver and drop. If a task forbids one of them,
+ * an allowed action with a short label replaces it; if no button would be left, the menu's first allowed action is used.
+ * `forbidden` lists command types.
  */
 export function shownActions(entries: readonly MenuEntry[], menu: Words['stage']['menu'], forbidden: readonly string[]): MenuAction[] {
   const actions = entries.filter((entry) => entry !== 'separator');

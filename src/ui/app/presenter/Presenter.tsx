@@ -1,4 +1,5 @@
-// The page in front of a class: stage, logs and one caption.
+// Presentation mode, for teaching a class: the stage, the logs and one caption in large type, controlled with a clicker. It also
+// sends the speaker notes to a second window.
 
 import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react';
 import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
@@ -32,7 +33,7 @@ import { lessonNotes, lessonSlide, type Slide, type StepNotes, storyNotes, story
 import { SlideView } from './SlideView.tsx';
 import styles from './Presenter.module.css';
 
-/** The ring under its headline; styles take its tools away. */
+/** Renders the stage with its headline. The style sheet hides its toolbar. */
 function PresentedStage({ panels }: { panels: readonly Panel[] }) {
   const words = useWords();
   return docked(panels, 'stage').map((panel) => (
@@ -42,7 +43,7 @@ function PresentedStage({ panels }: { panels: readonly Panel[] }) {
   ));
 }
 
-/** Both clusters of a comparison: their headlines say what came of the difference. */
+/** Renders both clusters of a comparison, each with its own headline. */
 function PresentedSides({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
   const sides = useComparisonLabels(second);
   return (
@@ -69,7 +70,7 @@ function Side({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
   );
 }
 
-/** What a lesson has beside the stage; without one, the logs. */
+/** Renders the panel that the lesson's step asks for, or else the logs. */
 function PresentedPanel({ panels }: { panels: readonly Panel[] }) {
   const words = useWords();
   const wanted = useLesson()?.step.panel ?? 'logs';
@@ -90,12 +91,12 @@ const PresentedLogs = lazy(async () => {
 });
 
 const PADDING = 14;
-/** So many rows have room for two lines each. */
+/** Maximum number of nodes for which log cells have space for two lines. */
 const TWO_LINES = 6;
-/** px for a term alone; for the rows’ heads, and between cells. */
+/** Widths in px of a cell that shows only a term, of the row headers, and of the gap between cells. */
 const [TERM, HEAD, GAP] = [20, 92, 3];
 
-/** The logs as they are on the disks: what a leader knows of them is for a smaller round. */
+/** Renders the logs as stored on disk. The leader's view of them is too much detail for a lecture. */
 function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: LogParts }) {
   const words = useWords().app.panels.logs;
   const frame = useNodesFrame();
@@ -106,7 +107,7 @@ function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: Lo
   const columns = last - base + (hasSnapshot ? 1 : 0);
   const dense = count > TWO_LINES;
   const wide = cellWidth(width, columns, false);
-  // A term alone needs little: Figure 7 has twelve columns.
+  // Cells that show only a term can be narrow, which the twelve columns of Figure 7 need.
   const cell = dense ? Math.max(TERM, Math.min(wide, Math.floor((width - HEAD) / columns) - GAP)) : wide;
   const sizes = useMemo(
     (): MatrixSizes => ({ ...sizesFor(count, cell, 'usual'), ...(dense ? { heads: 26, pitch: 28, cellHeight: 24 } : { pitch: 42 }) }),
@@ -125,7 +126,7 @@ interface PresenterProps {
   readonly panels: readonly Panel[];
 }
 
-/** The page in front of a class: stage, logs and one caption, large, and gone through by a clicker. */
+/** Renders the current lesson, story or run in presentation mode. */
 export function Presenter({ panels }: PresenterProps) {
   const page = usePage();
   const words = usePresenterWords();
@@ -141,7 +142,7 @@ export function Presenter({ panels }: PresenterProps) {
   useEffect(() => {
     beginTalk(page);
     if (root.current !== null) focusUnseen(root.current);
-    // The library and the course have the page's own size.
+    // Overlay pages such as the library use the normal scale, so opening one ends the presentation.
     return uiStore.subscribe(({ over }) => over !== null && endTalk());
   }, [page]);
   return (
@@ -202,7 +203,7 @@ interface ToldTo {
   readonly told: StepNotes;
 }
 
-/** What the room is told, and the teacher. Of a run without a text: nothing but what the headline says. */
+/** Returns the slide for the class and the notes for the teacher. Both are empty for a run without a lesson or story. */
 function useTold(): ToldTo {
   const all = useAllWords();
   const lesson = useLessonTold();
@@ -217,7 +218,10 @@ function useTold(): ToldTo {
   };
 }
 
-/** Null: the run is no lesson's. Answers are found by running on, so it is worked out only when something of it is new. */
+/**
+ * Returns the slide and notes of the current lesson step, or null outside a lesson. The result is memoised, because finding the
+ * answers means simulating ahead.
+ */
 function useLessonTold(): ToldTo | null {
   const words = useLessonWords();
   const around = usePresenterWords();
@@ -238,7 +242,10 @@ function useLessonTold(): ToldTo | null {
   }, [lesson, at, step, phase, card, asked, votes, began, plan, words, around]);
 }
 
-/** Styles that dim what the caption doesn't speak of; null: the spotlight is off, or it speaks of everybody. */
+/**
+ * Returns CSS that dims the nodes and entries that the caption doesn't mention. Null if the spotlight is off or there is nothing
+ * to dim.
+ */
 function useSpotlight({ title, text }: Slide, { entries }: PresenterWords): string | null {
   const on = useTalk((state) => state.spotlight);
   const nodes = useClusterState(({ frame }) => frame.nodes.map(({ id }) => id).join('\n'));
@@ -249,10 +256,10 @@ function useSpotlight({ title, text }: Slide, { entries }: PresenterWords): stri
   }, [on, nodes, said, entries]);
 }
 
-/** One window, however often it is asked for. */
+/** A fixed window name, so that opening the notes again reuses their window. */
 const WINDOW = 'raft-playground-notes';
 
-/** A name that no other tab has. The notes that are open go on when this one is loaded again. */
+/** Stores this tab's unique channel id, so that an open notes window keeps working after this tab is reloaded. */
 const storage = tabOnlyStorage('notes');
 function lineName(): string {
   const name = storage.read() ?? Math.random().toString(36).slice(2);
@@ -260,7 +267,10 @@ function lineName(): string {
   return name;
 }
 
-/** The room's keys, and the line to the notes. Gives how to open those; the browser allows it only while something is pressed. */
+/**
+ * Handles the presenter's keys and keeps the notes window up to date. Returns a function that opens that window; browsers allow
+ * this only during a click or key press.
+ */
 function usePresenterLine({ title }: Slide, told: StepNotes): () => void {
   const page = usePage();
   const words = usePresenterWords();
@@ -274,7 +284,7 @@ function usePresenterLine({ title }: Slide, told: StepNotes): () => void {
     if (window.open(address, WINDOW, 'popup,width=900,height=640') === null) page.notify('info', words.noWindow);
   }, [page, words]);
 
-  // No key that comes once something is on show is missed.
+  // Use a layout effect, so that the listeners are in place before the first paint and no key press is missed.
   useLayoutEffect(() => {
     id.current = lineName();
     const open = (): void => {
@@ -287,13 +297,13 @@ function usePresenterLine({ title }: Slide, told: StepNotes): () => void {
     };
     open();
     const stop = new AbortController();
-    // Before the page's own keys: an elbow crashes no node here.
+    // Capture keys before the page's own shortcuts, so that a stray key press can't crash a node during a lecture.
     window.addEventListener('keydown', (event) => onKey(event, (key) => pressKey(page, key, openNotes)), {
       capture: true,
       signal: stop.signal,
     });
     window.addEventListener('pagehide', close, { signal: stop.signal });
-    // A page that somebody comes back to may be as it was left.
+    // Reconnect when the page is restored from the back/forward cache.
     window.addEventListener('pageshow', ({ persisted }) => persisted && open(), { signal: stop.signal });
     return () => {
       stop.abort();
@@ -311,42 +321,47 @@ function usePresenterLine({ title }: Slide, told: StepNotes): () => void {
     const theme = document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light';
     shown.current = { ...told, title, blank, began, since: since.current.at, theme };
     line.current?.show(shown.current);
-    // Told anew when something of it is new.
+    // `notes` is the serialised content, so the notes are sent only when they have changed.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [notes]);
   return openNotes;
 }
 
-/** Keys with Ctrl or ⌘ stay the page's and the browser's, and an open window keeps all of its own. */
+/**
+ * Passes a key press to the presenter. Keys with Ctrl, ⌘ or Alt are left to the page and the browser, and an open dialog keeps
+ * all keys.
+ */
 function onKey(event: KeyboardEvent, press: (key: string) => boolean): void {
   if (event.ctrlKey || event.metaKey || event.altKey || uiStore.getState().dialog !== null) return;
   const { target, key } = event;
-  // An explained word’s meaning is closed by Esc, before the presentation is.
+  // Escape closes an open glossary popover before it ends the presentation.
   const floats = document.querySelector('[data-radix-popper-content-wrapper]') !== null;
-  // Tab goes round the buttons, and a button that was reached so is pressed by Enter or Space.
+  // Enter and Space activate a button that was reached with Tab.
   const pressed = (key === 'Enter' || key === ' ') && target instanceof HTMLButtonElement && target.matches(':focus-visible');
-  // In the editor the clicker's keys are the only ones that the room gets.
+  // While the editor has the focus, only the clicker's PageUp and PageDown go to the presenter.
   const types = target instanceof HTMLElement && target.isContentEditable && !key.startsWith('Page');
   if (types || (floats && key === 'Escape') || pressed || key === 'Tab') return;
   event.stopPropagation();
   if (press(key)) event.preventDefault();
 }
 
-// Styles that dim what a text doesn't speak of.
-
+/** The nodes and log entries that a caption mentions, which the spotlight leaves undimmed. */
 export interface SpotlitNames {
   readonly nodes: readonly NodeId[];
   readonly entries: readonly LogIndex[];
 }
 
-/** What the text names. `entries`: how it says an entry’s number. */
+/** Finds the node ids and entry indexes in `text`. The pattern `entries` matches how the language refers to entries. */
 export function spokenOf(text: string, nodes: readonly NodeId[], entries: RegExp): SpotlitNames {
   const words = new Set(text.split(/[^\p{L}\p{N}_-]+/u));
   const numbers = [...text.matchAll(entries)].flatMap(([named]) => (named.match(/\d+/g) ?? []).map(Number));
   return { nodes: nodes.filter((id) => words.has(id)), entries: [...new Set(numbers)] };
 }
 
-/** Null: it speaks of nothing, or of everybody, and nothing is dimmed. */
+/**
+ * Returns the CSS that dims everything except the mentioned nodes and entries, or null if there is nothing to dim. If all nodes
+ * are mentioned, no node is dimmed.
+ */
 function spotlight({ nodes, entries }: SpotlitNames, all: number): string | null {
   const named = nodes.length > 0 && nodes.length < all ? nodes.map((id) => `[data-node="${CSS.escape(id)}"]`) : [];
   const columns = entries.map((index) => `[data-index="${index}"]`);

@@ -1,4 +1,4 @@
-// What a slide shows under the stage, and the answers that hands are counted for.
+// Renders the slide below the stage in presentation mode, including the answers whose show of hands the teacher counts.
 
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
@@ -19,11 +19,14 @@ import styles from './SlideView.module.css';
 
 interface AnswersToCountProps {
   readonly answers: readonly string[];
-  /** Null: nobody has gone on to see, and all bars look alike. */
+  /** The index of the correct answer. Null until it is revealed, so that all bars look alike. */
   readonly right: number | null;
 }
 
-/** The question on show, or of the step before, and the hands that were raised for each answer in this presentation. */
+/**
+ * Returns the id of the current step's question (the previous step's if `back` is 1), and the hands counted for each answer in
+ * this presentation.
+ */
 function useHands(back: 0 | 1 = 0): { readonly question: string; readonly hands: readonly number[]; readonly all: number } {
   const lesson = useLesson();
   const began = useTalk((state) => state.began);
@@ -32,7 +35,7 @@ function useHands(back: 0 | 1 = 0): { readonly question: string; readonly hands:
   return { question, hands, all: hands.reduce((sum, each) => sum + each, 0) };
 }
 
-/** Answers with their hands: a click is one more, a number key begins to count. */
+/** Lists the answers with their hand counts. A click adds one hand, and a number key starts typing a count. */
 function AnswersToCount({ answers, right }: AnswersToCountProps) {
   const words = usePresenterWords();
   const { question, hands } = useHands();
@@ -71,7 +74,10 @@ function AnswersToCount({ answers, right }: AnswersToCountProps) {
   );
 }
 
-/** Under the question: how many have raised a hand, and how to go on; afterwards, or in the step that follows (`back`), how many were right. */
+/**
+ * Shows the total count and the Reveal button below a question. After the reveal, or in the following step (`back`), shows how
+ * many answered correctly.
+ */
 function Hands({ right, back = 0 }: { right: AnswersToCountProps['right']; back?: 0 | 1 }) {
   const page = usePage();
   const words = usePresenterWords();
@@ -85,10 +91,10 @@ function Hands({ right, back = 0 }: { right: AnswersToCountProps['right']; back?
   );
 }
 
-/** More letters than these have smaller type: a question, and a text under a title. */
+/** Lengths in characters above which a title, or the text below it, is set in smaller type. */
 const LONG = { title: 60, text: 170 } as const;
 
-/** One caption in large type; beside it what there is to choose, to compare or to reach. */
+/** Renders one caption in large type, with the answers, deciding rules or goals beside it. */
 export function SlideView({ slide: { title, text, beside } }: { slide: Slide }) {
   const words = usePresenterWords();
   const long = title !== null && text.join('').length > LONG.text;
@@ -128,7 +134,7 @@ function BesideView({ beside }: { beside: Beside }) {
   }
 }
 
-/** What decided; in the panels, where it did and what has gone from the logs. */
+/** Lists the rules that decided the outcome. It also marks in the panels where they fired and which entries were removed. */
 function Rules({ step }: { step: RevealStep }) {
   const rules = useMemo(() => evaluateRevealedRules(step), [step]);
   const gone = useMemo(() => findRemovedEntries(step), [step]);
@@ -152,7 +158,7 @@ function Rules({ step }: { step: RevealStep }) {
 
 function Goals({ step }: { step: TaskStep }) {
   const words = usePresenterWords();
-  // Compared as text: most frames say the same.
+  // Select a JSON string, so that frames with the same goal states don't cause a re-render.
   const goals = JSON.parse(
     useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, conditionContextOf(state))))),
   ) as GoalStatus[];

@@ -1,4 +1,5 @@
-// What a class sees under the stage, one thing at a time, and what its teacher is told meanwhile.
+// Builds the content of presentation mode from a lesson step or story chapter: the slide that the class sees, and the teacher's
+// speaker notes.
 
 import type { CourseLesson, LecturePlan } from '../../../scenarios/course.ts';
 import type { TaskStep, PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
@@ -14,16 +15,17 @@ import type { NotedAnswer, Notes } from '../../state/presenting/notesLine.ts';
 import { isAsking } from '../../state/presenting/talk.ts';
 
 export interface Slide {
-  /** In the largest type; null: the text stands alone. */
+  /** The heading, in the largest type. Null if the slide has only text. */
   readonly title: string | null;
   readonly text: readonly string[];
   readonly beside: Beside | null;
 }
 
+/** The content beside a slide's caption. */
 export type Beside =
-  /** Answers to raise hands for. `right`: which one it was; null: nobody has gone on to see. */
+  /** Answers for a show of hands. `right` is the index of the correct one, or null until it is revealed. */
   | { readonly is: 'answers'; readonly answers: readonly string[]; readonly right: number | null }
-  /** What decided; `right`: the answer to the question before. */
+  /** The rules that decided the outcome. `right` is the index of the correct answer to the previous step's question. */
   | { readonly is: 'rules'; readonly step: RevealStep; readonly right: number }
   | { readonly is: 'goals'; readonly step: TaskStep };
 
@@ -32,13 +34,13 @@ export interface SlideWords {
   readonly presenter: PresenterWords;
 }
 
-/** How far somebody has gone in the step. */
+/** How far the presentation has advanced within a lesson step. */
 export interface SlideProgress {
   readonly phase: Phase;
   readonly card: boolean;
-  /** The question that stands alone. */
+  /** The id of the question whose introduction is over, so that the question itself is shown. Null if there is none. */
   readonly asked: string | null;
-  /** The lesson that follows; null: none. */
+  /** The name of the next lesson, or null if this is the last. */
   readonly ahead: string | null;
 }
 
@@ -78,7 +80,7 @@ function foundSlide(step: PredictStep, words: SlideWords): Slide {
   return { title, text, beside: beside?.is === 'answers' ? { ...beside, right: rightChoice(step) } : beside };
 }
 
-/** What the numbers of an answer are, where it has more than one. */
+/** Returns a line that labels the numbers of an answer, if an answer has more than one. */
 function orderOf({ asks }: PredictStep, { presenter }: SlideWords): readonly string[] {
   return asks.by === 'numbers' && asks.numbers.length > 1 ? [presenter.order(asks.numbers.map(({ label }) => label))] : [];
 }
@@ -90,7 +92,7 @@ function sayChoice(choice: HandsChoice, { asks }: PredictStep, { lesson, present
   return choice.by === 'drawing' ? lesson.log(choice.numbers) : presenter.numbers(choice.numbers);
 }
 
-/** What the right answer hears. */
+/** Returns the feedback for the correct answer. */
 function heard(step: PredictStep): string {
   const right = correctAnswerOf(step);
   return feedbackForAnswer(step, right, right);
@@ -105,9 +107,9 @@ export function storySlide({ story, place, open, ended }: StoryView, { story: wo
   return slide(story.name ?? words.untitled, story.description ?? '');
 }
 
-// What the teacher's window is told: what to say now, what answers will come, how the hands stand, where the lecture should be.
+// The functions below build the speaker notes: what to say, which answers to expect, the vote counts and the schedule.
 
-/** The part that depends on what is told. */
+/** The fields of the speaker notes that depend on the current lesson step or story chapter. */
 export type StepNotes = Pick<Notes, 'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'plan'>;
 
 interface PresentedRoom extends SlideProgress {
@@ -152,11 +154,11 @@ function momentOf(step: CourseLesson['steps'][number], { lesson }: SlideWords): 
   return 'title' in step ? step.title : lesson.kind[step.kind];
 }
 
-/** The answers that will come, each with what there is to say to it. */
+/** Returns the answers that students are likely to give, each with its feedback. */
 function foreseen(step: PredictStep, words: SlideWords): readonly NotedAnswer[] {
   const right = correctAnswerOf(step);
   const place = rightChoice(step);
-  // No slip is empty, so this hears what everything else does.
+  // No anticipated mistake is an empty list, so this answer gets the default feedback.
   const other = { by: 'numbers', numbers: [] } as const;
   return choicesOf(step).map((choice, i) => ({
     mark: String(i + 1),
@@ -166,7 +168,10 @@ function foreseen(step: PredictStep, words: SlideWords): readonly NotedAnswer[] 
   }));
 }
 
-/** From so many right answers on, talking to neighbours helps; from so many on it isn't needed. */
+/**
+ * Between these shares of correct answers, the notes advise peer discussion. Below them they advise explaining, and above them
+ * moving on.
+ */
 const DISCUSS = { from: 0.3, to: 0.7 } as const;
 
 function advise(step: PredictStep, { votes, began }: PresentedRoom, { presenter }: SlideWords): string {
@@ -181,7 +186,7 @@ function advise(step: PredictStep, { votes, began }: PresentedRoom, { presenter 
 
 const MINUTE = 60_000;
 
-/** Which lesson of the lecture it is, and until when it may last. */
+/** Says which lesson of the lecture this is and when it should end. Null if the lesson isn't part of a lecture plan. */
 function planned(lesson: CourseLesson, { plan, began }: PresentedRoom, { presenter }: SlideWords): string | null {
   const at = plan?.parts.findIndex((part) => part.lesson === lesson.id) ?? -1;
   if (plan === null || at === -1) return null;
