@@ -1,14 +1,15 @@
 /**
- * What fades and slides. The browser plays it, through the small `animate` of framer-motion: its motion components would cost 25 kB
- * more. The stage has none of this, since it follows virtual time.
+ * Fade and slide animations for DOM elements. They use the small `animate` function of framer-motion, because its motion
+ * components would add 25 kB to the bundle. The stage doesn't use them, since its movement follows virtual time.
  */
 import { usePresence } from 'framer-motion';
 import { animate } from 'framer-motion/dom/mini';
 import { type HTMLAttributes, type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { useReducedMotion } from '../state/roomStore.ts';
 
+/** An animation of CSS properties from one value to another. Eases out unless `linear` is set. */
 export interface StyleChange {
-  /** Each property from … to. */
+  /** The start and end value of each animated property. */
   readonly styles: Partial<Record<'opacity' | 'transform' | 'clipPath', [string, string]>>;
   readonly seconds: number;
   readonly linear?: true;
@@ -16,7 +17,10 @@ export interface StyleChange {
 
 const EASE_OUT = [0.2, 0.7, 0.2, 1] as const;
 
-/** Plays a change on the element that gets the ref, and each later one as it is given: so a change has to be a constant. */
+/**
+ * Plays an animation on the element that gets the returned ref. It plays again whenever `change` is a different object, so pass a
+ * constant.
+ */
 function useStyleChange<E extends HTMLElement>(change: StyleChange, onDone: () => void): RefObject<E | null> {
   const element = useRef<E>(null);
   const still = useReducedMotion();
@@ -36,12 +40,15 @@ function useStyleChange<E extends HTMLElement>(change: StyleChange, onDone: () =
   return element;
 }
 
-/** A decoration that plays once, and then asks to be taken away. */
+/** Renders a decorative element that plays one animation and then calls `onDone`, so that its parent can remove it. */
 export function Animated({ change, onDone, ...rest }: HTMLAttributes<HTMLElement> & { change: StyleChange; onDone: () => void }) {
   return <div ref={useStyleChange<HTMLDivElement>(change, onDone)} aria-hidden {...rest} />;
 }
 
-/** For a child of `AnimatePresence`, which keeps it until it has gone. */
+/**
+ * Returns a ref whose element plays `enter` when it is mounted and `exit` when it is removed. Use it in a child of
+ * `AnimatePresence`, which keeps the child mounted until the exit animation has finished.
+ */
 export function useComeAndGo<E extends HTMLElement>(come: StyleChange, go: StyleChange): RefObject<E | null> {
   const [present, remove] = usePresence();
   return useStyleChange<E>(present ? come : go, () => remove?.());

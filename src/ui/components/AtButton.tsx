@@ -1,4 +1,7 @@
-/** Surfaces that belong to a button, but that a key or the palette can open too. The button carries `data-anchor="name"`. */
+/**
+ * Popovers that appear at a toolbar button but can also be opened by a shortcut or from the command palette. The button is found
+ * by its `data-anchor` attribute, so the popover needn't be rendered inside it.
+ */
 import { Popover as Radix } from 'radix-ui';
 import { type ReactNode, useMemo } from 'react';
 import { leaveFocus } from '../state/focus.ts';
@@ -8,21 +11,24 @@ import styles from './AtButton.module.css';
 
 type AnchorName = 'newRun' | 'palette' | 'step';
 
-/** Null: no such button is on show. */
+/** Returns the visible button with this `data-anchor` name, or null if there is none. */
 export function anchorOf(name: AnchorName): Element | null {
   return [...document.querySelectorAll(`[data-anchor=${name}]`)].find((each) => each.getClientRects().length > 0) ?? null;
 }
 
 interface AtButtonProps extends Radix.PopoverContentProps {
   readonly anchor: AnchorName;
-  /** It keeps the focus and the keys to itself. */
+  /** Traps the focus and keyboard input inside the popover. */
   readonly modal?: boolean;
-  /** It lies over its button, and not beside it. */
+  /** Places the popover on top of its button instead of next to it. */
   readonly covers?: boolean;
   readonly onClose: () => void;
 }
 
-/** Open as long as it's mounted. Without its button it hangs at the top of the window. */
+/**
+ * Renders a popover at the button named by `anchor`, open for as long as it is mounted. If that button isn't visible, the popover
+ * appears at the top right of the window.
+ */
 export function AtButton({ anchor, modal = false, covers = false, onClose, className = '', ...content }: AtButtonProps) {
   const place = useMemo(() => {
     const getBoundingClientRect = (): DOMRect => {
@@ -40,7 +46,7 @@ export function AtButton({ anchor, modal = false, covers = false, onClose, class
           sideOffset={covers ? -1 : 8}
           collisionPadding={8}
           onOpenAutoFocus={(event) => {
-            // The surface itself, so that no control looks chosen. One with autoFocus has the focus already.
+            // Focus the popover itself, so that no control looks selected. A control with autoFocus already has the focus.
             event.preventDefault();
             if (modal && event.currentTarget instanceof HTMLElement) event.currentTarget.focus();
           }}
@@ -58,7 +64,7 @@ interface BarWindowProps extends Pick<AtButtonProps, 'anchor' | 'covers' | 'onCl
   readonly children: ReactNode;
 }
 
-/** A window at its button in the top bar; on a phone, a sheet. */
+/** Renders a modal popover at a button of the top bar. On a phone it is a bottom sheet instead. */
 export function BarWindow({ title, width, children, ...at }: BarWindowProps) {
   return useLayout() === 'mobile' ? (
     <Dialog title={title} width={767} onClose={at.onClose}>

@@ -1,4 +1,4 @@
-// A button, and the key that does the same.
+// The standard text button, and the key cap that displays a keyboard shortcut.
 
 import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react';
 import type { CommandType } from '../../trace/command.ts';
@@ -6,18 +6,18 @@ import { useForbiddenReason } from './forbidden.ts';
 import styles from './Button.module.css';
 
 export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'> {
-  /** `plain` has a hairline, `quiet` none, `strong` is ink: one a view. */
+  /** The visual style: `plain` has a thin border, `quiet` has none, and `strong` is filled. Use at most one `strong` button per view. */
   look?: 'plain' | 'quiet' | 'strong';
   icon?: ReactNode;
-  /** Why the button can't be used now; it stays reachable, so that the reason can be read. */
+  /** Disables the button and shows this reason as its tooltip. The button stays focusable, so that the reason can be read. */
   disabledReason?: string | null;
-  /** The type of command that a click gives to the cluster. A homework task may forbid it. */
+  /** The type of command that a click sends to the cluster. The button disables itself if the open homework task forbids that type. */
   gives?: CommandType | undefined;
   disabled?: boolean;
   ref?: Ref<HTMLButtonElement>;
 }
 
-/** A button with a word on it. */
+/** Renders a button with a text label and an optional icon. */
 export function Button({
   look = 'plain',
   icon,
@@ -47,7 +47,7 @@ export function Button({
   );
 }
 
-/** A key of the keyboard. */
+/** Renders the name of a keyboard key as a key cap. */
 export function Kbd({ children }: { children: string }) {
   return <kbd className={styles.kbd}>{children}</kbd>;
 }

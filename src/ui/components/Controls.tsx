@@ -1,4 +1,4 @@
-// Small controls: a button with only a picture, a menu at one, and a choice of a few.
+// Small shared controls: an icon button, a menu that opens from an icon button, and a segmented control.
 
 import { ToggleGroup } from 'radix-ui';
 import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react';
@@ -7,16 +7,16 @@ import type { MenuProps } from './menuEntry.ts';
 import styles from './Controls.module.css';
 
 export interface IconButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled' | 'aria-label'> {
-  /** What it does; read aloud and shown on hover. */
+  /** The button's action in words, used as its accessible name and its tooltip. */
   label: string;
-  /** A key that does the same, shown on hover. */
+  /** The keyboard shortcut for the same action, shown in the tooltip. */
   shortcut?: string;
   children: ReactNode;
   disabledReason?: string | null;
   ref?: Ref<HTMLButtonElement>;
 }
 
-/** A button with only a picture on it. */
+/** Renders a button that shows only an icon. */
 export function IconButton({ label, shortcut, disabledReason = null, className, children, onClick, ...rest }: IconButtonProps) {
   const off = disabledReason !== null;
   return (
@@ -34,22 +34,22 @@ export function IconButton({ label, shortcut, disabledReason = null, className, 
   );
 }
 
-/** A menu at a button with only a picture on it, which has the menu's name. */
+/** Renders an icon button that opens a menu. The menu's label is also the button's accessible name. */
 export function IconMenu({ icon, ...menu }: Omit<MenuProps, 'trigger'> & { icon: ReactNode }) {
   return <Menu {...menu} trigger={<IconButton label={menu.label}>{icon}</IconButton>} />;
 }
 
 export interface SegmentedProps<T extends string> {
   label: string;
-  /** Empty: none is chosen. */
+  /** The selected option, or an empty string if none is selected. */
   value: T | '';
   options: readonly { value: T; label: ReactNode; title?: string }[];
   onChange: (value: T) => void;
-  /** The chosen one is clicked again; without it, that does nothing. */
+  /** Called when the selected option is clicked again. Without this callback, such a click does nothing. */
   onClear?: () => void;
 }
 
-/** One choice of a few, all in view. */
+/** Renders a row of buttons for choosing one of a few options. */
 export function Segmented<T extends string>({ label, value, options, onChange, onClear }: SegmentedProps<T>) {
   return (
     <ToggleGroup.Root

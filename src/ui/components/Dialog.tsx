@@ -1,3 +1,4 @@
+/** The modal dialog used throughout the page, with a title, a scrolling body and an optional row of buttons. */
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
@@ -8,27 +9,30 @@ import styles from './Dialog.module.css';
 
 export interface DialogProps {
   title: string;
-  /** One sentence under the title. */
+  /** A one-sentence description shown under the title. */
   detail?: ReactNode;
   onClose: () => void;
   children: ReactNode;
   /** Buttons at the bottom, right-aligned; they stay in view while the body scrolls. */
   footer?: ReactNode;
   width?: number;
-  /** The body holds only text, so it takes the focus itself, to be scrolled by keys. */
+  /** Set this if the body contains no controls. The body then becomes focusable, so that it can be scrolled with the keyboard. */
   textOnly?: boolean;
-  /** Over a part of the page at its right, so that the rest, of which it speaks, stays as clear as it is; or over all of it. */
+  /**
+   * Overrides the dialog's placement. `'page'` covers the whole page. An area covers only that part at the right of the page and
+   * leaves the rest undimmed, for a dialog that refers to what is shown there.
+   */
   over?: DialogRoom | 'page';
 }
 
-/** In px of the page. */
+/** The area at the right edge of the page that a dialog covers, in CSS px. */
 export interface DialogRoom {
   readonly top: number;
   readonly width: number;
   readonly height: number;
 }
 
-/** A window over the page, open as long as it is mounted. A bottom sheet on phones. */
+/** Renders a modal dialog, open for as long as it is mounted. On a phone it is a bottom sheet. */
 export function Dialog({ title, detail, onClose, children, footer, width = 520, textOnly = false, over }: DialogProps) {
   const words = useWords().ui;
   return (
@@ -45,7 +49,7 @@ export function Dialog({ title, detail, onClose, children, footer, width = 520, 
           data-over={over === undefined ? undefined : over === 'page' ? 'page' : 'part'}
           style={over === undefined ? { maxWidth: width } : over === 'page' ? undefined : { ...over }}
           onOpenAutoFocus={(event) => {
-            // The window itself, so that no button looks chosen; a field with autoFocus has it already.
+            // Focus the dialog itself, so that no button looks selected. A field with autoFocus already has the focus.
             event.preventDefault();
             if (event.currentTarget instanceof HTMLElement) event.currentTarget.focus();
           }}

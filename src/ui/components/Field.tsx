@@ -1,4 +1,4 @@
-// Fields of forms: a switch, a number or a choice with its sentence, and an option of a cluster.
+// Form fields, each with a label and an explanatory sentence: a switch, a number, a range, a choice, and a cluster option.
 
 import { Switch as Radix } from 'radix-ui';
 import { type ReactNode, useId } from 'react';
@@ -9,7 +9,7 @@ import { Segmented } from './Controls.tsx';
 import { SectionTag } from './NodeMarks.tsx';
 import styles from './Field.module.css';
 
-/** On or off, with its name and one plain sentence. */
+/** Renders an on/off switch with a label and an optional explanation. */
 export function Switch({
   label,
   detail,
@@ -50,8 +50,7 @@ export function Switch({
   );
 }
 
-// Fields of forms: a number with its sentence, and an option of a cluster.
-
+/** The validation errors and warnings to show under a form field. */
 export interface Remarks {
   readonly errors: readonly FormRemark[];
   readonly warnings: readonly FormRemark[];
@@ -138,7 +137,7 @@ function NumberInput({
   );
 }
 
-/** One number with its sentence, and what is wrong with it. */
+/** Renders a number input with its label, explanation and validation messages. */
 export function NumberField({
   value,
   onChange,
@@ -162,7 +161,7 @@ export function NumberField({
   );
 }
 
-/** A lowest and a highest value. */
+/** Renders two number inputs, for the minimum and maximum of a range. */
 export function RangeField({
   value,
   onChange,
@@ -185,12 +184,12 @@ export function RangeField({
   );
 }
 
-/** What a choice, or a group of fields, means. */
+/** Renders a short explanation under a choice or a group of fields. */
 export function FieldNote({ children }: { children: ReactNode }) {
   return <p className={styles.note}>{children}</p>;
 }
 
-/** A choice of a few (`children`) beside its name, over its sentence. */
+/** Lays out a choice control (`children`) next to its label, with an explanation below. */
 export function ChoiceField({ label, sentence, children }: { label: ReactNode; sentence: ReactNode; children: ReactNode }) {
   return (
     <div>
@@ -203,7 +202,10 @@ export function ChoiceField({ label, sentence, children }: { label: ReactNode; s
   );
 }
 
-/** One option of a cluster: a switch, a number or a choice, with its sentence and where it stands. */
+/**
+ * Renders the field for one cluster option: a switch, a choice or a number, depending on the option's kind. The explanation cites
+ * the section of the Raft paper or thesis that describes the option.
+ */
 export function OptionField({
   entry,
   value,

@@ -1,4 +1,4 @@
-// Words of Raft that explain themselves in a text.
+// Shows glossary definitions for Raft words such as "term" or "commit index" in a popover, and finds those words in running text.
 
 import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
@@ -8,23 +8,26 @@ import { Late, lazyPart } from './lazyPart.tsx';
 import { Popover } from './Menu.tsx';
 import styles from './Explained.module.css';
 
-// What words mean is read when somebody asks.
+// The popover's content is loaded the first time that a definition is opened.
 const Meaning = lazyPart(async () => (await import('./Meaning.tsx')).Meaning);
 
-/** A pointer that only passes opens nothing, and may go from the word to what it opened. */
+/**
+ * The delays before the popover opens and closes. They keep a passing pointer from opening it, and give the pointer time to move
+ * from the word into the popover.
+ */
 const HOVER_MS = 300;
 const LEAVE_MS = 200;
 
 interface ExplainedProps {
   readonly what: keyof OnDemandWords['glossary']['terms'];
-  /** Its value at this moment. */
+  /** The current value of the thing that the word names, such as the current term number. */
   readonly now?: string | null;
-  /** Within a text that is read: fainter, and no stop for the Tab key. */
+  /** Set this for a word inside running text. It is then marked more faintly, and the Tab key skips it. */
   readonly inText?: boolean;
   readonly children: ReactNode;
 }
 
-/** A word of Raft’s that says what it means, on hover, focus and tap. */
+/** Renders a word that shows its glossary definition in a popover on hover, focus or tap. */
 export function Explained({ what, now = null, inText = false, children }: ExplainedProps) {
   const [open, setOpen] = useState(false);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
@@ -41,7 +44,7 @@ export function Explained({ what, now = null, inText = false, children }: Explai
     <Popover
       label={typeof children === 'string' ? children : what}
       align="center"
-      // Over what was read already.
+      // Open upwards, so that the popover covers only text that has been read already.
       side={inText ? 'top' : 'bottom'}
       open={open}
       onOpenChange={at}
@@ -77,7 +80,7 @@ export function Explained({ what, now = null, inText = false, children }: Explai
   );
 }
 
-/** A text whose words of Raft’s explain themselves, as soon as their meanings are there. */
+/** Renders a text in which glossary words open their definitions. Shows the plain text until the glossary has been loaded. */
 export function Glossed({ text }: { text: string }) {
   return (
     <Suspense fallback={text}>
@@ -100,15 +103,16 @@ function Parts({ text }: { text: string }) {
   );
 }
 
-// Finds the glossary's words in a text.
-
-/** A piece of a text; with `what` it is a word of the glossary. */
+/** A piece of a text. `entry` is the key of its glossary entry, or null for ordinary text. */
 export interface GlossedPart<T extends string> {
   readonly text: string;
   readonly what: T | null;
 }
 
-/** `text` in pieces. Each word is found where it comes first, whole, and with a capital or without. */
+/**
+ * Splits a text into glossary words and the ordinary text between them. Only the first occurrence of each glossary entry is
+ * marked. Matches whole words and ignores case.
+ */
 export function glossedParts<T extends string>(
   text: string,
   terms: Readonly<Record<T, { readonly forms?: readonly string[] }>>,
@@ -116,7 +120,7 @@ export function glossedParts<T extends string>(
   const byForm = new Map(
     (Object.keys(terms) as T[]).flatMap((what) => (terms[what].forms ?? []).map((form) => [form.toLowerCase(), what] as const)),
   );
-  // The longest first: an old leader is no leader.
+  // Try the longest forms first, so that "old leader" isn't matched as "leader".
   const forms = [...byForm.keys()].sort((a, b) => b.length - a.length);
   const parts: GlossedPart<T>[] = [];
   const found = new Set<T>();

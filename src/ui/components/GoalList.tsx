@@ -1,10 +1,14 @@
+/** The checklist that shows which goals of a lesson or homework task the current run has reached. */
 import { Check } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { GoalStatus } from '../../session/lessons/practice.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import styles from './GoalList.module.css';
 
-/** Goals that tick themselves, with the numbers that they compare. `of`: between the two numbers of a count; `was`: said where a tick came off again. */
+/**
+ * Renders goals as a read-only checklist, each with the two numbers that it compares. `of` is the word between the numbers of a
+ * count ("2 of 3"). `was` is the note shown at a goal that was reached earlier but no longer is.
+ */
 export function GoalList({ label, of, was, goals }: { label: string; of: string; was: string; goals: readonly GoalStatus[] }) {
   const lost = useLost(goals);
   return (
@@ -29,7 +33,10 @@ export function GoalList({ label, of, was, goals }: { label: string; of: string;
   );
 }
 
-/** Texts of the goals that were reached a while ago and aren't any more; forgotten when time goes back. */
+/**
+ * Returns the texts of the goals that were reached earlier in the run but no longer are. The list is cleared when the user goes
+ * back in time.
+ */
 function useLost(goals: readonly GoalStatus[]): readonly string[] {
   const { store } = useCluster();
   const [lost, setLost] = useState<readonly string[]>([]);

@@ -1,4 +1,4 @@
-// A link to copy.
+// A read-only field that shows a shareable link and copies it to the clipboard.
 
 import { Check, Copy, Send } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
@@ -9,7 +9,11 @@ import { useLayout } from '../state/roomStore.ts';
 import { Button } from './Button.tsx';
 import styles from './LinkField.module.css';
 
-/** Copies `text`; where that can't be, selects the field that has it, to be copied by key. `said`: what the button says. */
+/**
+ * Returns a function that copies `text` to the clipboard, whether it has been copied, and the label for the copy button. If the
+ * clipboard is unavailable, the function selects the contents of `field` instead, so that the user can copy them with the
+ * keyboard.
+ */
 export function useCopying(text: string, field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>) {
   const { share: words } = useAskedWords();
   const [last, setLast] = useState<{ readonly text: string; readonly copied: boolean } | null>(null);
@@ -22,12 +26,15 @@ export function useCopying(text: string, field: RefObject<HTMLInputElement | HTM
       field.current?.select();
     }
   };
-  // Of another text nothing is copied yet.
+  // The last result doesn't count if the text has changed since.
   const done = last?.text === text ? last : null;
   return { copy, copied: done?.copied === true, said: done === null ? words.copy : done.copied ? words.copied : words.select };
 }
 
-/** The link, copied at once; where that can't be, selected to be copied by key. */
+/**
+ * Shows a link with a copy button, and copies the link as soon as it appears. If copying fails, the link is selected so that the
+ * user can copy it with the keyboard.
+ */
 export function LinkField({ link }: { link: string }) {
   const { app } = useWords();
   const { share: words } = useAskedWords();
@@ -39,7 +46,7 @@ export function LinkField({ link }: { link: string }) {
     void copy();
     // oxlint-disable-next-line react/exhaustive-deps -- `copy` is of this very link
   }, [link]);
-  // A browser without it has no such function.
+  // Not every browser has the Web Share API.
   const canSend = onPhone && 'share' in navigator;
   return (
     <div className={styles.row}>

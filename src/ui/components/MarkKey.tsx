@@ -1,4 +1,4 @@
-// The key of the timeline's marks, and the choice of the messages that it shows.
+// The legend that explains the timeline's symbols, and the control that filters which messages the timeline shows.
 
 import type { ReactNode } from 'react';
 import { useWords } from '../state/language.tsx';
@@ -149,12 +149,12 @@ const lines: readonly MarkKeyLine[] = [
   },
 ];
 
-/** How a mark is drawn in the key. */
+/** Returns the legend's icon for a kind of timeline mark, or null if the legend has none for it. */
 export function markGlyph(kind: string): ReactNode {
   return lines.find(({ kinds }) => kinds.some((each) => each === kind))?.glyph ?? null;
 }
 
-/** The key of the timeline: only the marks that are in view, the commonest first, as many as there is room for. */
+/** Renders the timeline's legend. Lists only the kinds of mark that are currently visible, the most common first, and as many as fit. */
 export function MarkKey() {
   const { ui: words } = useWords();
   const marks = useTimelineState((state) => state.marks);
@@ -179,7 +179,7 @@ export function MarkKey() {
   );
 }
 
-/** Which messages the timeline shows. */
+/** Renders the control that chooses which messages the timeline draws. */
 export function MessageFilterControl() {
   const { messages: words } = useWords().ui;
   const filter = useTimelineState((state) => state.filter);

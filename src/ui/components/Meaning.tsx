@@ -1,4 +1,4 @@
-// What a word of Raft's means, with its picture.
+// The content of a glossary popover: the definition of a Raft word, with an icon and, for some words, a diagram.
 
 import type { ReactNode } from 'react';
 import type { Role } from '../../raft/types.ts';
@@ -12,7 +12,7 @@ import { RoleMark, SectionTag } from './NodeMarks.tsx';
 import { Said } from './Said.tsx';
 import styles from './Explained.module.css';
 
-// A word of the glossary in small, as the page draws it.
+// The key of a glossary entry.
 
 type ExplainedTerm = keyof OnDemandWords['glossary']['terms'];
 
@@ -26,7 +26,7 @@ const roles: Partial<Record<ExplainedTerm, Role>> = {
 
 const terms = [1, 1, 2];
 
-/** Cells of a log; those from `hollow` on aren't committed. */
+/** Draws a small log of `count` entries. Entries from position `hollow` on are drawn as uncommitted. */
 const cells = (count: number, hollow = count): ReactNode => (
   <svg width={count * 12} height="12" aria-hidden>
     {terms.slice(0, count).map((term, i) => (
@@ -66,7 +66,10 @@ function TermPicture({ what }: { what: ExplainedTerm }) {
   return pictures[what] ?? markGlyph(what);
 }
 
-/** What a word means, how the page draws it, and where it is on the screen now. */
+/**
+ * Renders a glossary entry: its icon, definition and paper sections, and either the nodes to which it currently applies or its
+ * current value.
+ */
 export function Meaning({ what, now }: { what: keyof OnDemandWords['glossary']['terms']; now: string | null }) {
   const { terms, now: nowIs, nodes: said } = useAskedWords().glossary;
   const { name, sentence, sections, where } = terms[what];
@@ -88,7 +91,7 @@ export function Meaning({ what, now }: { what: keyof OnDemandWords['glossary']['
   );
 }
 
-/** A log entry: filled where it is committed. */
+/** Draws one log entry, filled if it is committed. */
 function Cell({ x, term, filled }: { x: number; term: number; filled: boolean }) {
   return (
     <rect
@@ -106,7 +109,7 @@ function Cell({ x, term, filled }: { x: number; term: number; filled: boolean })
 
 const voters = [20, 60, 100, 140, 180];
 
-/** Five voters in a row; a majority of them under a line. */
+/** Draws a line along three of the five voters, to mark a majority. */
 function Three({ from, y, term }: { from: number; y: number; term: number }) {
   const [first = 0, last = 0] = [voters[from], voters[from + 2]];
   return <path d={`M${first - 12} ${y}H${last + 12}`} stroke={`var(--t${term}-line)`} strokeWidth="3" strokeLinecap="round" />;
@@ -156,7 +159,7 @@ const keyPictures: Readonly<Record<string, ReactNode>> = {
   ),
 };
 
-/** What a word means, drawn, where that says more than a sentence. */
+/** Draws the diagram for a glossary entry. Only a few entries have one. */
 function GlossaryPicture({ of }: { of: string }) {
   const picture = keyPictures[of];
   return picture === undefined ? null : (

@@ -1,10 +1,11 @@
-// Menus and popovers at a button. Their surfaces are fetched later: nothing of them is seen before somebody clicks.
+// Dropdown menus, context menus and popovers. These components are thin wrappers: the implementations in OverlayParts.tsx are
+// loaded lazily, because nothing of them is visible before the first click.
 
 import { cloneElement, isValidElement, type ReactElement, type ReactNode, useState, useSyncExternalStore } from 'react';
 import type { ContextMenuProps, MenuProps } from './menuEntry.ts';
 import type { PopoverProps } from './OverlayParts.tsx';
 
-/** A menu at a button. */
+/** Renders a button that opens a dropdown menu. */
 export function Menu(props: MenuProps) {
   const parts = useOverlays();
   const [wanted, want] = useWanted();
@@ -13,8 +14,8 @@ export function Menu(props: MenuProps) {
 }
 
 /**
- * A menu at a point of the window (client px): right-click or long press.
- * The owner keeps `at`; null is closed.
+ * Renders a context menu at a point of the window (client px), for a right-click or a long press. The caller owns the open state:
+ * the menu is closed while `at` is null.
  */
 export function ContextMenu(props: ContextMenuProps) {
   const parts = useOverlays();
@@ -22,7 +23,7 @@ export function ContextMenu(props: ContextMenuProps) {
   return parts === null || at === null ? null : <parts.ContextMenuParts {...props} at={at} />;
 }
 
-/** A small surface at a button. Closes on Esc and on a click elsewhere. */
+/** Renders a button that opens a popover. The popover closes on Esc and on a click outside it. */
 export function Popover(props: PopoverProps) {
   const parts = useOverlays();
   const [wanted, want] = useWanted();
@@ -34,8 +35,7 @@ export function Popover(props: PopoverProps) {
   return <EarlyTrigger trigger={props.trigger} opens="dialog" onWant={onWant} />;
 }
 
-// Menus and popovers are in a file of their own: nothing of them is seen before somebody clicks, and they are as large as everything else
-// that opens.
+// The implementations have their own chunk, because they are as large as all other dialogs and overlays together.
 
 type Overlays = typeof import('./OverlayParts.tsx');
 
@@ -43,7 +43,7 @@ let overlays: Overlays | null = null;
 let loading: Promise<void> | null = null;
 const waiting = new Set<() => void>();
 
-/** Fetches them once; what can't be fetched now is asked for again. */
+/** Loads the code for menus and popovers, once. If loading fails, the next call tries again. */
 export async function loadOverlays(): Promise<void> {
   loading ??= import('./OverlayParts.tsx').then(
     ({ MenuParts, ContextMenuParts, PopoverParts }) => {
@@ -62,12 +62,15 @@ function subscribe(tell: () => void): () => void {
   return () => waiting.delete(tell);
 }
 
-/** Menus and popovers; null: not there yet. */
+/** Returns the menu and popover implementations, or null until they have been loaded. */
 function useOverlays(): Overlays | null {
   return useSyncExternalStore(subscribe, () => overlays);
 }
 
-/** Whether somebody clicked before they were there, and how to say so. */
+/**
+ * Returns whether the trigger was clicked before the implementations were loaded, and a function that records such a click and
+ * starts loading them.
+ */
 function useWanted(): readonly [wanted: boolean, want: () => void] {
   const [wanted, setWanted] = useState(false);
   return [
@@ -85,7 +88,10 @@ interface TriggerProps {
   onClick: () => void;
 }
 
-/** A button whose surface isn't loaded yet: a click on it is kept, and the surface opens as soon as it is there. */
+/**
+ * Renders the trigger button while the implementations are still loading. A click is remembered, and the menu or popover opens as
+ * soon as they arrive.
+ */
 function EarlyTrigger({ trigger, opens, onWant }: { trigger: ReactNode; opens: 'menu' | 'dialog'; onWant: () => void }) {
   if (!isValidElement(trigger)) return null;
   return cloneElement(trigger as ReactElement<TriggerProps>, {

@@ -1,4 +1,5 @@
-// Small marks in a line of text: a node's name, its role's form, its term, and where a rule stands.
+// Small elements for use inside a line of text: a node's name, its role icon, a term number, and a reference to a section of the
+// Raft paper.
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
@@ -6,10 +7,10 @@ import { useWords } from '../state/language.tsx';
 import { termColours } from './termInk.ts';
 import styles from './NodeMarks.module.css';
 
-/** Letters at the end that stay: names of one family differ there. */
+/** The number of characters kept at the end of a shortened name. Similar names usually differ there. */
 const TAIL = 3;
 
-/** A node's name in one line, however little room it has: a long one gives up its middle. */
+/** Renders a node's name on one line. If the name doesn't fit, its middle is replaced by an ellipsis. */
 export function NodeName({ id }: { id: NodeId }) {
   const letters = Array.from(id);
   if (letters.length <= 2 * TAIL) return <span className="clip">{id}</span>;
@@ -23,7 +24,10 @@ export function NodeName({ id }: { id: NodeId }) {
 
 type Marked = Pick<NodeFrame, 'status' | 'role' | 'currentTerm'>;
 
-/** A node's form in small: ring, filled disc for a leader, hollow for an old one, dashed for a candidate, with a dot for one that only asks. */
+/**
+ * Renders a small icon for a node's role, in the colour of its term: a ring for a follower, a filled disc for a leader, a hollow
+ * disc for a stale leader, a dashed ring for a candidate, and a dashed ring with a dot for a pre-candidate.
+ */
 export function RoleMark({ node, oldLeader, coloured }: { coloured?: readonly Term[]; node: Marked; oldLeader: boolean }) {
   const { fill, line } = termColours(node.currentTerm, coloured);
   return (
@@ -76,7 +80,7 @@ function Disc({ node, oldLeader, fill, line }: { node: Marked; oldLeader: boolea
   }
 }
 
-/** A term's number in the term's ink. */
+/** Renders a term number in that term's colour. */
 export function TermNumeral({ term }: { term: Term }) {
   return (
     <span className={styles.numeral} style={{ color: termColours(term).ink }}>
@@ -85,7 +89,10 @@ export function TermNumeral({ term }: { term: Term }) {
   );
 }
 
-/** Where a rule stands: `§5.3`, with the text’s name on hover. Takes the rule book’s notation. */
+/**
+ * Renders references to the Raft paper or thesis, such as `§5.3`, with the document's name as a tooltip. `sections` use the
+ * notation of the rule descriptions.
+ */
 export function SectionTag({ sections }: { sections: readonly string[] }) {
   const words = useWords();
   const labels = [...new Map(sections.flatMap((section) => words.sections(section)).map((each) => [each.label, each])).values()];

@@ -1,4 +1,4 @@
-// Menus and popovers themselves, which Menu.tsx fetches.
+// The implementations of menus and popovers, built on Radix. Don't import the components directly: Menu.tsx loads them lazily.
 
 import { Check } from 'lucide-react';
 import { DropdownMenu, Popover as Radix } from 'radix-ui';
@@ -11,7 +11,7 @@ import type { ContextMenuProps, MenuEntry, MenuProps } from './menuEntry.ts';
 import styles from './OverlayParts.module.css';
 import popoverStyles from './Popover.module.css';
 
-/** `ticks`: some line of the menu has one. */
+/** Renders one menu entry. `ticks` reserves a column for check marks, and is set if any entry of the menu can be checked. */
 function MenuLine({ entry, ticks }: { entry: MenuEntry; ticks: boolean }) {
   const words = useWords().ui;
   const forbidden = useForbiddenReason(entry === 'separator' ? undefined : entry.gives);
@@ -57,7 +57,7 @@ function MenuSurface({ label, entries, align }: Required<Omit<MenuProps, 'trigge
   );
 }
 
-/** A menu at a button; see Menu.tsx. */
+/** Implements `Menu`, a dropdown menu at a button. */
 export function MenuParts({ trigger, label, entries, align = 'end', defaultOpen }: MenuProps & { defaultOpen: boolean }) {
   return (
     <DropdownMenu.Root modal={false} defaultOpen={defaultOpen}>
@@ -67,7 +67,7 @@ export function MenuParts({ trigger, label, entries, align = 'end', defaultOpen 
   );
 }
 
-/** A menu at a point of the window; see Menu.tsx. */
+/** Implements `ContextMenu`, a menu at a point of the window. */
 export function ContextMenuParts({ at, label, entries, onClose }: ContextMenuProps & { at: Point }) {
   return (
     <DropdownMenu.Root
@@ -86,9 +86,9 @@ export function ContextMenuParts({ at, label, entries, onClose }: ContextMenuPro
 }
 
 export interface PopoverProps {
-  /** One button element; it gets the opening behaviour. */
+  /** The button that opens the popover. Must be a single element. */
   trigger: ReactNode;
-  /** Names the surface for those who hear it. */
+  /** The popover's accessible name. */
   label: string;
   children: ReactNode;
   side?: 'top' | 'bottom' | 'left' | 'right';
@@ -96,11 +96,11 @@ export interface PopoverProps {
   open?: boolean;
   onOpenChange?: (open: boolean) => void;
   className?: string;
-  /** It opens by itself, beside what somebody does: the focus stays where it is. */
+  /** Leaves the focus where it is when the popover opens. Meant for popovers that open on hover or focus. */
   quiet?: boolean;
 }
 
-/** A small surface at a button; see Menu.tsx. */
+/** Implements `Popover`, a small floating panel at a button. */
 export function PopoverParts(props: PopoverProps & { defaultOpen: boolean }) {
   const { trigger, label, children, side = 'bottom', align = 'end', className, quiet = false } = props;
   return (

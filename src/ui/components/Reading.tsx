@@ -1,28 +1,32 @@
-/** A text that is read page by page, over buttons that stay where they are. */
+/**
+ * A scrolling text pane with a fixed footer, used by lessons and stories. Its primary button scrolls to any unread text before it
+ * lets the user move on.
+ */
 import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useWords } from '../state/language.tsx';
 import { Button, type ButtonProps } from './Button.tsx';
 import styles from './Reading.module.css';
 
-/** px under the last line's letters, which the reader needn't scroll to. */
+/** The blank space under the last line, in px. The text counts as read without scrolling to it. */
 const SLACK = 16;
-/** How much of the height one press scrolls: the last lines stay in view. */
+/** The fraction of the pane's height that one press scrolls. Less than 1, so that the last lines stay visible. */
 const TURN = 0.8;
 
-/** Scrolls to what hasn't been in view yet; null: all has. */
+/** Provides a function that scrolls towards the unread text. Null once all of the text has been visible. */
 const ReadOn = createContext<(() => void) | null>(null);
 
 interface ReadingProps {
-  /** Another page starts at its top. */
+  /** Identifies the page of text. When it changes, the pane scrolls back to the top. */
   readonly page: string;
-  /** Its `data-heading` takes the focus, for keys and screen readers. */
+  /** Moves the focus to the element marked `data-heading` on each new page, for keyboard and screen reader users. */
   readonly focused?: boolean;
   readonly foot: ReactNode;
   readonly onClick?: () => void;
   readonly children: ReactNode;
 }
 
+/** Renders one page of text in a scrolling area above a fixed footer, and tracks whether the user has scrolled to its end. */
 export function Reading({ page, focused = false, foot, onClick, children }: ReadingProps) {
   const body = useRef<HTMLDivElement>(null);
   const [unread, setUnread] = useState(false);
@@ -36,7 +40,7 @@ export function Reading({ page, focused = false, foot, onClick, children }: Read
       setUnread(seen < element.scrollHeight - SLACK);
     };
     look();
-    // The button changes in the same frame as the text.
+    // Render synchronously, so that the button changes in the same frame as the text.
     const measure = (): void => flushSync(look);
     const observer = new ResizeObserver(measure);
     for (const each of [element, ...element.children]) observer.observe(each);
@@ -62,7 +66,10 @@ export function Reading({ page, focused = false, foot, onClick, children }: Read
   );
 }
 
-/** The black button. While some of the text hasn't been in view it scrolls there first, unless the reader is `ready`. */
+/**
+ * Renders the primary button in the footer of a `ReadingPane`. While part of the text hasn't been visible yet, the button scrolls
+ * down instead of performing its action, unless `ready` is set.
+ */
 export function OnButton({ ready = false, ...button }: ButtonProps & { ready?: boolean }) {
   const readOn = useContext(ReadOn);
   const { story: words } = useWords();
@@ -70,7 +77,7 @@ export function OnButton({ ready = false, ...button }: ButtonProps & { ready?: b
   return <Button look="strong" className={styles.ink} data-ink {...props} />;
 }
 
-/** A sentence that answers a click. It's read out, and scrolled into view. */
+/** Renders a sentence of feedback on the user's click, such as a hint. It is scrolled into view and announced by screen readers. */
 export function Reply({ className, children }: { className: string | undefined; children: string }) {
   const line = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => void line.current?.scrollIntoView({ block: 'nearest' }), [children]);

@@ -1,4 +1,4 @@
-// Sentences of the page, to be seen and to be heard.
+// Renders the page's generated sentences: as text with coloured terms and links, or as announcements for screen readers.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { TextReference, ReferencePart, RichText, TextPart } from '../../i18n/text.ts';
@@ -8,8 +8,8 @@ import { termColours } from './termInk.ts';
 import styles from './Said.module.css';
 
 /**
- * A sentence in which every term stands in its ink and what is named can be
- * clicked. `still`: inside something that is itself clicked, so only coloured.
+ * Renders a sentence in which each term number has its term's colour, and each mention of a node, message, entry or event is a
+ * link to it. Set `noLinks` inside an element that is itself clickable.
  */
 export function Said({ text, still = false }: { text: RichText; still?: boolean }) {
   return text.map((part, i) => <SaidPart key={i} part={part} still={still} />);
@@ -28,8 +28,8 @@ function SaidPart({ part, still }: { part: TextPart; still: boolean }): ReactNod
 }
 
 /**
- * Out of the tab order: sentences change while they are read, and what they name has a place of its own on the page.
- * No button element: a line could break between it and the comma behind it.
+ * Renders a link to something in the run. The Tab key skips it, because sentences change while they are being read and the target
+ * can be reached elsewhere on the page. It is a span because a line could break between a button element and the comma after it.
  */
 function Link({ part, names }: { part: ReferencePart; names: Exclude<TextReference, { term: number }> }) {
   const goTo = useGoTo();
@@ -42,7 +42,10 @@ function Link({ part, names }: { part: ReferencePart; names: Exclude<TextReferen
   );
 }
 
-/** Says a changing text aloud, at most once in `quietMs`; not to be seen. The `first` text is there from the start, to be read. */
+/**
+ * Announces a changing text to screen readers through an invisible live region, at most once every `minIntervalMs`. `initialText`
+ * is in the region from the start, so it can be read but isn't announced.
+ */
 export function Spoken({ text, quietMs, first = '' }: { text: string; quietMs: number; first?: string }) {
   const [said, setSaid] = useState(first);
   const last = useRef(0);

@@ -1,3 +1,4 @@
+/** Sliders for a single value, for a range, and for the playback position. */
 import type { ComponentProps, KeyboardEvent, PointerEvent } from 'react';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
@@ -7,7 +8,7 @@ import { Late, lazyPart } from './lazyPart.tsx';
 import styles from './Slider.module.css';
 import type { TrackProps } from './SliderTrack.tsx';
 
-// Every slider is in a popover, so the library behind it can come later than the page.
+// Every value slider is inside a popover, so the slider library can be loaded after the page.
 const LazyTrack = lazyPart(async () => (await import('./SliderTrack.tsx')).SliderTrack);
 
 type Common = Omit<TrackProps, 'thumbs' | 'values' | 'onChange' | 'onCommit'>;
@@ -20,7 +21,7 @@ function Track(props: TrackProps) {
   );
 }
 
-/** One value. `onCommit` comes once, when the handle is let go. */
+/** Renders a slider for one value. `onChange` is called during the drag, and `onCommit` once when the handle is released. */
 export function Slider({
   value,
   onChange,
@@ -44,7 +45,7 @@ export function Slider({
 
 export type SliderRange = readonly [low: number, high: number];
 
-/** A low and a high value. */
+/** Renders a slider with two handles, for the minimum and maximum of a range. */
 export function RangeSlider({
   value,
   onChange,
@@ -67,7 +68,10 @@ export function RangeSlider({
   );
 }
 
-/** A picture of time that is dragged and stepped through. Whoever draws it keeps its values; `onScrub` hears px from its left end. */
+/**
+ * Wraps a drawing of the run's time axis so that it works as a slider: dragging scrubs, and the arrow keys step. `onScrub`
+ * receives the pointer's distance from the left edge in px. The caller must keep the `aria-value*` attributes up to date.
+ */
 export function PlayheadSlider({ onScrub, ...rest }: ComponentProps<'div'> & { onScrub: (px: number) => void }) {
   const page = usePage();
   const scrub = (event: PointerEvent<HTMLDivElement>): void => {

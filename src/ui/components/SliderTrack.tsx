@@ -1,3 +1,4 @@
+/** The Radix implementation behind `Slider` and `RangeSlider`. It is a separate file so that it can be loaded lazily. */
 import { Slider as Radix } from 'radix-ui';
 import styles from './Slider.module.css';
 
@@ -7,16 +8,16 @@ export interface TrackProps {
   max: number;
   step?: number;
   disabled?: boolean;
-  /** Says a value as the reader should hear and see it, such as `20 ms`. */
+  /** Formats a value for screen readers, for example as `20 ms`. */
   format?: (value: number) => string;
-  /** The name of each handle, in order. */
+  /** The accessible name of each handle, in order. */
   thumbs: readonly string[];
   values: number[];
   onChange: (values: number[]) => void;
   onCommit: (values: number[]) => void;
 }
 
-/** The line and its handles; Slider.tsx loads it when the first slider is shown. */
+/** Renders a slider's track and handles. Slider.tsx loads this component when the first slider is shown. */
 export function SliderTrack({ label, thumbs, values, min, max, step, disabled = false, format, onChange, onCommit }: TrackProps) {
   return (
     <Radix.Root

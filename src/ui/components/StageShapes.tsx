@@ -1,4 +1,7 @@
-/** Nodes and messages as every stage draws them, a run's and a log's. The element around them sets the term's colours and `data-form`. */
+/**
+ * The SVG shapes of nodes and messages, shared by the stage of a simulated run and the stage of imported log files. The enclosing
+ * element must set the term's colour variables and the `data-form` attribute.
+ */
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../session/facts/messageKind.ts';
 import type { NodeAppearance } from '../../session/facts/stageFacts.ts';
@@ -6,20 +9,20 @@ import { crashCrossPath, messageGlyphParts, leaderNotchesPath } from '../viz/gly
 import styles from './StageShapes.module.css';
 
 interface NodeShapeProps {
-  /** `unknown`: no line of a log says what the node is. */
+  /** The node's appearance. `unknown` is for imported logs in which no line reveals the node's role. */
   readonly form: NodeAppearance | 'unknown';
   readonly radius: number;
-  /** null: something else stands in the disc. */
+  /** The term number to show in the disc, or null if the caller draws something else there. */
   readonly numeral: number | string | null;
-  /** The numeral leaves room for the bars. */
+  /** Makes the number smaller and moves it up, to leave space for the pause icon. */
   readonly paused?: boolean;
   readonly fill?: string | undefined;
 }
 
-/** Disc, rings and numeral: form is role, colour is term, and the numeral repeats it. */
+/** Draws a node as a disc with rings. The shape shows its role and the colour its term, and the term number is written inside. */
 export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeShapeProps) {
   const around = 2 * Math.PI * radius;
-  // The design's dashes, stretched so that they close.
+  // Adjust the dash length so that a whole number of dashes fits around the circle.
   const dash = around / Math.round(around / 12.57);
   return (
     <>
@@ -49,14 +52,14 @@ export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeS
   );
 }
 
-/** Long terms stay inside of the disc. */
+/** Returns the font size for a term number, reduced so that long numbers fit inside the disc. */
 function numeralSize(term: number | string, radius: number, paused: boolean): number {
   const full = (paused ? 20 : 25) * Math.min(1, radius / 27);
   const digits = String(term).length;
   return digits < 3 ? full : Math.max(10, Math.min(full, (radius * 1.5) / (digits * 0.58)));
 }
 
-/** A message’s glyph around the origin: form is type, colour is the sender’s term. */
+/** Draws a message's symbol, centred on the origin. The shape shows the message type, and the colour the sender's term. */
 export function MessageShape({ kind }: { kind: MessageKind }): ReactNode {
   return messageGlyphParts[kind].map(([look, shape]) =>
     typeof shape === 'number' ? (

@@ -1,4 +1,4 @@
-// Parts of the page that come in files of their own: fetching them, waiting for them, and doing without.
+// Helpers for code splitting: load a component lazily, mark the page as busy while it loads, and carry on without it if loading fails.
 
 import {
   Component,
@@ -18,24 +18,27 @@ import { isMissingPart } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 
 interface LazyPart<P> extends FunctionComponent<P> {
-  /** Fetches its file ahead. From then on it is drawn at once: React would show a fallback first, and keep that for 300 ms. */
+  /**
+   * Loads the component's code ahead of time. It then renders immediately, whereas `React.lazy` alone would first show a fallback
+   * and keep it for 300 ms.
+   */
   readonly preload: () => Promise<unknown>;
 }
 
-/** A component whose file is fetched when it is first shown. */
+/** Returns a component whose code is loaded when it is first rendered. Works like `React.lazy`, but adds a `preload` method. */
 export function lazyPart<P extends object>(load: () => Promise<ComponentType<P>>): LazyPart<P> {
   let fetched: ComponentType<P> | null = null;
   const preload = async (): Promise<ComponentType<P>> => (fetched = await load());
   const awaited = lazy(async () => ({ default: await preload() })) as ComponentType<P>;
   function Part(props: P) {
-    // One of the two for as long as it is shown, or it would lose its state.
+    // Keep the same component type for as long as this is mounted, because switching would discard its state.
     const [view] = useState(() => fetched ?? awaited);
     return createElement(view, props);
   }
   return Object.assign(Part, { preload });
 }
 
-/** Stands where a part of the page is still on its way: until it is there, the page isn't idle. */
+/** A Suspense fallback that marks the page as busy for as long as it is mounted. Renders its children, if there are any. */
 export function Fetching({ children = null }: { children?: ReactNode }) {
   const { store } = usePage();
   useLayoutEffect(() => {
@@ -45,7 +48,10 @@ export function Fetching({ children = null }: { children?: ReactNode }) {
   return children;
 }
 
-/** Mounts its children, and so fetches their files, once the browser is idle: the first picture and the first click don't wait for them. */
+/**
+ * Delays mounting its children, and therefore loading their code, until the browser is idle. This keeps them from delaying the
+ * first paint and the first click.
+ */
 export function WhenIdle({ children }: { children: ReactNode }) {
   const [idle, setIdle] = useState(hasBeenIdle);
   useEffect(() => {
@@ -54,15 +60,18 @@ export function WhenIdle({ children }: { children: ReactNode }) {
   return idle ? children : <Fetching />;
 }
 
-/** Only the page's start has to wait. */
+/** Set after the first idle period. Only components mounted during start-up have to wait. */
 let hasBeenIdle = false;
 
 interface LateState {
-  /** What was thrown; null as long as nothing was. */
+  /** The error that a child threw, or null if there was none. */
   readonly error: Error | null;
 }
 
-/** A small part whose file comes later. If that can't be fetched the page says so, and goes on without it. */
+/**
+ * A Suspense and error boundary for a small, lazily loaded component. If the component's code can't be loaded, the error is
+ * reported and the page continues without it. Other errors are rethrown.
+ */
 export class Late extends Component<{ fallback?: ReactNode; children: ReactNode }, LateState> {
   override state: LateState = { error: null };
 

@@ -1,34 +1,37 @@
-/** What a menu is made from: the same entries serve menus at buttons and at the pointer. */
+/** The types that describe a menu's contents. Dropdown menus and context menus take the same entries. */
 import type { ReactNode } from 'react';
 import type { CommandType } from '../../trace/command.ts';
 import type { Point } from '../viz/plane.ts';
 
-/** One line, as data. */
+/** One selectable item of a menu. */
 export interface MenuAction {
   readonly label: string;
   readonly run: () => void;
-  /** What it does, in a line under its label. */
+  /** A description of the action, shown under the label. */
   readonly detail?: string;
-  /** The key that does the same. */
+  /** The keyboard shortcut for the same action. */
   readonly shortcut?: string;
-  /** Why it can't be done now; shown in place of the shortcut. */
+  /** Disables the item. The reason is shown in place of the shortcut. */
   readonly disabledReason?: string | null;
-  /** The type of command that it gives to the cluster. A homework task may forbid it. */
+  /** The type of command that the item sends to the cluster. The item is disabled if the open homework task forbids that type. */
   readonly gives?: CommandType | undefined;
-  /** A tick before the label: this choice is in force. */
+  /** Shows a check mark before the label, for the choice that is currently active. */
   readonly checked?: boolean;
-  /** Takes something away (crash, drop): told in red. */
+  /** Marks a destructive action, such as crashing a node or dropping a message. The item is shown in red. */
   readonly bad?: boolean;
 }
 
 export type MenuEntry = MenuAction | 'separator';
 
 export interface MenuProps {
-  /** One button element; it gets the opening behaviour. */
+  /** The button that opens the menu. Must be a single element. */
   trigger: ReactNode;
-  /** Names the menu for those who hear it. */
+  /** The menu's accessible name. */
   label: string;
-  /** A hook is asked while the menu is open only: a closed one follows no run. */
+  /**
+   * The entries, or a React hook that returns them. The hook runs only while the menu is open, so a closed menu doesn't re-render
+   * as the run advances.
+   */
   entries: readonly MenuEntry[] | (() => readonly MenuEntry[]);
   align?: 'start' | 'end';
 }

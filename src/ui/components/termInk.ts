@@ -7,27 +7,31 @@
 import { type CSSProperties, useLayoutEffect } from 'react';
 import type { Term } from '../../raft/types.ts';
 
+/** The four CSS colours used to draw something that belongs to a term. */
 export interface TermColours {
-  /** Area. */
+  /** The colour of filled areas. */
   readonly fill: string;
-  /** Stroke on canvas, 3:1. */
+  /** The colour of lines, with a contrast of 3:1 against the page background. */
   readonly line: string;
-  /** Text on canvas, 4.5:1. */
+  /** The colour of text, with a contrast of 4.5:1 against the page background. */
   readonly ink: string;
-  /** Text on `fill`, 4.5:1. */
+  /** The colour of text on top of `fill`, with a contrast of 4.5:1. */
   readonly on: string;
 }
 
 const beforeElections: TermColours = { fill: 'var(--n-4)', line: 'var(--n-5)', ink: 'var(--n-6)', on: 'var(--n-8)' };
 const grey: TermColours = { fill: 'var(--n-6)', line: 'var(--n-6)', ink: 'var(--n-7)', on: 'var(--n-0)' };
 
-/** The tokens of colour 1…7; 0 is grey. */
+/** Returns the CSS colours of one of the seven palette slots (1 to 7). Slot 0 is grey. */
 export function slotColours(slot: number): TermColours {
   if (slot === 0) return grey;
   return { fill: `var(--t${slot})`, line: `var(--t${slot}-line)`, ink: `var(--t${slot}-ink)`, on: `var(--t${slot}-on)` };
 }
 
-/** CSS colours of a term at the moment on show, or in a picture that has `coloured` terms of its own. */
+/**
+ * Returns a term's CSS colours. By default they follow the page's current assignment of colours to terms. A drawing that has its
+ * own assignment passes `coloredTerms`, the term in each palette slot.
+ */
 export function termColours(term: Term, coloured?: readonly Term[]): TermColours {
   if (term < 1) return beforeElections;
   if (coloured !== undefined) return slotColours(coloured.indexOf(term) + 1);
@@ -35,7 +39,10 @@ export function termColours(term: Term, coloured?: readonly Term[]): TermColours
   return { fill: of('fill'), line: of('line'), ink: of('ink'), on: of('on') };
 }
 
-/** The declarations that give these terms their colours, and their hatches on the stage. */
+/**
+ * Returns the CSS declarations that define the colours and hatch patterns of the given terms. `coloredTerms` lists the term in
+ * each palette slot, with 0 for an unused slot.
+ */
 export function termDeclarations(coloured: readonly Term[]): string {
   return coloured
     .flatMap((term, i) => {
@@ -45,7 +52,10 @@ export function termDeclarations(coloured: readonly Term[]): string {
     .join('');
 }
 
-/** A style that sets `--term-fill`, `--term-line`, `--term-ink`, `--term-on` for a subtree. */
+/**
+ * Returns an inline style that sets `--term-fill`, `--term-line`, `--term-ink` and `--term-on` to a term's colours, for an
+ * element and its descendants.
+ */
 export function termVars(term: Term, coloured?: readonly Term[]): CSSProperties {
   const { fill, line, ink, on } = termColours(term, coloured);
   return {
@@ -56,17 +66,21 @@ export function termVars(term: Term, coloured?: readonly Term[]): CSSProperties 
   } as CSSProperties;
 }
 
-/** Gives the whole page these terms' colours (see facts/colouredTerms.ts). Null: another view decides. */
+/**
+ * Installs the style sheet that assigns colours to these terms for the whole page (see facts/termColorSlots.ts). Pass null to
+ * leave the assignment to another component.
+ */
 export function useTermColours(coloured: readonly Term[] | null): void {
   const terms = coloured?.join(' ');
   useLayoutEffect(() => {
     if (terms === undefined) return;
     const declared = termDeclarations(terms.split(' ').map(Number));
     const sheet = new CSSStyleSheet();
-    // Tokens are resolved where they're declared, so again wherever a part of the page has other tokens.
+    // A var() is resolved where it is declared, so the declarations are repeated wherever the palette differs: in themed subtrees
+    // and under forced colours.
     sheet.replaceSync(`:root,[data-theme]{${declared}}@media (forced-colors:active){*{${declared}}}`);
     document.adoptedStyleSheets = [sheet];
-    // Canvases read this, and watch it.
+    // Canvas drawings read this attribute, and redraw when it changes.
     document.documentElement.dataset['terms'] = terms;
   }, [terms]);
 }

@@ -1,16 +1,23 @@
+/** Protects a button against clicks that were meant for whatever was in its place a moment earlier. */
 import { type MouseEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 
-/** Nobody has read a button and clicked it within this many ms: the click was meant for what was there before. */
+/** Nobody reads and clicks a button within this many ms, so an earlier click was meant for what was there before. */
 const READ_MS = 300;
 
 interface Freshness {
-  /** Not ready for a pointer yet. */
+  /** True during the short time in which the button ignores pointer clicks. */
   readonly fresh: boolean;
-  /** `act`, but for a pointer that came too early. Keys and screen readers are never too early. */
+  /**
+   * Wraps an action in a click handler that ignores pointer clicks that come too early. Activation by keyboard or screen reader
+   * always works.
+   */
   guarded(act: () => void): (event: MouseEvent) => void;
 }
 
-/** For a button that appears under the pointer, or means something else than a moment ago: a double click counts once. */
+/**
+ * Ignores pointer clicks on a button for 300 ms after it appears, is clicked or changes its `meaning`. A double click then counts
+ * once, even if the first click changes what the button does.
+ */
 export function useFresh(meaning: string): Freshness {
   const since = useRef(0);
   const [ready, setReady] = useState<string | null>(null);
@@ -25,7 +32,7 @@ export function useFresh(meaning: string): Freshness {
     fresh: ready !== meaning,
     guarded: (act) => (event) => {
       if (event.detail > 0 && performance.now() - since.current < READ_MS) return;
-      // Its new meaning may come later than the second click.
+      // Restart the delay right away, because the second click may arrive before the new meaning is rendered.
       since.current = performance.now();
       act();
     },
