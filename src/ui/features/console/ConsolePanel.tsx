@@ -1,4 +1,4 @@
-// The console and the files of each node, in lines that follow their end.
+// The panel that shows each node as if it were a real process: its console output, and the contents of its files.
 
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Copy, Download } from 'lucide-react';
@@ -25,10 +25,13 @@ import { useMediaQuery } from '../../state/roomStore.ts';
 import styles from './ConsolePanel.module.css';
 
 const LINE_PX = 17;
-/** Nearer to the end than this is at the end: a scroll position is rarely exact. */
+/** A list scrolled to within this many px of its end counts as being at the end, because scroll positions are rarely exact. */
 const AT_END_PX = 24;
 
-/** Lines of text, only those in view. With `sticky` it stays at the end while it is there. */
+/**
+ * Renders a long list of lines, of which only the visible ones are in the DOM. With `sticky`, the list follows new lines for as
+ * long as it is scrolled to the end.
+ */
 function VirtualLines({
   label,
   count,
@@ -76,16 +79,16 @@ function VirtualLines({
 
 type ConsoleView = 'tail' | NodeFileName;
 
-/** The lab’s own names: a command and three files. */
+/** The panel's views, named as in the raftos lab (see docs/page.md): one shell command and three files. */
 const views: readonly { value: ConsoleView; label: string }[] = [
   { value: 'tail', label: 'tail -f' },
   ...(['.log', '.storage', '.state_machine'] as const).map((file) => ({ value: file, label: file })),
 ];
 
-/** Up to this many tails stand side by side; more get a choice. */
+/** The largest cluster whose consoles are shown side by side. For a larger one, the user picks a node. */
 const SIDE_BY_SIDE = 3;
 
-/** The lab’s terminal: a tail for each node, and each node’s three files to open. */
+/** Shows each node's console output, like `tail -f`, or one of its three files: log, storage and state machine. */
 export function ConsolePanel() {
   const names = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   const selected = useClusterState(({ selection }) => (selection?.kind === 'node' ? selection.node : null));
@@ -135,7 +138,10 @@ function Tails({ nodes }: { nodes: readonly NodeId[] }) {
 
 const NO_LINES = [] as const;
 
-/** Every node's console at the cursor. The reader remembers what it has read, so a frame costs only its new events. */
+/**
+ * Returns every node's console lines up to the cursor. The console reader caches its progress, so each frame processes only the
+ * new events.
+ */
 function useConsoles(): ConsoleLinesByNode {
   const [reader] = useState(createConsoleReader);
   const events = useClusterState((state) => state.events);
@@ -143,7 +149,7 @@ function useConsoles(): ConsoleLinesByNode {
   return reader.read(events, frame);
 }
 
-/** One node’s console, newest line at the bottom. */
+/** Shows one node's console, with the newest line at the bottom. */
 const TailColumn = memo(function TailColumn({ id, lines }: { id: NodeId; lines: readonly ConsoleLine[] }) {
   const words = useAskedWords().console;
   const status = useClusterState(({ frame }) => {
@@ -176,12 +182,12 @@ function Line({ line }: { line: ConsoleLine | undefined }) {
   );
 }
 
-/** Virtual time as a console shows it: `12.480`. */
+/** Formats virtual time as seconds, for example `12.480`. */
 function consoleTime(time: VirtualMs): string {
   return (time / 1000).toFixed(3);
 }
 
-/** One file of one node: what its disk has, and below it what a crash would take. */
+/** Shows one file of a node: first the part that is on disk, then the part that a crash would lose. */
 function FileView({ id, name }: { id: NodeId; name: NodeFileName }) {
   const node = useClusterState(({ frame }) => frame.nodes.find((each) => each.id === id) ?? null);
   const words = useAskedWords().console;

@@ -1,4 +1,4 @@
-// The dicts of all nodes side by side.
+// The panel that compares the nodes' key-value state machines (their dicts) side by side.
 
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type CSSProperties, memo, type RefObject, useRef, useState } from 'react';
@@ -26,10 +26,10 @@ import { useNodesFrame } from '../../state/timelineStore.ts';
 import styles from './DictPanel.module.css';
 
 const ROW_PX = 20;
-/** Above this many keys only the rows in view are in the document. */
+/** With more keys than this, the table is virtualised: only the visible rows are in the DOM. */
 const ALL_ROWS = 100;
 
-/** Every node's dict, side by side: what applying its log has made of it. */
+/** Shows the key-value data that each node has built by applying its log, with a column per node and a row per key. */
 export function DictPanel() {
   const words = useAllWords().dict;
   const frame = useNodesFrame();
@@ -125,14 +125,17 @@ function Heads({ table, shared }: { table: DictTable; shared: boolean }) {
   );
 }
 
-/** The key of the newest write that waits for its answer. */
+/**
+ * Returns the key of the newest request if that is a pending write. Null otherwise, and while a lesson is asking the user for a
+ * prediction.
+ */
 function keyOnItsWay({ requests, hidesConclusions }: Frame): string | null {
   const request = requests.at(-1);
   if (hidesConclusions === true || request?.status !== 'pending' || request.op !== 'propose') return null;
   return request.command !== null && 'set' in request.command ? request.command.set[0] : null;
 }
 
-/** Under each column: how far it is behind, whether a snapshot has just made it, or why it is empty. */
+/** Renders a note under each column: how far the node is behind, whether its data was just restored from a snapshot, or why it is empty. */
 function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; restored: readonly (LogIndex | null)[] }) {
   const words = useAllWords().dict;
   const coming = useClusterState(({ frame }) => keyOnItsWay(frame));
@@ -155,7 +158,7 @@ function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; 
   );
 }
 
-/** The table of all dicts; the same object until a dict, a lastApplied or a status changes. */
+/** Returns the table of all dicts. The object stays the same until a node's dict, lastApplied or status changes. */
 function useDictTable({ nodes, hidesConclusions = false }: Frame): DictTable {
   const last = useRef<{ nodes: readonly NodeFrame[]; table: DictTable } | null>(null);
   if (last.current?.table.hidesConclusions !== hidesConclusions || !sameDicts(last.current.nodes, nodes)) {
@@ -174,7 +177,7 @@ function sameDicts(before: readonly NodeFrame[], now: readonly NodeFrame[]): boo
   );
 }
 
-// Longer texts can't be seen in a cell and need not be laid out; the title has them whole.
+// Longer texts don't fit in a cell, so they are cut to save layout work. The tooltip has the full text.
 const SHOWN = 60;
 const FLASH: StyleChange = { styles: { opacity: ['1', '0'] }, seconds: 0.6, linear: true };
 
@@ -185,7 +188,7 @@ interface DictCellValue {
   readonly mark: DictValueStatus;
 }
 
-/** What a row shows of one key, per node. */
+/** Returns the cells of one key's row, one per node. */
 function dictCells(table: DictTable, key: string): DictCellValue[] {
   return table.columns.map((column) => ({
     node: column.node,
@@ -198,13 +201,13 @@ function dictCells(table: DictTable, key: string): DictCellValue[] {
 interface DictRowProps {
   name: string;
   cells: readonly DictCellValue[];
-  /** The key stands once at the left instead of in every cell. */
+  /** Shows the key once at the left instead of in every cell. */
   shared: boolean;
   gate: MotionGate;
   style?: CSSProperties;
 }
 
-/** One key and what every node has for it. */
+/** Renders one key with each node's value for it. */
 const DictRow = memo(
   function DictRow({ name, cells, shared, gate, style }: DictRowProps) {
     return (
@@ -257,12 +260,13 @@ function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellVa
   );
 }
 
-// Whose dict is as a snapshot has made it: nothing has been applied since it was restored. P7
-
-/** No mark is looked for further back than so many events. */
+/** The number of recent events to search for a snapshot being installed or restored. */
 const LOOKED_AT = 3000;
 
-/** The snapshot's last index by which the node's dict was restored, and nothing more done; null: otherwise. */
+/**
+ * Returns the snapshot's last index if the node's dict was restored from a snapshot (paper §7) and nothing has been applied
+ * since. Returns null otherwise, including when the node took that snapshot itself.
+ */
 export function restoredFrom(node: NodeFrame, events: readonly TraceEvent[], eventCount: number): LogIndex | null {
   const { status, snapshotIndex, lastApplied } = node;
   if (status === 'down' || snapshotIndex === 0 || lastApplied !== snapshotIndex) return null;
@@ -279,7 +283,7 @@ export function restoredFrom(node: NodeFrame, events: readonly TraceEvent[], eve
   return null;
 }
 
-/** For every node in cluster order what `restoredFrom` says. */
+/** Returns `restoredSnapshotIndex` for every node, in cluster order. */
 function restoredOf({ frame, events }: Pick<ClusterState, 'frame' | 'events'>): (LogIndex | null)[] {
   return frame.nodes.map((node) => restoredFrom(node, events, frame.eventCount));
 }

@@ -1,4 +1,5 @@
-// Trouble from the stage's toolbar: crashing the leader, cutting and slowing the network, and the autopilot.
+// The fault controls in the stage's toolbar: crash the leader, partition the network, change network and disk settings, and stop
+// the autopilot.
 
 import { Gauge, Split, Zap } from 'lucide-react';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
@@ -13,19 +14,19 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { openDialog } from '../../state/uiStore.ts';
 import styles from './FaultButtons.module.css';
 
-/** Network and disk settings in few words. */
+/** Formats a range of milliseconds as `10–20 ms`, or as `10 ms` if both ends are equal. */
 export function formatMsRange([low, high]: readonly [number, number]): string {
   return low === high ? `${low} ms` : `${low}–${high} ms`;
 }
 
-/** A probability as percent, as exact as it was set: 0.025 is `2.5 %`. */
+/** Formats a probability as a percentage with up to two decimals: 0.025 becomes `2.5 %`. */
 export function formatPercent(probability: number): string {
   return `${Math.round(probability * 10_000) / 100} %`;
 }
 
 /**
- * The top of a slider that shows `value`: a round number above it, so that a
- * value typed elsewhere (a preset, a scenario) has its place on the track.
+ * Returns the maximum for a slider: `defaultMax`, doubled until it is at least `value`. This keeps a large value from a preset or
+ * scenario on the slider's track.
  */
 export function sliderMax(value: number, least: number): number {
   let max = least;
@@ -33,10 +34,10 @@ export function sliderMax(value: number, least: number): number {
   return max;
 }
 
-// Sliders are heavy and seldom the first thing somebody wants.
+// Loaded lazily, because the slider library is large and seldom needed at first.
 const NetworkDials = lazyPart(async () => (await import('./NetworkDials.tsx')).NetworkDials);
 
-/** Latency and loss as they are now, in the stage's toolbar; a click opens the dials. */
+/** Renders a toolbar button that shows the current latency and message loss, and opens the network and disk settings. */
 export function NetworkPopover() {
   const words = useWords().faults.network;
   const latency = useClusterState((state) => formatMsRange(state.frame.network.latencyMs));
@@ -66,9 +67,7 @@ export function NetworkPopover() {
   );
 }
 
-// Trouble from the stage's toolbar: crashing the leader, cutting the network, and the autopilot.
-
-/** While trouble comes by itself: that it does, and the way to stop it. */
+/** Shows that the autopilot is injecting random faults, with a button to stop it. Renders nothing while the autopilot is off. */
 export function AutopilotBar() {
   const page = usePage();
   const words = useWords().faults.autopilot;
@@ -82,7 +81,7 @@ export function AutopilotBar() {
   );
 }
 
-/** The first experiment of everybody, one click. */
+/** Renders the button that crashes the current leader. */
 export function CrashLeaderButton() {
   const page = usePage();
   const cluster = useCluster();
@@ -101,7 +100,7 @@ export function CrashLeaderButton() {
     >
       <span data-yields={4} className={styles.name}>
         <span>{leader === null ? words.crash : words.crashLeader(leader)}</span>
-        {/* The room for a name, so that nothing beside it moves when a leader is lost. */}
+        {/* Reserves the width of a node's name, so that the neighbouring buttons don't move while there is no leader. */}
         <span className={styles.room} aria-hidden>
           {words.crashLeader(first)}
         </span>
@@ -123,7 +122,7 @@ function useCuts(): readonly MenuEntry[] {
   const halves = shapes.find(({ shape }) => shape === 'halves');
   return [
     ...shapes.map(({ shape, sides, reason, commands }) => {
-      // In a small cluster a third may be as many as half of it.
+      // In a small cluster, splitting off a third can give the same groups as splitting in half.
       const why = reason ?? (shape === 'third' && sides === halves?.sides ? 'sameAsHalves' : null);
       return {
         label: words.shapes[shape],
@@ -146,7 +145,7 @@ function useCuts(): readonly MenuEntry[] {
   ];
 }
 
-/** Cuts that are made in one click, the way to groups of one’s own, and the way back. */
+/** Renders the menu of network partitions: predefined shapes, a dialog for custom groups, and healing the network. */
 export function PartitionButton() {
   const words = useWords().faults.partition;
   return (

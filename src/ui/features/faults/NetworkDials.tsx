@@ -1,3 +1,4 @@
+/** The content of the network popover: controls for latency, message loss, duplication, reordering and fsync time. */
 import { useState, type ReactNode } from 'react';
 import type { LinkSettings } from '../../../trace/command.ts';
 import { RangeSlider, Slider, type SliderRange } from '../../components/Slider.tsx';
@@ -21,7 +22,10 @@ function Dial({ label, value, sentence, children }: { label: string; value: stri
   );
 }
 
-/** What the reader's hand has set is shown until the run says something new; letting go records one command. */
+/**
+ * Holds a slider's value locally during a drag, and shows it until the run reports a different value. Only releasing the handle
+ * calls `commit`, so a drag records one command.
+ */
 function useHeld<T>(value: T, commit: (value: T) => void) {
   const [held, setHeld] = useState<{ over: string; value: T } | null>(null);
   const over = String(value);
@@ -76,7 +80,7 @@ function ChanceDial({
   );
 }
 
-/** Sliders for every link and every disk, in force from now on. */
+/** Renders the settings for all links and all disks. A change applies from the current moment of the run onwards. */
 export function NetworkDials() {
   const cluster = useCluster();
   const words = useWords().faults.network;

@@ -1,3 +1,4 @@
+/** The dialog for building a custom network partition. */
 import { useState } from 'react';
 import {
   type PartitionAssignment,
@@ -43,14 +44,14 @@ function Shortcuts({ set }: { set: (assignment: PartitionAssignment) => void }) 
   );
 }
 
-/** Divides the cluster into groups that don't reach each other. */
+/** Lets the user assign each node to a group, and partitions the network so that the groups can't reach each other. */
 export function PartitionDialog({ onClose }: { onClose: () => void }) {
   const cluster = useCluster();
   const words = useWords().faults.partition;
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
   const voters = useClusterState((state) => state.frame.nodes[0]?.config.voters ?? [], 'shallow');
-  // Which group can go on may be what a lesson asks.
+  // While a lesson asks for a prediction, hide which group has a majority: that may be the answer.
   const asked = useClusterState((state) => state.frame.hidesConclusions === true);
   const enough = useClusterState((state) => state.frame.enough);
   const [assignment, setAssignment] = useState(() => partitionFromCuts(nodes, cluster.store.getState().frame.cuts));

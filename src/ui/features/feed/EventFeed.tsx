@@ -1,4 +1,4 @@
-// The feed of events, and which rows it shows.
+// The event feed, a filterable list that describes each event of the run in a sentence.
 
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
@@ -18,7 +18,10 @@ import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import styles from './EventFeed.module.css';
 
-/** What happened, in sentences: one row an event, heartbeats folded, the known future greyed. */
+/**
+ * Renders the event feed with its filters. Each event is one row, consecutive heartbeats are folded into one, and events after
+ * the cursor are greyed out.
+ */
 export function EventFeed() {
   const words = useAskedWords().feed;
   const [filter, setFilter] = useState<FeedFilter>({ node: null, decisionsOnly: false, foldHeartbeats: true });
@@ -68,7 +71,10 @@ export function EventFeed() {
 
 const ROW_PX = 26;
 
-/** The rows in view, out of thousands. Follows the cursor until somebody scrolls; then it offers to again. */
+/**
+ * Renders the feed as a virtualised list. The list follows the cursor until the user scrolls, and then shows a button to resume
+ * following.
+ */
 function FeedList({ filter, onUnfold }: { filter: FeedFilter; onUnfold: () => void }) {
   const words = useAskedWords().feed;
   const events = useClusterState((state) => state.events);
@@ -88,7 +94,7 @@ function FeedList({ filter, onUnfold }: { filter: FeedFilter; onUnfold: () => vo
     overscan: 8,
   });
   useEffect(() => {
-    // Two rows of the known future stay in sight below the cursor.
+    // Keep two rows of later events visible below the cursor.
     if (follows) list.scrollToIndex(Math.min(cursor + 2, rows.length - 1), { align: 'end' });
   }, [follows, cursor, rows, list]);
   const stop = (): void => setFollows(false);
@@ -170,7 +176,7 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
   );
 });
 
-/** The node that acted stands out, so that one can run down the column for it. */
+/** Renders an event's sentence with the acting node emphasised, so that the list is easy to scan for one node. */
 function Sentence({ text, node }: { text: RichText; node: NodeId | null }) {
   const [first, ...rest] = text;
   const leads = typeof first === 'object' && 'node' in first.names && first.names.node === node;
@@ -208,35 +214,38 @@ function CursorRow() {
   );
 }
 
-// Which rows the feed shows. Heartbeats fold into one row a run of them; the cursor is a row of its own.
+// The user's choice of which events the feed lists.
 
 export interface FeedFilter {
-  /** Only events of this node; null: of all. */
+  /** Lists only this node's events. Null lists all nodes. */
   readonly node: NodeId | null;
   readonly decisionsOnly: boolean;
   readonly foldHeartbeats: boolean;
 }
 
-/** Heartbeats in a row, told as one. */
+/** A feed row that summarises consecutive heartbeat events. */
 export interface HeartbeatFold {
   readonly kind: 'fold';
   readonly first: TraceEvent;
   readonly last: TraceEvent;
-  /** Heartbeats that were sent, one per leader and beat. */
+  /** The number of heartbeat rounds. A round counts once, however many followers it goes to. */
   readonly beats: number;
-  /** Events that are hidden. */
+  /** The number of events that this row replaces. */
   readonly events: number;
-  /** Of these, heartbeats that reached nobody: never hidden without being counted. */
+  /** The number of heartbeat messages that were lost. It is shown in the row, so that folding never hides a loss. */
   readonly lost: number;
 }
 
 export type FeedRow =
   | { readonly kind: 'event'; readonly event: TraceEvent }
   | HeartbeatFold
-  /** Between what has happened at the cursor and what is known to come. */
+  /** The divider between the events up to the cursor and the recorded events after it. */
   | { readonly kind: 'cursor' };
 
-/** Rows for the window of events, oldest first; the row `cursor` is there once. Folds never span it. */
+/**
+ * Builds the feed's rows from the loaded events, oldest first. The result has exactly one cursor row, after event `eventCount`,
+ * and heartbeats are never folded across it.
+ */
 export function feedRows(events: readonly TraceEvent[], eventCount: EventId, filter: FeedFilter): FeedRow[] {
   const rows: FeedRow[] = [];
   let run: TraceEvent[] = [];
@@ -288,7 +297,7 @@ function interestOfCached(event: TraceEvent): EventSignificance {
   return interest;
 }
 
-/** Where a row stands in React's eyes: the same row keeps its key while others come. */
+/** Returns a row's React key, which stays the same as other rows are added. */
 export function rowKey(row: FeedRow): string {
   switch (row.kind) {
     case 'event':

@@ -1,4 +1,5 @@
-// The inspector, and what it says of an entry, an event and a link.
+// The inspector panel, which explains whatever is selected. This file has the views for log entries, events and links; nodes and
+// messages have their own files.
 
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
@@ -24,7 +25,7 @@ import { NodeInspector } from './NodeInspector.tsx';
 import styles from './Inspector.module.css';
 import clausesStyles from './Clauses.module.css';
 
-/** One entry of one log: where it stands in the cluster, and what becomes of it. */
+/** Explains one entry of one node's log: which nodes have it, and what will happen to it. */
 function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
   const { inspector, why: words } = useAllWords();
   const own = inspector.entry;
@@ -76,7 +77,7 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
   );
 }
 
-/** One link, both directions: whether it carries messages, and which are on it. */
+/** Shows both directions of a link: whether each is cut, and which messages are in flight on it. */
 function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
   const { link: own } = useAllWords().inspector;
   const frame = useClusterState((state) => state.frame);
@@ -152,7 +153,7 @@ function LinkActions({ a, b, there, back }: { a: NodeId; b: NodeId; there: boole
 function OnTheWay({ frame, a, b }: { frame: Frame; a: NodeId; b: NodeId }) {
   const { link: own } = useAllWords().inspector;
   const messages = [...onTheWay(frame, a, b), ...onTheWay(frame, b, a)];
-  // The calm page has sliders below, which rows that come and go would move.
+  // Omitted in the calm layout, where rows that come and go would move the sliders below them.
   if (useCalm() || messages.length === 0) return null;
   return (
     <section className={styles.block} aria-label={own.messages}>
@@ -161,7 +162,7 @@ function OnTheWay({ frame, a, b }: { frame: Frame; a: NodeId; b: NodeId }) {
   );
 }
 
-/** The messages that an event put on the network. */
+/** Lists the messages that an event sent. */
 function SentMessages({ sent }: { sent: readonly Envelope[] }) {
   const { event: own } = useAllWords().inspector;
   return (
@@ -179,7 +180,7 @@ function SentMessages({ sent }: { sent: readonly Envelope[] }) {
   );
 }
 
-/** One event: its sentence, the rules that decided, its causes, and what it set off. */
+/** Explains one event: what happened, which rules decided it, what caused it, and what it sent. */
 function EventInspector({ id }: { id: EventId }) {
   const { event: own } = useAllWords().inspector;
   const events = useClusterState((state) => state.events);
@@ -196,7 +197,7 @@ function EventInspector({ id }: { id: EventId }) {
   );
 }
 
-/** Saves the event's causes and nothing else, to be gone through by hand. */
+/** Renders a button that downloads a scenario with only the steps that led to this event. */
 function LedTo({ id }: { id: EventId }) {
   const words = useAllWords().schedule;
   const schedule = useSchedule();
@@ -209,7 +210,7 @@ function LedTo({ id }: { id: EventId }) {
   );
 }
 
-/** The same for an event that nobody selected. */
+/** Renders an event's explanation, whether it is the selected event or the latest decision. */
 function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   const words = useAllWords();
   const events = useClusterState((state) => state.events);
@@ -229,7 +230,7 @@ function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   );
 }
 
-/** Nothing is selected: the latest decision before the cursor explains itself. */
+/** Explains the latest decision before the cursor. Shown while nothing is selected. */
 function LatestInspector() {
   const { latest } = useAllWords().inspector;
   const events = useClusterState((state) => state.events);
@@ -241,11 +242,14 @@ function LatestInspector() {
   return <EventBody event={event} kicker={latest.kicker(event.time)} />;
 }
 
-/** Why: everything about the one thing that is selected, or about the latest decision when nothing is. */
+/**
+ * Renders the inspector for the selected node, message, log entry, event or link. If nothing is selected, it explains the latest
+ * decision.
+ */
 export function Inspector() {
   const selection = useClusterState((state) => state.selection);
   const inspector = useRef<HTMLDivElement>(null);
-  // Every answer is read from its top.
+  // Scroll to the top whenever something else is selected.
   useLayoutEffect(() => {
     if (selection !== null) inspector.current?.parentElement?.scrollTo({ top: 0 });
   }, [selection]);

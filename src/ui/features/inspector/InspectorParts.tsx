@@ -1,4 +1,4 @@
-// What every inspector is built from: its head, the answer to its question, tables of facts, and rows of messages.
+// The building blocks shared by all inspector views: the header, the explanation, tables of fields, and lists of messages.
 
 import { X } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
@@ -23,7 +23,10 @@ import factTableStyles from './FactTable.module.css';
 import clausesStyles from './Clauses.module.css';
 import styles from './InspectorParts.module.css';
 
-/** What is selected, and what can be done with it. */
+/**
+ * Renders an inspector's header: the name of the selected item, its action buttons and a close button. `kicker` is the small line
+ * above the title.
+ */
 export function InspectorHead({
   kicker,
   title,
@@ -53,7 +56,7 @@ export function InspectorHead({
   );
 }
 
-/** What is selected isn't there at this moment of the run. */
+/** Renders the notice that the selected item doesn't exist at the current moment of the run. */
 export function Gone({ kicker, title, text }: { kicker: string; title: string; text: string }) {
   return (
     <>
@@ -65,13 +68,13 @@ export function Gone({ kicker, title, text }: { kicker: string; title: string; t
 
 export interface FactRow {
   readonly label: string;
-  /** One per column; null is shown as a dash. */
+  /** One value per column. Null is shown as a dash. */
   readonly values: readonly ReactNode[];
-  /** What the field is for, on hover. */
+  /** An explanation of the field, shown as a tooltip. */
   readonly hint?: string;
 }
 
-/** Fields and their values, in one or more columns. Many columns get a narrower label. */
+/** Renders a table with one row per field and one or more columns of values. With more than three columns, the labels get less space. */
 export function FactTable({ title, columns, rows }: { title: string; columns: readonly ReactNode[]; rows: readonly FactRow[] }) {
   return (
     <table aria-label={title} className={columns.length > 3 ? `${factTableStyles.table} ${factTableStyles.narrow}` : factTableStyles.table}>
@@ -109,7 +112,7 @@ export function FactTable({ title, columns, rows }: { title: string; columns: re
   );
 }
 
-/** A term's number, underlined in the term's colour. */
+/** Renders a term number, underlined in the term's colour. */
 export function TermValue({ term }: { term: Term }) {
   return (
     <span className={factTableStyles.term} style={termVars(term)}>
@@ -118,18 +121,21 @@ export function TermValue({ term }: { term: Term }) {
   );
 }
 
-/** `in 42 ms`, or the clause that `say` makes of it, read at the playhead. */
+/**
+ * Renders a live countdown from the playhead to the virtual time `at`, such as `in 42 ms`. `format` can embed that text in a
+ * longer phrase.
+ */
 export function Countdown({ at, say = (left) => left }: { at: VirtualMs; say?: (left: string) => string }) {
   const { until } = useAllWords().inspector;
   return <AtPlayhead text={(now) => say(until(at, now))} />;
 }
 
-/** How many ms ago a moment of virtual time was, read at the playhead. */
+/** Renders the number of virtual milliseconds from `since` to the playhead, updated live. */
 export function Ago({ since }: { since: number }) {
   return <AtPlayhead text={(now) => String(Math.max(0, Math.round(now - since)))} />;
 }
 
-/** Kept up to date by the clock and not by React. */
+/** Renders a text that depends on the playhead's time. The playback clock writes it straight to the DOM, without a React render. */
 function AtPlayhead({ text }: { text: (now: VirtualMs) => string }) {
   const ref = useRef<HTMLSpanElement>(null);
   useMotion((now) => {
@@ -139,7 +145,7 @@ function AtPlayhead({ text }: { text: (now: VirtualMs) => string }) {
   return <span ref={ref} />;
 }
 
-/** Messages below each other, each with a word at its end; a click selects one. */
+/** Renders a list of messages, each followed by a short detail. Clicking a row selects its message. */
 export function MessageRows({
   title,
   messages,
@@ -168,7 +174,7 @@ export function MessageRows({
   );
 }
 
-/** Causes as a dotted line through time: what was, what is, and dashed what is to be expected. A click goes there. */
+/** Renders a chain of causes in time order, with expected future steps dashed. Clicking a step goes to its event or message. */
 function CauseChain({ links }: { links: readonly CauseChainLink[] }) {
   const { howItCame } = useAllWords().inspector;
   if (links.length === 0) return null;
@@ -205,13 +211,13 @@ function Line({ link }: { link: CauseChainLink }) {
   );
 }
 
-/** Where a click on the line leads; null: to nothing of the run. */
+/** Returns the event or message to go to when a step of the chain is clicked, or null if the step refers to neither. */
 function targetOf(link: CauseChainLink): { readonly event: EventId } | { readonly message: MessageId } | null {
   if (link.kind === 'event') return { event: link.event.id };
   return 'envelope' in link ? { message: link.envelope.id } : null;
 }
 
-/** What else followed from one event, with the numbers compared. */
+/** Lists the other effects of the same event, each with the numbers that were compared. */
 function MoreClauses({ clauses }: { clauses: readonly EventSideEffect[] }) {
   const words = useAllWords().inspector;
   return (
@@ -231,7 +237,10 @@ function MoreClauses({ clauses }: { clauses: readonly EventSideEffect[] }) {
   );
 }
 
-/** A question, its answer, the rules with their numbers, how it came about, and what else followed. `answered`: the heading has said it. */
+/**
+ * Renders an explanation: the question, its answer, the rules checked with their values, the chain of causes, and any side
+ * effects. Set `answered` to omit the answer when the header already states it.
+ */
 export function WhyBlock({ why, answered = false }: { why: Explanation; answered?: boolean }) {
   const { inspector, yourTurn, why: words } = useAllWords();
   const calm = useCalm();

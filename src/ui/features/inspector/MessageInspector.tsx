@@ -1,3 +1,4 @@
+/** The inspector's view of a message, with buttons to drop, delay, duplicate, deliver or hold it. */
 import { useMemo } from 'react';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { messageStatus, findEnvelope, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
@@ -11,7 +12,7 @@ import { useAllWords } from '../../state/language.tsx';
 import { Countdown, type FactRow, FactTable, Gone, InspectorHead, TermValue, WhyBlock } from './InspectorParts.tsx';
 import styles from './Inspector.module.css';
 
-/** One message: where it is, what it says, why, and what it will do. */
+/** Explains one message: its delivery status, its fields, why it was sent, and how its receiver reacts to it. */
 export function MessageInspector({ id }: { id: MessageId }) {
   const {
     inspector: { message: own },
@@ -69,7 +70,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
   );
 }
 
-/** Both nodes have gone on since the message was decided: says so, and leads to that moment. */
+/** Warns that the node state shown is newer than the message's delivery or loss, and links to that earlier moment. */
 function Since({ frame, envelope, fate }: { frame: Frame; envelope: Envelope; fate: MessageStatus }) {
   const { message: own } = useAllWords().inspector;
   const cluster = useCluster();
@@ -123,10 +124,10 @@ function Where({ envelope, fate }: { envelope: Envelope; fate: MessageStatus }) 
   }
 }
 
-/** How much later a delayed message arrives, in virtual ms; each click adds as much again. */
+/** The delay that each click on the delay button adds, in virtual ms. */
 const DELAY_MS = 50;
 
-/** What a person can do to a message that is under way. */
+/** Renders the buttons that act on a message in flight. */
 function MessageActions({ envelope }: { envelope: Envelope }) {
   const { message: words } = useAllWords().inspector;
   const cluster = useCluster();
@@ -168,7 +169,7 @@ function MessageActions({ envelope }: { envelope: Envelope }) {
   );
 }
 
-/** Two nodes side by side, under the headings of the paper's Figure 2. */
+/** Shows the state of two nodes side by side, under the headings of the paper's Figure 2. */
 function PairTables({ frame, left, right }: { frame: Frame; left: NodeFrame; right: NodeFrame }) {
   const { state: words, node: own } = useAllWords().inspector;
   const head = (node: NodeFrame) => (

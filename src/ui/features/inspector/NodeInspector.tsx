@@ -1,4 +1,4 @@
-// What the inspector says of a node, and what would come if something happened to it.
+// The inspector's view of a node: its state, explanations of its behaviour, "what if" dry runs, and buttons that act on it.
 
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
@@ -27,17 +27,20 @@ import { NodeTables } from './NodeTables.tsx';
 import inspectorStyles from './Inspector.module.css';
 import styles from './NodeInspector.module.css';
 
-/** More messages than this under way to one node would fill the panel. */
+/** The most incoming messages to offer for a dry run. More would fill the panel. */
 const MESSAGES_SHOWN = 5;
 
-/** What would become of a node if something happened to it now; nothing is asked before somebody wants to know. */
+/**
+ * Lets the user pick something that could happen to the node next, and explains the result of a dry run. No dry run is requested
+ * until the user picks one.
+ */
 function WhatIf({ node }: { node: NodeFrame }) {
   const words = useAllWords().whatIf;
   const frame = useClusterState((state) => state.frame);
   const [wanted, setWanted] = useState<WhatIfStep | null>(null);
   const [chosen, choose] = useState<MessageId | null>(null);
   const steps = availableWhatIfSteps(node);
-  // A timer is a timer, whichever the node has.
+  // If the node's role has changed, carry a chosen timer over to the timer that it has in its new role.
   const step = wanted === null ? null : (steps.find((each) => each === wanted) ?? (isTimer(wanted) ? (steps.find(isTimer) ?? null) : null));
   const messages = step === 'hear' ? messagesInFlightTo(frame, node.id) : [];
   const message = messages.find(({ id }) => id === chosen) ?? messages[0] ?? null;
@@ -48,7 +51,7 @@ function WhatIf({ node }: { node: NodeFrame }) {
   const foresight = useForesight(supposed)?.[0] ?? null;
   const answer = useRef<HTMLDivElement>(null);
   const answered = foresight !== null;
-  // Who asks wants to see the answer; it may be below the panel's edge.
+  // Scroll to the result, which may be below the panel's edge.
   useEffect(() => {
     if (wanted !== null && answered) answer.current?.scrollIntoView({ block: 'nearest' });
   }, [wanted, answered]);
@@ -110,7 +113,7 @@ function Messages({
   );
 }
 
-/** One node: what it is, the question of the moment, and its state as Figure 2 lists it. */
+/** Shows one node: its role, an explanation of the most relevant question about it, and its state as the paper's Figure 2 lists it. */
 export function NodeInspector({ id }: { id: NodeId }) {
   const { node: own } = useAllWords().inspector;
   const frame = useClusterState((state) => state.frame);
@@ -146,7 +149,7 @@ export function NodeInspector({ id }: { id: NodeId }) {
   );
 }
 
-/** On the calm page they're folded. */
+/** Wraps the node's state tables. In the calm layout they are collapsed. */
 function Fields({ of, children }: { of: NodeId; children: ReactNode }) {
   const { allFields } = useAllWords().yourTurn;
   if (!useCalm()) return children;
@@ -182,7 +185,7 @@ function NextTimer({ node }: { node: NodeFrame }) {
   );
 }
 
-/** What else can be asked now; a click asks it instead. */
+/** Lists the other questions that can be asked about the node. Clicking one shows its explanation instead. */
 function OtherQuestions({ whys, onAsk }: { whys: readonly Explanation[]; onAsk: (question: string) => void }) {
   const { others, question } = useAllWords().why;
   if (whys.length === 0) return null;
@@ -199,10 +202,10 @@ function OtherQuestions({ whys, onAsk }: { whys: readonly Explanation[]; onAsk: 
   );
 }
 
-/** More than this would fill the panel. */
+/** The most incoming messages to list. More would fill the panel. */
 const SHOWN = 8;
 
-/** What is on its way to a node, the next to arrive first; not while time runs, when no line would stand still. */
+/** Lists the messages in flight to a node, in order of arrival. Hidden during playback, when the rows would change too fast to read. */
 function Incoming({ frame, node }: { frame: Frame; node: NodeId }) {
   const { incoming: words } = useAllWords().inspector;
   const playing = usePageState((state) => state.playing);
@@ -221,11 +224,11 @@ function Incoming({ frame, node }: { frame: Frame; node: NodeId }) {
   );
 }
 
-/** What a person can do to a node: to its process, and to its place in the cluster. */
+/** Renders the buttons that act on a node's process, timers and membership. */
 function NodeActions({ node }: { node: NodeFrame }) {
   const { node: words } = useAllWords().inspector;
   const { more } = useAllWords().yourTurn;
-  // A lesson may ask for any of them.
+  // Collapse the rarer actions only in free play, because a lesson may ask the user for any of them.
   const free = useClusterState(isFreePlay);
   const folds = useCalm() && free;
   const [open, setOpen] = useState(false);
@@ -272,7 +275,7 @@ function NodeActions({ node }: { node: NodeFrame }) {
   );
 }
 
-/** Its place in the configuration, and its snapshot. */
+/** Renders the menu for changing the node's membership and for taking a snapshot. */
 function MemberMenu({ node }: { node: NodeFrame }) {
   const page = usePage();
   const cluster = useCluster();
@@ -302,7 +305,10 @@ function MemberMenu({ node }: { node: NodeFrame }) {
   );
 }
 
-/** A leader hands over to one of the others; everybody else can be given the lead. T3.10 */
+/**
+ * Renders the control for leadership transfer (thesis §3.10). A leader gets a menu of possible successors, and any other node a
+ * button that transfers leadership to it.
+ */
 function HandOver({ node }: { node: NodeFrame }) {
   const page = usePage();
   const cluster = useCluster();

@@ -1,4 +1,5 @@
-// One node's state in tables: Figure 2's, and its duties.
+// The inspector's tables of one node's state: the fields of the paper's Figure 2, and those for leases, reads, membership,
+// snapshots and client sessions.
 
 import type { ReactNode } from 'react';
 import { allVoters } from '../../../raft/quorum.ts';
@@ -12,7 +13,10 @@ import { useClusterState } from '../../state/PageProvider.tsx';
 import { Ago, Countdown, type FactRow, FactTable, TermValue } from './InspectorParts.tsx';
 import styles from './FactTable.module.css';
 
-/** What runs out, and what is under way: lease, majority check, transfer, change; whom a follower is loyal to. */
+/**
+ * Shows a node's deadlines and ongoing operations. For a leader these are its lease, quorum check, leadership transfer and
+ * membership change. For other nodes, it shows whether they currently ignore vote requests.
+ */
 function DutiesTable({ node, time }: { node: NodeFrame; time: VirtualMs }) {
   const words = useAllWords().inspector.duties;
   const { checkQuorum, electionTimeoutMs } = useClusterState((state) => state.setup.cluster.options);
@@ -68,7 +72,10 @@ function leaderRows(
   return rows;
 }
 
-/** `loyalMs`: how long a node that heard a leader ignores vote requests; null: CheckQuorum is off. */
+/**
+ * Returns the rows for a node that isn't leader. `ignoreVotesMs` is how long it ignores vote requests after hearing from a
+ * leader, or null if CheckQuorum is off.
+ */
 function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, loyalMs: number | null): FactRow[] {
   const { leaderHeardAt, transfer } = node;
   const rows: FactRow[] = [];
@@ -95,7 +102,7 @@ function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, loyalMs: 
   return rows;
 }
 
-/** One node's state under the headings of the paper's Figure 2. */
+/** Renders all tables of one node's state, starting with those of the paper's Figure 2. */
 export function NodeTables({ node, time }: { node: NodeFrame; time: VirtualMs }) {
   const words = useAllWords().inspector.state;
   const up = node.status !== 'down';
@@ -190,7 +197,7 @@ function VotesTable({ node }: { node: NodeFrame }) {
   );
 }
 
-/** Reads that wait until a majority has confirmed their leader, and until enough is applied. T6.4 */
+/** Lists the reads that are waiting for a majority to confirm the leader, or for their read index to be applied (thesis §6.4). */
 function ReadsTable({ node }: { node: NodeFrame }) {
   const words = useAllWords().inspector.reads;
   if (node.reads.length === 0) return null;
@@ -207,10 +214,10 @@ function ReadsTable({ node }: { node: NodeFrame }) {
   );
 }
 
-/** More than these aren't looked at one by one. */
+/** The most sessions to list. The rest are only counted. */
 const LISTED = 12;
 
-/** The client sessions that the applied entries have made, the one that was used last on top. T6.3 */
+/** Lists the client sessions in the node's state machine, most recently used first (thesis §6.3). */
 function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
   const words = useAllWords().inspector.sessions;
   if (sessions.size === 0) return null;
@@ -232,7 +239,7 @@ function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
   );
 }
 
-/** The configuration this node goes by: since which entry, committed or not, and the majority of each half. P6 */
+/** Shows the configuration that the node uses: its log index, whether it is committed, and the majority of each voter set (paper §6). */
 function ConfigTable({ node }: { node: NodeFrame }) {
   const { config: words } = useAllWords().inspector;
   const { members } = useAskedWords();
@@ -254,7 +261,7 @@ function ConfigTable({ node }: { node: NodeFrame }) {
   );
 }
 
-/** What stands for the compacted entries. P7 */
+/** Shows the snapshot that replaces the node's compacted entries (paper §7). */
 function SnapshotTable({ node: { snapshot, snapshotDurable, snapshotIndex, snapshotTerm } }: { node: NodeFrame }) {
   const words = useAllWords().inspector.snapshot;
   if (snapshotIndex === 0) return null;
@@ -288,7 +295,7 @@ function SnapshotTable({ node: { snapshot, snapshotDurable, snapshotIndex, snaps
   );
 }
 
-/** A snapshot that comes in, chunk by chunk; a crash loses what is there so far. P7 */
+/** Shows the progress of a snapshot that the node is receiving in chunks (paper §7). A crash loses the chunks received so far. */
 function IncomingTable({ node: { incoming } }: { node: NodeFrame }) {
   const words = useAllWords().inspector.snapshot;
   if (incoming === null) return null;

@@ -1,3 +1,4 @@
+/** The legend under the log matrix, which explains its cell styles and markers. */
 import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { LogCellStatus } from '../../../session/facts/clusterFacts.ts';
@@ -9,7 +10,7 @@ import cellStyles from './LogCell.module.css';
 import styles from './LogKey.module.css';
 import { Explained } from '../../components/Glossed.tsx';
 
-/** Explains the marks that are on screen, and no others. */
+/** Renders the legend of the log matrix for the given items. Each sample has the colour of its term in `terms`, or else of `term`. */
 export function LogKey({
   items,
   term,

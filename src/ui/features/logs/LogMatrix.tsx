@@ -1,4 +1,5 @@
-// The logs of all nodes, one below the other: scrolling them, and walking through them by key.
+// The log matrix, a grid with one row per node and one column per log index. This file handles its scrolling, selection and
+// keyboard navigation.
 
 import { ArrowRightToLine } from 'lucide-react';
 import {
@@ -47,7 +48,10 @@ const loadLessonParts = () => import('./LogsLessonLayer.tsx');
 const DrawnRow = lazyPart(async () => (await loadLessonParts()).DrawnRow);
 const LessonLayer = lazyPart(async () => (await loadLessonParts()).LogsLessonLayer);
 
-/** The logs of all nodes, one below the other, index under index; only columns in view are in the document. `plain`: no copies are counted. */
+/**
+ * Renders all nodes' logs as rows, aligned by index. Only the columns near the visible area are in the DOM. `plain` hides the
+ * count of copies in the column headers.
+ */
 export function LogMatrix({
   frame,
   sizes,
@@ -67,14 +71,14 @@ export function LogMatrix({
   const drawnAt = drawn === null ? -1 : frame.nodes.findIndex(({ id }) => id === drawn.node);
   const axis = useAxis(frame.nodes, drawn?.terms.length ?? 0);
   const model = useMemo(() => matrixModel(frame, sizes, words.need, view, axis), [frame, sizes, words, view, axis]);
-  // What a lesson says beside the logs may reach beyond them.
+  // A lesson's annotations can extend past the end of the logs.
   const [told, setTold] = useState(0);
   const width = Math.max(model.width, told);
   const scroll = useMatrixScroll(axis, sizes, width, model.commit, told);
   const { first, last } = scroll.columns;
   const rows = frame.nodes.map((node) => rowFates(frame, node, first, last));
   const leader = view === 'leader' ? model.leader : null;
-  // Messages come and go without a node's doing.
+  // Read from the store's frame, because messages in flight can change while the nodes stay the same.
   const band = useClusterState((state) => selectedColumns(state.frame, state.selection), 'shallow');
   const events = useMatrixEvents(frame, axis, sizes, scroll.reveal);
   const rowsHeight = (frame.nodes.length + (drawnAt === -1 ? 0 : 1)) * sizes.pitch;
@@ -167,14 +171,20 @@ export function LogMatrix({
   );
 }
 
-/** The axis as the same object while its numbers stay the same; `drawn`: how long the log is that is drawn. */
+/**
+ * Returns the range of columns, as the same object for as long as it is unchanged. `drawn` is the length of the log that the user
+ * has predicted in a lesson.
+ */
 function useAxis(nodes: readonly NodeFrame[], drawn: number): LogColumns {
   const { base, last: end, hasSnapshot } = axisOf(nodes);
   const last = Math.max(end, drawn + 1);
   return useMemo(() => ({ base, last, hasSnapshot }), [base, last, hasSnapshot]);
 }
 
-/** Selecting by click and key, highlighting by hovering, dragging sideways. Hovering goes past React: it only moves a band. */
+/**
+ * Returns the handlers for selecting by click or key, hovering, and dragging sideways. Hovering moves the highlight directly in
+ * the DOM, without a React render.
+ */
 function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, reveal: (index: number) => void) {
   const cluster = useCluster();
   const hoverBand = useRef<HTMLDivElement>(null);
@@ -217,7 +227,7 @@ function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, rev
   return { handlers, hoverBand };
 }
 
-// Dragging the matrix sideways with the mouse; a finger scrolls by itself.
+// The distance that the mouse must move before a press becomes a drag. Touch needs no handling, because the browser scrolls natively.
 
 const SLOP_PX = 4;
 
@@ -225,7 +235,7 @@ interface DragPan {
   onPointerDown(event: PointerEvent<HTMLElement>): void;
   onPointerMove(event: PointerEvent<HTMLElement>): void;
   onPointerUp(event: PointerEvent<HTMLElement>): void;
-  /** Swallows the click that ends a drag. */
+  /** Suppresses the click that ends a drag. */
   onClickCapture(event: MouseEvent<HTMLElement>): void;
 }
 
@@ -265,14 +275,17 @@ function useDragPan(): DragPan {
   };
 }
 
-// Walking from entry to entry with the keyboard.
+// A cell of the log matrix, identified by its node and log index.
 
 export interface CellPosition {
   readonly node: NodeId;
   readonly index: LogIndex;
 }
 
-/** The entry a key leads to from `from`; null when the key isn't one of these, or there is no entry at all. */
+/**
+ * Returns the cell to select when a navigation key is pressed with `from` selected. `page` is the number of columns that Page Up
+ * and Page Down move. Null if the key isn't a navigation key, or if there is no entry to select.
+ */
 export function moveSelection(frame: Frame, from: CellPosition | null, key: string, page: number): CellPosition | null {
   const step = stepOf(key, page);
   if (step === null) return null;
@@ -312,7 +325,10 @@ function stepOf(key: string, page: number): { rows: number; columns: number } | 
   }
 }
 
-/** The leader's newest committed entry, or else the first node's that has any. */
+/**
+ * Returns the cell where keyboard navigation starts: the newest committed entry in the leader's log, or else in the first log
+ * that has entries.
+ */
 function startPlace(frame: Frame): CellPosition | null {
   const leader = currentLeader(frame);
   const index = Math.max(1, committedIndex(frame));
@@ -323,13 +339,13 @@ function startPlace(frame: Frame): CellPosition | null {
   return null;
 }
 
-/** The node's entry nearest to `index`; null when it has none. */
+/** Returns the node's entry that is nearest to `index`, or null if its log has none. */
 function placeOn(node: NodeFrame | undefined, index: number): CellPosition | null {
   if (node === undefined || node.entries.length === 0) return null;
   return { node: node.id, index: Math.min(lastLogIndex(node), Math.max(node.snapshotIndex + 1, index)) };
 }
 
-// Scrolling of the log matrix: which columns are in view, and following the commit line until the user scrolls.
+// The scroll state of the log matrix. The matrix follows the commit line until the user scrolls it.
 
 export interface MatrixScroll {
   readonly scroller: RefObject<HTMLDivElement | null>;
@@ -337,11 +353,11 @@ export interface MatrixScroll {
   readonly following: boolean;
   follow(): void;
   onScroll(): void;
-  /** Brings a cell into view; that is scrolling by hand, so following ends. */
+  /** Scrolls a column into view. This counts as scrolling by the user, so the matrix stops following the commit line. */
   reveal(index: LogIndex): void;
 }
 
-// A position this near to the one that was set is not the user's doing but rounding.
+// A scroll position within this many px of the one that was set is due to rounding, and not to the user.
 const ROUNDING_PX = 2;
 
 function useMatrixScroll(
@@ -349,7 +365,7 @@ function useMatrixScroll(
   sizes: MatrixSizes,
   contentWidth: number,
   commit: LogIndex,
-  /** px of the axis up to which somebody is told to look; 0: wherever the commit line is. */
+  /** The right edge of a lesson's annotations in px, which is kept in view. 0 if there are none. */
   told: number,
 ): MatrixScroll {
   const scroller = useRef<HTMLDivElement>(null);
@@ -393,7 +409,7 @@ function useMatrixScroll(
   return { scroller, columns, following, follow: () => setFollowing(true), onScroll, reveal };
 }
 
-/** Width in view right of the row heads; 0 until measured. */
+/** Returns the visible width to the right of the row headers, or 0 until it has been measured. */
 function useAxisWidth(scroller: RefObject<HTMLDivElement | null>, head: number): number {
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-// The cells of one log, and those that it has just lost.
+// Renders the cells of one node's log in the log matrix, with animations for entries that become committed or are truncated.
 
 import { memo, useState } from 'react';
 import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
@@ -17,12 +17,12 @@ export interface LogCellProps {
   node: NodeId;
   entry: Entry;
   fate: LogCellStatus;
-  /** Position in px from the left end of the axis, and the cell's width. */
+  /** The cell's left edge, in px from the start of the index axis. */
   x: number;
   width: number;
   down: boolean;
   selected: boolean;
-  /** An invariant was broken by this entry. */
+  /** Whether this entry is involved in an invariant violation. */
   broken: boolean;
   gate: MotionGate;
 }
@@ -30,11 +30,11 @@ export interface LogCellProps {
 const FILL: StyleChange = { styles: { clipPath: ['inset(0% 100% 0% 0%)', 'inset(0% 0% 0% 0%)'] }, seconds: 0.18, linear: true };
 const isCommitted = (fate: LogCellStatus) => fate === 'committed' || fate === 'committedHere';
 
-/** One entry of one node. Becoming committed fills it from left to right. */
+/** Renders one log entry of one node. When the entry becomes committed, the cell fills from left to right. */
 const LogCell = memo(function LogCell(props: LogCellProps) {
   const { node, entry, fate, x, width, down, selected, broken, gate } = props;
   const [shown, setShown] = useState(fate);
-  // While a cell fills, what it was stays visible beneath.
+  // The cell's previous status, which stays visible underneath during the fill animation.
   const [fillingFrom, setFillingFrom] = useState<LogCellStatus | null>(null);
   if (shown !== fate) {
     setShown(fate);
@@ -67,7 +67,10 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   );
 });
 
-/** What the cell looks like; also used for the ghost of a removed one. */
+/**
+ * Renders the visible content of a log cell: the entry's term and command, styled by its status. Also used for entries that have
+ * been removed.
+ */
 export function CellFace({ entry, fate }: { entry: Entry; fate: LogCellStatus }) {
   const words = useAllWords().logs;
   return (
@@ -85,7 +88,7 @@ export function CellFace({ entry, fate }: { entry: Entry; fate: LogCellStatus })
 const COLLAPSE: StyleChange = { styles: { transform: ['scaleX(1)', 'scaleX(0)'], opacity: ['1', '0.6'] }, seconds: 0.24 };
 const none: readonly Entry[] = [];
 
-/** Truncated entries collapse leftward where they stood; then they are gone. */
+/** Briefly keeps truncated entries on screen, and collapses them to the left. */
 function Ghosts({
   entries,
   first,
@@ -132,15 +135,15 @@ export interface LogRowProps {
   sizes: MatrixSizes;
   first: LogIndex;
   last: LogIndex;
-  /** One letter a column from `first` on; see matrixModel.ts. */
+  /** The status of each cell from index `first` on, one letter per column (see `encodeRowStatuses`). */
   fates: string;
   selected: LogIndex | null;
-  /** Indexes of this node's entries that broke an invariant, joined by commas. */
+  /** The comma-separated indexes of this node's entries that are involved in an invariant violation. */
   broken: string;
   gate: MotionGate;
 }
 
-/** The cells of one node: snapshot, entries, and the rule under what is applied. */
+/** Renders one node's log: its snapshot, its entries, and a line under the part that has been applied. */
 export const LogCells = memo(function LogCells(props: LogRowProps) {
   const { node, axis, sizes, first, last, fates, selected, broken, gate } = props;
   const words = useAllWords().logs;
@@ -191,7 +194,7 @@ export const LogCells = memo(function LogCells(props: LogRowProps) {
   );
 }, sameCells);
 
-// A node's timers change all the time; its cells depend on these fields alone.
+// Compare only the fields that the cells depend on, because a node's timers change all the time.
 function sameCells(before: LogRowProps, now: LogRowProps): boolean {
   return (
     before.node.entries === now.node.entries &&
@@ -209,20 +212,20 @@ function sameCells(before: LogRowProps, now: LogRowProps): boolean {
   );
 }
 
-/** From the left end of the axis to the end of the last applied cell. */
+/** Returns the extent of the line that runs from the start of the log to the end of the last applied entry. */
 function appliedSpan(axis: LogColumns, sizes: MatrixSizes, applied: LogIndex): { left: number; width: number } {
   const left = axis.hasSnapshot ? 0 : columnX(axis, sizes, axis.base + 1);
   return { left, width: Math.max(8, lineX(axis, sizes, applied) - left) };
 }
 
-// A block of three columns and more has room for the whole words.
+// A snapshot block at least this wide (about three columns) has space for its full label.
 const WIDE = 150;
 
-/** What is compacted away, from the slot at the left to the snapshot's last index. */
+/** Renders the block that replaces the compacted entries, from the left edge to the snapshot's last index. */
 function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; sizes: MatrixSizes }) {
   const words = useAllWords().logs;
   const width = columnX(axis, sizes, node.snapshotIndex + 1) - (sizes.column - sizes.cell) - 1;
-  // A picture's columns may begin later.
+  // An exported image may start at a column after the snapshot.
   if (width <= 0) return null;
   return (
     <div
@@ -248,12 +251,13 @@ function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; si
   );
 }
 
-// Which entries a row has lost: truncation as the eye should see it.
-
-// A row that loses more than this at once was not truncated by one message but replaced.
+// A log that loses more entries than this at once was replaced, and not truncated by one message.
 const MOST = 24;
 
-/** Entries of `before` between `first` and `last` that `now` lacks or has with another term, when there are few enough to show. */
+/**
+ * Returns the entries between indexes `first` and `last` that were truncated or overwritten between the logs `before` and `now`.
+ * Returns none if there are too many to animate.
+ */
 export function removedEntries(before: readonly Entry[], now: readonly Entry[], first: LogIndex, last: LogIndex): Entry[] {
   const nowFrom = now[0]?.index ?? Infinity;
   const beforeFrom = before[0]?.index ?? Infinity;
@@ -261,7 +265,7 @@ export function removedEntries(before: readonly Entry[], now: readonly Entry[], 
   for (let index = Math.max(first, beforeFrom); index <= last; index += 1) {
     const old = before[index - beforeFrom];
     if (old === undefined) break;
-    // What lies before the log now has been compacted, not truncated.
+    // Entries before the start of the new log were compacted, not truncated.
     if (index < nowFrom && nowFrom !== Infinity) continue;
     if (now[index - nowFrom]?.term !== old.term) gone.push(old);
     if (gone.length > MOST) return [];

@@ -1,4 +1,5 @@
-// What a lesson draws into the logs: its marks, and the log that somebody expects.
+// Draws a lesson's annotations on the log matrix: its goals, the entries that were removed during the run, and the log that the
+// user predicted.
 
 import { useLayoutEffect } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
@@ -18,16 +19,16 @@ interface Matrix {
   readonly frame: Frame;
   readonly axis: LogColumns;
   readonly sizes: MatrixSizes;
-  /** px of the commit line. */
+  /** The height of the commit line, in px. */
   readonly height: number;
 }
 
-/** More have no room beside the log. */
+/** The most removed entries that fit next to a log. */
 const GONE_MOST = 3;
-/** px for when it was. */
+/** The width reserved for the caption that says when the entries were removed. */
 const GONE_WORDS = 84;
 
-/** What a lesson's goals want of the logs, in dashed ink; and what its run took out of them, struck. */
+/** Overlays the log matrix with a lesson's goals, drawn dashed, and with the entries removed during its run, struck through. */
 export function LogsLessonLayer({
   marks: { ghosts, gone },
   matrix,
@@ -35,7 +36,7 @@ export function LogsLessonLayer({
 }: {
   marks: LessonMarks;
   matrix: Matrix;
-  /** Hears how far along the axis this reaches, in px. */
+  /** Called with the right edge of the annotations, in px along the index axis. */
   onWidth: (px: number) => void;
 }) {
   const { frame, sizes } = matrix;
@@ -43,7 +44,7 @@ export function LogsLessonLayer({
     (state) => keepMomentsThatOccurred(gone, state.events).filter(({ event }) => event <= state.frame.eventCount),
     'shallow',
   );
-  // What went may have stood at the end of the longest log: the matrix scrolls as far as this is told.
+  // Removed entries can extend past the longest log, so report their right edge and let the matrix scroll that far.
   const end = Math.max(
     0,
     ...frame.nodes.map((node) => {
@@ -72,7 +73,7 @@ export function LogsLessonLayer({
 function WantedLine({ index, matrix: { frame, axis, sizes, height } }: { index: LogIndex; matrix: Matrix }) {
   const { goal: words } = useLessonWords();
   const x = lineX(axis, sizes, index);
-  // What the commit line needs next would stand in the way of these words.
+  // Extend the label back to the real commit line, to cover that line's own caption.
   const covered = x - lineX(axis, sizes, committedIndex(frame)) - 4;
   return (
     <div data-testid="goal" className={styles.line} style={{ left: x, height }}>
@@ -106,7 +107,7 @@ function goneX(node: NodeFrame, { axis, sizes }: Matrix): number {
   return columnX(axis, sizes, Math.max(axis.base, lastLogIndex(node)) + 1) + 14;
 }
 
-/** Beside what the log has now. */
+/** Renders the entries removed from a node's log, to the right of its current entries. */
 function Gone({ node, row, lost, matrix }: { node: NodeFrame; row: number; lost: readonly RemovedEntry[]; matrix: Matrix }) {
   const words = useLessonWords();
   const shown = lost.slice(0, GONE_MOST);
@@ -123,7 +124,10 @@ function Gone({ node, row, lost, matrix }: { node: NodeFrame; row: number; lost:
   );
 }
 
-/** The log that somebody expects, under the node's own, column by column. Afterwards a bar stands over what differs. */
+/**
+ * Renders the log that the user predicts for a node, as an extra row under its real log. Once the prediction is submitted, the
+ * cells that differ are marked.
+ */
 export function DrawnRow({
   drawn: { terms, open },
   node,

@@ -1,3 +1,4 @@
+/** The Logs panel: the log matrix with its header, sized to the available space. */
 import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { clusterConfig, voterSetsOf } from '../../../session/facts/members/memberFacts.ts';
 import { tolerableNodeFailures } from '../../../session/facts/logFacts.ts';
@@ -13,12 +14,15 @@ import { useNodesFrame } from '../../state/timelineStore.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { useCalm, useCalmPart } from '../../state/calmParts.ts';
 
-/** px at either side of the matrix. */
+/** The padding on each side of the matrix, in px. */
 const PADDING = 16;
-/** px for the names of both views, and the majority beside them. */
+/** The width in px that the header needs for the full names of both views and the majority next to them. */
 const BOTH_VIEWS = 490;
 
-/** Every node's log, and what the leader knows of it or what is really on the disks. */
+/**
+ * Shows every node's log. The user chooses whether copies of an entry are counted as the leader knows them or as they really are
+ * on disk.
+ */
 export function LogsPanel() {
   const words = useAllWords().logs;
   const frame = useNodesFrame();
@@ -31,14 +35,14 @@ export function LogsPanel() {
   const count = frame.nodes.length;
   const panel = useRef<HTMLElement>(null);
   const { base, last, hasSnapshot } = axisOf(frame.nodes);
-  // Where somebody has a snapshot its slot is about a column.
+  // The snapshot slot, if there is one, counts as one more column below.
   const width = useBox(panel)?.width ?? 0;
-  // Where no entry has a command, it's better to see all of them.
+  // If no entry has a command, allow narrow cells that show only the term, so that more entries fit.
   const termsSuffice = useCalm() && frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
   const cell = cellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
   const knows = useCalmPart('knows');
-  // There the frame has the title.
+  // In the calm layout, the surrounding frame shows the title.
   const calm = useCalm();
   const plain = calm && !knows;
   const sizes = useMemo(() => sizesFor(count, cell, height), [count, cell, height]);

@@ -1,4 +1,4 @@
-// The logs as a picture to share, and which columns it has room for.
+// Renders the log matrix for export as an image, with as many columns as fit in a given width.
 
 import { type CSSProperties, useMemo } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
@@ -16,7 +16,7 @@ import type { MatrixHeads, MatrixOverlay } from './MatrixOverlay.tsx';
 import type { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogsPicture.module.css';
 
-/** Of the panel as well. */
+/** The Logs panel's components and helpers. They are passed in, because they are part of the panel's lazily loaded chunk. */
 interface Parts extends Measures {
   readonly keyItems: typeof keyItems;
   readonly keyTerms: typeof keyTerms;
@@ -29,7 +29,10 @@ interface Parts extends Measures {
 
 const still: MotionGate = { open: false };
 
-/** The logs in so many px, with nothing to scroll; `sayCut` says how many entries before and after had no room. */
+/**
+ * Renders the log matrix at a fixed width in px, without scrolling. `formatOmitted` writes the caption that says how many indexes
+ * were left out at each end.
+ */
 export function LogsPicture({ width, sayCut, parts }: { width: number; sayCut: (before: number, after: number) => string; parts: Parts }) {
   const { keyItems, keyTerms, LogKey, MatrixHeads, MatrixOverlay, MatrixRow, rowFates } = parts;
   const { logs: words } = useAllWords();
@@ -41,7 +44,7 @@ export function LogsPicture({ width, sayCut, parts }: { width: number; sayCut: (
   const rows = frame.nodes.map((node) => rowFates(frame, node, first, last));
   const height = sizes.heads + frame.nodes.length * sizes.pitch + sizes.foot;
   return (
-    // Row heads would stick to the window's edge.
+    // Without the hidden overflow, the sticky row headers would stick to the window's edge.
     <div style={{ width, overflow: 'hidden' }}>
       <div
         className={styles.canvas}
@@ -84,9 +87,7 @@ export function LogsPicture({ width, sayCut, parts }: { width: number; sayCut: (
   );
 }
 
-// Which columns of the logs a picture has room for.
-
-/** Of the panel, whose file has them. */
+/** The log matrix's layout functions. They are passed in, because they are part of the Logs panel's lazily loaded chunk. */
 export interface Measures {
   readonly axisOf: typeof axisOf;
   readonly cellWidth: typeof cellWidth;
@@ -97,12 +98,15 @@ export interface Measures {
 export interface PicturedLogs {
   readonly model: MatrixModel;
   readonly sizes: MatrixSizes;
-  /** Indexes that are left out before and after those in the picture. */
+  /** The number of log indexes left out before the first column. `after` counts those after the last. */
   readonly before: number;
   readonly after: number;
 }
 
-/** The newest columns that `width` px have room for; the end of what is committed is among them. */
+/**
+ * Chooses the columns for an image of the logs that is `width` px wide. Prefers the newest entries, but always includes the last
+ * committed one.
+ */
 export function picturedLogs(
   frame: Frame,
   width: number,
@@ -115,7 +119,7 @@ export function picturedLogs(
   const modelOf = (base: LogIndex, last: LogIndex): MatrixModel =>
     matrixModel(frame, sizes, sayNeed, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
   const fits = (model: MatrixModel): boolean => sizes.head + model.width <= width;
-  // Before the last that is committed.
+  // The latest start that still includes the last committed entry.
   const latest = Math.max(all.base, committedIndex(frame) - 1);
   let base = Math.min(latest, Math.max(all.base, all.last - most));
   while (base < latest && !fits(modelOf(base, all.last))) base += 1;

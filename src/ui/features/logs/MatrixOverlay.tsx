@@ -1,4 +1,4 @@
-// What stands over the rows of the logs: the columns' heads, the commit line, and notes on entries that will be removed.
+// The parts of the log matrix that span its rows: the column headers, the commit line, and notes on entries that will be overwritten.
 
 import { memo } from 'react';
 import type { LogIndex, Term } from '../../../raft/types.ts';
@@ -13,7 +13,10 @@ import { bracketX, copyLetters, type MatrixModel } from './matrixModel.ts';
 import styles from './MatrixOverlay.module.css';
 import logMatrixStyles from './LogMatrix.module.css';
 
-/** The upright line that has everything committed on its left; dashed where that is only `believed`. */
+/**
+ * Renders the vertical line that has all committed entries to its left. It is dashed if nodes only believe those entries to be
+ * committed.
+ */
 const CommitLine = memo(function CommitLine({
   x,
   height,
@@ -35,7 +38,7 @@ const CommitLine = memo(function CommitLine({
   );
 });
 
-/** The bracket beside rows whose last entries are at odds with other logs, and what becomes of them. */
+/** Renders a bracket next to rows whose last entries conflict with other logs, with a note on what will happen to those entries. */
 function DoomNote({
   run,
   term,
@@ -49,7 +52,10 @@ function DoomNote({
   x: number;
   top: number;
   height: number;
-  /** Where its words stand, from its top: beside one row’s cells, and so clear of the leader’s marks between rows. */
+  /**
+   * The position of the text, relative to the top of the note. It lines up with one row's cells, to stay clear of the leader's
+   * markers between the rows.
+   */
   words: { readonly top: number; readonly height: number };
 }) {
   const words = useAllWords().logs;
@@ -64,7 +70,7 @@ function DoomNote({
   );
 }
 
-/** What lies over the rows: the commit line, and the notes beside entries that will be removed. */
+/** Renders the layer on top of the log rows: the commit line, and the notes next to entries that will be overwritten. */
 export function MatrixOverlay({
   frame,
   model,
@@ -76,7 +82,7 @@ export function MatrixOverlay({
   model: MatrixModel;
   sizes: MatrixSizes;
   height: number;
-  /** The row under which a log is drawn; -1: none. */
+  /** The row under which the user's predicted log is inserted, or -1 if there is none. */
   drawnAt: number;
 }) {
   const words = useAllWords().logs;
@@ -117,7 +123,7 @@ export function MatrixOverlay({
 
 const PIPS_WIDTH = 36;
 
-/** An index, and under it one pip for every voter: filled where a copy counts. */
+/** Renders a column's log index with one small box per voter, filled if that voter counts as having the entry. */
 const ColumnHead = memo(function ColumnHead({
   index,
   x,
@@ -130,7 +136,7 @@ const ColumnHead = memo(function ColumnHead({
   x: number;
   width: number;
   committed: boolean;
-  /** `1` and `0`, a letter for each voter in cluster order; empty: no pips. */
+  /** One character per voter in cluster order: `1` if it has the entry, else `0`. Empty to show no boxes. */
   copies: string;
   title: string;
 }) {
@@ -161,7 +167,10 @@ function Pips({ copies }: { copies: string }) {
   );
 }
 
-/** The indexes of the columns, and under each how many copies count, as its leader knows or as the disks are. */
+/**
+ * Renders the header row of the log matrix: each log index, and which voters have its entry. `view` selects between the leader's
+ * knowledge and the real state of the disks.
+ */
 export function MatrixHeads({
   frame,
   view,
@@ -212,7 +221,7 @@ export function MatrixHeads({
   );
 }
 
-/** Who holds the entry, and how that is known. */
+/** Collects the facts for a column's tooltip: which voters have the entry, according to whom, and how many are needed. */
 function copiesOf(frame: Frame, index: LogIndex, copies: string, known: NodeFrame | null) {
   const voters = votersOf(frame);
   const holders = voters.filter((_, i) => copies[i] === '1').map((node) => node.id);

@@ -1,4 +1,4 @@
-// One node's row in the logs: its head, its cells, and what the leader believes of it.
+// One node's row in the log matrix: its header, its cells, and markers for the leader's matchIndex and nextIndex.
 
 import { memo, useCallback } from 'react';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
@@ -18,7 +18,7 @@ import { brokenIndexes } from './matrixModel.ts';
 import styles from './MatrixRow.module.css';
 import logMatrixStyles from './LogMatrix.module.css';
 
-/** Form, name and role of the node that the row belongs to; a button that selects it. */
+/** Renders a button with the node's role icon, name and role. Clicking it selects the node. */
 const RowHead = memo(
   function RowHead({
     node,
@@ -72,7 +72,7 @@ interface MarkProps {
   sizes: MatrixSizes;
 }
 
-/** What the newest leader believes of one follower: matchIndex as a dot, nextIndex as a triangle. */
+/** Marks the newest leader's view of one follower: a dot at matchIndex and a triangle at nextIndex. */
 const LeaderMarks = memo(function LeaderMarks({
   leader,
   term,
@@ -85,13 +85,13 @@ const LeaderMarks = memo(function LeaderMarks({
 }: MarkProps & {
   match: LogIndex;
   next: LogIndex;
-  /** The follower's log ends before `next`. */
+  /** Whether the follower's log ends before `next`, so that an empty slot is drawn there. */
   free: boolean;
 }) {
   const words = useAllWords().logs;
   const middle = (index: LogIndex) => columnX(axis, sizes, index) + sizes.cell / 2;
   return (
-    // For a pointer. The leader's inspector has the same numbers as a table.
+    // Hidden from screen readers, because the leader's inspector has the same numbers in a table.
     <div className={styles.lane} style={termVars(term)} aria-hidden>
       {free && <i className={styles.slot} style={{ left: columnX(axis, sizes, Math.max(next, axis.base + 1)), width: sizes.cell }} />}
       {match > axis.base && (
@@ -110,7 +110,7 @@ const LeaderMarks = memo(function LeaderMarks({
   );
 });
 
-/** matchIndex when its column is out of view to the left: a dot with its number beside the row head. */
+/** Shows matchIndex as a number next to the row header, when its column has scrolled out of view to the left. */
 const PinnedMatch = memo(function PinnedMatch({
   leader,
   term,
@@ -130,6 +130,7 @@ const PinnedMatch = memo(function PinnedMatch({
   );
 });
 
+/** Draws the triangle that marks nextIndex, in the log matrix and in its legend. */
 export function Triangle() {
   return (
     <svg width="12" height="10" viewBox="-6 -5.5 12 10" aria-hidden>
@@ -138,7 +139,10 @@ export function Triangle() {
   );
 }
 
-/** One node: its head, which stays while the cells scroll, its cells, and what the leader believes of it. */
+/**
+ * Renders one node's row: a header that stays in place while the cells scroll, the cells, and the leader's progress markers for
+ * this node.
+ */
 export function MatrixRow({
   frame,
   node,

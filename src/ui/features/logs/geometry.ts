@@ -1,51 +1,61 @@
 /**
- * Where things lie in the log matrix. All columns are equally wide, so that the
- * ones in view follow from the scroll position alone, however long the log is.
- * x is in px from the left end of the axis (right of the row heads).
+ * Computes positions in the log matrix. All columns have the same width, so the visible ones follow from the scroll position
+ * alone, however long the log is. x coordinates are in px from the start of the index axis, which is to the right of the row
+ * headers.
  */
 import type { LogIndex } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 
-// Without a snapshot slot there is still room for the commit line before the first cell.
+// Leaves space for the commit line before the first cell when there is no snapshot slot.
 const MARGIN = 4;
 const GAP = 3;
 
+/** The dimensions of the log matrix, in px. */
 export interface MatrixSizes {
-  /** Width of the row heads. */
+  /** The width of the row headers. */
   readonly head: number;
   readonly snapshot: number;
   readonly column: number;
   readonly cell: number;
   readonly cellHeight: number;
-  /** From the top of one row to the next; below its cells a row has the applied rule and the leader's marks. */
+  /** The distance from the top of one row to the next. Includes the space under the cells for the applied line and the leader's markers. */
   readonly pitch: number;
-  /** Height of the column heads. */
+  /** The height of the column headers. */
   readonly heads: number;
   readonly foot: number;
 }
 
 const HEAD = 86;
-/** Cells with room for whole values, and for some of them. In steps, so that they seldom change as a log grows. */
+/**
+ * The cell widths used when there is space to spare, widest first. There are only a few, so that the width seldom changes as a
+ * log grows.
+ */
 const WIDE = [96, 66, 50] as const;
 
-/** What stands beside a single column has as much room as that. */
+/** Reserve at least this many columns, so that the text next to a single column has space too. */
 const COLUMNS_LEAST = 2;
 
-/** A cell with room for its term alone, as in the paper's Figure 7. */
+/** The width in px of a log cell that shows only its term, as in the paper's Figure 7. */
 export const TERM_ONLY = 27;
 
-/** How wide cells are when `width` px are there for the row heads and so many columns. */
+/**
+ * Returns the cell width for a matrix that has `width` px for its row headers and `columns` columns. Cells have a minimum width,
+ * so the result may need scrolling. `termsSuffice` allows cells that show only the term.
+ */
 export function cellWidth(width: number, columns: number, narrow: boolean, termsSuffice = false): number {
   const each = (width - HEAD - MARGIN) / Math.max(COLUMNS_LEAST, columns) - GAP;
   if (termsSuffice && each < 41) return TERM_ONLY;
   return WIDE.find((wide) => wide <= each) ?? (narrow ? 38 : 41);
 }
 
-/** How high the window is: with room for the full pitch, and a projector's, in which five rows have to be as low as they can. */
+/**
+ * The height class of the browser window. `tall` allows the full row spacing. `low` is typical of a projector, where five rows
+ * must be as compact as possible.
+ */
 export type WindowHeight = 'tall' | 'usual' | 'low';
 
-/** Rows stand closer the more there are. */
+/** Returns the dimensions of the log matrix. Rows are closer together for more nodes and in lower windows. */
 export function sizesFor(nodes: number, cell: number, window: WindowHeight): MatrixSizes {
   return {
     head: HEAD,
@@ -66,16 +76,17 @@ function pitchFor(nodes: number, window: WindowHeight): number {
   return nodes <= 7 ? 52 : 50;
 }
 
-/** The columns of a cluster's logs. */
+/** The range of log indexes that the matrix has columns for. */
 export interface LogColumns {
-  /** Columns begin after this index: every node has compacted up to here. */
+  /** The index before the first column. Every node has compacted its log up to here. */
   readonly base: LogIndex;
-  /** The last column: the next free slot of the longest log. */
+  /** The index of the last column, which is the next free slot of the longest log. */
   readonly last: LogIndex;
-  /** Some node has a snapshot, so there is a slot for it at the left. */
+  /** Whether any node has a snapshot. If so, the matrix has a slot for snapshots at the left. */
   readonly hasSnapshot: boolean;
 }
 
+/** Returns the range of columns needed to show the logs of all these nodes. */
 export function axisOf(nodes: readonly NodeFrame[]): LogColumns {
   const base = nodes.length === 0 ? 0 : Math.min(...nodes.map((node) => node.snapshotIndex));
   return {
@@ -85,36 +96,37 @@ export function axisOf(nodes: readonly NodeFrame[]): LogColumns {
   };
 }
 
-/** The left edge of an index's cell. */
+/** Returns the x of the left edge of the cell for `index`. */
 export function columnX(axis: LogColumns, sizes: MatrixSizes, index: LogIndex): number {
   return (axis.hasSnapshot ? sizes.snapshot : MARGIN) + (index - axis.base - 1) * sizes.column;
 }
 
-/** Where the line stands that has `index` and everything before it on its left. */
+/** Returns the x of a vertical line just after the cell for `index`, such as the commit line. */
 export function lineX(axis: LogColumns, sizes: MatrixSizes, index: LogIndex): number {
   return columnX(axis, sizes, index + 1) - 2.25;
 }
 
-/** The index whose column covers x; null left and right of the columns. */
+/** Returns the log index of the column at `x`, or null if `x` is outside the columns. */
 export function indexAt(axis: LogColumns, sizes: MatrixSizes, x: number): LogIndex | null {
   const start = columnX(axis, sizes, axis.base + 1);
   const index = axis.base + 1 + Math.floor((x - start) / sizes.column);
   return index <= axis.base || index > axis.last ? null : index;
 }
 
+/** The columns of the log matrix to render at the current scroll position. */
 export interface ColumnWindow {
-  /** Columns to have in the document, some beyond the edges. */
+  /** The first column to render. The range extends a little past both edges of the visible area. */
   readonly first: LogIndex;
   readonly last: LogIndex;
-  /** The first column of which at least half is in view. */
+  /** The first column that is at least half visible. */
   readonly firstVisible: LogIndex;
 }
 
-// Rendered columns change in steps of this many, so that scrolling seldom renders.
+// The rendered range moves in steps of this many columns, so that scrolling seldom causes a render.
 const STEP = 4;
 const BEYOND = 6;
 
-/** The columns to render when the axis is scrolled by `scrollLeft` and `width` px of it are in view. */
+/** Returns the columns to render when the matrix is scrolled by `scrollLeft` px and `width` px of it are visible. */
 export function columnWindow(axis: LogColumns, sizes: MatrixSizes, scrollLeft: number, width: number): ColumnWindow {
   const start = columnX(axis, sizes, axis.base + 1);
   const left = (scrollLeft - start) / sizes.column;
@@ -130,8 +142,8 @@ export function columnWindow(axis: LogColumns, sizes: MatrixSizes, scrollLeft: n
 }
 
 /**
- * How far to scroll so that the commit line is in view with what comes after
- * it, and at least half of the view shows what lies before it.
+ * Returns the scroll position for following the commit line. It shows as much as possible after the line, while keeping at least
+ * half of the view for the entries before it.
  */
 export function followScroll(lineAt: number, contentWidth: number, width: number): number {
   const showEnd = contentWidth - width;
@@ -139,7 +151,7 @@ export function followScroll(lineAt: number, contentWidth: number, width: number
   return Math.max(0, Math.round(Math.min(showEnd, keepHistory)));
 }
 
-/** How far to scroll so that the cell of `index` is in view; the present position when it is already. */
+/** Returns the scroll position that brings the cell for `index` into view, or the current position if it is already visible. */
 export function revealScroll(axis: LogColumns, sizes: MatrixSizes, index: LogIndex, scrollLeft: number, width: number): number {
   const left = columnX(axis, sizes, index);
   if (left < scrollLeft) return Math.max(0, left - sizes.column);

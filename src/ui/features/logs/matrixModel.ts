@@ -1,4 +1,5 @@
-// What the matrix draws besides the cells, worked out once per frame.
+// Derives the log matrix's display data from a frame: the commit line, notes on doomed entries, the status of each cell, and the
+// legend's items.
 
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
@@ -17,25 +18,30 @@ import { findCommitBlocker, type CommitBlocker, votersHoldingEntry, type CopyCou
 import { type DoomedEntryBlock, findDoomedEntryBlocks } from '../../../session/facts/logFacts.ts';
 import { axisOf, columnX, lineX, type LogColumns, type MatrixSizes } from './geometry.ts';
 
+/** Everything that the log matrix draws apart from its cells. Computed once per frame. */
 export interface MatrixModel {
   readonly axis: LogColumns;
   readonly commit: LogIndex;
-  /** x of the commit line. */
+  /** The x of the commit line. */
   readonly line: number;
+  /** The caption at the commit line that says what is needed for it to advance. */
   readonly need: string;
-  /** Who takes everything before the line for committed; null: it is. */
+  /** The nodes that merely believe the entries before the line to be committed. Null if they really are committed. */
   readonly believers: readonly NodeId[] | null;
   readonly leader: NodeFrame | null;
   readonly runs: readonly DoomedEntryBlock[];
-  /** Width of the axis in px, notes at its right end included. */
+  /** The width of the index axis in px, including the notes at its right end. */
   readonly width: number;
 }
 
-// Widths of the notes right of the last cell, so that they can be scrolled to; a longer one has more lines.
+// The estimated widths of the notes after the last cell, so that the matrix can scroll to them. A longer note wraps.
 const DOOM_NOTE_PX = 108;
 const NEED_PX_PER_CHARACTER = 5.6;
 
-/** `sayNeed`: what the commit line's need reads as, which takes room; `view`: whose knowledge it is. */
+/**
+ * Computes the log matrix's commit line, notes and total width for a frame. `formatCommitBlocker` writes the commit line's
+ * caption, whose length affects the width. `view` selects between the leader's knowledge and the real state of the disks.
+ */
 export function matrixModel(
   frame: Frame,
   sizes: MatrixSizes,
@@ -66,12 +72,12 @@ export function matrixModel(
   };
 }
 
-/** Where the bracket of doomed entries stands: right after the last of them. */
+/** Returns the x of the bracket that marks a block of entries that will be overwritten. It is just after the last of them. */
 export function bracketX(axis: LogColumns, sizes: MatrixSizes, run: DoomedEntryBlock): number {
   return columnX(axis, sizes, run.to + 1) + 2;
 }
 
-/** Copies of one index as letters for the pips; empty where nobody has an entry. */
+/** Returns one character per voter: `1` if it has the entry at `index`, else `0`. Returns an empty string if no node has an entry there. */
 export function copyLetters(frame: Frame, index: LogIndex, view: CopyCountSource): string {
   const some = index <= committedIndex(frame) || frame.nodes.some((node) => entryAt(node, index) !== null);
   if (!some) return '';
@@ -80,7 +86,10 @@ export function copyLetters(frame: Frame, index: LogIndex, view: CopyCountSource
     .join('');
 }
 
-/** Columns to highlight because of the selection: of an entry, or of those an AppendEntries in flight carries. */
+/**
+ * Returns the range of columns to highlight: that of the selected entry, or of the entries in the selected AppendEntries message
+ * while it is in flight. Null for any other selection.
+ */
 export function selectedColumns(frame: Frame, selection: Selection | null): readonly [from: LogIndex, to: LogIndex] | null {
   if (selection?.kind === 'entry') return [selection.index, selection.index];
   if (selection?.kind !== 'message') return null;
@@ -91,7 +100,7 @@ export function selectedColumns(frame: Frame, selection: Selection | null): read
   return from === undefined || to === undefined ? null : [from, to];
 }
 
-/** Which of the node's entries broke an invariant, joined by commas. */
+/** Returns the comma-separated indexes of the node's entries that are involved in an invariant violation. */
 export function brokenIndexes(frame: Frame, node: NodeId): string {
   const indexes = new Set<LogIndex>();
   for (const { violation } of frame.invariants) {
@@ -100,7 +109,8 @@ export function brokenIndexes(frame: Frame, node: NodeId): string {
   return [...indexes].join(',');
 }
 
-// What the cells of one row look like, as a string: one letter a column, so that a row can tell at once whether it changed.
+// A row's cell statuses are encoded as a string with one letter per column, so that one comparison shows whether the row needs to
+// render again.
 
 const letters: Record<LogCellStatus, string> = {
   committed: 'c',
@@ -115,7 +125,10 @@ const byLetter = new Map<string, LogCellStatus>(
   (Object.entries(letters) as [LogCellStatus, string][]).map(([fate, letter]) => [letter, fate]),
 );
 
-/** One letter for each index from `first` to `last`; a blank where the node has no entry (any more). */
+/**
+ * Encodes the status of a node's log entries from index `first` to `last` as a string, one letter per index. A space means that
+ * the entry doesn't exist or has been compacted.
+ */
 export function rowFates(frame: Frame, node: NodeFrame, first: LogIndex, last: LogIndex): string {
   const end = lastLogIndex(node);
   let fates = '';
@@ -125,7 +138,7 @@ export function rowFates(frame: Frame, node: NodeFrame, first: LogIndex, last: L
   return fates;
 }
 
-/** The fate at position `at` of a row's string; null where there is no entry. */
+/** Returns the cell status at position `at` of a string from `encodeRowStatuses`, or null if there is no entry there. */
 export function fateIn(fates: string, at: number): LogCellStatus | null {
   return byLetter.get(fates[at] ?? ' ') ?? null;
 }
@@ -135,7 +148,7 @@ function cellFate(frame: Frame, node: NodeFrame, index: LogIndex): LogCellStatus
   return fate === 'committed' && index > node.durableIndex ? 'committedHere' : fate;
 }
 
-/** Everything the key can explain, in its order. */
+/** A cell style or marker that the legend of the log matrix can explain. */
 export type KeyItem = LogCellStatus | 'down' | 'applied' | 'matchIndex' | 'nextIndex';
 
 const keyOrder: readonly KeyItem[] = [
@@ -151,7 +164,10 @@ const keyOrder: readonly KeyItem[] = [
   'nextIndex',
 ];
 
-/** The term of the first entry in view with each fate, so that the key shows a cell that is there. `rows` begin at index `from`. */
+/**
+ * Returns, for each cell status, the term of the first rendered entry with that status. The legend uses it to colour its samples
+ * like cells that are on screen. `rows` start at log index `from`.
+ */
 export function keyTerms(frame: Frame, rows: readonly string[], from: LogIndex): ReadonlyMap<KeyItem, Term> {
   const terms = new Map<KeyItem, Term>();
   for (const [i, node] of frame.nodes.entries()) {
@@ -166,7 +182,7 @@ export function keyTerms(frame: Frame, rows: readonly string[], from: LogIndex):
   return terms;
 }
 
-/** The marks that are on screen now, in the key's order. */
+/** Returns the legend items for the cell styles and markers that are on screen, in the legend's order. */
 export function keyItems(frame: Frame, rows: readonly string[], leaderMarks: boolean): KeyItem[] {
   const shown = new Set<KeyItem>();
   for (const row of rows) for (const letter of row) addFate(shown, letter);
@@ -176,7 +192,7 @@ export function keyItems(frame: Frame, rows: readonly string[], leaderMarks: boo
   return keyOrder.filter((item) => shown.has(item));
 }
 
-/** Whether an entry without a command is among these columns. */
+/** Returns whether any node has a no-op entry between indexes `first` and `last`. */
 export function showsNoOp({ nodes }: Frame, first: LogIndex, last: LogIndex): boolean {
   for (let index = first; index <= last; index += 1) if (nodes.some((node) => entryAt(node, index)?.command === null)) return true;
   return false;

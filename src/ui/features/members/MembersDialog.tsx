@@ -1,3 +1,4 @@
+/** The dialog for proposing a change of the cluster's membership. */
 import { useState } from 'react';
 import type { RaftOptions } from '../../../raft/types.ts';
 import type { RequestRefusal } from '../../../session/contract/refused.ts';
@@ -26,7 +27,10 @@ import styles from './MembersDialog.module.css';
 
 const seats: readonly MemberRole[] = ['voter', 'learner', 'out'];
 
-/** Several nodes get another place in one change; says first what that will do, and afterwards why it was refused. */
+/**
+ * Lets the user make each node a voter, a learner or a non-member, and proposes all of that as one membership change. Previews
+ * the steps of the change, and shows the reason if the leader refuses it.
+ */
 export function MembersDialog({ onClose }: { onClose: () => void }) {
   const { app } = useWords();
   const words = useAskedWords().members;
@@ -39,7 +43,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   const inForce = clusterConfig(frame);
   const nodes = frame.nodes.map((node) => node.id);
   const now = memberRolesOf(nodes, inForce.config);
-  // What was chosen here; everybody else stays where they are, also when that changes meanwhile.
+  // Store only the user's choices. All other nodes follow the current configuration, even if it changes while the dialog is open.
   const [chosen, setChosen] = useState<MemberRoles>({});
   const [refused, setRefused] = useState<RequestRefusal | null>(null);
   const target = targetMembersOf(nodes, { ...now, ...chosen });
@@ -56,7 +60,8 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
     if (asked?.status !== 'refused') onClose();
     const answer = await answerTo(cluster, result);
     if (answer?.status !== 'refused') return;
-    // Refused at once it is said here, later (somebody never caught up) beside the timeline.
+    // An immediate refusal is shown in the dialog. A later one, such as for a node that never caught up, becomes a notice,
+    // because the dialog has closed.
     const refusal = describeRequestRefusal(answer, cluster.store.getState().events);
     setRefused(refusal);
     if (answer.resolvedAt !== answer.submittedAt) page.notify('info', { kind: 'requestRefused', ...refusal });
@@ -114,7 +119,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** What will happen: a sentence, and each majority that it takes. */
+/** Previews a membership change: a summary, and the majorities needed at each step. */
 function PlanView({ plan, option }: { plan: ConfigChangePlan; option: RaftOptions['membership'] }) {
   const words = useAskedWords().members;
   const { kind, steps } = plan;

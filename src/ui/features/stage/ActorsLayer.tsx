@@ -1,4 +1,4 @@
-// Clients that act by themselves, on the stage.
+// Draws the automatic clients on the stage. These are simulated clients that keep sending requests without the user's help.
 
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -21,17 +21,17 @@ import styles from './ActorsLayer.module.css';
 export interface ActorMarkProps {
   readonly view: ClientView;
   readonly place: AutoClientPlacement;
-  /** Whom it asks; null: nobody. */
+  /** The node that the client is sending its request to, or null if there is none. */
   readonly node: PlacedNode | null;
   readonly geometry: StageGeometry;
-  /** Nothing travels: reduced motion. */
+  /** Disables the animation of requests and replies, for users who prefer reduced motion. */
   readonly still: boolean;
-  /** No room for more than a name. */
+  /** Shows only the client's name, because there is no space for its request and status. */
   readonly terse: boolean;
   readonly tabbable: boolean;
 }
 
-/** A client that acts by itself: its terminal, what it asks and how that stands, and what is on its way. */
+/** Draws one automatic client: its terminal icon, its current request and status, and the request or reply in flight. */
 const ActorMark = memo(
   function ActorMark(props: ActorMarkProps) {
     const { view, place, geometry, terse, tabbable } = props;
@@ -84,7 +84,7 @@ const ActorMark = memo(
     JSON.stringify(before.view) === JSON.stringify(after.view),
 );
 
-/** The line to the node that it asks, and the request or the answer on it. */
+/** Draws the line from a client to the node that it is talking to, and moves the request or reply along it. */
 function Way({ view, place, node, geometry, still }: ActorMarkProps) {
   const head = useRef<SVGGElement>(null);
   const { journey } = view;
@@ -135,13 +135,13 @@ function Way({ view, place, node, geometry, still }: ActorMarkProps) {
   );
 }
 
-/** What can be hit: the terminal and its words, and with a finger enough of it. */
+/** Returns the client's clickable area, which covers its icon and text and is large enough for touch. */
 function reachOf({ terminal, text }: AutoClientPlacement): { x: number; y: number; width: number; height: number } {
   const x = text.anchor === 'start' ? terminal.x - 15 : terminal.x - 85;
   return { x, y: terminal.y - 13, width: 100, height: AUTO_CLIENT_LINE_OFFSETS.doing + 17 };
 }
 
-/** Clients that act by themselves, each in a place of its own. */
+/** Draws all automatic clients at their positions on the stage. */
 export function ActorsLayer({
   frame,
   geometry,

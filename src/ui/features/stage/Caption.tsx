@@ -1,4 +1,4 @@
-// The headline over the stage.
+// The headline above the stage, which summarises the state of the cluster in a sentence or two.
 
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { violationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
@@ -15,7 +15,10 @@ import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import styles from './Caption.module.css';
 
-/** The sentences of a headline, each in the colour of its term. `explained`: the first one's term says what a term is. */
+/**
+ * Renders the sentences of a headline, each in the colour of its term. With `explained`, a term mentioned in the first sentence
+ * opens the glossary's definition of "term".
+ */
 export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<FirstWords['headline']>, 'title'> & { explained?: boolean }) {
   return title.map(({ text, term, tone }, i) => (
     <span key={i}>
@@ -35,10 +38,10 @@ export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<Firs
   ));
 }
 
-/** The algorithm in one sentence or two, and what follows from it. */
+/** Returns the headline for the current frame: a title that summarises the cluster's state, and a line of detail. */
 export function useHeadline(): ReturnType<FirstWords['headline']> {
   const calm = useCalm();
-  // Compared as text: most frames say the same.
+  // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
   const facts = useClusterState((state) =>
     JSON.stringify([
       headlineFacts(state.frame, state.setup.cluster.options),
@@ -51,12 +54,13 @@ export function useHeadline(): ReturnType<FirstWords['headline']> {
   return useWords().headline(now, broken, waits, log);
 }
 
+/** The inner size of an element, in px. */
 export interface AreaSize {
   readonly width: number;
   readonly height: number;
 }
 
-/** The inner size of an element in px, kept up to date; null until it is known. */
+/** Returns an element's inner size and tracks its changes. Null until the element has been measured. */
 export function useAreaSize(ref: RefObject<HTMLElement | null>): AreaSize | null {
   const [size, setSize] = useState<AreaSize | null>(null);
   useLayoutEffect(() => {
@@ -76,10 +80,10 @@ export function useAreaSize(ref: RefObject<HTMLElement | null>): AreaSize | null
 }
 
 const QUIET_MS = 1000;
-/** A title that is higher has two lines. */
+/** A title taller than this many px has wrapped to a second line. */
 const LINE_PX = 36;
 
-/** The algorithm in one sentence, and why. */
+/** Renders the headline and its line of detail, and announces changes to screen readers. */
 export function Caption() {
   const { title, detail } = useHeadline();
   const titleText = title.map(({ text }) => plainText(text)).join(' ');

@@ -1,4 +1,4 @@
-// The words around the ring: those who ask by hand, and where their words and the nodes' stand.
+// Draws the requests that the user sent manually next to the nodes that received them, and lays out all labels around the ring of nodes.
 
 import { memo, useMemo } from 'react';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
@@ -23,10 +23,11 @@ import { boxAround, type Box, type Point } from '../../viz/plane.ts';
 import { occupiedBoxes, type StageGeometry } from '../../viz/ring.ts';
 import styles from './Clients.module.css';
 
+/** The label for one manually sent request on the stage: its command and outcome, shortened to fit. */
 export interface ClientLine {
   readonly id: RequestId;
   readonly command: string;
-  /** The command whole, for the title. */
+  /** The unshortened command, for the tooltip. */
   readonly whole: string;
   readonly outcome: string;
   readonly status: RequestRecord['status'];
@@ -34,11 +35,11 @@ export interface ClientLine {
 
 const COMMAND = { size: 12, data: true, strong: true } as const;
 const OUTCOME = { size: 11 } as const;
-/** Widths go in steps, so that a terminal stays where it is when its words change. */
+/** Label widths are rounded up to a multiple of this, so that a client's icon doesn't move whenever its text changes. */
 const STEP = 30;
 const LEAST = 90;
 
-/** px that have room for all of the lines. */
+/** Returns a width in px that fits all of these labels. */
 function widthOf(lines: readonly ClientLine[]): number {
   const widest = Math.max(
     ...lines.map((line) => Math.max(estimateTextWidth(line.command, COMMAND), estimateTextWidth(line.outcome, OUTCOME))),
@@ -52,7 +53,7 @@ export interface ClientMarkProps {
   readonly lines: readonly ClientLine[];
 }
 
-/** The clients that ask one node: a terminal, and by it what they asked and what became of it. */
+/** Draws the manual requests to one node: a terminal icon with an arrow to the node, and each request's command and outcome. */
 export const ClientMark = memo(
   function ClientMark({ node, place, lines }: ClientMarkProps) {
     const { terminal, text } = place;
@@ -85,26 +86,27 @@ export const ClientMark = memo(
     before.lines.every((line, i) => line.id === after.lines[i]?.id && line.outcome === after.lines[i]?.outcome),
 );
 
-/** As much of `text` as `most` letters show, the last of them an ellipsis where it is longer. */
+/** Shortens a text to at most `maxLength` characters, ending in an ellipsis if anything was cut. */
 export function clipped(text: string, most: number): string {
   const letters = Array.from(text);
   return letters.length <= most ? text : `${letters.slice(0, most - 1).join('')}…`;
 }
 
+/** The positions of the labels that come and go on the stage: automatic clients, captions of cuts, and manual requests. */
 export interface WordPlaces {
   readonly actors: readonly AutoClientPlacement[];
   readonly notes: readonly (Point | null)[];
-  /** Who was asked by hand a moment ago, with where that is told. */
+  /** The nodes that recently received manual requests, each with its labels and their position. */
   readonly clients: readonly { readonly node: NodeId; readonly lines: readonly ClientLine[]; readonly place: ManualClientPlacement }[];
-  /** All that has its place now, discs and nodes’ words included: what moves keeps clear of it. */
+  /** The bounding boxes of everything placed so far, including the nodes and their labels. Moving labels avoid them. */
   readonly taken: readonly Box[];
 }
 
 const HANDLE = 8;
 
 /**
- * Where words stand that come and go. Those that stay longest are placed first:
- * nodes, acting clients, cuts, requests. So what comes moves nothing that is there.
+ * Positions the labels that come and go on the stage. Those that stay longest are placed first: nodes, then automatic clients,
+ * captions of cuts, and manual requests. A new label therefore never displaces a longer-lived one.
  */
 export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: CutDrawing): WordPlaces {
   const words = useWords().stage.request;
@@ -144,7 +146,7 @@ export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: 
 }
 
 const LONGEST = 13;
-/** Of a value that was read, which stands among other words. */
+/** The most characters to show of a value that was read, since it is only part of the outcome's text. */
 const LONGEST_VALUE = 7;
 const LONGEST_OUTCOME = 22;
 
@@ -157,12 +159,15 @@ function clientLine(request: RequestRecord, words: Words['stage']['request'], ca
   return { id: request.id, command: clipped(whole, LONGEST), whole, outcome, status: request.status };
 }
 
-// The clients around the ring: what was asked of each node a moment ago told with what became of it.
+// The most requests to show per node.
 
 const MOST = 3;
 const STAYS_MS = 300;
 
-/** The newest requests of every node that has any to show, oldest first. Those of acting clients stand at their clients. */
+/**
+ * Returns the manual requests to show at each node, oldest first: up to three that are pending or were resolved in the last 300
+ * virtual ms. Requests of automatic clients are left out, because they are shown at those clients.
+ */
 export function recentRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
   const { requests, time } = frame;
   const acting = automaticRequestIds(frame.operations);

@@ -1,4 +1,4 @@
-// Cuts on the stage: the lines that are there, and the one being drawn.
+// Draws network cuts on the stage, and the previews shown while the user draws a cut line or drags a message.
 
 import { memo, useMemo, useRef, useState } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -26,15 +26,15 @@ export interface CutLinesProps {
   readonly picture: CutDrawing;
   readonly links: readonly NodePair[];
   readonly cut: ReadonlyMap<string, CutState>;
-  /** When each line was cut; null: not known any more. */
+  /** The time at which each line's links were cut, or null if that event is no longer loaded. */
   readonly since: readonly (VirtualMs | null)[];
-  /** Where the words of each line stand; null: there is no room for them. */
+  /** The position of each line's caption, or null if there is no space for it. */
   readonly notes: readonly (Point | null)[];
 }
 
 const GATE = 30;
 
-/** The cuts themselves, in ink: long lines with handles, and strokes across single links. */
+/** Draws the network cuts: long lines with draggable ends across groups of links, and short strokes across single links. */
 export const CutLines = memo(function CutLines({ picture, links, cut, since, notes }: CutLinesProps) {
   const words = useWords().stage.cut;
   const byKey = new Map(links.map((link) => [link.key, link]));
@@ -66,7 +66,7 @@ export const CutLines = memo(function CutLines({ picture, links, cut, since, not
   );
 });
 
-/** When and how many, beside an end of the line. */
+/** Draws the caption at the end of a cut line: when it was cut, and how many links. */
 function Note({ at: { x, y }, lines }: { at: Point; lines: readonly string[] }) {
   return (
     <text className={styles.note}>
@@ -79,7 +79,7 @@ function Note({ at: { x, y }, lines }: { at: Point; lines: readonly string[] }) 
   );
 }
 
-/** A part of a cut line; it ends in a stop where a healed link passes. */
+/** Draws one segment of a cut line. An end gets a crossbar where the line leaves a gap for a healed link. */
 function Piece({ piece: { a, b }, stopA, stopB }: { piece: Segment; stopA: boolean; stopB: boolean }) {
   const length = distance(a, b) || 1;
   const nx = (-(b.y - a.y) / length) * 5;
@@ -105,7 +105,7 @@ function Handle({ line, end, index }: { line: Segment; end: 'a' | 'b'; index: nu
   );
 }
 
-/** A short stroke across the middle of a link, at the slant of the design. */
+/** Draws a short slanted stroke across the middle of a link. */
 function Stroke({ link: { a, b } }: { link: Segment }) {
   const length = distance(a, b) || 1;
   const ux = (b.x - a.x) / length;
@@ -118,7 +118,7 @@ function Stroke({ link: { a, b } }: { link: Segment }) {
   return <line x1={x - dx} y1={y - dy} x2={x + dx} y2={y + dy} className={styles.cut} />;
 }
 
-/** The line being drawn, dashed until it is released, and the links it will cut. */
+/** Previews the cut line that the user is drawing, and highlights the links that it will cut on release. */
 export function SliceOverlay({ slice, geometry }: { slice: SliceDrag; geometry: StageGeometry }) {
   const links = allLinks(geometry);
   const crossed = new Set(linksCrossedBy(slice, links));
@@ -137,7 +137,7 @@ export function SliceOverlay({ slice, geometry }: { slice: SliceDrag; geometry: 
   );
 }
 
-/** Where a message in hand would go, and what letting go does. */
+/** Previews the drag of a message: marks the pointer's position, and says what releasing the message there will do. */
 export function MessageDragOverlay({ drag: { at, outcome, track } }: { drag: MessageDrag }) {
   const words = useWords().stage.message;
   return (
@@ -154,7 +154,10 @@ export function MessageDragOverlay({ drag: { at, outcome, track } }: { drag: Mes
 
 const KEPT = 6;
 
-/** The cuts as they are drawn. The user’s own lines are remembered in units of the ring, so that they survive another size. */
+/**
+ * Returns the links, their cut states, and the lines to draw for them. Lines that the user drew are remembered in coordinates
+ * relative to the ring of nodes, so that they survive a resize.
+ */
 export function useCuts(frame: Frame, events: readonly TraceEvent[], geometry: StageGeometry) {
   const [drawn, setDrawn] = useState<readonly Segment[]>([]);
   const { cuts, eventCount } = frame;
@@ -170,7 +173,7 @@ export function useCuts(frame: Frame, events: readonly TraceEvent[], geometry: S
     [geometry, cut, drawn],
   );
   const since = useSince(picture, events, eventCount, cuts);
-  /** Remembers a line; `instead` is the one it replaces. */
+  /** Remembers a line that the user drew. `replaced` is the old line if an existing one was moved. */
   const remember = (line: Segment, instead: Segment | null) =>
     setDrawn((old) => {
       const gone = instead === null ? null : mapped(instead, (point) => toRing(point, geometry));
@@ -180,7 +183,7 @@ export function useCuts(frame: Frame, events: readonly TraceEvent[], geometry: S
   return { links, cut, picture, since, remember };
 }
 
-/** The time below each line; looked up only when the cuts have changed. */
+/** Returns the time at which each line was cut. The events are searched only when the cuts change. */
 function useSince(
   picture: CutDrawing,
   events: readonly TraceEvent[],
@@ -207,7 +210,7 @@ function fromRing({ x, y }: Point, { centre, rx, ry }: StageGeometry): Point {
   return { x: centre.x + x * rx, y: centre.y + y * ry };
 }
 
-/** When one of these links was last cut; null when that event is no longer at hand. */
+/** Returns the time of the latest partition, or cut of one of these links. Null if that event is no longer loaded. */
 function cutSince(events: readonly TraceEvent[], eventCount: number, links: ReadonlySet<string>): VirtualMs | null {
   const first = events[0]?.id ?? 1;
   for (let i = Math.min(events.length, eventCount - first + 1) - 1; i >= 0; i -= 1) {

@@ -1,4 +1,4 @@
-// The stage's ground: the links between nodes, and the patterns that marks are filled with.
+// Draws the links between nodes, defines the stage's hatch patterns, and computes the tracks along which messages travel.
 
 import { memo } from 'react';
 import type { NodeId, Term } from '../../../raft/types.ts';
@@ -12,10 +12,10 @@ import styles from './Links.module.css';
 
 export interface LinksProps {
   readonly links: readonly NodePair[];
-  /** Nodes in no configuration, joined by commas: nobody sends over their links. */
+  /** The comma-separated ids of the nodes that are in no configuration. Their links are marked as unused. */
   readonly outside: string;
   readonly cut: ReadonlyMap<string, CutState>;
-  /** Lines across links: a cut link has its gap where one crosses it. */
+  /** The cut lines. A cut link is drawn with a gap where one of them crosses it. */
   readonly lines: readonly Segment[];
   readonly gap: number;
   readonly selected: string | null;
@@ -23,7 +23,7 @@ export interface LinksProps {
 
 const CUT_GAP = 18;
 
-/** Every link: a hairline when it is open, dotted with a gap where it is cut. */
+/** Draws every link: a thin line if it works, and a dotted line with a gap if it is cut. */
 export const Links = memo(function Links({ links, outside, cut, lines, gap, selected }: LinksProps) {
   const unused = new Set(outside.split(','));
   return links.map((link) => {
@@ -51,7 +51,7 @@ function LinkLine({ line, state, lines }: { line: Segment; state: CutState | nul
   const half = CUT_GAP / 2 / Math.max(CUT_GAP, distance(line.a, line.b));
   const first = { a: line.a, b: lerpPoint(line.a, line.b, Math.max(0, t - half)) };
   const second = { a: lerpPoint(line.a, line.b, Math.min(1, t + half)), b: line.b };
-  // What still passes arrives on the solid half.
+  // If only one direction is cut, the half at the end that still receives messages is solid.
   const passesTo = state === 'ab' ? 'a' : state === 'ba' ? 'b' : null;
   return (
     <>
@@ -62,7 +62,7 @@ function LinkLine({ line, state, lines }: { line: Segment; state: CutState | nul
   );
 }
 
-/** Where along the link its cut is: at the line that crosses it, else in its middle. */
+/** Returns where to draw a link's cut, as a fraction of its length: where a cut line crosses it, or else in the middle. */
 export function cutShare(link: Segment, lines: readonly Segment[]): number {
   for (const line of lines) {
     const found = segmentIntersection(link, line);
@@ -82,12 +82,12 @@ function Line({ line, className }: { line: Segment; className: string | undefine
   return <line x1={line.a.x} y1={line.a.y} x2={line.b.x} y2={line.b.y} className={className} />;
 }
 
-/** The fill of what will lose, by term. */
+/** Returns the SVG fill for a hatch pattern in a term's colour. Hatching marks a stale leader. */
 export function hatchFill(term: Term): string {
   return `var(--term-${term}-hatch, url(#stage-hatch-0))`;
 }
 
-/** One hatch per colour, wide for discs and narrow for log squares (`…-fine`). */
+/** Defines two SVG hatch patterns per palette colour: a coarse one for nodes and a fine one for log entries. */
 export const Hatches = memo(function Hatches() {
   return (
     <defs>
@@ -111,22 +111,22 @@ function Hatch({ id, slot, pitch, width }: { id: string; slot: number; pitch: nu
   );
 }
 
-/** The same for log squares. */
+/** Returns the SVG fill for a fine hatch pattern in a term's colour. It marks log entries that will be overwritten. */
 export function fineHatchFill(term: Term): string {
   return `var(--term-${term}-fine-hatch, url(#stage-hatch-0-fine))`;
 }
 
-// The ways between the discs of one geometry, made once each.
+// The path that messages follow in one direction of a link.
 
 export interface LinkTrack {
   readonly track: MessageTrack;
-  /** Which side of it looks out of the ring: 1 is right of travel. */
+  /** The side of the track that faces out of the ring: 1 is to the right of the direction of travel, -1 to the left. */
   readonly outward: 1 | -1;
 }
 
 export type LinkTracks = ReadonlyMap<string, LinkTrack>;
 
-/** One way for each direction of each link, by `from-to`. */
+/** Computes a track for each direction of each link, keyed by `from-to`. */
 export function linkTracksOf({ nodes, disc, centre }: StageGeometry): LinkTracks {
   const ways = new Map<string, LinkTrack>();
   for (const from of nodes) {
@@ -143,11 +143,15 @@ export function linkTracksOf({ nodes, disc, centre }: StageGeometry): LinkTracks
   return ways;
 }
 
+/** Returns the track from a message's sender to its receiver, or null if either isn't on the stage. */
 export function linkTrackOf(ways: LinkTracks, { from, to }: { readonly from: NodeId; readonly to: NodeId }): LinkTrack | null {
   return ways.get(linkKey(from, to)) ?? null;
 }
 
-/** Where the messages stand that don’t travel (`all`: none does), by message id: side by side, half-way along. */
+/**
+ * Returns the fixed positions of the messages that have no arrival time, by message id, as fractions of their tracks. They queue
+ * up around the middle of the track. With `all`, every message gets a fixed position, for reduced motion.
+ */
 export function standingMessages(messages: readonly Envelope[], ways: LinkTracks, all: boolean): ReadonlyMap<number, number> {
   const byWay = new Map<string, Envelope[]>();
   for (const envelope of messages) {
@@ -158,7 +162,7 @@ export function standingMessages(messages: readonly Envelope[], ways: LinkTracks
   const places = new Map<number, number>();
   for (const [key, waiting] of byWay) {
     const length = ways.get(key)?.track.length ?? 1;
-    // The oldest stands nearest to its receiver.
+    // The oldest message is nearest to its receiver.
     waiting.forEach(({ id }, i) => places.set(id, waitingMessageProgress(waiting.length - 1 - i, waiting.length, length)));
   }
   return places;

@@ -1,4 +1,4 @@
-// What messages leave on the stage: their trails, and a cross where one is lost.
+// Draws the trails behind messages on the stage, and the crosses that mark where messages were lost.
 
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -14,7 +14,7 @@ import { type LinkTrack, linkTrackOf, type LinkTracks } from './Links.tsx';
 import { MessageGlyph, placeHead } from './MessageMark.tsx';
 import styles from './Message.module.css';
 
-/** Has `trail` end so far along the way. */
+/** Moves the end of a trail to `progress`, a fraction of the track. */
 function placeTrail(trail: SVGLineElement | null, track: MessageTrack, progress: number): void {
   const { x, y } = pointOnTrack(track, Math.max(0, progress));
   trail?.setAttribute('x2', x.toFixed(2));
@@ -27,7 +27,10 @@ interface Trailed {
   readonly messages: Envelope[];
 }
 
-/** What messages leave behind them. Those of one way and term lie on one another, so all of them are one line. */
+/**
+ * Groups messages into trails, the lines drawn behind them. Messages with the same sender, receiver and term would draw over each
+ * other, so they share one trail.
+ */
 export function trailsOf(messages: readonly Envelope[], ways: LinkTracks): ReadonlyMap<string, Trailed> {
   const trails = new Map<string, Trailed>();
   for (const envelope of messages) {
@@ -43,7 +46,7 @@ export function trailsOf(messages: readonly Envelope[], ways: LinkTracks): Reado
   return trails;
 }
 
-/** How far along its way a trail ends: just behind the message that has come furthest. */
+/** Returns where a trail ends, as a fraction of its track: just behind the message that has travelled furthest. */
 export function trailEnd({ way, messages }: Trailed, standing: ReadonlyMap<number, number>, now: VirtualMs): number {
   return Math.max(
     ...messages.map(
@@ -53,6 +56,7 @@ export function trailEnd({ way, messages }: Trailed, standing: ReadonlyMap<numbe
   );
 }
 
+/** Draws the line behind a group of messages, and extends it as the playback clock advances. */
 export function Trail({ trail, standing }: { trail: Trailed; standing: ReadonlyMap<number, number> }) {
   const line = useRef<SVGLineElement>(null);
   const { track } = trail.way;
@@ -60,7 +64,7 @@ export function Trail({ trail, standing }: { trail: Trailed; standing: ReadonlyM
   return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termVars(trail.term)} />;
 }
 
-/** A message that doesn’t arrive: it travels, and where it is lost a cross stays for a while. */
+/** Draws a message that never arrives. It travels to the point where it is lost, and then turns into a cross that fades out. */
 export const LostMark = memo(
   function LostMark({ lost, track, holdMs, still }: { lost: LostMessage; track: MessageTrack; holdMs: number; still: boolean }) {
     const words = useWords().stage.message;
@@ -103,12 +107,12 @@ export const LostMark = memo(
     before.still === after.still,
 );
 
-// Messages that got lost a moment ago: nothing is ever lost unseen.
+// A message that was lost recently or is about to be lost. The stage shows these so that no loss goes unnoticed.
 
 export interface LostMessage {
   readonly id: MessageId;
   readonly envelope: Envelope;
-  /** How far along its way it was lost, 0…1, and when. */
+  /** The point of the loss, as a fraction of the track (0 to 1). */
   readonly at: number;
   readonly diedAt: VirtualMs;
 }
@@ -116,19 +120,21 @@ export interface LostMessage {
 const MOST = 40;
 const MOST_EVENTS = 600;
 const GHOST_MS = 600;
-/** In a manual run time stands still, so a loss is shown for this many events. */
+/** The number of events for which a loss stays visible in a manual run, where time doesn't advance. */
 const GHOST_EVENTS = 4;
 
-/** For how much virtual time a cross stays: 600 ms of real time, at least 0.3 and at most 12 latencies. */
+/**
+ * Returns how long the cross of a lost message stays visible, in virtual ms. That is 600 ms of real time at the given speed,
+ * limited to between 0.3 and 12 times the mean latency.
+ */
 export function lostHoldMs(network: Frame['network'], speed: number): number {
   const latency = Math.max(1, (network.latencyMs[0] + network.latencyMs[1]) / 2);
   return Math.min(12 * latency, Math.max(0.3 * latency, GHOST_MS * speed));
 }
 
 /**
- * What was lost by the cursor and is still shown: what is on its way to its
- * loss, and what died within `holdMs` (the newest of each direction only, for
- * they lie on one another).
+ * Returns the lost messages to draw at the cursor, oldest first: those still travelling to the point of their loss, and those
+ * lost within the last `holdMs`. Where crosses would cover each other, only the newest is returned.
  */
 export function lostMessages(events: readonly TraceEvent[], frame: Frame, holdMs: number): LostMessage[] {
   const { time: now, eventCount } = frame;
@@ -152,7 +158,7 @@ export function lostMessages(events: readonly TraceEvent[], frame: Frame, holdMs
   return found.reverse();
 }
 
-/** Lost when sent, lost on arrival, or dropped by hand. */
+/** Returns the messages lost in an event: on sending, on arrival, or dropped by the user. */
 function lossesOf(event: TraceEvent): LostMessage[] {
   const losses = event.sent
     .filter((envelope) => envelope.lost !== null)
@@ -169,7 +175,7 @@ function lossesOf(event: TraceEvent): LostMessage[] {
   return losses;
 }
 
-/** A cross holds for half of its time, then fades. */
+/** Returns the opacity of a lost message's cross. It is opaque for the first half of `holdMs` and fades out during the second. */
 export function ghostOpacity(now: VirtualMs, diedAt: VirtualMs, holdMs: number): number {
   const share = (now - diedAt) / holdMs;
   return Math.min(1, Math.max(0, 2 - 2 * share));

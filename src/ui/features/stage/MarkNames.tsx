@@ -1,4 +1,7 @@
-/** `?` names the marks that are on screen, each with a line to one of them. It reads their places off the page, so it fits every layout. */
+/**
+ * The help overlay that the `?` key opens. It labels the symbols that are on screen, each with a line to one example. Their
+ * positions are measured in the DOM, so it works with every layout.
+ */
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { afterFrame } from '../../../session/page/frameLoop.ts';
@@ -15,7 +18,7 @@ import styles from './MarkNames.module.css';
 
 type NamedMark = keyof OnDemandWords['help']['marks'];
 
-/** How each is found, and where across it the line ends, from 0 to 1. The first of them matter most. */
+/** For each symbol, most important first: the selector that finds it, and where the line ends, as a fraction of the element's width. */
 const marks: readonly (readonly [NamedMark, selector: string, across: number])[] = [
   ['computer', '[data-mark=computer]', 1],
   ['term', '[data-mark=term]', 1],
@@ -85,14 +88,14 @@ export function MarkNames({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** Measured again when time has come to rest, and when the window changes. */
+/** Returns the positioned callouts. They are measured again when playback stops and when the window is resized. */
 function useNotes(sheet: HTMLElement | null): readonly Callout<NamedMark>[] {
   const [notes, setNotes] = useState<readonly Callout<NamedMark>[]>([]);
   const frame = useClusterState((state) => state.frame);
   const playing = usePageState((state) => state.playing);
   useEffect(() => {
     if (sheet === null || playing || frame.nodes.length === 0) return;
-    // The stage follows the window a frame later.
+    // Wait a frame, because the stage adapts to a new window size one frame later.
     const observer = new ResizeObserver(() => afterFrame(() => setNotes(measured(sheet))));
     observer.observe(sheet);
     return () => observer.disconnect();

@@ -1,4 +1,4 @@
-// A crowd of messages on a canvas, with the same trails and marks that a few messages have in SVG.
+// Draws the messages in flight on a canvas when there are too many for SVG. The symbols and trails look the same as in SVG.
 
 import { useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import type { Envelope } from '../../../trace/event.ts';
@@ -17,12 +17,18 @@ export interface MessageCanvasProps {
   readonly messages: readonly Envelope[];
   readonly ways: LinkTracks;
   readonly standing: ReadonlyMap<number, number>;
-  /** Whether a message without a time of arrival is held. In a manual run, all of them just wait. */
+  /**
+   * Whether the run is timed. If so, a message without an arrival time is drawn as held. In a manual run, no message has an
+   * arrival time.
+   */
   readonly timed: boolean;
   readonly playing: boolean;
 }
 
-/** The canvas lets the pointer through: `useStageActions` finds the message under it. */
+/**
+ * Draws messages and their trails on a canvas over the stage. The canvas ignores pointer events: `useStageActions` finds the
+ * message under the pointer.
+ */
 export function MessageCanvas({ geometry, messages, ways, standing, timed, playing }: MessageCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const cache = useRef<MessageSprites | null>(null);
@@ -60,7 +66,7 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
   };
   const { clock } = usePage();
   const redraw = useEffectEvent(() => draw(clock.now()));
-  // While time plays, the clock's next tick draws new messages: drawing them at once too would be twice in a frame.
+  // During playback, the clock's next tick draws new messages. Drawing them here too would draw twice in one frame.
   const standingStill = playing ? null : messages;
   useLayoutEffect(() => redraw(), [standingStill, ways, ratio]);
   useEffect(() => clock.subscribe(() => redraw()), [clock]);
@@ -86,7 +92,10 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
   );
 }
 
-/** The part of the stage that messages can cover, in whole device px. The browser composites the whole canvas in each frame, so it is no larger. */
+/**
+ * Returns the part of the stage that messages can cover, in whole device px. The canvas is no larger than this, because the
+ * browser composites all of it in every frame.
+ */
 function boxOf(ways: LinkTracks, ratio: number): { left: number; top: number; width: number; height: number } {
   const ends = [...ways.values()].flatMap(({ track }) => [track.a, track.b]);
   const span = (values: readonly number[]): [from: number, size: number] => {

@@ -1,4 +1,4 @@
-// A message on the stage: its glyph, and the words beside it.
+// Draws a message in flight on the stage as SVG: its symbol and its label.
 
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Message } from '../../../raft/messages.ts';
@@ -19,7 +19,7 @@ import { pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/ri
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import styles from './Message.module.css';
 
-/** A message’s shape with what it carries. Entries have the colours of their own terms. */
+/** Draws a message's symbol, including its entries or its snapshot index. Entries have the colours of their own terms. */
 export function MessageGlyph({ message }: { message: Message }): ReactNode {
   const kind = messageKind(message);
   if (kind === 'entries' && message.type === 'AppendEntries') return <Entries entries={message.entries} />;
@@ -31,7 +31,7 @@ export function MessageGlyph({ message }: { message: Message }): ReactNode {
   );
 }
 
-/** Up to which index the snapshot goes. */
+/** Draws the last index of the snapshot that a message carries. */
 function PageNumber({ message, x }: { message: Message; x: number }) {
   const index = glyphBadgeNumber(message) ?? 0;
   return (
@@ -41,7 +41,7 @@ function PageNumber({ message, x }: { message: Message; x: number }) {
   );
 }
 
-/** Up to three squares, the newest in front with the count. */
+/** Draws a message's entries as a stack of up to three squares. The newest is in front and shows the number of entries. */
 function Entries({ entries }: { entries: readonly Entry[] }) {
   const stack = entrySquaresOf(entries);
   return stack.map(({ term, x }, i) => {
@@ -67,7 +67,7 @@ function Entries({ entries }: { entries: readonly Entry[] }) {
   });
 }
 
-/** A few words beside a message, in one line or two. */
+/** The text shown next to a message on the stage, with an optional second line. */
 export interface MessageLabel {
   readonly text: string;
   readonly detail: string | null;
@@ -76,25 +76,25 @@ export interface MessageLabel {
 export interface MessageMarkProps {
   readonly envelope: Envelope;
   readonly track: MessageTrack;
-  /** Where it stands, if it doesn’t travel: held, or with reduced motion. */
+  /** The message's position as a fraction of its track if it doesn't move, because it is waiting or motion is reduced. Null if it moves. */
   readonly fixed: number | null;
   readonly held: boolean;
   readonly selected: boolean;
   readonly tabbable: boolean;
   readonly label: MessageLabel | null;
-  /** On which side of the way its words stand: 1 is right of travel. */
+  /** The side of the track that the label is on: 1 is to the right of the direction of travel, -1 to the left. */
   readonly side: 1 | -1;
-  /** While time stands still, when that is; its name then says when it arrives. */
+  /** The current virtual time while playback is paused, otherwise null. The accessible name uses it to say when the message arrives. */
   readonly stillAt: VirtualMs | null;
 }
 
-/** Moves `head` so far along the way. */
+/** Moves a message's SVG group to `progress`, a fraction of its track. */
 export function placeHead(head: SVGGElement | null, track: MessageTrack, progress: number): void {
   const { x, y } = pointOnTrack(track, progress);
   head?.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
 }
 
-/** One message under way. Only its head moves, by the clock; React draws it once. */
+/** Draws one message in flight. React renders it once, and the playback clock then moves it directly in the DOM. */
 export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
   const { envelope, track, fixed, held, selected, tabbable, label, side, stillAt } = props;
   const words = useWords().stage.message;
@@ -135,7 +135,7 @@ export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
   );
 }, sameMark);
 
-/** Envelopes are new objects in every frame; one that was put off arrives at another time. */
+/** Compares props by value, because every frame has new envelope objects. The arrival time is included, since a message can be delayed. */
 function sameMark(before: MessageMarkProps, after: MessageMarkProps): boolean {
   return (
     before.envelope.id === after.envelope.id &&
@@ -153,7 +153,7 @@ function sameMark(before: MessageMarkProps, after: MessageMarkProps): boolean {
   );
 }
 
-/** A few words beside the glyph. */
+/** Draws the label next to a message's symbol. */
 function Label({ label, track, side }: { label: MessageLabel; track: MessageTrack; side: 1 | -1 }) {
   const { x, y, anchor } = messageLabelOffset(track, side, label.detail === null ? 1 : 2);
   return (
@@ -168,7 +168,7 @@ function Label({ label, track, side }: { label: MessageLabel; track: MessageTrac
   );
 }
 
-/** When a message that has the focus arrives, the focus goes with it to its receiver. */
+/** Moves the focus to the receiving node when a focused message disappears, so that keyboard users don't lose their place. */
 function useFocusGoesOn(root: React.RefObject<SVGGElement | null>, receiver: string): void {
   useLayoutEffect(() => {
     const mark = root.current;
@@ -182,7 +182,7 @@ function useFocusGoesOn(root: React.RefObject<SVGGElement | null>, receiver: str
 
 type Sides = ReadonlyMap<number, 1 | -1>;
 
-/** On which side of its way each message that has words carries them; once decided it stays so while the ring does. */
+/** Chooses the side of the track for each message's label, by message id. A label keeps its side until the layout of the nodes changes. */
 export function useMessageSides(
   messages: readonly Envelope[],
   labels: ReadonlyMap<number, MessageLabel>,

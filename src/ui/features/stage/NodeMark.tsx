@@ -1,4 +1,4 @@
-// A node on the stage: its disc, its timer and its words.
+// Draws a node on the stage: its disc, election timer, votes, label and miniature log.
 
 import { memo, useRef } from 'react';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
@@ -18,7 +18,7 @@ import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import { fineHatchFill, hatchFill } from './Links.tsx';
 import styles from './NodeMark.module.css';
 
-/** A node's shape with what only a run knows: its timer, and whether it's paused. */
+/** Draws a node's shape, plus what is known only in a simulated run: its election timer and whether it is frozen. */
 function NodeDisc({ view, radius }: { view: NodeView; radius: number }) {
   const { form, term, paused } = view;
   const computer = useCalm() && term === 0 && !paused;
@@ -46,7 +46,7 @@ function NodeDisc({ view, radius }: { view: NodeView; radius: number }) {
   );
 }
 
-/** In place of term 0, which says nothing to a beginner. */
+/** Draws a computer icon in place of term 0, which would mean nothing to a beginner. */
 function Computer({ radius }: { radius: number }) {
   return (
     <g className={styles.computer} data-mark="computer" transform={`scale(${radius / 27})`}>
@@ -57,7 +57,7 @@ function Computer({ radius }: { radius: number }) {
   );
 }
 
-/** A crashed node's button. */
+/** Draws the restart button on a crashed node. */
 function RestartBadge({ radius }: { radius: number }) {
   const words = useWords().stage.node;
   return (
@@ -70,7 +70,10 @@ function RestartBadge({ radius }: { radius: number }) {
   );
 }
 
-/** What is left of the election timer, draining towards 12 o’clock. The longest timeout that anybody may have is a full circle. */
+/**
+ * Draws the remaining election timeout as an arc that shrinks towards 12 o'clock. A full circle is the longest timeout that any
+ * node can have.
+ */
 function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeView['timer']> }) {
   const circleMs = useClusterState(({ setup, frame }) =>
     Math.max(setup.cluster.options.electionTimeoutMs[1], ...frame.nodes.map((node) => node.electionTimeoutMs)),
@@ -93,11 +96,11 @@ export interface NodeMarkProps {
   readonly place: PlacedNode;
   readonly geometry: StageGeometry;
   readonly selected: boolean;
-  /** The one of the nodes that Tab goes to; arrow keys go on from there. */
+  /** Whether this is the one node in the tab order. The arrow keys move from it to the others. */
   readonly tabbable: boolean;
 }
 
-/** One node with its label. Pointer and keys are heard by the stage. */
+/** Draws one node with its label. It has no event handlers, because the stage handles pointer and key events for all nodes. */
 export const NodeMark = memo(function NodeMark({ view, place, geometry, selected, tabbable }: NodeMarkProps) {
   const words = useWords().stage.node;
   const { disc } = geometry;
@@ -133,7 +136,7 @@ export const NodeMark = memo(function NodeMark({ view, place, geometry, selected
 
 const signs = { joining: 'M-3.6 0H3.6M0 -3.6V3.6', leaving: 'M-3.6 0H3.6' };
 
-/** In the middle of a change: a plus for who comes, a minus for who goes. */
+/** Draws a badge during a membership change: a plus on a joining node, and a minus on a leaving one. */
 function MemberBadge({ membership, radius }: { membership: MembershipStatus; radius: number }) {
   const words = useWords().stage.node;
   if (membership !== 'joining' && membership !== 'leaving') return null;
@@ -146,12 +149,12 @@ function MemberBadge({ membership, radius }: { membership: MembershipStatus; rad
   );
 }
 
-/** A candidate's answers, each facing the node that gives it; its own vote faces outward. */
+/** Draws a candidate's votes around its disc, each facing the voter that it comes from. The candidate's own vote faces outwards. */
 function VotePips({ view, geometry }: { view: NodeView; geometry: StageGeometry }) {
   const words = useWords().stage.node;
   const self = geometry.nodes.find((node) => node.id === view.id);
   if (self === undefined) return null;
-  // A pre-vote is no vote yet: its yes is outlined.
+  // A granted pre-vote is only outlined, because it isn't a real vote.
   const asked = view.form === 'preCandidate';
   const reach = geometry.disc + 10;
   return view.pips.map(({ voter, granted }) => {
@@ -179,13 +182,16 @@ const GAP = 6;
 const ROLE = { size: 12, strong: true } as const;
 const DETAIL = { size: 11, strong: true } as const;
 
-/** Name and role, what it waits for, and its log, as far as there is room: a role is what its disc shows too. */
+/**
+ * Draws a node's name, role, activity and miniature log, as far as there is space. The role can be omitted, because the disc
+ * shows it too.
+ */
 function NodeLabel({ view, label, rows }: { view: NodeView; label: NodeLabelPlacement; rows: LabelRowCount }) {
   const words = useWords().stage.node;
   const type = rows === 1 ? COMPACT_NODE_NAME_FONT : NODE_NAME_FONT;
   const name = truncateMiddleToWidth(view.id, label.room, type);
   const role = words.role(view);
-  // Before the first election there is nothing to follow.
+  // The calm layout omits "follower" before the first election, since there is no leader to follow.
   const roleless = useCalm() && view.term === 0 && view.doing.kind === 'timeout' && view.clockRate === 1;
   const left = label.room - estimateTextWidth(name, type) - GAP;
   return (
@@ -214,7 +220,7 @@ function Detail({ doing, label }: { doing: NodeView['doing']; label: NodeLabelPl
     const text = words.doing(doing, now, calm);
     if (text === written.current || line.current === null) return;
     written.current = text;
-    // Changing the text node costs less than replacing it.
+    // Updating the text node is cheaper than replacing it.
     (line.current.firstChild ?? line.current).textContent = truncateToWidth(text, label.room, DETAIL);
   }, TEXT_PACE);
   const first = (doing.kind === 'timeout' && doing.first) || undefined;
@@ -223,18 +229,21 @@ function Detail({ doing, label }: { doing: NodeView['doing']; label: NodeLabelPl
 
 const PITCH = 12;
 const DIGIT = 6.6;
-/** Up to this many squares leave room for a value of `VALUE_MAX` characters. */
+/** A log of up to this many entries leaves space for a value of `MAX_VALUE_CHARS` characters. */
 const FEW = 3;
 const VALUE_MAX = 8;
 
-/** `x = 1`, where that is all of a node's data; else null. */
+/** Returns a text such as `x = 1` if the dict has exactly one key and the text is short enough, otherwise null. */
 function onlyValue(dict: NodeFrame['dict'] | undefined): string | null {
   const [pair] = dict?.size === 1 ? dict : [];
   const text = pair?.join(' = ') ?? null;
   return text !== null && text.length <= VALUE_MAX ? text : null;
 }
 
-/** The last six entries by fate, the snapshot before them where they begin with it, and the last index. */
+/**
+ * Draws a node's last six log entries as squares styled by status, followed by the last index. If they directly follow a
+ * snapshot, that is drawn first.
+ */
 function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement }) {
   const words = useWords().stage.node;
   const { squares, compacted, lastIndex } = view;
@@ -249,7 +258,7 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
       </text>
     );
   }
-  // A beginner would take a bare index for a value.
+  // The calm layout omits the index of a short log, because a beginner would mistake it for a value.
   const after = value ?? (calm && lastIndex <= FEW ? '' : String(lastIndex));
   const marks = (squares.length + before) * PITCH;
   const width = marks + 3 + after.length * DIGIT;
@@ -282,7 +291,7 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
   );
 }
 
-/** Where a node will stand, while its worker starts. */
+/** Draws a placeholder for a node that is being added, while its worker starts. */
 export function StartingMark({ id, geometry }: { id: string; geometry: StageGeometry }) {
   const words = useWords().stage.node;
   const place = geometry.nodes.find((node) => node.id === id);

@@ -1,4 +1,11 @@
-// The ring of nodes with all that is on it, and how it moves when a node comes or goes.
+// The stage: an SVG picture of the cluster, with the nodes in a ring and the links, messages and clients between them.
+//
+// React renders the stage once per frame of the run, that is, when its state changes. Movement between two frames bypasses React:
+// each message and election timer subscribes to the playback clock with `useMotion` and sets its own SVG attributes. With many
+// messages in flight, a canvas draws them instead (see canvasThreshold.ts).
+//
+// Nodes, messages and links have no event handlers of their own. They identify themselves with data attributes, `StageGestures`
+// recognises clicks and drags on the root element, and `useStageActions` turns those into selections and commands.
 
 import { type ComponentType, type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
@@ -43,7 +50,10 @@ import styles from './Stage.module.css';
 
 const LASTS_MS = 240;
 
-/** The geometry to draw: where a node came or went, the others move to their new places; another size cuts. */
+/**
+ * Returns the geometry to draw. When a node is added or removed, the others glide to their new positions. A resize takes effect
+ * at once.
+ */
 function useRelayout(target: StageGeometry, calm: boolean): StageGeometry {
   const last = useRef(target);
   const [moving, setMoving] = useState<{ readonly to: StageGeometry; readonly shown: StageGeometry } | null>(null);
@@ -71,12 +81,12 @@ function useRelayout(target: StageGeometry, calm: boolean): StageGeometry {
   return moving?.to === target ? moving.shown : target;
 }
 
-/** Loaded with the first client. */
+/** Loaded when the first automatic client appears. */
 const ActorsLayer = lazyPart(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);
 
 const LessonLayer = lazyPart(async () => (await import('./StageLessonLayer.tsx')).StageLessonLayer);
 
-/** The ring in an area of so many px. */
+/** Draws the cluster in an area of the given size, and handles pointer and keyboard input on it. */
 export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number }) {
   const words = useWords().stage;
   const frame = useClusterState((state) => state.frame);
@@ -112,7 +122,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
     .join();
   const Canvas = useCrowdCanvas(frame.inFlight.length, playing);
   const onCanvas = Canvas !== null;
-  // Messages move themselves in every frame. The fastest one sets the frame rate.
+  // Messages move themselves on each clock tick. This empty subscription only lets the fastest one set the frame rate.
   const paces = [...frame.inFlight, ...lost.map(({ envelope }) => envelope)].map((envelope) => {
     const way = linkTrackOf(ways, envelope.message);
     return still || way === null ? 0 : messageSpeedOn(way.track, envelope);
@@ -135,7 +145,8 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
       timed={frame.network.mode === 'timed'}
     />
   );
-  // While time plays the canvas lies over links and nodes, as SVG marks do. When paused, the selected message and its words are on top.
+  // During playback the canvas is above links and nodes, like SVG messages. When paused it is below them, so that the selected
+  // message and its label are on top.
   return (
     <>
       {!playing && canvas}
@@ -206,7 +217,10 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   );
 }
 
-/** The calm page says no fact twice: its nodes show their logs only once the reader, or a lesson, has closed the large ones. */
+/**
+ * Returns whether nodes show miniature logs. The calm layout avoids showing a fact twice, so there they appear only when the user
+ * or a lesson has hidden the Logs panel.
+ */
 function useSquares(): boolean {
   const closed = useRoom((state) => state.calmLogs === false);
   const shown = useCalmPart('logs');
@@ -215,7 +229,10 @@ function useSquares(): boolean {
   return !useCalm() || (shown ? told && other : closed || told);
 }
 
-/** The canvas, while it draws the messages. Its script is fetched for the first crowd, and until that is there, or if it fails, SVG stays. */
+/**
+ * Returns the canvas component while there are too many messages for SVG, otherwise null. Its code is loaded on first need, and
+ * SVG stays in use until then or if loading fails.
+ */
 function useCrowdCanvas(count: number, playing: boolean): ComponentType<MessageCanvasProps> | null {
   const [Canvas, setCanvas] = useState<ComponentType<MessageCanvasProps> | null>(null);
   const was = useRef(false);
@@ -226,12 +243,12 @@ function useCrowdCanvas(count: number, playing: boolean): ComponentType<MessageC
   return crowd ? Canvas : null;
 }
 
-/** On the canvas nothing can be marked, so the selected message stays in SVG. */
+/** Returns the selected message, if any, as a list. It stays in SVG, because the canvas can't highlight or label it. */
 function selectedMessage(frame: Frame, selection: Selection | null): readonly Envelope[] {
   return selection?.kind === 'message' ? frame.inFlight.filter(({ id }) => id === selection.message) : [];
 }
 
-/** The open menu. The mark that it is about has the focus, and gets it back. */
+/** Holds the state of the context menu. Opening it focuses the element that it belongs to, so that the focus returns there on closing. */
 function useStageMenu() {
   const [menu, setMenu] = useState<StageMenu | null>(null);
   const openMenu = (next: StageMenu) => {
@@ -242,22 +259,25 @@ function useStageMenu() {
   return { menu, openMenu, closeMenu: () => setMenu(null) };
 }
 
-/** The node whose worker is being started, until it is there. */
+/** Returns the id of the node whose worker is starting, or null once that node is in the frame. */
 function useStarting(frame: Frame): string | null {
   const starting = useUi((state) => state.starting);
   return starting === null || frame.nodes.some((node) => node.id === starting) ? null : starting;
 }
 
-/** A link is keyed in the order of the cluster. */
+/** Returns the key of the link between two nodes, which lists them in cluster order. */
 function selectedLink(a: string, b: string, ids: readonly string[]): string {
   return ids.indexOf(a) < ids.indexOf(b) ? `${a}-${b}` : `${b}-${a}`;
 }
 
-// Keys on the marks of the stage: arrows go among nodes or messages, Enter and Space press.
+// The direction in which each arrow key moves the focus.
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-/** Marks are focused by keyboard only (see useStageGestures), so a click leaves the arrows to time and Space to play. */
+/**
+ * Returns the stage's key handler. The arrow keys move the focus among nodes or among messages, and Enter and Space act as a
+ * click. It applies only to elements focused by keyboard, so after a mouse click these keys still control playback.
+ */
 function stageKeys(press: (target: StageTarget, client: Point, alt: boolean) => void) {
   return (event: KeyboardEvent<SVGSVGElement>) => {
     const mark = event.target;
@@ -281,7 +301,7 @@ interface InHand {
   readonly drag: MessageDrag | null;
 }
 
-/** What is in hand on the stage, and the listeners for its SVG. */
+/** Returns the event handlers for the stage's SVG element, and the cut line or message being dragged. Esc cancels a drag. */
 function useStageGestures(port: GesturePort) {
   const newest = useRef(port);
   useLayoutEffect(() => {
@@ -319,7 +339,7 @@ function useStageGestures(port: GesturePort) {
   return { ...inHand, handlers };
 }
 
-/** The nodes as drawn; one that looks as before is the same object, so that it isn’t rendered again. */
+/** Returns each node's display data. An unchanged node keeps the same object, so that it isn't rendered again. */
 function useNodeViews(frame: Frame, events: readonly TraceEvent[]): readonly NodeView[] {
   const known = useRef(new Map<NodeId, { text: string; view: NodeView }>());
   const pauses = useRef(new Map<NodeId, { node: NodeFrame; at: number }>());
@@ -333,7 +353,7 @@ function useNodeViews(frame: Frame, events: readonly TraceEvent[]): readonly Nod
   });
 }
 
-/** Looked up only when a paused node has changed. */
+/** Returns the time at which a node was frozen, or null if it isn't frozen. The events are searched only when the node has changed. */
 function pauseOf(
   node: NodeFrame,
   frame: Frame,
@@ -348,9 +368,10 @@ function pauseOf(
   return at;
 }
 
-// The ring on its way from one set of nodes to another.
-
-/** `to`, with everybody who was in `from` the share `t` (0…1) of the way. A node that is new stands where it will. */
+/**
+ * Interpolates between two stage layouts, from `from` at `t` = 0 to `to` at `t` = 1. A node that exists only in `to` is at its
+ * final position throughout.
+ */
 export function blend(from: StageGeometry, to: StageGeometry, t: number): StageGeometry {
   if (t >= 1) return to;
   const mix = (a: number, b: number): number => a + (b - a) * t;
@@ -370,7 +391,7 @@ function blendPlace(from: PlacedNode | undefined, to: PlacedNode, mix: (a: numbe
   const { label } = to;
   const x = mix(from.x, to.x);
   const y = mix(from.y, to.y);
-  // A label that changes its side goes with its disc; the others move as they stand.
+  // A label that switches sides takes its new side at once and moves with its node. Other labels are interpolated.
   const labelX = from.label.anchor === label.anchor ? mix(from.label.x, label.x) : label.x + x - to.x;
   return {
     ...to,
@@ -386,7 +407,7 @@ function blendPlace(from: PlacedNode | undefined, to: PlacedNode, mix: (a: numbe
   };
 }
 
-/** In-out easing, as the design has it for what moves over a distance. */
+/** Eases a progress value between 0 and 1, so that movement starts and ends slowly (smoothstep). */
 export function eased(t: number): number {
   return t * t * (3 - 2 * t);
 }

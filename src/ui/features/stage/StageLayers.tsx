@@ -1,4 +1,4 @@
-// The stage's layers, from the bottom up.
+// The layers of the stage that draw one kind of thing each: the legend, nodes, messages, lost messages and manual requests.
 
 import { memo, type ReactNode, useMemo } from 'react';
 import type { Message } from '../../../raft/messages.ts';
@@ -33,7 +33,10 @@ const PITCH = 17.8;
 const COLUMN = 96;
 const ROWS = 8;
 
-/** Places for the key's lines: column by column, from the top or from `bottom`, as far as nothing is in the way. */
+/**
+ * Returns the free positions for legend entries, column by column. Each column starts at the top, or at `bottom` if that is
+ * given, and ends at the first obstacle.
+ */
 function legendSlots(centre: Point, taken: readonly Box[], bottom: number | null): readonly Point[] {
   const slots: Point[] = [];
   for (let x = 26; x + COLUMN < centre.x - 40; x += COLUMN) {
@@ -46,7 +49,7 @@ function legendSlots(centre: Point, taken: readonly Box[], bottom: number | null
   return slots;
 }
 
-/** What the marks on screen mean, each in a slot. */
+/** Draws the legend of the message symbols, one entry per slot. */
 const Legend = memo(
   function Legend({ marks, slots }: { marks: readonly LegendMark[]; slots: readonly Point[] }) {
     const words = useWords().stage.message.legend;
@@ -224,6 +227,7 @@ export function MessagesLayer({
   );
 }
 
+/** Draws all messages that were lost recently or are about to be lost. */
 export function LostLayer({
   lost,
   ways,
@@ -241,11 +245,15 @@ export function LostLayer({
   });
 }
 
+/** Draws the user's recent manual requests next to the nodes that received them. */
 export function ClientsLayer({ clients }: { clients: WordPlaces['clients'] }) {
   return clients.map(({ node, lines, place }) => <ClientMark key={node} node={node} place={place} lines={lines} />);
 }
 
-/** The key has the places at the upper left that nothing else takes; on the calm page, at the lower left. */
+/**
+ * Draws a legend for the message types in flight, in the free space at the upper left of the stage. In the calm layout it is at
+ * the lower left.
+ */
 export function LegendLayer({
   messages,
   lost,

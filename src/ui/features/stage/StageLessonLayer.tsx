@@ -1,3 +1,4 @@
+/** Draws a lesson's annotations on the stage: the roles that its goals require, and numbered badges for the rules that it explains. */
 import type { NodeId } from '../../../raft/types.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
 import type { LessonMarks } from '../../state/pointing.ts';
@@ -9,20 +10,23 @@ import { type LabelCandidate, placementCost, estimateTextWidth } from '../../viz
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import styles from './LessonLayer.module.css';
 
-/** While time runs, a moment's number stays for so long, in real ms. */
+/** How long a rule's number stays visible during playback, in real ms. */
 const HOLD_MS = 1500;
 const LABEL = { size: 11, height: 14 };
-/** From a disc's edge to the ring that is wanted around it. */
+/** The gap between a node's disc and the ring that marks a goal. */
 const RING = 11;
 
 interface FreeRoom {
   readonly geometry: StageGeometry;
   readonly taken: readonly Box[];
-  /** Cuts, which had better not run through words. */
+  /** The cut lines, which labels should avoid. */
   readonly lines: readonly Segment[];
 }
 
-/** The roles that a lesson's goals want, around their nodes; and the number of the rule that decides now, at its node. */
+/**
+ * Draws a ring around each node that a lesson's goal requires to be leader or down. Also shows a rule's number at the node where
+ * that rule has just applied.
+ */
 export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks: LessonMarks } & FreeRoom) {
   const { geometry } = room;
   const speed = usePageState((state) => (state.playing ? state.speed : null));
@@ -68,7 +72,7 @@ function WantedRole({ is, place, room }: { is: 'leader' | 'down'; place: PlacedN
   );
 }
 
-/** Beside the ring, where it covers nothing; null: there is no room. */
+/** Returns a position next to the ring where the label covers nothing, or null if there is none. */
 function labelPlace(text: string, place: PlacedNode, { geometry: { disc, width, height }, taken, lines }: FreeRoom): Box | null {
   const { x, y } = place;
   const wide = estimateTextWidth(text, { size: LABEL.size }) + 4;
@@ -81,7 +85,7 @@ function labelPlace(text: string, place: PlacedNode, { geometry: { disc, width, 
       box: { left, top, right: left + wide, bottom: top + LABEL.height },
     }));
   });
-  // Its own disc is round, and the places go around it.
+  // Ignore the node's own bounding box: its disc is round, and the candidate positions already avoid it.
   const others = taken.filter((box) => !boxesOverlap(box, boxAround(place, 1)));
   const costs = spots.map((spot) =>
     placementCost(spot, { stage: { left: 0, top: 0, right: width, bottom: height }, taken: others, lines }),

@@ -1,4 +1,4 @@
-// The stage as a panel: headline, ring and toolbar.
+// The stage panel, which combines the headline, the picture of the cluster and the toolbar.
 
 import { MousePointer2, SquareTerminal } from 'lucide-react';
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
@@ -14,9 +14,8 @@ import styles from './StagePanel.module.css';
 import stageStyles from './Stage.module.css';
 
 /**
- * Lets a row give way: `data-tight` on it is the least of 0…`most` with which
- * nothing leaves the row. What is hidden with each number is the style's
- * business. Measured, so it holds in any font and language.
+ * Keeps a row from overflowing. Sets its `data-tight` attribute to the lowest level from 0 to `maxLevel` at which the content
+ * fits; the style sheet decides what each level hides. The fit is measured, so it works with any font and language.
  */
 function useTight(most: number): RefObject<HTMLDivElement | null> {
   const row = useRef<HTMLDivElement>(null);
@@ -42,7 +41,7 @@ function useTight(most: number): RefObject<HTMLDivElement | null> {
   return row;
 }
 
-/** A line across a link. */
+/** Draws the icon of the tool that cuts links: a line across a link. */
 function SliceIcon() {
   return (
     <svg width={15} height={15} viewBox="0 0 15 15" fill="none" stroke="currentColor" strokeWidth={1.5} aria-hidden>
@@ -57,17 +56,17 @@ const tools: readonly { tool: StageTool; icon: ReactNode }[] = [
   { tool: 'client', icon: <SquareTerminal size={15} aria-hidden /> },
 ];
 
-/** How far words and values can give way: `data-yields` on them says when. */
+/** The highest level of compaction. A label's `data-yields` attribute gives the level at which it is hidden. */
 const MOST_TIGHT = 6;
 
-/** What the pointer does on the stage, and what else the page puts here. */
+/** Renders the buttons that choose the pointer tool, followed by the layout's extra controls. */
 function Toolbar({ extras }: { extras: ReactNode }) {
   const page = usePage();
   const words = useWords().stage;
   const tool = usePageState((state) => state.tool);
   const choose = (next: StageTool) => {
     page.setTool(next);
-    // On a phone the client bar is under the logs.
+    // On a phone, the client bar is in the Logs tab.
     if (next === 'client') showTab('phone', 'logs');
   };
   const row = useTight(MOST_TIGHT);
@@ -92,7 +91,7 @@ function Toolbar({ extras }: { extras: ReactNode }) {
   );
 }
 
-/** The cluster: its headline and what that asks for, the ring with every message on its way, and the tools, unless they are `away`. */
+/** Renders the headline, the stage and the toolbar. `underCaption` is shown below the headline, and `hideToolbar` omits the toolbar. */
 export function StagePanel({
   underCaption,
   toolbarExtras,
@@ -103,7 +102,7 @@ export function StagePanel({
   away?: boolean;
 }) {
   const slicing = usePageState((state) => state.tool === 'slice');
-  // A stroke from top to bottom begins on the headline. The stage takes the pointer over from there.
+  // A cut line drawn from top to bottom may start on the headline, so forward the press to the stage.
   const handOver = (event: PointerEvent<HTMLElement>) => {
     if (!(slicing || event.altKey) || (event.target as Element).closest('button') !== null) return;
     event.preventDefault();
@@ -122,7 +121,7 @@ export function StagePanel({
   );
 }
 
-/** The ring in as much room as there is. */
+/** Renders the stage at the size of the available space. */
 export function StageField() {
   const field = useRef<HTMLDivElement>(null);
   const size = useAreaSize(field);

@@ -1,12 +1,15 @@
-// When the stage draws its messages on a canvas. An SVG mark has words and can get the focus, but costs style, layout and paint
-// in every frame in which it moves.
+// Decides when the stage draws messages on a canvas instead of in SVG. An SVG message can have a label and take the focus, but it
+// costs style, layout and paint work in every frame in which it moves.
 
-/** While time plays, the canvas takes over above `from` messages, and gives back at `until`: a count near one limit doesn't flicker. */
+/**
+ * During playback, switch to the canvas above `from` messages, and back to SVG at `until`. The gap prevents flicker when the
+ * count hovers around one limit.
+ */
 const PLAYING = { from: 24, until: 12 };
-/** While time stands still nothing moves, so SVG is affordable up to here. */
+/** While playback is paused nothing moves, so SVG is fast enough for up to this many messages. */
 const PAUSED = 300;
 
-/** Whether `count` messages are drawn on the canvas. `wasCrowd` is the answer for the moment before. */
+/** Returns whether `count` messages should be drawn on the canvas. `usedCanvas` is the previous result. */
 export function isCrowd(count: number, playing: boolean, wasCrowd: boolean): boolean {
   return count > (playing ? (wasCrowd ? PLAYING.until : PLAYING.from) : PAUSED);
 }

@@ -1,4 +1,4 @@
-/** What can be done to a node, a message or a link, as menu entries. */
+/** Builds the entries of the context menus for nodes, messages and links on the stage. */
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
@@ -12,7 +12,7 @@ import { commandAndTell } from '../../state/clusterActs.ts';
 import { bothDirections, type CutState, type NodePair } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/plane.ts';
 
-/** A menu that is open, at a point of the window. */
+/** An open context menu of the stage, with its position in window coordinates. */
 export interface StageMenu {
   readonly at: Point;
   readonly label: string;
@@ -20,8 +20,9 @@ export interface StageMenu {
 }
 
 /**
- * Where the page offers each kind of command, so that a new kind doesn't compile until it has a place. A test holds the three menus to
- * it. `tools`: a button, a dialog or the client bar. `scenarios`: only a scenario's steps give it.
+ * Records where the UI offers each type of command, so that a new type doesn't compile until it has been given a place. A test
+ * checks the three context menus against this table. `tools` means a button, a dialog or the client bar. `scenarios` means that
+ * only scenario steps issue the command.
  */
 export const offeredIn: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | 'messageMenu' | 'tools' | 'scenarios'>> = {
   crash: 'nodeMenu',
@@ -60,14 +61,17 @@ export const offeredIn: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | '
 const RATES: readonly number[] = [0.5, 1, 2];
 const DELAY_MS = 50;
 
-/** What a menu needs of the stage: the client bar, and a second menu in the first one's place. */
+/**
+ * The texts and callbacks that a node's menu needs. `sendTo` opens the client bar for a node, and `openNext` replaces the menu
+ * with a second one.
+ */
 export interface MenuTools {
   readonly words: Pick<Words, 'stage' | 'memberActions'>;
   sendTo(node: NodeId): void;
   openNext(label: string, entries: readonly MenuEntry[]): void;
 }
 
-/** The part of a menu entry that gives one command. */
+/** Returns the fields of a menu entry that sends one command. */
 function giving(cluster: Cluster, command: RunCommand): Pick<MenuAction, 'gives' | 'run'> {
   return { gives: command.type, run: () => void cluster.command(command) };
 }
@@ -116,7 +120,10 @@ export function nodeMenu(page: Page, cluster: Cluster, node: NodeFrame, tools: M
   ];
 }
 
-/** Measured by the cluster's election timeout, so that each is slow enough to lose the lead now and then. */
+/**
+ * Returns the entries for slowing a node down. The delays are scaled to the cluster's election timeout, so that each kind can
+ * occasionally cost a leader its leadership.
+ */
 function slownessEntries(cluster: Cluster, { id, slow }: NodeFrame, labels: Words['stage']['menu']['slowKinds']): MenuEntry[] {
   const [low, high] = cluster.store.getState().setup.cluster.options.electionTimeoutMs;
   const kinds: [string, Slowness][] = [
@@ -132,7 +139,7 @@ function slownessEntries(cluster: Cluster, { id, slow }: NodeFrame, labels: Word
   }));
 }
 
-/** Membership, leadership and snapshot; what can't be done now says why. */
+/** Returns the entries for membership, leadership transfer and snapshots. Unavailable entries are disabled with a reason. */
 function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: MenuTools): MenuEntry[] {
   const { frame } = cluster.store.getState();
   const {
@@ -210,7 +217,7 @@ export function linkMenu(cluster: Cluster, { menu, reasons }: Words['stage'], { 
   ];
 }
 
-/** Cuts one direction and opens the other, whatever was before. */
+/** Returns an action that leaves exactly one direction of a link cut, whatever its state was before. */
 function onlyCut(cluster: Cluster, cut: LinkEnd, open: LinkEnd, openIsCut: boolean): () => void {
   return () => {
     if (openIsCut) void cluster.command({ type: 'heal', links: [open] });

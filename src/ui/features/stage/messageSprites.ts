@@ -1,5 +1,8 @@
-// The marks of messages as small pictures for the canvas. Each is drawn once and then copied, which costs far less than its paths.
-// The shapes are those of MessageMark.tsx; widths and colours repeat Message.module.css and StageShapes.module.css.
+// Caches message symbols as small bitmaps (sprites) for the message canvas. Each is drawn once and then copied, which is much
+// cheaper than drawing its paths in every frame.
+//
+// The shapes match those of MessageMark.tsx. Line widths and colours repeat the values in Message.module.css and
+// StageShapes.module.css, so change them together.
 
 import type { Message } from '../../../raft/messages.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
@@ -17,18 +20,21 @@ import {
 } from '../../viz/glyphPaths.ts';
 import type { Point } from '../../viz/plane.ts';
 
-/** What a mark has around its glyph: the chevron ahead, a copy's tail behind, or the ring of a held message. In stage units. */
+/** The space around a symbol, in stage units, for the direction arrow, the tail of a duplicate, or the ring of a held message. */
 const MARGIN = 11;
-/** No mark reaches further from its middle. */
+/** The furthest that any message sprite extends from its centre, in stage units. */
 export const SPRITE_REACH = 12.5 + MARGIN;
-/** A sprite is copied to whole device px, which keeps it sharp. So that it still glides, it is drawn for so many positions within a px. */
+/**
+ * The number of sub-pixel offsets per axis for which a sprite is drawn. Sprites are copied to whole device px to stay sharp, and
+ * these variants keep their movement smooth.
+ */
 const SUBPIXELS = 3;
-/** Terms, counts and directions keep changing in a long run. Above this many sprites, all are drawn anew. */
+/** The cache is cleared when it has more sprites than this. Terms, counts and directions keep changing in a long run. */
 const MOST_SPRITES = 2000;
 
 const GROUND = 'var(--n-0)';
 
-/** Colours are CSS values. */
+/** The fill and stroke of one path. Colours are CSS values. */
 interface Paint {
   readonly fill?: string;
   readonly stroke: string;
@@ -48,13 +54,16 @@ function paintsOf({ fill, line, on }: TermColours): Record<GlyphPartStyle, Paint
   };
 }
 
-/** The sprites of one canvas. Make a new one when the theme, the colours of terms or the resolution change. */
+/**
+ * Draws messages on one canvas from a cache of sprites. Create a new instance when the theme, the term colours or the resolution
+ * change.
+ */
 export class MessageSprites {
   /** Device px per stage unit. */
   readonly ratio: number;
   readonly #element: HTMLElement;
   readonly #colours = new Map<string, string>();
-  /** For each look of a mark, its sprites by position within a px. */
+  /** The sprites for each distinct appearance of a message, indexed by sub-pixel offset. */
   readonly #sprites = new Map<string, HTMLCanvasElement[]>();
   readonly #looks = new WeakMap<Message, string>();
   #count = 0;
@@ -65,7 +74,7 @@ export class MessageSprites {
     this.ratio = ratio;
   }
 
-  /** A CSS colour with custom properties as the stage resolves it, forced colours included. */
+  /** Resolves a CSS colour that may use custom properties to one that a canvas accepts. Respects forced colours. */
   colour(css: string): string {
     let colour = this.#colours.get(css);
     if (colour === undefined) {
@@ -75,12 +84,12 @@ export class MessageSprites {
     return colour;
   }
 
-  /** Draws a mark that travels in direction `angle` at a point of the stage. The context is in device px. */
+  /** Draws a message at the stage position `at`, heading in direction `angle` (degrees). The context's units must be device px. */
   draw(context: CanvasRenderingContext2D, envelope: Envelope, angle: number, held: boolean, at: Point): void {
     if (this.#count > MOST_SPRITES) {
       this.#sprites.clear();
       this.#count = 0;
-      // A large cluster would fill the cache again within a few frames, so its marks move by whole px.
+      // A large cluster would refill the cache within a few frames, so drop the sub-pixel variants.
       this.#subpixels = 1;
     }
     const key = `${this.#lookOf(envelope.message)} ${Math.round(angle)} ${held} ${envelope.copyOf !== null}`;
@@ -93,7 +102,7 @@ export class MessageSprites {
     context.drawImage(sprite, x - sprite.width / 2, y - sprite.height / 2);
   }
 
-  /** Equal for messages whose glyphs look the same. */
+  /** Returns a cache key that is equal for messages whose symbols look the same. */
   #lookOf(message: Message): string {
     let look = this.#looks.get(message);
     if (look === undefined) {
@@ -171,7 +180,7 @@ export class MessageSprites {
   }
 }
 
-/** A position as a whole px and the number of one of its `parts`. */
+/** Splits a position into a whole pixel and a sub-pixel offset from 0 to `parts` - 1. */
 function split(px: number, parts: number): [whole: number, subpixel: number] {
   const steps = Math.round(px * parts);
   const whole = Math.floor(steps / parts);

@@ -1,6 +1,10 @@
-// Pointers on the stage: click, right-click and long press, the slice tool,
-// and dragging a message. One listener for all marks; each says what it is in
-// its data attributes. Mouse, pen and touch alike.
+// Recognises pointer gestures on the stage, for mouse, pen and touch: click, right-click, long press, drawing a cut line, and
+// dragging a message.
+//
+// One set of listeners on the SVG root serves all elements, which identify themselves with data attributes. A press that is
+// released within 5 px is a click, and a touch or pen held there for 500 ms opens the context menu. Once the pointer moves
+// further, the press becomes a drag. On the handle of a cut line, it moves that end. With the cutting tool, or with Alt outside
+// nodes and messages, it draws a new cut line. Otherwise, on a message, it drags the message.
 
 import type { MouseEvent, PointerEvent } from 'react';
 import type { ClientId, NodeId } from '../../../raft/types.ts';
@@ -14,7 +18,7 @@ const LONG_PRESS_MS = 500;
 const MOVED_PX = 5;
 const SHORTEST_SLICE = 12;
 
-/** A message in hand. */
+/** A message that the user is dragging. `outcome` is what releasing it at `at` would do. */
 export interface MessageDrag {
   readonly envelope: Envelope;
   readonly track: MessageTrack;
@@ -22,24 +26,25 @@ export interface MessageDrag {
   readonly outcome: MessageDragOutcome;
 }
 
-/** A line being drawn; `line` is the cut line whose end is moved, null for a new one. */
+/** A cut line that the user is drawing. `line` is the index of the existing line whose end is being moved, or null for a new line. */
 export interface SliceDrag extends Segment {
   readonly line: number | null;
 }
 
+/** The queries that `StageGestures` makes about the stage, and the callbacks through which it reports gestures. */
 export interface GesturePort {
   readonly tool: StageTool;
-  /** Window px to stage units. */
+  /** Converts a point from window px to stage units. */
   toStage(client: Point): Point;
   now(): VirtualMs;
   cutLine(index: number): Segment | null;
-  /** The message drawn on the canvas at a point, if any. */
+  /** Returns the message that the canvas draws at a point, or null if there is none. */
   messageAt(point: Point): MessageId | null;
   grasp(message: MessageId): { readonly envelope: Envelope; readonly track: MessageTrack } | null;
   click(target: StageTarget, client: Point, alt: boolean): void;
   menu(target: StageTarget, client: Point): void;
   slice(slice: SliceDrag): void;
-  /** A message begins to be dragged: time has to stand still. */
+  /** Called when the user starts to drag a message. Playback must pause during the drag. */
   dragStarts(): void;
   dragEnds(drag: MessageDrag | null): void;
 }
@@ -56,7 +61,10 @@ interface Press {
 type StagePointer = PointerEvent<SVGSVGElement>;
 type StageMouse = MouseEvent<SVGSVGElement>;
 
-/** One pointer at a time, from press to release. What is in hand is told to `show`. */
+/**
+ * Tracks one pointer at a time from press to release, and reports the resulting gesture to a delegate. During a drag it calls
+ * `showDrag`, so that the stage can draw a preview.
+ */
 export class StageGestures {
   readonly #port: () => GesturePort;
   readonly #show: (slice: SliceDrag | null, drag: MessageDrag | null) => void;
@@ -64,7 +72,7 @@ export class StageGestures {
   #slice: SliceDrag | null = null;
   #drag: MessageDrag | null = null;
 
-  /** `port` gives the newest one, for the stage changes while something is in hand. */
+  /** Takes a function that returns the current delegate, because the stage can render again during a drag. */
   constructor(port: () => GesturePort, show: (slice: SliceDrag | null, drag: MessageDrag | null) => void) {
     this.#port = port;
     this.#show = show;
@@ -119,17 +127,17 @@ export class StageGestures {
     event.preventDefault();
     this.cancel();
     const target = this.#find(event);
-    // From the keyboard (Menu key, Shift+F10) it opens at the mark that has the focus.
+    // When opened by keyboard (Menu key or Shift+F10), the menu appears at the focused element.
     const at = event.button === 2 || event.clientX !== 0 ? clientPoint(event) : middleOf(event.target);
     if (target.kind !== 'empty') this.#port().menu(target, at);
   };
 
-  /** A screen reader’s click comes without a pointer. */
+  /** Handles the clicks of screen readers, which come without pointer events. */
   readonly click = (event: StageMouse): void => {
     if (event.detail === 0) this.#port().click(targetOf(event.target), middleOf(event.target), event.altKey);
   };
 
-  /** Marks get the focus from the keyboard only: after a click the keys go on to mean what they mean on the page. */
+  /** Keeps a mouse click from focusing an element of the stage, so that the page's keyboard shortcuts still work afterwards. */
   readonly mouseDown = (event: StageMouse): void => {
     event.preventDefault();
     const { activeElement } = document;
@@ -143,7 +151,7 @@ export class StageGestures {
     this.#port().menu(press.target, press.client);
   }
 
-  /** The pointer has moved far enough to mean something. */
+  /** Starts a drag, once the pointer has moved too far for a click. */
   #begin(press: Press, at: Point): void {
     this.#slice = this.#startOfSlice(press);
     if (this.#slice !== null || press.target.kind !== 'message') return;
@@ -193,27 +201,28 @@ function clientPoint({ clientX, clientY }: { clientX: number; clientY: number })
   return { x: clientX, y: clientY };
 }
 
-/** The middle of an element on the screen. */
+/** Returns the centre of an element in window coordinates. */
 export function middleOf(target: EventTarget | null): Point {
   if (!(target instanceof Element)) return { x: 0, y: 0 };
   const { left, top, width, height } = target.getBoundingClientRect();
   return { x: left + width / 2, y: top + height / 2 };
 }
 
-// What of the stage a pointer or a key is on, read off the elements' data attributes.
+// The element of the stage that a pointer or key event applies to.
 
 export type StageTarget =
   | { readonly kind: 'node'; readonly node: NodeId; readonly restart: boolean }
   | { readonly kind: 'message'; readonly message: MessageId }
   | { readonly kind: 'link'; readonly key: string }
-  /** A client that acts by itself. */
+  /** An automatic client. */
   | { readonly kind: 'client'; readonly client: ClientId }
-  /** The terminal of requests that were sent by hand. */
+  /** The terminal icon of the user's manual requests. */
   | { readonly kind: 'requests' }
-  /** An end of the `line`th cut line. */
+  /** One end of the cut line with index `line`. */
   | { readonly kind: 'handle'; readonly line: number; readonly end: 'a' | 'b' }
   | { readonly kind: 'empty' };
 
+/** Identifies the element of the stage that a DOM element belongs to, from the data attributes of it and its ancestors. */
 export function targetOf(element: EventTarget | null): StageTarget {
   if (!(element instanceof Element)) return { kind: 'empty' };
   if (element.closest('[data-requests]') !== null) return { kind: 'requests' };

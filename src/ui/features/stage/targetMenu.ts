@@ -1,4 +1,7 @@
-/** The context menu of whatever was clicked on the stage. The first screen doesn't need it, so it is loaded with the panels. */
+/**
+ * Opens the context menu for an element of the stage. The first screen doesn't need this file, so it is loaded later, together
+ * with the panels.
+ */
 import type { NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -23,9 +26,12 @@ interface MenuContext {
   readonly scene: MenuScene;
 }
 
-/** Opens the target's menu at a point of the window. Does nothing if it has none. */
+/**
+ * Opens the context menu for a node, client, message, link or cut line at a point of the window. Does nothing for a target
+ * without a menu.
+ */
 export function openTargetMenu({ page, cluster, words, scene }: MenuContext, target: StageTarget, at: Point): void {
-  // A second menu opens after the first has closed and put the focus back.
+  // Open a follow-up menu one frame later, after the first has closed and restored the focus.
   const openNext: MenuTools['openNext'] = (label, entries) => frameLoop.onFrame('dom', () => scene.openMenu({ at, label, entries }));
   const menu = menuFor(page, cluster, target, scene, { words, openNext, sendTo: (node) => sendTo(page, cluster, node) });
   if (menu !== null) scene.openMenu({ at, ...menu });
@@ -82,7 +88,10 @@ function menuFor(page: Page, cluster: Cluster, target: StageTarget, { cuts }: Me
   }
 }
 
-/** The client bar takes a node that becomes selected while the client tool is chosen. */
+/**
+ * Opens the client bar with this node as the recipient. The bar adopts a node that becomes selected while the client tool is
+ * active, so the selection is cleared first.
+ */
 function sendTo(page: Page, cluster: Cluster, node: NodeId): void {
   cluster.select(null);
   page.setTool('client');

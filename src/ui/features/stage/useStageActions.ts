@@ -1,4 +1,4 @@
-// What clicks, menus, slices and drags on the stage do to the run.
+// Turns gestures on the stage (clicks, context menus, cut lines and message drags) into selections and commands.
 
 import { type RefObject, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
@@ -18,9 +18,10 @@ import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import type { StageMenu } from './menus.ts';
 import type { GesturePort, MessageDrag, SliceDrag, StageTarget } from './stageGestures.ts';
 
-/** How near a pointer has to be to a message on the canvas: as in SVG (Message.module.css). */
+/** The hit radius of a message on the canvas, for a mouse and for touch. Matches the SVG values in Message.module.css. */
 const CANVAS_REACH = { fine: 12, coarse: 22 };
 
+/** The current layout and state of the stage, as needed to interpret a gesture. */
 export interface StageScene {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly geometry: StageGeometry;
@@ -28,12 +29,13 @@ export interface StageScene {
   readonly cuts: ReturnType<typeof useCuts>;
   readonly standing: ReadonlyMap<number, number>;
   readonly onCanvas: boolean;
-  /** A click on a link selects it, and its menu needs a right-click. */
+  /** If set, a click on a working link selects it for the inspector instead of opening its menu. The menu then needs a right-click. */
   readonly explainsLinks: boolean;
   readonly tool: StageTool;
   readonly openMenu: (menu: StageMenu) => void;
 }
 
+/** Returns the delegate that carries out the gestures recognised by `StageGestures`. */
 export function useStageActions(scene: StageScene): GesturePort {
   const page = usePage();
   const cluster = useCluster();
@@ -143,12 +145,9 @@ function letGo(cluster: Cluster, drag: MessageDrag | null): void {
   else if (outcome.kind === 'delay') void cluster.command({ type: 'delay', message: envelope.id, byMs: outcome.byMs });
 }
 
-// What a slice does, as commands.
-
 /**
- * The commands that cut every link in `crossed` both ways; those of `before`
- * (what the same line crossed until it was moved) that it no longer crosses
- * are healed.
+ * Returns the commands for a cut line that the user has drawn or moved. Newly crossed links are cut in both directions. Links in
+ * `before`, which the line crossed before it was moved, are healed if it no longer crosses them.
  */
 export function sliceCommands(
   links: readonly NodePair[],

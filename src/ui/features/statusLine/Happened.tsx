@@ -1,4 +1,4 @@
-// The event at the playhead in a sentence, or the property that it has broken.
+// The contents of the status line: a sentence about the event at the playhead, or the invariant that this event violated.
 
 import { ChevronRight, CircleAlert, FastForward } from 'lucide-react';
 import { useState } from 'react';
@@ -22,12 +22,12 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { showTab, violationHere } from '../../state/uiStore.ts';
 import styles from './StatusLine.module.css';
 
-/** How long nothing has happened in front of somebody's eyes until skipping is offered, in real ms. */
+/** How long playback must run without an event before skipping is offered, in real ms. */
 const WAITED_MS = 3000;
-/** For less than this nobody reaches for a button. */
+/** Skipping is offered only if the next event is still at least this far away, in real ms. */
 const WORTH_MS = 1500;
 
-/** While it plays and nothing happens for long: to the next event at once. */
+/** Renders a button that skips to the next event. It appears only during playback, when nothing has happened for a while. */
 export function SkipWait() {
   const page = usePage();
   const { store } = useCluster();
@@ -55,7 +55,10 @@ function atPlayhead({ events, frame }: ClusterState): TraceEvent | null {
   return eventAt(events, frame.eventCount);
 }
 
-/** The event at the playhead in a sentence, with the rule that decided, its cause, and the way to more. */
+/**
+ * Describes the event at the playhead in a sentence, with the rule that decided it, its cause, and a button that opens it in the
+ * inspector. `touch` selects the compact form for phones.
+ */
 export function Happened({ touch }: { touch: boolean }) {
   const cluster = useCluster();
   const words = useAllWords();
@@ -82,7 +85,7 @@ export function Happened({ touch }: { touch: boolean }) {
     checks: [rule],
     sections,
   } = words.why.format(explainEvent([], event));
-  // While time runs the headline is what is read out.
+  // During playback, screen readers announce the headline instead.
   const spoken = playing ? null : <Spoken text={plainText(answer)} quietMs={QUIET_MS} />;
   if (touch) {
     return (
@@ -126,14 +129,14 @@ export function Happened({ touch }: { touch: boolean }) {
   );
 }
 
-/** The form of the node that acted, as it is now. */
+/** Renders the current role icon of the node at which the event happened. */
 function Actor({ event: { node: id } }: { event: TraceEvent }) {
   const node = useClusterState(({ frame }) => (id === null ? null : findNode(frame, id)));
   const old = useClusterState(({ frame }) => node !== null && isStaleLeader(node, frame));
   return node === null ? null : <RoleMark node={node} oldLeader={old} />;
 }
 
-/** Its bar was put away: the name stays. */
+/** Shows the name of the violated invariant after the user has dismissed the violation bar. */
 function FoldedViolation() {
   const broken = useClusterState((state) => {
     const here = violationHere(state);
@@ -154,7 +157,10 @@ function Cause({ event }: { event: TraceEvent }) {
   );
 }
 
-/** The event at the playhead has broken a property: which, how, and the ways on from there. */
+/**
+ * Shows which invariant the event at the playhead violated, and how. Offers to explain it, to continue playing, and to run or
+ * compare the same scenario without the injected bugs.
+ */
 export function ViolationBar() {
   const page = usePage();
   const cluster = useCluster();

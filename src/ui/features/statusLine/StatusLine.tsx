@@ -1,4 +1,4 @@
-// The line between stage and time, and the invitation that it holds at first.
+// The status line between the stage and the timeline. It describes the current event, or offers a first-time visitor three ways to start.
 
 import { X } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
@@ -14,7 +14,7 @@ import { endInvitation, statusKind, type StatusKind, useStatusLine } from '../..
 import { diamondPath } from '../../viz/glyphPaths.ts';
 import styles from './StatusLine.module.css';
 
-// The three ways into the page.
+// One of the three ways to start that a first-time visitor is offered.
 
 type InvitationWay = keyof FirstWords['statusLine']['invitation']['ways'];
 const ways: readonly InvitationWay[] = ['election', 'oldLeader', 'breakIt'];
@@ -27,17 +27,17 @@ async function takeWay(page: Page, words: FirstWords, way: InvitationWay): Promi
   }
   await atBeginning(page);
   endInvitation();
-  // There is nothing to break before somebody leads.
+  // For "break it", skip ahead to the first election, because there is nothing to break without a leader.
   if (way === 'election' || (await page.stepTo('election'))) page.play();
 }
 
-/** The run at hand, if nothing has happened in it yet; else a new one. */
+/** Starts a new run, unless the current one is free play in which nothing has happened yet. */
 async function atBeginning(page: Page): Promise<void> {
   const { story, frame } = page.first.store.getState();
   if (story !== null || frame.endEvents > 0) await page.newRun(firstVisitSetup);
 }
 
-/** Before anything has happened, for who is here for the first time. */
+/** Offers a first-time visitor three ways to start: watch an election, see an old leader return, or break the cluster. */
 export function Invitation() {
   const page = usePage();
   const all = useWords();
@@ -67,7 +67,7 @@ export function Invitation() {
   );
 }
 
-/** A node: filled for a leader, dashed for a candidate. */
+/** Draws a node: filled for a leader, dashed for a candidate. */
 function Disc({ x, y, is, term }: { x: number; y: number; is: 'leader' | 'candidate' | 'follower'; term: number }) {
   const line = `var(--t${term}-line)`;
   return (
@@ -78,7 +78,7 @@ function Disc({ x, y, is, term }: { x: number; y: number; is: 'leader' | 'candid
   );
 }
 
-/** A term that nobody has come to. */
+/** The style of a node without a term colour. */
 const grey = { fill: 'none', stroke: 'var(--n-5)', strokeWidth: 1.25 };
 const links = 'M36 11 12 38M36 11 60 38M20 38H52';
 
@@ -117,7 +117,7 @@ const pictures: Record<InvitationWay, ReactNode> = {
   ),
 };
 
-/** 72 × 48, in the glyphs of the stage. */
+/** Draws the 72 × 48 px illustration for one way to start, using the stage's symbols. */
 function WayPicture({ way }: { way: InvitationWay }) {
   return (
     <svg className={styles.picture} width="72" height="48" viewBox="0 0 72 48" aria-hidden>
@@ -126,13 +126,14 @@ function WayPicture({ way }: { way: InvitationWay }) {
   );
 }
 
-// Nothing has happened in the first picture, so they come after it; but they are asked for at once, to be there with the first event.
+// The first paint has no event to describe, so these components are in a later chunk. It is requested at once, to be ready for
+// the first event.
 const happened = import('./Happened.tsx');
 const violationBar = import('./Happened.tsx');
 const Happened = lazyPart(async () => (await happened).Happened);
 const ViolationBar = lazyPart(async () => (await violationBar).ViolationBar);
 
-/** What the line holds of the cluster that is shown here. */
+/** Returns what the status line shows for this cluster: the first-visit invitation, a violation, or the current event. */
 export function useStatusKind(): StatusKind {
   const invites = useStatusLine((state) => state.invites);
   const folded = useStatusLine((state) => state.folded);
@@ -141,8 +142,8 @@ export function useStatusKind(): StatusKind {
 }
 
 /**
- * One place in which the page speaks, between stage and time, so that nothing else has to move. `row`: across the page, as
- * high as it is given. `half`: under one of two clusters. `phone`: under the stage.
+ * Renders the status line. All of its messages share this one place, so that the rest of the layout doesn't move. `place` is
+ * `row` across the whole page, `half` under one of two compared clusters, or `phone` under the stage on a phone.
  */
 export function StatusLine({ place = 'row' }: { place?: 'row' | 'half' | 'phone' }) {
   const kind = useStatusKind();
@@ -156,7 +157,7 @@ export function StatusLine({ place = 'row' }: { place?: 'row' | 'half' | 'phone'
   );
 }
 
-/** Who has begun in whatever way needs no invitation any more. */
+/** Dismisses the first-visit invitation as soon as the user has started in any other way. */
 function useBegun(): void {
   const playing = usePageState((state) => state.playing);
   const begun = useClusterState(({ story, frame }) => story !== null || frame.eventCount > 0);

@@ -1,4 +1,5 @@
-// The timeline as a panel: its lanes' heads, its canvas, and its summary in sentences.
+// The timeline panel, with one lane per node and time running to the right. React renders the lane labels, the buttons and a
+// summary for screen readers; `TimelineController` draws the canvas.
 
 import { Minus, Plus } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef } from 'react';
@@ -21,13 +22,13 @@ import { TimelineController } from './timelineController.ts';
 import { SceneMaker, spansInView, type TimelineView, viewAt } from './timelineScene.ts';
 import styles from './Timeline.module.css';
 
-/** The nodes' names and what each of them is at the cursor, at the left end of their lanes. */
+/** Renders each node's name and current role icon at the left end of its lane. */
 function LaneHeads({ layout }: { layout: LaneLayout }) {
   const cluster = useCluster();
   const words = useAllWords().timeline;
   const frame = useNodesFrame();
   const selected = useClusterState(({ selection }) => (selection?.kind === 'node' || selection?.kind === 'entry' ? selection.node : null));
-  // Many lanes leave room for the names alone, and at last for some of them.
+  // Narrow lanes have space only for the names, and very narrow ones only for some of the names.
   const tight = layout.pitch < 13;
   const every = Math.ceil(10 / layout.pitch);
   return (
@@ -55,7 +56,7 @@ function LaneHeads({ layout }: { layout: LaneLayout }) {
   );
 }
 
-/** The picture in sentences, for those who don't see it. Stands still while time runs. */
+/** Describes the timeline in sentences for screen readers. The text isn't updated during playback. */
 function Summary({ id }: { id: string }) {
   const cluster = useCluster();
   const words = useAllWords().timeline;
@@ -74,11 +75,11 @@ function Summary({ id }: { id: string }) {
 
 const STEP = 1.5;
 
-// A picture of it has the same parts, and asks for them here: imported one by one they would take this file apart.
+// TimelinePicture.tsx gets the parts that it needs from this module. Importing them separately would split this chunk.
 
 export { LaneHeads };
 
-/** Who was what and when, and what they said to each other: one lane per node, time to the right. */
+/** Renders the timeline: each node's roles and terms over time, and the messages between the nodes. */
 export function Timeline() {
   const page = usePage();
   const cluster = useCluster();
@@ -191,17 +192,22 @@ function ZoomButtons({ zoomBy }: { zoomBy: (factor: number) => void }) {
   );
 }
 
-// The timeline as a picture has it, drawn once and with any pen.
-
-/** The least share of what the page shows: a run that has just begun isn't stretched over the whole picture. */
+/**
+ * An exported image covers at least this fraction of the range shown on the page, so that a run that has just begun isn't
+ * stretched across the whole width.
+ */
 const LEAST = 0.3;
 
+/** Returns the lane layout for an exported image of the timeline with the given size in px. */
 export function pictureLayout(cluster: Cluster, width: number, height: number): LaneLayout {
   const { story } = cluster.store.getState();
   return layoutLanes(width, height, timelineOf(cluster).lanes.length, story !== null && !story.changed && story.chapters.length > 0);
 }
 
-/** Draws the stretch that the page shows at `now`; where it shows none, the whole run. */
+/**
+ * Draws the timeline once into any drawing context, for export as an image. Covers the range that the page is showing, or the
+ * whole run if the page shows no timeline.
+ */
 export function drawOn(
   pen: DrawingContext,
   palette: CanvasPalette,
@@ -221,7 +227,7 @@ export function drawOn(
   );
 }
 
-/** A picture has no future to leave room for. */
+/** Returns the range for an exported image. Most of the empty space after the end of the run is cut off. */
 function viewOf(cluster: Cluster, layout: LaneLayout, cursor: number): TimelineView {
   const end = Math.max(recordedEndPosition(cluster.store.getState()), cursor);
   const start = timelineOf(cluster).start;

@@ -1,3 +1,7 @@
+/**
+ * Renders the timeline as static SVG for export as an image. It runs the canvas painting code against a context that records SVG
+ * elements.
+ */
 import { lazy, useLayoutEffect, useRef } from 'react';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
@@ -7,12 +11,12 @@ import { type RecordedSvgElement, SvgContext } from '../../viz/svgPen.ts';
 const SVG = 'http://www.w3.org/2000/svg';
 
 interface CanvasSize {
-  /** px */
+  /** The width in px. */
   readonly width: number;
   readonly height: number;
 }
 
-/** The timeline as SVG. */
+/** Renders the timeline as SVG at a given size. The drawing code is loaded lazily. */
 export const TimelinePicture = lazy(async () => {
   const parts = await import('./Timeline.tsx');
   return { default: (size: CanvasSize) => <Drawing {...size} parts={parts} /> };
@@ -29,7 +33,7 @@ function Drawing({
   useClusterState((state) => state);
   const layout = parts.pictureLayout(cluster, width, height);
   const svg = useRef<SVGSVGElement>(null);
-  // Colours come from where it stands, and change without it.
+  // Redraw after every render, because the colours come from the surrounding CSS and can change without any change of props.
   useLayoutEffect(() => {
     if (svg.current === null) return;
     const palette = readCanvasPalette(svg.current);
@@ -53,7 +57,7 @@ function widthOf(text: string, font: string): number {
   return measure.measureText(text).width;
 }
 
-/** What is clipped alike and lies one on the other is a group. */
+/** Converts recorded drawing operations to SVG elements. Consecutive elements with the same clip rectangle share a group. */
 function elementsOf(drawn: readonly RecordedSvgElement[]): Element[] {
   const defs = document.createElementNS(SVG, 'defs');
   const clips = new Map<string, string>();

@@ -1,4 +1,5 @@
-// Marks upon and above the lanes: elections, commits, crashes, violations, a node's milestones, and flags.
+// Paints the marks on and above the timeline's lanes: commits, elections, crashes, violations, milestones such as snapshots, and
+// flags for commands.
 
 import type { MilestoneMark } from '../../../session/facts/timeline/timelineData.ts';
 import type { MarkKind } from '../../state/timelineStore.ts';
@@ -25,6 +26,7 @@ import {
 
 const COMMIT_ROOM = 3;
 
+/** Paints all marks on the timeline's lanes: commits, milestones, crashes and restarts, elections and violations. */
 export function paintMarks(brush: TimelineBrush, scene: TimelineScene): void {
   paintCommits(brush, scene);
   paintMilestones(brush, scene);
@@ -33,12 +35,12 @@ export function paintMarks(brush: TimelineBrush, scene: TimelineScene): void {
   paintViolations(brush, scene);
 }
 
-/** The label of a commit: `18`, `16–18`. */
+/** Returns the label for an advance of the commit index from `from` to `to`: `18` for one entry, or `16–18` for several. */
 export function commitLabel(from: number, to: number): string {
   return to - from > 1 ? `${from + 1}–${to}` : String(to);
 }
 
-/** Half the width of a commit's box. */
+/** Returns half the width of the box around a commit label, in px. */
 export function commitHalf(label: string): number {
   return label.length * 3.1 + 2.5;
 }
@@ -53,7 +55,8 @@ function paintCommits({ ctx, palette, seen }: TimelineBrush, scene: TimelineScen
     const label = commitLabel(commit.from, commit.to);
     const wide = commitHalf(label);
     const px = scene.view.applyX(commit.at);
-    // Boxes that would cover the one before are left out: which ones must not depend on what is in view.
+    // Skip a box that would overlap the previous one. Decide this before checking visibility, so that panning doesn't change
+    // which boxes are shown.
     if (px - wide < (ends.get(commit.lane) ?? -Infinity) + COMMIT_ROOM) continue;
     ends.set(commit.lane, px + wide);
     if (!inSight(scene, commit.at, wide)) continue;
@@ -88,7 +91,7 @@ function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: Tim
     const px = scene.view.applyX(at);
     const label = words.term(term);
     const width = ctx.measureText(label).width;
-    // Above the first lane there is room on the right; elsewhere the votes fan out there.
+    // In the first lane there is space to the right of the triangle. In the others, the vote requests fan out there.
     const onRight = lane === 0 || (at - scene.timeline.start) * scene.view.k < width + 10;
     const from = onRight ? px + 8 : px - 7 - width;
     const labelled = from > (ends.get(lane) ?? -Infinity) + 4 && !(onRight && nextTriangle(scene, i, from + width + 7));
@@ -103,7 +106,7 @@ function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: Tim
   }
 }
 
-/** Does the lane of election `i` have another triangle before `px`? It would strike through a label that reaches there. */
+/** Returns whether the lane of election `i` has another election triangle before `px`. A label reaching that far would overlap it. */
 function nextTriangle({ timeline: { elections }, view }: TimelineScene, i: number, px: number): boolean {
   for (let k = i + 1; view.applyX(elections[k]?.at ?? Infinity) < px; k += 1) {
     if (elections[k]?.lane === elections[i]?.lane) return true;
@@ -121,7 +124,7 @@ function paintViolations({ ctx, palette, seen }: TimelineBrush, scene: TimelineS
   paintViolationsAhead({ ctx, palette }, scene);
 }
 
-/** What the run will come to violate: a hollow tooth and dots. */
+/** Paints the violations that the run will reach after the playhead, as a hollow triangle with a dotted line. */
 function paintViolationsAhead({ ctx, palette }: Pick<TimelineBrush, 'ctx' | 'palette'>, scene: TimelineScene): void {
   const { lanesTop, lanesBottom } = scene.layout;
   ctx.strokeStyle = palette.error;
@@ -145,9 +148,7 @@ function paintViolationsAhead({ ctx, palette }: Pick<TimelineBrush, 'ctx' | 'pal
   }
 }
 
-// Marks of a node's own upon its lane: snapshots, configurations, pre-votes, handing over.
-
-/** From a lane up to the middle of what stands above it. */
+/** The distance from a lane to the centre of a mark above it, in px. */
 const ABOVE = 8;
 const ROOM = 3;
 
@@ -160,12 +161,18 @@ const keyOf: Record<MilestoneMark['kind'], MarkKind> = {
   handover: 'handover',
 };
 
-/** How far above its lane a mark stands. */
+/**
+ * Returns how far above its lane a milestone mark is drawn, in px. Pre-votes and leadership transfers are above the lane, and the
+ * others on it.
+ */
 export function milestoneUp(kind: MilestoneMark['kind']): number {
   return kind === 'preVote' || kind === 'handover' ? ABOVE : 0;
 }
 
-/** Marks that would cover the one before on their lane are left out. */
+/**
+ * Paints snapshots, configuration changes, pre-votes and leadership transfers. A mark that would overlap the previous one on its
+ * lane is skipped.
+ */
 function paintMilestones(brush: TimelineBrush, scene: TimelineScene): void {
   const ends = new Map<number, number>();
   for (const mark of scene.timeline.milestones) {
@@ -178,11 +185,10 @@ function paintMilestones(brush: TimelineBrush, scene: TimelineScene): void {
   }
 }
 
-// Flags with what somebody did, in rows above the lanes; a dotted line drops from each.
-
-/** Height of the stroke for something done by hand, in px. */
+/** The height in px of the tick that marks a manual step, such as delivering one message. */
 export const TOUCH = 4;
 
+/** Paints a dotted vertical line from each command's flag down through the lanes. */
 export function paintDropLines({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
   ctx.strokeStyle = palette.guideLine;
   ctx.lineWidth = 1;
@@ -198,6 +204,7 @@ export function paintDropLines({ ctx, palette }: TimelineBrush, scene: TimelineS
   ctx.setLineDash([]);
 }
 
+/** Paints a labelled flag above the lanes for each command, such as a crash or a partition. */
 export function paintFlags(brush: TimelineBrush, scene: TimelineScene): void {
   const { ctx } = brush;
   ctx.save();
@@ -236,7 +243,7 @@ function paintFlag({ ctx, palette }: TimelineBrush, scene: TimelineScene, placed
   ctx.fillText(label, x + LABEL_GAP, y + 0.5);
 }
 
-/** Short strokes on the lanes' upper edge, so many that only their places are read; losses are red. */
+/** Paints a short tick above the lanes for each manual step. There are too many to label. Dropped messages are red. */
 export function paintTouches({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
   const { lanesTop } = scene.layout;
   for (const { at, command } of scene.timeline.manualSteps) {

@@ -1,4 +1,4 @@
-// One whole drawing of the timeline, back to front.
+// Paints one complete frame of the timeline: the background, messages, lanes, marks, the causes of the selection, and the axis.
 
 import { ticks } from 'd3';
 import { formatMsAsSeconds } from '../../../base/numberText.ts';
@@ -23,6 +23,7 @@ import {
 import { paintDropLines, paintFlags, paintMarks, paintTouches } from './paintMarks.ts';
 import { DISC, inSight, laneY, type PlacedChapter, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
 
+/** Clears the canvas and paints a timeline scene, back to front. */
 export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   const { ctx } = brush;
   const { layout } = scene;
@@ -30,7 +31,7 @@ export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   const places = axisTicks(scene);
   ctx.save();
   ctx.beginPath();
-  // Marks at the very edge keep their outer half; names and axis stay free of lines.
+  // The clip extends 5 px past the lanes, so that marks at the very edge stay whole. Lines are kept off the names and the axis.
   ctx.rect(layout.left - 5, 0, layout.right - layout.left + 10, layout.lanesBottom + 1);
   ctx.clip();
   ctx.save();
@@ -45,7 +46,7 @@ export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   ctx.restore();
   paintLanes(brush, scene);
   paintMarks(brush, scene);
-  // Over what is known of the future, so that it is there but weak.
+  // Shade the future a second time, translucently, so that its recorded events are visible but faint.
   paintSunk(brush, scene, 0.64);
   paintForgotten(brush, scene);
   paintArmed(brush, scene);
@@ -96,11 +97,11 @@ function paintSelectedLane({ ctx, palette }: TimelineBrush, scene: TimelineScene
   ctx.fillRect(left, y - pitch / 2 + 1, right - left, pitch - 2);
 }
 
-// Where one rule has decided something: the bar that it has in its list, on the lane of each event.
+// The size of the bar that marks an event decided by the highlighted rule. It matches the bar in the list of rules.
 
 const WIDE = 3;
 const HIGH = 12;
-/** Closer ones are one bar. */
+/** Bars closer together than this many px are drawn as one. */
 const APART = 2;
 
 function paintRuled({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
@@ -138,7 +139,7 @@ function paintNumbered({ ctx, palette }: TimelineBrush, scene: TimelineScene): v
   });
 }
 
-// Before the first event: how far each election timer has to run. These are timers that are set, no predictions.
+// Paints when each node's election timer will fire, before the first event. These are the timers as set, and not predictions.
 
 function paintArmed(brush: TimelineBrush, scene: TimelineScene): void {
   const { ctx, palette, words } = brush;
@@ -165,7 +166,7 @@ function paintArmed(brush: TimelineBrush, scene: TimelineScene): void {
   }
 }
 
-// The row of a story's chapters: letter, name, and a rule under each one's stretch.
+// Paints the row of a story's chapters: each one's letter and name, and a line under its range.
 
 function paintChapters(brush: TimelineBrush, scene: TimelineScene): void {
   const y = scene.layout.chapters;
@@ -200,7 +201,7 @@ function paintChapter({ ctx, palette }: TimelineBrush, scene: TimelineScene, { c
   ctx.fillText(label, x + DISC + 5, y + 0.5);
 }
 
-// The selection's causes, in ink over everything else; what lies ahead of the playhead is dotted.
+// The radius of a point on the path of causes. The path is painted over everything else, and dotted after the playhead.
 
 const NODE = 3.75;
 
@@ -224,7 +225,7 @@ function paintPath(brush: TimelineBrush, scene: TimelineScene): void {
   ctx.setLineDash([]);
 }
 
-/** A place between lanes, as a fraction of lanes. */
+/** Returns the point at a fraction of an edge. Its lane number can be fractional. */
 function endOf(edge: CauseEdge, share: number): { at: number; lane: number } {
   return {
     at: edge.fromAt + (edge.toAt - edge.fromAt) * share,
@@ -280,12 +281,10 @@ function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point
   paintOutlinedText({ ctx, palette }, scene.ahead, fits ? x + 10 : x - 10 - width, y, palette.foreground);
 }
 
-// What lies under the lanes: the future's ground, and what stands on the axis.
-
-/** Least px from one label of the axis to the next. */
+/** The minimum distance between two labels of the axis, in px. */
 const TICK_ROOM = 78;
 
-/** Round places of the axis in view. */
+/** Returns the ticks of the axis, at round values within the visible range. */
 function axisTicks(scene: TimelineScene): PositionedAxisTick[] {
   const { layout, view, timeline } = scene;
   const from = Math.max(0, view.invertX(layout.left));
@@ -301,7 +300,7 @@ function axisTicks(scene: TimelineScene): PositionedAxisTick[] {
   return places.map((at) => ({ px: view.applyX(at), label: formatMsAsSeconds(at, decimals), isStrong: strong(at) }));
 }
 
-/** What is right of the playhead hasn't happened yet at the cursor: its ground is sunk. */
+/** Shades the area to the right of the playhead, which hasn't happened yet. */
 function paintSunk({ ctx, palette }: TimelineBrush, scene: TimelineScene, strength: number): void {
   const { layout, view, cursor } = scene;
   const from = Math.max(layout.left, view.applyX(cursor));
@@ -313,7 +312,7 @@ function paintSunk({ ctx, palette }: TimelineBrush, scene: TimelineScene, streng
   ctx.globalAlpha = 1;
 }
 
-/** Before the window events are not kept on the page; a word says how to get at them. */
+/** Paints a hint on how to reach earlier events, in the area before the first event that the page has loaded. */
 function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: TimelineScene): void {
   const { layout, view, timeline } = scene;
   const edge = view.applyX(timeline.start);
@@ -326,42 +325,52 @@ function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: TimelineS
   ctx.fillText(words.earlier, Math.min(edge, layout.right) - 10, middle);
 }
 
+/** Returns the playhead's x position and its label: the time in seconds, or the event number in a manual run. */
 export function playheadOf({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
   return { px: view.applyX(cursor), text: timeline.axis === 'time' ? formatMsAsSeconds(cursor) : `#${Math.round(cursor)}` };
 }
 
-// The messages as lines between lanes. Lines of one colour and strength are one path; when more are in view than the eye can tell apart,
-// those that would cover each other are drawn once.
+// Messages are lines between lanes. Lines with the same colour and opacity are painted as one path. When too many are visible to
+// tell apart, overlapping lines are painted only once.
 
-/** Above this many lines in view, near ones are merged. */
+/** With more visible lines than this, lines that nearly coincide are merged. */
 const MANY = 1200;
 const MERGE_PX = 2;
-/** Up to this many lines in view, each has its full strength. */
+/** With more visible lines than this, they are painted more faintly. */
 const FEW = 350;
 const CROSS = 2.75;
 
-/** Whether the filter shows it at all. */
+/** Returns whether the timeline draws a message under the given filter. */
 export function isShown(message: TimelineMessage, filter: ShownMessages): boolean {
   return filter !== 'noHeartbeats' || (message.category !== 'heartbeat' && message.category !== 'heartbeatAck');
 }
 
-/** Votes are told in full in every view; the routine only on demand. */
+/**
+ * Returns whether a message is drawn at full opacity. Under the `causes` filter only votes are; under the other filters, all
+ * messages are.
+ */
 export function isStrong(message: TimelineMessage, filter: ShownMessages): boolean {
   return filter !== 'causes' || message.category === 'vote';
 }
 
-/** Whether its loss gets a cross: in the view of causes, lost heartbeats would drown the picture in red. */
+/**
+ * Returns whether a lost message gets a red cross. Under the `causes` filter, heartbeats and their replies don't, because they
+ * would fill the timeline with red.
+ */
 export function showsCross(message: TimelineMessage, filter: ShownMessages): boolean {
   const routine = message.category === 'heartbeat' || message.category === 'heartbeatAck';
   return filter !== 'causes' || !routine;
 }
 
-/** Where a line ends: on its way if lost, at the playhead if its arrival isn't known to have happened. */
+/**
+ * The line of a message on the timeline. It stops short if the message is lost or still in flight. `endsInLoss` is true if it
+ * ends at the point of the loss.
+ */
 export interface MessageStroke extends MessageLine {
   readonly lostHere: boolean;
 }
 
-/** null: nothing of it is known yet, or it lies out of sight. */
+/** Returns the line to draw for a message, or null if it is outside the visible range. */
 export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageStroke | null {
   const { view, layout, cursor, knownEnd } = scene;
   const x0 = view.applyX(message.from);
@@ -369,7 +378,7 @@ export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageS
   const y0 = laneY(scene, message.fromLane);
   const y1 = laneY(scene, message.toLane);
   if (message.to === null) {
-    // It waits for somebody's hand: a stub.
+    // The message is waiting for manual delivery, so draw only a stub.
     return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, lostHere: false };
   }
   const gone = drawnMessageFraction(message);
@@ -382,6 +391,7 @@ export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageS
   return { term: message.term, x0, y0, x1, y1: y0 + (y1 - y0) * share, lostHere: share === gone && isLoss(message) };
 }
 
+/** Returns whether a message was lost in transit, lost on arrival or dropped by the user. */
 export function isLoss({ end }: TimelineMessage): boolean {
   return end === 'lost' || end === 'lostOnArrival' || end === 'dropped';
 }
@@ -409,7 +419,7 @@ function paintMessages(brush: TimelineBrush, scene: TimelineScene): void {
   ctx.stroke();
 }
 
-/** Where lines lie close, each is weaker, so that the lanes stay what is seen first. */
+/** Returns a reduced opacity when many lines are visible, so that they don't obscure the lanes. */
 function thinned(strength: number, count: number): number {
   return count <= FEW ? strength : Math.max(0.07, strength * Math.sqrt(FEW / count));
 }
@@ -431,7 +441,7 @@ function inView(scene: TimelineScene): MessageInView[] {
   return found;
 }
 
-/** Of lines between the same lanes that begin on nearly the same px, one stands for all. */
+/** Keeps only one of the lines that connect the same two lanes and start at nearly the same x. */
 function withoutRepeats(scene: TimelineScene, found: readonly MessageInView[]): MessageInView[] {
   const lanes = scene.timeline.lanes.length;
   const columns = Math.ceil((scene.layout.right - scene.layout.left) / MERGE_PX) + 2;

@@ -1,7 +1,11 @@
 /**
- * The moving part of the timeline, outside of React: keeps which stretch is in
- * view, follows the playhead, draws when something has changed, and turns
- * gestures into what the page is asked for.
+ * Runs the timeline's canvas outside React: tracks the visible range, follows the playhead, repaints on changes, and turns
+ * gestures into seeks and selections.
+ *
+ * Most changes only schedule a repaint, so the canvas is painted once per animation frame. The scale is chosen to suit the
+ * playback speed until the user zooms. During playback the view slides to keep the playhead visible; that stops if the user pans
+ * the playhead out of view, and resumes the next time that playback starts. While the user scrubs, the playhead is drawn at the
+ * pointer, because the engine answers each seek a little later.
  */
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import { tooltipFacts, type TooltipFacts } from '../../../session/facts/timeline/timelineCauses.ts';
@@ -34,8 +38,9 @@ import {
   zoomed,
 } from './timelineScene.ts';
 
+/** The DOM elements that `TimelineController` draws on and listens to. */
 export interface TimelineElements {
-  /** Has all the others in it. */
+  /** The container of all the other elements. */
   readonly picture: HTMLElement;
   readonly canvas: HTMLCanvasElement;
   readonly surface: HTMLElement;
@@ -44,6 +49,7 @@ export interface TimelineElements {
   readonly tip: HTMLElement;
 }
 
+/** Paints one cluster's timeline and handles zooming, panning, scrubbing and clicks on it. Call `destroy` to remove its listeners. */
 export class TimelineController {
   readonly #page: Page;
   readonly #cluster: Cluster;
@@ -60,12 +66,12 @@ export class TimelineController {
   #palette: CanvasPalette;
   #view: TimelineView | null = null;
   #scene: TimelineScene | null = null;
-  /** The run that is in view; another one is opened anew. */
+  /** Identifies the run being shown. When it changes, the view is reset. */
   #setup: unknown = null;
   #following = true;
   #userScale = false;
   #busy = false;
-  /** While scrubbing: where the hand is. The engine's answer comes a little later. */
+  /** The pointer's position on the axis while the user scrubs, otherwise null. The engine reaches it a little later. */
   #wanted: number | null = null;
   #lastCursor = NaN;
   #place = '';
@@ -97,7 +103,7 @@ export class TimelineController {
     this.resize(layout);
   }
 
-  /** Another box, or another number of lanes. */
+  /** Adapts to a new size or a new number of lanes, and repaints. */
   resize(layout: LaneLayout): void {
     const before = this.#layout;
     this.#layout = layout;
@@ -106,7 +112,7 @@ export class TimelineController {
     const ratio = pixelRatio();
     canvas.width = Math.round(layout.width * ratio);
     canvas.height = Math.round(layout.height * ratio);
-    // What stands at the right stays there: that is where time goes on.
+    // Keep the right edge fixed, because that is where new events appear.
     if (this.#view !== null && !this.#fitStretch()) {
       if (this.#userScale || this.#cluster.store.getState().story === null)
         this.#set(viewAt(this.#view.k, this.#view.x + layout.right - before.right));
@@ -116,7 +122,7 @@ export class TimelineController {
     this.#drawNow();
   }
 
-  /** Zooms around the playhead, or the middle when it is out of sight. */
+  /** Zooms around the playhead, or around the centre if the playhead isn't visible. */
   zoomBy(factor: number): void {
     if (this.#view === null) return;
     const { left, right } = this.#layout;
@@ -126,7 +132,7 @@ export class TimelineController {
     this.#draw(null);
   }
 
-  /** The whole known run in one picture. */
+  /** Zooms so that the whole recorded run is visible. */
   fit(): void {
     this.#userScale = true;
     const state = this.#cluster.store.getState();
@@ -135,7 +141,7 @@ export class TimelineController {
     this.#draw(null);
   }
 
-  /** Gives whether the page wants a certain stretch in view. */
+  /** Zooms to the range that the timeline store requests. Returns false if it requests none. */
   #fitStretch(): boolean {
     const { stretch } = timelineStore.getState();
     if (stretch === null) return false;
@@ -165,10 +171,10 @@ export class TimelineController {
         this.#draw(null);
       }),
       this.#cluster.store.subscribe((state, before) => {
-        // While time plays, new events are drawn when the clock next moves the playhead.
+        // During playback, new events are painted on the clock's next tick.
         if (!store.getState().playing || state.selection !== before.selection) this.#draw(null);
       }),
-      // A find is short, and is read as a whole.
+      // Numbered events belong to a fuzzer's counterexample, which is short and best seen as a whole.
       timelineStore.subscribe(({ numbered }, before) =>
         numbered !== before.numbered && numbered.length > 0 ? this.fit() : this.#draw(null),
       ),
@@ -223,7 +229,7 @@ export class TimelineController {
   #usualScale(speed: number): number {
     const { setup, story, frame } = this.#cluster.store.getState();
     const axis = axisOf({ setup });
-    // A short test is over long before its timers run out, so they say nothing of how long it takes.
+    // A short test ends long before its timers fire, so the election timeout says nothing about its length.
     if (story?.passing === true && story.speed !== null) {
       return storyScale(axis, usualScale(axis, this.#layout, speed, 0), this.#layout, frame.endTime * 1.2);
     }
@@ -232,7 +238,10 @@ export class TimelineController {
     return storyScale(axis, usual, this.#layout, axisPositionOf(axis, { id: story.end.event, time: story.end.time }));
   }
 
-  /** The view for this drawing: of a new run its beginning, else where the playhead leads it. */
+  /**
+   * Returns the view for the next repaint: the initial view for a newly opened run, or else the current view, moved to follow the
+   * playhead.
+   */
   #moveView(cursor: number): TimelineView {
     const state = this.#cluster.store.getState();
     const { playing, speed } = this.#page.store.getState();
@@ -252,7 +261,7 @@ export class TimelineController {
     return this.#view ?? viewAt(1, 0);
   }
 
-  /** A jump from elsewhere: to an event, to the newest moment, one step on. */
+  /** Brings the playhead into view after a seek or a step while paused. */
   #revealed(cursor: number, knownEnd: number): void {
     if (this.#view === null) return;
     const next = reveal(this.#view, this.#layout, cursor);
@@ -273,7 +282,7 @@ export class TimelineController {
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     const seen = new Set<MarkKind>();
     paint({ ctx, palette: this.#palette, seen, words: this.#words.timeline }, scene);
-    // What others put into the picture goes with it.
+    // Publish the view as CSS variables, so that elements which other features put on the timeline move with it.
     const place = `--k:${view.k};--x:${view.x}`;
     if (place !== this.#place) this.#el.picture.style.cssText = this.#place = place;
     this.#placeHandle(scene);

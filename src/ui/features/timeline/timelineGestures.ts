@@ -1,4 +1,5 @@
-// What pointers and keys do on the timeline, and what lies under them.
+// Handles pointer and keyboard input on the timeline: zooming, panning, scrubbing, hovering and clicking. Also finds what lies
+// under the pointer.
 
 import { type D3ZoomEvent, select, zoom, type ZoomBehavior } from 'd3';
 import type { Page } from '../../../session/contract/page.ts';
@@ -12,19 +13,20 @@ import { commitHalf, commitLabel, milestoneUp, TOUCH } from './paintMarks.ts';
 import { isShown, lineOf } from './paintTimeline.ts';
 import { LABEL_GAP, laneY, type TimelineScene, type TimelineView, viewAt, violationAt } from './timelineScene.ts';
 
-// What hands do to the timeline: zoom, pan, scrub, point, click. D3 reads the gestures.
+// The elements of the timeline that receive pointer input.
 
 export interface GestureTargets {
-  /** Takes wheel, drag, double click, hover and click; as large as the picture. */
+  /** Receives wheel, drag, double-click, hover and click events. Covers the whole timeline. */
   readonly surface: HTMLElement;
-  /** Takes scrubbing: the axis with the playhead's handle on it. */
+  /** The axis with the playhead's handle, which receives scrubbing. */
   readonly axis: HTMLElement;
 }
 
+/** The callbacks through which the timeline's gestures read the current view and report the user's input. */
 export interface GestureHandlers {
   view(): TimelineView;
   limits(): readonly [number, number];
-  /** The user has moved the picture; `busy` while the gesture lasts. */
+  /** Called when the user has zoomed or panned. `onBusy` reports the start and end of such a gesture. */
   onView(view: TimelineView): void;
   onBusy(busy: boolean): void;
   onScrub(px: number): void;
@@ -33,14 +35,19 @@ export interface GestureHandlers {
   onClick(x: number, y: number): void;
 }
 
+/** The handle returned by `attachTimelineGestures`, for keeping d3-zoom in step with the timeline and for removing the listeners. */
 export interface Gestures {
-  /** Tells the gestures that the picture was moved otherwise. */
+  /** Reports a change of the view that didn't come from a gesture, so that the next gesture starts from it. */
   moved(view: TimelineView): void;
-  /** Puts the limits in force. */
+  /** Reads the zoom limits again and applies them. */
   limit(): void;
   destroy(): void;
 }
 
+/**
+ * Adds the listeners for zooming, panning, scrubbing, hovering and clicking to the timeline's elements. d3-zoom recognises the
+ * zoom and pan gestures.
+ */
 export function attachGestures({ surface, axis }: GestureTargets, on: GestureHandlers): Gestures {
   const stop = new AbortController();
   const behaviour = zooming(surface, on);
@@ -67,7 +74,7 @@ export function attachGestures({ surface, axis }: GestureTargets, on: GestureHan
   scrubbing(axis, surface, on, options);
 
   function moved(view: TimelineView): void {
-    // The transform that d3 keeps with the element is where its next gesture starts.
+    // d3 stores its transform on the element, and starts the next gesture from it.
     const s = scale();
     select(surface).property('__zoom', viewAt(view.k * s, view.x * s));
   }
@@ -84,7 +91,7 @@ export function attachGestures({ surface, axis }: GestureTargets, on: GestureHan
   };
 }
 
-/** d3 reads pointers in px of the window, of which larger type has more for one of the page. */
+/** Returns the page's zoom factor. d3 measures pointers in window px, which differ from the page's px when larger text is switched on. */
 const scale = (): number => roomStore.getState().scale;
 
 function zooming(surface: HTMLElement, on: GestureHandlers): ZoomBehavior<HTMLElement, unknown> {
@@ -95,7 +102,7 @@ function zooming(surface: HTMLElement, on: GestureHandlers): ZoomBehavior<HTMLEl
         [surface.clientWidth * scale(), surface.clientHeight * scale()],
       ])
       .clickDistance(4)
-      // Sideways wheels pan, see panByWheel; a right click is a menu.
+      // Horizontal scrolling is handled by panByWheel, and the right button opens a context menu.
       .filter((event: Event) => !isSideways(event) && !(event instanceof MouseEvent && event.button !== 0))
       .on('start', () => on.onBusy(true))
       .on('end', () => on.onBusy(false))
@@ -118,7 +125,7 @@ function panByWheel(event: WheelEvent, on: GestureHandlers, moved: (view: Timeli
   moved(on.view());
 }
 
-/** By hand: d3's drag would be fetched for this alone. */
+/** Adds the listeners for scrubbing. Written without d3-drag, which would have to be loaded just for this. */
 function scrubbing(axis: HTMLElement, surface: HTMLElement, on: GestureHandlers, options: { signal: AbortSignal }): void {
   let held: number | null = null;
   axis.addEventListener(
@@ -148,14 +155,17 @@ function scrubbing(axis: HTMLElement, surface: HTMLElement, on: GestureHandlers,
   axis.addEventListener('pointercancel', end, options);
 }
 
-// What lies under the pointer.
+// The hit radius of a mark, in px.
 
 const NEAR = 6;
-/** Closer to a lane's middle than this, the lane is meant and not a message that ends there. */
+/** Within this many px of a lane's centre, the lane takes priority over a message that ends there. */
 const ON_LANE = 4;
 const NEAR_LINE = 4;
 
-/** The topmost thing at a point of the timeline's box; null: none. */
+/**
+ * Returns the topmost item of the timeline at a point, or null if there is none. The point is in px from the timeline's top left
+ * corner.
+ */
 export function hitTest(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   const { layout } = scene;
   if (x < layout.left - NEAR || x > layout.width || y > layout.lanesBottom) return null;
@@ -237,7 +247,7 @@ function hitMessage(scene: TimelineScene, x: number, y: number): TimelineHoverTa
   return best === null ? null : { kind: 'message', message: best };
 }
 
-/** The distance of a point from a stretch of a line. */
+/** Returns the distance from the point (x, y) to the line segment from (x0, y0) to (x1, y1). */
 export function toSegment(x: number, y: number, x0: number, y0: number, x1: number, y1: number): number {
   const dx = x1 - x0;
   const dy = y1 - y0;
@@ -256,7 +266,7 @@ function hitLane(scene: TimelineScene, x: number, y: number, reach: number): Tim
   return { kind: 'lane', lane, segment };
 }
 
-// Keys of the playhead's handle, which is a slider: the page's own arrows go the same way.
+// The keys of the playhead's slider handle. They do the same as the page's global shortcuts.
 
 const commands: Readonly<Record<string, (page: Page) => void>> = {
   ArrowLeft: (page) => stepBack(page),
@@ -268,7 +278,7 @@ const commands: Readonly<Record<string, (page: Page) => void>> = {
   ' ': (page) => page.toggle(),
 };
 
-/** What a key does; null: nothing here. */
+/** Returns the playback action for a key pressed on the playhead's handle, or null if the key has none. */
 export function commandOf(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey'>): ((page: Page) => void) | null {
   if (event.altKey || event.ctrlKey || event.metaKey) return null;
   return commands[event.key] ?? null;

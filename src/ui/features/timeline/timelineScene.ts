@@ -1,4 +1,9 @@
-// What one drawing of the timeline is made of.
+// Builds the timeline's scene, the data needed to paint one frame. Also lays out the labels of commands and chapters, and
+// computes how the view zooms and pans.
+//
+// Positions "on the axis" are virtual ms in a timed run and event numbers in a manual run. A `TimelineView` maps them to px: with
+// k = 2 and x = 100, position 50 is drawn at 2 × 50 + 100 = 200 px. Painting and hit testing use the same scene, so they agree on
+// where things are.
 
 import { ZoomTransform } from 'd3';
 import type { Cluster, ClusterState } from '../../../session/contract/cluster.ts';
@@ -22,83 +27,85 @@ import type { Words } from '../../../i18n/catalogue.ts';
 import { type MarkKind, type ShownMessages, timelineOf, timelineStore } from '../../state/timelineStore.ts';
 import type { LanePaintContext, LaneLayout } from '../../viz/lanePicture.ts';
 
+/** Everything needed to paint one frame of the timeline, and to find what lies under the pointer. */
 export interface TimelineScene {
   readonly timeline: Timeline;
   readonly layout: LaneLayout;
   readonly view: TimelineView;
-  /** Where the playhead stands on the axis. */
+  /** The playhead's position on the axis. */
   readonly cursor: number;
-  /** How far the run has been played. */
+  /** The furthest position on the axis to which the run has been simulated. */
   readonly knownEnd: number;
-  /** How far lanes are drawn that nothing has ended. */
+  /** The position up to which a role that hasn't ended is drawn. */
   readonly lanesEnd: number;
   readonly filter: ShownMessages;
   readonly path: CausePath;
-  /** What the path's points that lie ahead are; null: unknown. */
+  /** The label for the selected message's arrival, shown while that is after the playhead. Null if there is none. */
   readonly ahead: string | null;
   readonly flags: readonly PlacedFlag[];
   readonly violations: readonly Violation[];
-  /** What the run is told to violate, later than the playhead. */
+  /** The violations that the open story is known to reach after the playhead. */
   readonly violationsAhead: readonly Violation[];
   readonly chapters: readonly PlacedChapter[];
-  /** Where timers fire while nothing has happened yet. */
+  /** The times at which the election timers will fire. Shown only before the first event. */
   readonly armed: readonly InitialElectionTimer[];
-  /** The moments of a hunt's find, in order. */
+  /** The key events of a fuzzer's counterexample, in order. They are drawn as numbered discs. */
   readonly numbered: readonly { readonly at: number; readonly lane: number }[];
-  /** Where the rule that somebody asked about has decided something. */
+  /** The events that were decided by the rule that the user has highlighted. */
   readonly ruled: readonly { readonly at: number; readonly lane: number }[];
-  /** The lane of a selected node; null: none. */
+  /** The lane of the selected node, or null if no node is selected. */
   readonly selectedLane: number | null;
 }
 
+/** The drawing context, colours and texts that the timeline's paint functions share. */
 export interface TimelineBrush extends LanePaintContext {
   readonly words: Words['timeline'];
-  /** Collects which marks are in view. */
+  /** Collects the kinds of mark that were painted, for the legend. */
   readonly seen: Set<MarkKind>;
 }
 
-/** The middle of a lane; lanes that the layout doesn't know lie out of sight. */
+/** Returns the y of a lane's centre. A lane that isn't in the layout gets a y outside the canvas. */
 export function laneY(scene: TimelineScene, lane: number): number {
   return scene.layout.lanes[lane] ?? -100;
 }
 
-/** Half of `at`'s own width may stick out of the picture. */
+/** Returns whether a position on the axis is visible, or within `marginPx` of the visible range. */
 export function inSight(scene: TimelineScene, at: number, reach = 8): boolean {
   const px = scene.view.applyX(at);
   return px >= scene.layout.left - reach && px <= scene.layout.right + reach;
 }
 
-/** Where a violation stands on the axis. */
+/** Returns a violation's position on the axis: its time, or its event number in a manual run. */
 export function violationAt(scene: Pick<TimelineScene, 'timeline'>, violation: Violation): number {
   return scene.timeline.axis === 'time' ? violation.time : violation.event;
 }
 
-// Places the flags' labels in rows so that none covers another.
+// A command's flag above the timeline, with its row and the space available for its label.
 
 export interface PlacedFlag {
   readonly flag: CommandMark;
-  /** With how many more stand at the same place: `crash S1 +2`. */
+  /** The label, followed by the number of flags merged into this one, if any: `crash S1 +2`. */
   label: string;
   readonly row: number;
-  /** Px for the label; it is cut with an ellipsis when it is longer, and left out when there is hardly any. */
+  /** The width available for the label, in px. A longer label is shortened with an ellipsis, or omitted if there is hardly any space. */
   room: number;
   labelWidth: number;
-  /** Flags at the same place that are not drawn. */
+  /** The number of other flags at the same position, which aren't drawn. */
   more: number;
 }
 
-/** From the pole to the label's first letter. */
+/** The distance from a flag's pole to the start of its label, in px. */
 export const LABEL_GAP = 10;
 const FLAG_GAP = 10;
-/** Flags closer than this can't be told apart. */
+/** Flags closer together than this many px are merged. */
 const SAME = 9;
-/** Less room than this shows no letter worth reading. */
+/** The narrowest space in which a flag's label is still worth showing, in px. */
 export const FLAG_LEAST_ROOM = 22;
 
 /**
- * In order of time, each flag goes to the first row that is free; if none is,
- * the label before it is cut. `k` is px per unit of the axis: the places depend
- * on the scale alone, so labels don't jump while the picture slides.
+ * Assigns the flags of commands to rows so that their labels don't overlap. In time order, each flag takes the first free row. If
+ * no row is free, it takes the row whose last flag is oldest, and that flag's label is shortened. `k` is the scale in px per unit
+ * of the axis. The result depends only on the scale, so labels don't jump while the timeline pans.
  */
 export function placeFlags(
   flags: readonly CommandMark[],
@@ -132,7 +139,7 @@ export function placeFlags(
   return placed;
 }
 
-/** As much of `label` as fits, with an ellipsis; empty when that is hardly anything. */
+/** Returns a flag's label, shortened with an ellipsis to fit its space. Returns an empty string if there is hardly any space. */
 export function fitLabel({ label, room, labelWidth }: PlacedFlag): string {
   if (room >= labelWidth) return label;
   if (room < FLAG_LEAST_ROOM) return '';
@@ -140,30 +147,30 @@ export function fitLabel({ label, room, labelWidth }: PlacedFlag): string {
   return `${label.slice(0, Math.max(1, letters)).trimEnd()}…`;
 }
 
-// Which stretch of the axis is in view: `applyX` gives the px of a place on it, `invertX` the place. These are the moves that the timeline
-// makes by itself.
+// The timeline's zoom and pan, as a d3 transform. `applyX` converts a position on the axis to px, and `invertX` converts back.
 
 export type TimelineView = ZoomTransform;
 
+/** Creates a timeline view with a scale of `k` px per unit of the axis, and with position 0 at `x` px. */
 export function viewAt(k: number, x: number): TimelineView {
   return new ZoomTransform(k, x, 0);
 }
 
-/** From where to where the page shows each cluster's axis, so that a picture can show the same. */
+/** The range of the axis that each cluster's timeline is showing, so that an exported image can show the same range. */
 export const spansInView = new WeakMap<Cluster, readonly [from: number, to: number]>();
 
-/** Where the playhead stands while time runs, as a share of the width. */
+/** The playhead's position during playback, as a fraction of the timeline's width. */
 const PLAYHEAD = 0.92;
 
-/** Smallest and largest px per unit of the axis. */
+/** Returns the minimum and maximum zoom, in px per unit of the axis. */
 export function scaleLimits(axis: TimelineAxis, layout: LaneLayout): [number, number] {
   const width = Math.max(1, layout.right - layout.left);
   return axis === 'time' ? [width / 300_000, 80] : [width / 6000, 90];
 }
 
 /**
- * A scale that suits the speed: some election timeouts across the picture, and
- * at high speeds no less than what passes in four seconds.
+ * Returns the default zoom for a playback speed, in px per unit of the axis. A time axis spans four election timeouts or four
+ * real seconds of playback, whichever is longer, up to two virtual minutes.
  */
 export function usualScale(axis: TimelineAxis, layout: LaneLayout, speed: number, electionTimeoutMs: number): number {
   if (axis === 'events') return 22;
@@ -172,33 +179,36 @@ export function usualScale(axis: TimelineAxis, layout: LaneLayout, speed: number
   return Math.max(600, layout.right - layout.left) / span;
 }
 
-/** The scale at which a story ends at the right, unless it is too long to be read like that. Events never stand wider than usual. */
+/**
+ * Returns the zoom at which a whole story fits the width, or `baseScale` if the story is too long to be readable that way. A
+ * short story is magnified at most eightfold, and not at all on an axis of events.
+ */
 export function storyScale(axis: TimelineAxis, usual: number, layout: LaneLayout, end: number): number {
   const whole = (0.97 * (layout.right - layout.left)) / Math.max(1e-6, end);
   if (whole < usual / 16) return usual;
   return Math.min(axis === 'events' ? usual : 8 * usual, whole);
 }
 
-/** With `cursor` at a share of the width. */
+/** Pans the view so that `cursor` is at the given fraction of the timeline's width. */
 export function placed(view: TimelineView, layout: LaneLayout, cursor: number, share = PLAYHEAD): TimelineView {
   const px = layout.left + share * (layout.right - layout.left);
   return viewAt(view.k, px - cursor * view.k);
 }
 
-/** The view of a run that has just been opened: its beginning at the left, or the cursor in sight. */
+/** Returns the view for a newly opened run. The run's start is at the left edge, unless the view has to pan to show the cursor. */
 export function opened(k: number, layout: LaneLayout, start: number, cursor: number): TimelineView {
   const atStart = viewAt(k, layout.left - start * k);
   return follow(atStart, layout, cursor);
 }
 
-/** Slides on so that the playhead goes no further than its place. */
+/** Pans the view, if necessary, so that the playhead is visible and no further right than its playback position. */
 export function follow(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
   const px = view.applyX(cursor);
   const most = layout.left + PLAYHEAD * (layout.right - layout.left);
   return px > most || px < layout.left ? placed(view, layout, cursor) : view;
 }
 
-/** Brings a cursor that has jumped out of sight back, with more of what lies ahead of the jump in view. */
+/** Pans the view if the cursor has jumped out of sight, leaving some space beyond it in the direction of the jump. */
 export function reveal(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
   const px = view.applyX(cursor);
   if (px > layout.right) return placed(view, layout, cursor, 0.8);
@@ -206,7 +216,7 @@ export function reveal(view: TimelineView, layout: LaneLayout, cursor: number): 
   return view;
 }
 
-/** Keeps the known run in reach: its end not left of the picture, and nothing blank before its beginning. */
+/** Limits panning, so that the end of the recorded run can't leave the view on the left and no blank space appears before its start. */
 export function bounded(view: TimelineView, layout: LaneLayout, knownEnd: number): TimelineView {
   const width = layout.right - layout.left;
   const most = layout.left;
@@ -214,42 +224,42 @@ export function bounded(view: TimelineView, layout: LaneLayout, knownEnd: number
   return viewAt(view.k, Math.min(most, Math.max(Math.min(least, most), view.x)));
 }
 
-/** Everything from `start` to `end` in view. */
+/** Returns a view that shows everything from `start` to `end`, as far as the zoom limits allow. */
 export function fitted(layout: LaneLayout, start: number, end: number, limits: readonly [number, number]): TimelineView {
   const width = 0.94 * (layout.right - layout.left);
   const k = Math.min(limits[1], Math.max(limits[0], width / Math.max(1e-6, end - start)));
   return viewAt(k, layout.left - start * k + 0.02 * width);
 }
 
-/** Zoomed by `factor` around a px. */
+/** Zooms a view by `factor` within the given limits, keeping the point at `px` fixed. */
 export function zoomed(view: TimelineView, factor: number, px: number, [low, high]: readonly [number, number]): TimelineView {
   const k = Math.min(high, Math.max(low, view.k * factor));
   return viewAt(k, px - view.invertX(px) * k);
 }
 
-// Places a story's chapters in their row: a disc with the letter where one begins, and as much of its name as fits.
+// A story's chapter, positioned in the timeline's row of chapters. It is drawn as a disc with its letter, followed by its name.
 
 export interface PlacedChapter {
   readonly chapter: ChapterSpan;
-  /** Left edge of the disc. */
+  /** The left edge of the disc, in px. */
   readonly x: number;
-  /** Where the chapter ends, or the next one's disc begins. */
+  /** The x at which the chapter ends or the next chapter's disc begins. */
   readonly to: number;
-  /** The name, cut to its room; empty when there is hardly any. */
+  /** The chapter's name, shortened to fit. Empty if there is hardly any space. */
   readonly label: string;
 }
 
 export const DISC = 15;
 const GAP = 5;
 const CHAPTER_GAP = 6;
-/** The current chapter's name is bold, and so much wider than it was measured. */
+/** The current chapter's name is bold, which makes it wider than measured by this factor. */
 const BOLD = 1.09;
-/** Less room than this shows no letter worth reading. */
+/** The narrowest space in which a chapter's name is still worth showing, in px. */
 const CHAPTER_LEAST_ROOM = 26;
 
 /**
- * The chapters in view. One that began before what is in view has its name at the left edge, and discs of chapters
- * that end in nearly the same moment stand beside each other.
+ * Positions the visible chapters of a story. A chapter that began before the visible range is labelled at the left edge. Discs
+ * that would overlap are moved next to each other.
  */
 export function placeChapters(
   chapters: readonly ChapterSpan[],
@@ -278,9 +288,7 @@ function fittedName(name: string, room: number, widthOf: (label: string) => numb
   return `${name.slice(0, Math.max(1, Math.floor((name.length * room) / width) - 1)).trimEnd()}…`;
 }
 
-// Puts together what a drawing needs, and makes again only what has changed.
-
-/** A value that is made again when one of its reasons changes. */
+/** Caches one value, and recomputes it when any of its dependencies changes. */
 class Memo<T> {
   #reasons: readonly unknown[] = [];
   #value: T | null = null;
@@ -295,6 +303,10 @@ class Memo<T> {
   }
 }
 
+/**
+ * Builds the `TimelineScene` for each repaint of one cluster's timeline. Caches the expensive parts, such as the layout of flags,
+ * between frames.
+ */
 export class SceneMaker {
   readonly #cluster: Cluster;
   readonly #words: Words['timeline'];
@@ -350,7 +362,7 @@ export class SceneMaker {
               .filter((event) => ruleFiredIn(event, rule))
               .map((event) => ({ at: axisPositionOf(timeline.axis, event), lane: timeline.lanes.indexOf(event.node ?? '') })),
       ),
-      // On another branch they're other events.
+      // The numbered events belong to the first branch. On another branch, the same ids mean different events.
       numbered: (frame.branch === 0 ? numbered : []).map((event) => ({
         at: axisPositionOf(timeline.axis, event),
         lane: timeline.lanes.indexOf(event.node ?? ''),

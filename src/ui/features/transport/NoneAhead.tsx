@@ -1,3 +1,4 @@
+/** The notice shown at the step button when stepping forward finds no event of the chosen kind. */
 import { useEffect, useState } from 'react';
 import { isUp, computeLeadership } from '../../../session/facts/whoLeads.ts';
 import { crashLeader } from '../../../session/page/pageActs.ts';
@@ -10,7 +11,10 @@ import styles from './GrainControl.module.css';
 
 const STAYS_MS = 4000;
 
-/** The answer of a step that found nothing, at its button. `searched`: how far it looked, for when no healthy leader explains it. */
+/**
+ * Tells the user that a step found no matching event, and closes after a few seconds. If the cluster has a healthy leader, the
+ * notice gives that as the reason and may offer to crash it. Otherwise it shows `searched`, which says how far the step looked.
+ */
 export function NoneAhead({ notice, grain, searched }: { notice: number; grain: StepUnit; searched: string }) {
   const page = usePage();
   const words = useWords();

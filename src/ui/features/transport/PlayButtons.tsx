@@ -1,4 +1,4 @@
-// Play, pause, steps, and how far a step goes.
+// The playback buttons (play, pause, step back and step forward), and the control that chooses how far one step goes.
 
 import { Pause, Play, RotateCcw, SkipBack, SkipForward } from 'lucide-react';
 import { type StepUnit, stepUnits } from '../../../trace/grain.ts';
@@ -13,7 +13,10 @@ import { usePlaying } from './usePlaying.ts';
 import styles from './PlayButtons.module.css';
 import grainControlStyles from './GrainControl.module.css';
 
-/** `keyless`: the page leaves keys alone, so none is named. */
+/**
+ * The props of the playback buttons. Set `hideShortcuts` where the page doesn't handle keyboard shortcuts, so that tooltips don't
+ * mention them.
+ */
 export interface StepProps {
   readonly keyless?: boolean;
 }
@@ -46,7 +49,7 @@ export function StepOnButton({ keyless = false }: StepProps) {
   );
 }
 
-/** A step back, play or pause, a step forward. */
+/** Renders the buttons for stepping back, playing or pausing, and stepping forward. */
 export function PlayButtons({ keyless = false }: StepProps) {
   const page = usePage();
   const words = useWords().transport;
@@ -78,7 +81,7 @@ export function PlayButtons({ keyless = false }: StepProps) {
   );
 }
 
-/** Why a step of this grain leads nowhere in this run; null: it may lead somewhere. */
+/** Returns a function that says why a step unit is unavailable in this run, or null if it is available. */
 function useReasons(): (grain: StepUnit) => string | null {
   const words = useWords().transport.grain;
   const sound = useClusterState(
@@ -90,7 +93,7 @@ function useReasons(): (grain: StepUnit) => string | null {
   return (grain) => (grain === 'violation' && sound ? words.noViolation : null);
 }
 
-/** How far a step goes: all choices in view, or a menu where room ends. */
+/** Renders the choice of step unit: as a row of buttons if there is space, and otherwise as a menu. */
 export function GrainControl() {
   const words = useWords().transport.grain;
   const grain = useGrain();
@@ -122,7 +125,7 @@ export function GrainControl() {
   );
 }
 
-/** The choices by themselves, under a heading. */
+/** Renders the choice of step unit as a labelled row of buttons, for use inside a popover. */
 export function GrainChoice() {
   const { grain: words } = useWords().transport;
   return (

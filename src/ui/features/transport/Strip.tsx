@@ -1,4 +1,5 @@
-// The whole run as one strip: its data, its drawing and its gestures.
+// A compact timeline that shows the whole run as one bar: terms as coloured bands, commands as flags, and the cursor as a knob
+// that can be dragged.
 
 import { useEffect, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
@@ -28,7 +29,7 @@ function cursorNow(page: Page, cluster: Cluster): number {
   return cursorAxisPosition(cluster.store.getState(), page.clock.now());
 }
 
-/** Draws the strip whenever time, events or theme have changed. */
+/** Paints the mini timeline whenever the time, the events or the theme change. Returns a function that stops this. */
 function attachStrip(
   page: Page,
   cluster: Cluster,
@@ -50,7 +51,8 @@ function attachStrip(
     const timeline = timelineOf(cluster);
     const cursor = cursorNow(page, cluster);
     const span = stripSpan(timeline, recordedEndPosition(state), cursor);
-    // At the end of the run the knob stands still and the strip shrinks under it. The newest term's band begins at its fastest point.
+    // Report the fastest movement, which sets the frame rate. At the end of the run the knob stays put while the bar is
+    // compressed under it, and then the start of the newest term's band moves fastest.
     const fastest = cursor < span[1] ? span[1] : (timeline.terms.at(-1)?.at ?? 0);
     pace = (box.width * (fastest - span[0])) / (span[1] - span[0]) ** 2;
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
@@ -92,7 +94,7 @@ function attachStrip(
   };
 }
 
-/** The run in one strip, to be scrubbed with a finger. `bare`: without terms and chapters by their names. */
+/** Renders the whole run as one bar that can be scrubbed. `bare` omits the term labels, chapter letters and flags. */
 export function Strip({ bare = false }: { bare?: boolean }) {
   const page = usePage();
   const cluster = useCluster();
@@ -118,37 +120,40 @@ export function Strip({ bare = false }: { bare?: boolean }) {
   );
 }
 
-// The whole known run as one strip for small screens: terms as bands, commands as flags, the cursor as a knob.
+// The left and right ends of the mini timeline's bar, in px.
 
 export interface StripBox {
   readonly left: number;
   readonly right: number;
 }
 
+/** One term's section of the mini timeline, from `from` to `to` in px. */
 export interface Band {
   readonly from: number;
   readonly to: number;
   readonly term: Term;
-  /** null: too narrow for one. The first with room says the word. */
+  /** The band's label, or null if it is too narrow for one. The first label includes the word "term", and the others are only numbers. */
   readonly label: string | null;
 }
 
-/** What the strip spans: the events that the page has, and on to the end of the run. */
+/** Returns the range of the axis that the mini timeline covers: from the first loaded event to the end of the run. */
 export function stripSpan(timeline: Timeline, knownEnd: number, cursor: number): [from: number, to: number] {
   const from = Math.min(timeline.start, cursor);
   return [from, Math.max(knownEnd, cursor, from + 1)];
 }
 
+/** Converts a position on the run's axis to an x coordinate on the mini timeline. */
 export function stripPx(box: StripBox, [from, to]: readonly [number, number], at: number): number {
   return box.left + ((at - from) / (to - from)) * (box.right - box.left);
 }
 
+/** Converts an x coordinate on the mini timeline to a position on the run's axis, clamped to the range shown. */
 export function stripAt(box: StripBox, [from, to]: readonly [number, number], px: number): number {
   const share = Math.min(1, Math.max(0, (px - box.left) / (box.right - box.left)));
   return from + share * (to - from);
 }
 
-/** The term of who leads, or without a leader the highest, as bands in px. */
+/** Lays out the mini timeline's coloured bands. Each shows the leader's term, or the highest term while there is no leader. */
 export function bands(timeline: Timeline, box: StripBox, span: readonly [number, number], termText: (term: Term) => string): Band[] {
   let told = -Infinity;
   return timeline.terms.map(({ at, term }, i) => {
@@ -162,7 +167,7 @@ export function bands(timeline: Timeline, box: StripBox, span: readonly [number,
   });
 }
 
-// Draws the strip of small screens.
+// The y of the bar's top edge, in px.
 
 const BAR = 17;
 const BAR_HEIGHT = 6;
@@ -175,9 +180,9 @@ function paintStrip(
   box: StripBox,
   span: readonly [number, number],
   cursor: number,
-  /** What the first band with room says; the others have the number alone. */
+  /** Formats the label of the first band that has space for one. The others show only their number. */
   termText: (term: Term) => string,
-  /** Null: they stand elsewhere, and the line is there without words. */
+  /** The story's chapters. Null paints the bar without labels, letters or flags. */
   chapters: readonly ChapterSpan[] | null,
 ): void {
   const px = stripPx(box, span, cursor);
@@ -191,7 +196,7 @@ function paintStrip(
     ctx.fillStyle = palette.textMuted;
     ctx.fillText(label, from + 2, LABELS);
   }
-  // Ahead of the cursor lies the known future: weaker.
+  // Fade the part of the run after the cursor.
   ctx.globalAlpha = 0.7;
   ctx.fillStyle = palette.background;
   ctx.fillRect(px, BAR, box.right - px, BAR_HEIGHT);
@@ -209,7 +214,7 @@ function paintStrip(
   ctx.stroke();
 }
 
-/** Where each of a story's chapters begins. */
+/** Paints each chapter's letter at the point where it begins. */
 function paintLetters(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,

@@ -1,4 +1,4 @@
-// The row that time is worked from, on a desk and on a phone: clock, speed and branches.
+// The playback bar, in its desktop and phone forms, with the clock, the speed control and the menu of branches.
 
 import { ChevronsRight, GitBranch } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
@@ -21,7 +21,7 @@ import { Strip } from './Strip.tsx';
 import styles from './Transport.module.css';
 import mobileTransportStyles from './MobileTransport.module.css';
 
-/** Shown while the cursor stands in the past: back to where the run has got to. */
+/** Renders a button that jumps to the newest moment of the run. It appears only while playback is paused in the past. */
 export function NewestButton() {
   const page = usePage();
   const words = useWords().transport;
@@ -42,7 +42,10 @@ export function NewestButton() {
   );
 }
 
-/** Shown once somebody has acted in the past: every future is kept, and this goes from one to another. */
+/**
+ * Renders the menu for switching between the run's branches. It appears once the user has created a second branch by acting in
+ * the past.
+ */
 export function BranchMenu() {
   const page = usePage();
   const words = useWords().transport;
@@ -71,7 +74,7 @@ export function BranchMenu() {
   );
 }
 
-/** Virtual time at the cursor, to the millisecond. In a manual run, where time stands still, the number of events. */
+/** Shows the virtual time at the cursor, to the millisecond. In a manual run, where time doesn't advance, it shows the number of events. */
 export function Clock() {
   const { store } = useCluster();
   const { clock } = usePage();
@@ -105,12 +108,15 @@ export function Clock() {
   );
 }
 
-/** Told, not measured, so that new figures lay out nothing but themselves. */
+/** Returns a fixed CSS width for the clock's digits, so that updating them doesn't lay out the rest of the page again. */
 function widthOf(text: string): string {
   return `${text.length * 0.99}ch`;
 }
 
-/** How fast virtual time runs: a button that opens a slider, presets, and what they mean in words; under them `more`. `inWords`: the button is a quiet word. */
+/**
+ * Renders a button that shows the playback speed and opens a popover with a slider and presets. `more` is extra content for the
+ * popover. With `inWords`, the button is plain text such as "full speed".
+ */
 export function SpeedControl({ more, inWords = false }: { more?: ReactNode; inWords?: boolean }) {
   const page = usePage();
   const words = useWords().transport;
@@ -173,7 +179,7 @@ export function SpeedControl({ more, inWords = false }: { more?: ReactNode; inWo
   );
 }
 
-/** The row above the timeline: time, speed, which messages, and the key of marks. */
+/** Renders the playback bar above the timeline: buttons, clock, step unit, speed, branches, message filter and legend. */
 export function Transport() {
   return (
     <div className={styles.transport}>
@@ -191,7 +197,7 @@ export function Transport() {
   );
 }
 
-/** Time at hand on a phone: the run as a strip, and the buttons under it. */
+/** Renders the playback bar for phones: the mini timeline, with the clock and buttons under it. */
 export function MobileTransport() {
   return (
     <div className={mobileTransportStyles.transport}>
@@ -208,9 +214,10 @@ export function MobileTransport() {
   );
 }
 
-// The branches of a run as lines of a menu.
-
-/** One line per branch, the current one ticked. Going to another one offers the way back to where the cursor stood. */
+/**
+ * Returns one menu entry per branch, with the current one checked. Switching shows a notice whose Undo returns to the previous
+ * branch and position.
+ */
 export function branchEntries(page: Page, words: Words['transport'], branches: readonly BranchInfo[], current: number): MenuAction[] {
   const seen = new Map<string, number>();
   return branches.map((branch) => {
@@ -243,25 +250,23 @@ function switchTo(page: Page, branch: BranchInfo): void {
   );
 }
 
-// Where speeds stand on the slider.
-
-/** A tenth of a decade or so per step. */
+/** The speed slider is logarithmic, with this many steps for each factor of ten. */
 const STEPS_PER_DECADE = 20;
 export const SLIDER_MIN = Math.round(Math.log10(MIN_PLAYBACK_SPEED) * STEPS_PER_DECADE);
-/** The last notch, a little apart from 100×: as fast as it can. */
+/** The speed slider's last position, which means "as fast as possible". It is set a little apart from 100×. */
 export const SLIDER_MAX = Math.round(Math.log10(MAX_PLAYBACK_SPEED) * STEPS_PER_DECADE) + 3;
 
-/** Offered by name. */
+/** The playback speeds that have their own buttons, as ratios of virtual time to real time. */
 export const presets: readonly number[] = [1 / 1000, 1 / 100, 1 / 20, 1 / 10, 1 / 2, 1, 10, 100, Infinity];
 
-/** Where a speed stands on the slider. */
+/** Converts a playback speed to a position on the logarithmic speed slider. */
 export function sliderOf(speed: number): number {
   if (speed === Infinity) return SLIDER_MAX;
   const at = Math.round(Math.log10(speed) * STEPS_PER_DECADE);
   return Math.min(SLIDER_MAX - 3, Math.max(SLIDER_MIN, at));
 }
 
-/** The speed at a place of the slider, a round one. */
+/** Converts a position on the speed slider to a playback speed, rounded to two significant digits. The last positions give Infinity. */
 export function speedAt(slider: number): number {
   if (slider > SLIDER_MAX - 2) return Infinity;
   const speed = 10 ** (Math.min(slider, SLIDER_MAX - 3) / STEPS_PER_DECADE);

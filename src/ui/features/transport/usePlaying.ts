@@ -1,8 +1,12 @@
+/** Decides what the play button does at the current moment. */
 import { canPlay } from '../../../session/facts/clusterFacts.ts';
 import { useClusterState, usePage, usePageState, useStateOf } from '../../state/PageProvider.tsx';
 import { isToldToEnd } from '../../state/storyWalk.ts';
 
-/** What a play button would do: pause, play, begin again, or nothing where nothing is left to play. */
+/**
+ * Returns what the play button would do: `pause`, `play`, `again` to replay a story that has ended, or `off` if there is nothing
+ * left to play.
+ */
 export function usePlaying(): 'pause' | 'play' | 'again' | 'off' {
   const page = usePage();
   const playing = usePageState((state) => state.playing);
