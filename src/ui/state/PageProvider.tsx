@@ -1,4 +1,4 @@
-// Hands the page to every feature, and to each the cluster that it shows.
+// React contexts that give components the `Page` and the cluster that they display, with hooks for reading both stores.
 
 import { createContext, type ReactNode, useContext } from 'react';
 import { useStore } from 'zustand';
@@ -10,7 +10,7 @@ import type { PageState } from '../../session/contract/pageState.ts';
 const PageContext = createContext<Page | null>(null);
 const ClusterContext = createContext<Cluster | null>(null);
 
-/** What is under it shows the page's first cluster, unless a ClusterProvider says otherwise. */
+/** Provides the page to its children. They display the page's first cluster, unless a ClusterProvider overrides it. */
 export function PageProvider({ page, children }: { page: Page; children: ReactNode }) {
   return (
     <PageContext value={page}>
@@ -19,36 +19,33 @@ export function PageProvider({ page, children }: { page: Page; children: ReactNo
   );
 }
 
-/** What is under it shows this cluster. */
+/** Makes its children display `cluster`. */
 export function ClusterProvider({ cluster, children }: { cluster: Cluster; children: ReactNode }) {
   return <ClusterContext value={cluster}>{children}</ClusterContext>;
 }
 
-/** The page; it never changes. */
+/** Returns the page, which is the same object for the lifetime of the application. */
 export function usePage(): Page {
   const page = useContext(PageContext);
   if (page === null) throw new Error('usePage is called outside of a PageProvider');
   return page;
 }
 
-/** The cluster that is shown here. */
+/** Returns the cluster of the nearest provider. */
 export function useCluster(): Cluster {
   const cluster = useContext(ClusterContext);
   if (cluster === null) throw new Error('useCluster is called outside of a PageProvider');
   return cluster;
 }
 
-// Reads the page's store; a component renders again only when what it selected changed.
-
+/** Selects a value from the page's store. The component re-renders only when that value changes. */
 export function usePageState<T>(selector: (state: PageState) => T): T {
   return useStore(usePage().store, selector);
 }
 
-// Reads a cluster's store; a component renders again only when what it selected changed.
-
 /**
- * What `selector` takes from the cluster that is shown here. A selector that builds
- * a new object or array at each call must pass `shallow`, which compares one level deep.
+ * Selects a value from the store of the nearest cluster. The component re-renders only when that value changes. A selector that
+ * builds a new object or array on each call must pass `shallow`, which compares one level deep.
  */
 export function useClusterState<T>(selector: (state: ClusterState) => T, compare?: 'shallow'): T {
   const { store } = useCluster();
@@ -56,7 +53,7 @@ export function useClusterState<T>(selector: (state: ClusterState) => T, compare
   return useStore(store, compare === 'shallow' ? shallow : selector);
 }
 
-/** The same of any cluster; always compared one level deep. */
+/** Selects a value from the store of the given cluster, and compares it one level deep. */
 export function useStateOf<T>(cluster: Cluster, selector: (state: ClusterState) => T): T {
   return useStore(cluster.store, useShallow(selector));
 }

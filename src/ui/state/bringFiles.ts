@@ -1,5 +1,5 @@
-// Takes in files that are no scenario: a picture with a run in it, a run as the browser keeps it, answers to homework, or logs of other
-// systems.
+// Detects and opens files other than scenarios: user code, images with an embedded run, saved runs, experiments, homework answers
+// and other systems' logs.
 
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
@@ -15,12 +15,16 @@ import { judgeText } from './homework/openHomework.ts';
 import { loadWords } from './language.tsx';
 import { showOverRun } from './uiStore.ts';
 
-// Takes in a run that was saved as a file since the page couldn’t read or make it: another version of the page may.
+// A saved run becomes a file when the page can't read or replay it and the user downloads it. Another version of the page may be
+// able to open it.
 
-/** Most characters of a file's name in a sentence. */
+/** Maximum characters of a file name in a notice. */
 const NAME_SHOWN = 60;
 
-/** Opens what `file` holds if it is a kept run, or says why that can’t be; false: it is none, and nothing was done. */
+/**
+ * Opens `file` if it is a saved run, or shows why it can't be opened. Returns false, having done nothing, if it is another kind
+ * of file.
+ */
 async function bringKept(page: Page, file: File): Promise<boolean> {
   if (!SAVED_RUN_PREFIX.test(await readFileText(file.slice(0, 200)))) return false;
   const kept = parseSavedRun(await readFileText(file));
@@ -32,14 +36,14 @@ async function bringKept(page: Page, file: File): Promise<boolean> {
   return true;
 }
 
-// Takes a picture in: the run that rides in it is opened, at the moment that it shows.
+// Exported images contain their run, which opens at the moment that the image shows.
 
-/** Bytes that tell what a file is. */
+/** Number of bytes read to recognise an image. */
 const PICTURE_HEAD = 1000;
-/** Bytes that are looked through: a run stands near the beginning. */
+/** Number of bytes searched for the run, which is stored near the start of an image. */
 const READ_MAX = 20_000_000;
 
-/** Opens what `file` holds if it is a picture, or says that it holds nothing; false: it is none, and nothing was done. */
+/** Opens the run in `file` if it is an image, or says that the image has none. Returns false, having done nothing, if it isn't an image. */
 async function bringPicture(page: Page, file: File): Promise<boolean> {
   if (!(await isPicture(file))) return false;
   await whileBusy(page.store, async () => {
@@ -56,15 +60,15 @@ async function isPicture(file: File): Promise<boolean> {
   return isPng(new Uint8Array(head)) || /^\s*(<[?!][^>]*>\s*)*<svg\b/.test(new TextDecoder().decode(head));
 }
 
-// Takes in a file of answers to homework, as a course's own system or a spreadsheet saves it.
+// Homework answers come as a file exported from a course management system or a spreadsheet.
 
-/** Bytes in which the first answer stands, if there is one. */
+/** Number of bytes searched for the first answer. */
 const ANSWERS_HEAD = 100_000;
 
-/** Judges the answers in `file`, beside the form for a task; false: there is none, and nothing was done. */
+/** Grades the answers in `file` and shows the homework page. Returns false, having done nothing, if it contains no answer. */
 async function bringAnswers(file: File): Promise<boolean> {
   const head = await readFileText(file.slice(0, ANSWERS_HEAD));
-  // Findable at a glance: logs are long, and mostly have none.
+  // Try a cheap pattern first, because log files are long and rarely contain a link.
   if (!/(#|%23)v\d/i.test(head) || findSubmissions(head).submissions.every(({ link }) => link === null)) return false;
   showOverRun('homework');
   await judgeFile(file);
@@ -75,13 +79,16 @@ export async function judgeFile(file: File): Promise<void> {
   await judgeText(await readFileText(file), null);
 }
 
-/** Larger than any question. */
+/** Size in bytes above which a file can't be an experiment. */
 const QUESTION_MAX = 200_000;
 
-/** Shows the question of "Ask with numbers" in `file`, or says what is wrong with it; false: it is none, and nothing was done. */
+/**
+ * Opens `file` if it defines an experiment, or shows what is wrong with it. Returns false, having done nothing, if it is another
+ * kind of file.
+ */
 async function bringQuestion(page: Page, file: File): Promise<boolean> {
   const text = file.size > QUESTION_MAX ? '' : await readFileText(file);
-  // A scenario has none of these keys, and a question with a slip in one still has another.
+  // A scenario has none of these keys, and an experiment with a typo in one of them still has another.
   if (!/^\s*(?:(?:```|~~~).*\s*)?\{/.test(text) || !/"(?:measure|vary|leavesOut)"\s*:/.test(text) || /"cluster"\s*:/.test(text))
     return false;
   await (await import('./experiments/askStore.ts')).openExperimentFile(page, escapeAndTruncate(file.name, NAME_SHOWN), text);
@@ -91,7 +98,10 @@ async function bringQuestion(page: Page, file: File): Promise<boolean> {
 export { filesIn } from './importedLogs/bringLogs.ts';
 export { readFileText as fileText } from '../../session/importedLogs/decodeBytes.ts';
 
-/** Opens the first picture, kept run, question or file of answers, or all logs; false: there are none, and nothing was done. */
+/**
+ * Opens a single code file; or the first file if it is an image, a saved run, an experiment or homework answers; or else all
+ * files as logs. Returns false, having done nothing, if none of these fits.
+ */
 export async function bringOthers(page: Page, files: readonly File[]): Promise<boolean> {
   const [first] = files;
   if (first !== undefined && files.length === 1 && /\.[cm]?[jt]s$/i.test(first.name))

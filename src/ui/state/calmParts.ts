@@ -1,5 +1,5 @@
-// Which parts the calm page has on show. They come with their use and by a click of the reader, never because time goes on. What the
-// reader opens or closes is remembered; what a link or a lesson opens isn't.
+// Tracks which optional parts of the calm page (the simplified layout) are visible. A part opens when the user clicks or first
+// needs it, never because playback advances. The user's own choices are saved; parts opened by a link or a lesson are not.
 
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
@@ -8,7 +8,10 @@ import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { roomStore, setRoom } from './roomStore.ts';
 
-/** `knows`: what the leader knows of the logs. `ways`: the ways to begin. */
+/**
+ * An optional part of the calm page. Besides `logs` and `timeline`, `knows` is the leader's view of the followers' logs, and
+ * `ways` is the invitation with ways to get started.
+ */
 export type CalmPart = RememberedPart | 'ways';
 type RememberedPart = keyof typeof choiceOf;
 
@@ -29,24 +32,27 @@ export function isPartShown(part: CalmPart): boolean {
   return partsStore.getState()[part];
 }
 
-/** The reader opens or closes it. */
+/** Opens or closes a part at the user's request, and saves that as their preference. */
 export function choosePart(part: RememberedPart, shown: boolean): void {
   partsStore.setState({ [part]: shown });
   setRoom({ [choiceOf[part]]: shown });
 }
 
-/** Shown for what it is about, whatever the reader has chosen. */
+/** Opens or closes a part without changing the user's saved preference. */
 export function showPart(part: CalmPart, shown = true): void {
   partsStore.setState({ [part]: shown });
 }
 
-/** The reader does what it is for. A reader who has closed it knows where it is. */
+/**
+ * Opens a part because the user has just done something that it helps with, such as a write for the logs. Does nothing in the
+ * full layout, or if the user has closed that part before.
+ */
 export function bringPart(part: RememberedPart): void {
   const room = roomStore.getState();
   if (!room.everything && room[choiceOf[part]] !== false && !isPartShown(part)) choosePart(part, true);
 }
 
-/** Keeps the parts in step with the run on show; gives how to stop. */
+/** Resets the visibility of the logs whenever another run is opened. Returns a function that unsubscribes. */
 export function followParts({ first: { store } }: Page): () => void {
   if (!isPartShown('logs')) beginLogs(store.getState());
   return store.subscribe((now, before) => {
@@ -54,12 +60,12 @@ export function followParts({ first: { store } }: Page): () => void {
   });
 }
 
-/** The logs of another run wait for its first write, so that they never open empty. */
+/** Shows the logs only if the user wants them and the run already has a request, so that they never open empty. */
 function beginLogs({ frame }: ClusterState): void {
   showPart('logs', roomStore.getState().calmLogs === true && frame.requests.length > 0);
 }
 
-/** Whether what is drawn here stands on the calm page: with fewer marks and figures, and plainer words. */
+/** True for components inside the calm page, which then show fewer marks and numbers, and use plainer words. */
 export const CalmPage = createContext(false);
 
 export function useCalm(): boolean {

@@ -1,4 +1,5 @@
-// What buttons and keys ask of a cluster, and what they hear of it.
+// Cluster operations that buttons and shortcuts share, such as adding a node or stopping the clients. They report their outcome
+// to the user in notices.
 
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { Cluster } from '../../session/contract/cluster.ts';
@@ -9,14 +10,17 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { openDialog, showOperation, showTab, uiStore } from './uiStore.ts';
 
-/** Tells every client that asks by itself to stop; says so if there is none. */
+/** Stops all automatic clients, or shows a notice if none is running. */
 export function stopClients(page: Page, cluster: Cluster): void {
   const acting = cluster.store.getState().frame.clients.filter(({ phase }) => phase !== 'stopped');
   if (acting.length === 0) page.notify('info', { kind: 'noClientActs' });
   for (const { id } of acting) void cluster.command({ type: 'stopClient', client: id });
 }
 
-/** The client's lane, with what it is at; null: the requests sent by hand. On a phone that is under the timeline. */
+/**
+ * Opens the Clients panel at the current operation of client `id`, or at the user's manual requests if `id` is null. On a phone
+ * that panel is below the timeline.
+ */
 export function showHistory(cluster: Cluster, id: ClientId | null): void {
   const { clients, operations } = cluster.store.getState().frame;
   const at = clients.find((client) => client.id === id)?.operation ?? null;
@@ -26,9 +30,7 @@ export function showHistory(cluster: Cluster, id: ClientId | null): void {
   showTab('phone', 'timeline');
 }
 
-// Asks the cluster something and hears what becomes of it.
-
-/** The request that a command became, once it isn't pending any more; null: somebody went back to before it. */
+/** Resolves to the command's request once it is no longer pending, or to null if the user rewinds to before the command. */
 export function answerTo(cluster: Cluster, { event, request }: CommandResult): Promise<RequestRecord | null> {
   return new Promise((answer) => {
     const look = (): void => {
@@ -43,7 +45,10 @@ export function answerTo(cluster: Cluster, { event, request }: CommandResult): P
   });
 }
 
-/** Gives a command, and says so when it is a request that is refused, now or later. */
+/**
+ * Sends a command. For a membership change or leadership transfer, also waits for the reply and shows a notice if it is refused
+ * or its outcome is unknown.
+ */
 export async function commandAndTell(page: Page, cluster: Cluster, command: RunCommand): Promise<void> {
   const result = await cluster.command(command);
   if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
@@ -54,9 +59,10 @@ export async function commandAndTell(page: Page, cluster: Cluster, command: RunC
   } else if (answer?.status === 'unknown') page.notify('info', { kind: 'outcomeUnknown', node: answer.to, reason: answer.reason });
 }
 
-// A node more: its name, its place on the ring while its worker starts, and what to do with it then.
-
-/** Starts a node under the next free name. It is outside of the configuration until a change names it. */
+/**
+ * Starts a node with the next unused name, and offers to make it a member. The node stays outside the configuration until a
+ * membership change adds it.
+ */
 export async function addNode(page: Page, cluster: Cluster): Promise<void> {
   const id = nextNodeName(cluster.store.getState().frame.nodes);
   uiStore.setState({ starting: id });
@@ -65,7 +71,10 @@ export async function addNode(page: Page, cluster: Cluster): Promise<void> {
   if (result !== null) sayWhatNow(page, cluster);
 }
 
-/** One hint for all that are outside, in place of the one before; it goes when they have got a place. */
+/**
+ * Shows one notice for all nodes outside the configuration, with a button to add them. The notice is dismissed as soon as that
+ * set of nodes changes.
+ */
 function sayWhatNow(page: Page, cluster: Cluster): void {
   const outside = outsideOf(cluster);
   const [first, ...more] = outside;

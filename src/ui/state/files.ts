@@ -1,4 +1,4 @@
-// How a run comes in and goes out of the page: files that are chosen, files that are saved, and the clipboard.
+// Helpers for the browser's file picker, downloads and clipboard.
 
 import { useCallback } from 'react';
 import { errorToFailure } from '../../session/page/channel/engineClient.ts';
@@ -6,7 +6,10 @@ import type { EventId } from '../../trace/names.ts';
 import { useWords } from './language.tsx';
 import { useCluster, usePage } from './PageProvider.tsx';
 
-/** Asks for files. The browser allows it while something is pressed; nothing comes when nobody chooses. */
+/**
+ * Opens the file picker and passes the chosen files to `take`, which isn't called if the user cancels. Browsers allow this only
+ * during a click or key press.
+ */
 export function chooseFiles(take: (files: readonly File[]) => void): void {
   const input = document.createElement('input');
   input.type = 'file';
@@ -16,21 +19,24 @@ export function chooseFiles(take: (files: readonly File[]) => void): void {
 }
 
 /**
- * Puts a text or a picture on the clipboard. WebKit allows that only in the turn of a click or a key, so what is still to be made is
- * handed over as a promise. Rejects where the browser refuses, and if it couldn't be made.
+ * Copies text or an image to the clipboard. WebKit allows this only synchronously within a click or key press, so content that
+ * isn't ready yet must be passed as a promise. Rejects if the browser refuses or that promise rejects.
  */
 export async function toClipboard(made: string | Promise<string | Blob>, type: 'text/plain' | 'image/png' = 'text/plain'): Promise<void> {
   // oxlint-disable-next-line no-restricted-properties -- this is where all copying goes through
   const { clipboard } = navigator;
   if (typeof made === 'string') return clipboard.writeText(made);
   const item = made.then((whole) => new Blob([whole], { type }));
-  // A browser that refuses at once doesn't wait for it.
+  // A browser that refuses at once never awaits `item`, so avoid an unhandled rejection.
   item.catch(() => undefined);
   if (!('ClipboardItem' in globalThis)) return clipboard.writeText(await (await item).text());
   await clipboard.write([new ClipboardItem({ [type]: item })]);
 }
 
-/** Saves the run up to the cursor by hand, a step a delivery; with an event only what led to it. */
+/**
+ * Returns a function that downloads the run up to the cursor as a manual schedule: a scenario with one step for each delivery.
+ * Given an event, it exports only the steps that led to that event.
+ */
 export function useSchedule(): (event: EventId | null) => void {
   const page = usePage();
   const cluster = useCluster();
@@ -48,14 +54,15 @@ export function useSchedule(): (event: EventId | null) => void {
   );
 }
 
-// Scenario documents, and what else a run becomes, as files that the browser saves.
-
-/** `the-old-leader-returns.raft.json`; without a title `run-seed-42.raft.json`. Letters of any script stay. */
+/**
+ * Returns a file name such as `the-old-leader-returns.raft.json`, or `run-seed-42.raft.json` for a run without a title. Letters
+ * of any script are preserved.
+ */
 export function scenarioFileName(title: string | null, seed: number): string {
   return runFileName(title, seed, 'json');
 }
 
-/** The same for a file of another format. */
+/** Returns a file name like `scenarioFileName`, with another extension. */
 export function runFileName(title: string | null, seed: number, ending: string): string {
   const words = (title ?? '')
     .toLowerCase()
@@ -65,7 +72,7 @@ export function runFileName(title: string | null, seed: number, ending: string):
   return `${words === '' ? `run-seed-${seed}` : words}.raft.${ending}`;
 }
 
-/** Has the browser save `text` under `name`. */
+/** Downloads a scenario's JSON text as a file called `name`. */
 export function saveScenario(text: string, name: string): void {
   saveText(text, name, 'application/json');
 }
@@ -80,6 +87,6 @@ export function saveFile(content: Blob, name: string): void {
   link.href = url;
   link.download = name;
   link.click();
-  // The download reads the blob after this turn.
+  // The browser reads the blob asynchronously, so the URL can't be revoked yet.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }

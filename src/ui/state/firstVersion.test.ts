@@ -1,4 +1,4 @@
-/** What the first version of this page has remembered of somebody is read whole, in every later version. */
+/** Checks that everything the first release saved in the browser's storage can still be read in full. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { isBookmark } from './storyWalk.ts';

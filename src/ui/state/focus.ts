@@ -1,27 +1,31 @@
 /**
- * Where the focus is, how it came there, and where it goes when what had it is gone. A browser then drops it, and a
- * person without a mouse has lost their place: a menu, a window, a panel or a button gives it back to what had it before.
+ * Tracks the keyboard focus and restores it when the focused element is removed.
+ *
+ * When a focused menu, dialog, panel or button disappears, browsers move the focus to the body, and a keyboard user loses their
+ * place. This module keeps a history of focused elements and returns the focus to the latest one that is still visible. For
+ * example, closing a dialog focuses the button that opened it. It also records whether each element was reached by keyboard or by
+ * pointer, which decides whether it gets a focus ring and whether Space activates it.
  */
 type Focusable = HTMLElement | SVGElement;
 
 interface FocusTarget {
   readonly element: Focusable;
-  /** It was reached by a key, and not by a pointer. */
+  /** True if the element was focused by keyboard, false if by pointer. */
   readonly byKey: boolean;
 }
 
-/** What opens over the page, and leaves it as it was. */
+/** Popups. Their contents aren't recorded in the focus history. */
 const SURFACES = '[role=dialog],[role=menu],[role=listbox]';
 const TYPED = 'input,textarea,select';
 const KEPT = 20;
 
-/** Newest last; null: nothing had it. */
+/** Recently focused elements, newest last. Null marks a point at which nothing had the focus. */
 let trail: (FocusTarget | null)[] = [];
 let now: FocusTarget | null = null;
-/** It is being put somewhere for a pointer. */
+/** True while `focusWithoutRing` is moving the focus. */
 let unseen = false;
 
-/** Keeps watching until the answer is called. */
+/** Starts tracking and restoring the focus. Returns a function that stops it. */
 export function watchFocus(): () => void {
   const stop = new AbortController();
   document.addEventListener('focusin', ({ target }) => arrived(target), { signal: stop.signal });
@@ -34,38 +38,41 @@ export function watchFocus(): () => void {
   };
 }
 
-/** Whether `element` has the focus, and got it by a key and not by a pointer. */
+/** Returns true if `element` has the focus and got it by keyboard, not by pointer. */
 export function reachedByKeyboard(element: Element): boolean {
   return now?.element === element && now.byKey && document.activeElement === element;
 }
 
-/** Puts the focus where a pointer has led: unseen, and the keys stay the page's. */
+/** Focuses an element as if it had been clicked: it gets no focus ring, and the page's shortcuts keep working. */
 export function focusUnseen(element: Focusable): void {
   unseen = true;
   element.focus({ preventScroll: true, focusVisible: false });
   unseen = false;
 }
 
-/** For windows that want to put the focus somewhere by themselves: it is taken care of here. */
+/** Cancels a popup's own automatic focus handling, because this module takes care of it. */
 export function leaveFocus(event: Event): void {
   event.preventDefault();
 }
 
 /**
- * A browser marks whatever has the focus as soon as a key is pressed, so `:focus-visible` during that press says
- * nothing; it tells the truth only at the moment when the focus comes.
+ * Records a newly focused element. `:focus-visible` must be read now: browsers apply it to the focused element as soon as any key
+ * is pressed, so during a key press it no longer tells how the focus got there.
  */
 function arrived(target: EventTarget | null): void {
   if (!isFocusable(target)) return;
   now = { element: target, byKey: !unseen && target.matches(':focus-visible') };
   const surface = target.closest(SURFACES);
-  // A pressed button leaves the focus to the menu that it opens.
+  // A clicked menu button passes the focus straight to its menu, so record the button explicitly.
   const opener = surface === null ? null : document.querySelector(`[aria-controls="${CSS.escape(surface.id)}"]`);
   if (surface === null) remember(now);
   else if (isFocusable(opener) && trail.at(-1)?.element !== opener) remember({ element: opener, byKey: false });
 }
 
-/** Somebody has clicked beside everything, or left a field by Escape: there is nothing to go back to. */
+/**
+ * Handles the focus leaving an element that still exists, after a click on the background or Escape in a field. There is then
+ * nothing to restore.
+ */
 function left(target: EventTarget | null): void {
   queueMicrotask(() => {
     if (isFocusable(target) && target.isConnected && nothingHasIt() && now?.element === target) {
@@ -84,7 +91,7 @@ function restore(): void {
   now = null;
   for (let last = trail.at(-1); last !== undefined && last !== null; last = trail.at(-1)) {
     const { element, byKey } = last;
-    // A field would call a phone's keyboard, and take keys that are meant for the page.
+    // Skip text fields that were focused by pointer: they would bring up a phone's keyboard and swallow the page's shortcuts.
     if (element.isConnected && element.checkVisibility() && (byKey || !element.matches(TYPED))) {
       if (byKey) element.focus({ preventScroll: true });
       else focusUnseen(element);

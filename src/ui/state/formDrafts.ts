@@ -1,13 +1,12 @@
-// Forms as somebody types them: half-typed numbers and options, and what is wrong with them.
+// Validates form input while the user types. Converts between the fields' text and numbers or Raft options, and collects an error
+// message for each invalid field.
 
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { clusterOptionTable, type OptionDescriptor } from '../../session/facts/optionBook.ts';
 import type { OnDemandWords, Words } from '../../i18n/catalogue.ts';
 
-// Checks half-typed numbers, and says in a sentence what was expected and what was found.
-
-/** A lowest and a highest value, as typed. */
+/** The two ends of a numeric range, as the user typed them. */
 export interface TextRange {
   readonly low: string;
   readonly high: string;
@@ -22,13 +21,13 @@ export interface NumberBounds {
   readonly low: number;
   readonly high: number;
   readonly whole: boolean;
-  /** After the numbers in a sentence, with a space before it. */
+  /** Appended to the numbers in error messages. Include the leading space. */
   readonly unit: string;
 }
 
 const LIMIT_MAX = 10_000;
 
-/** Gathers what is wrong with a form's fields. */
+/** Parses a form's numeric fields and collects their errors. */
 export class FormRemarks<F extends string> {
   readonly errors: FormRemark<F>[] = [];
   readonly #words: Words['forms'];
@@ -37,7 +36,7 @@ export class FormRemarks<F extends string> {
     this.#words = words;
   }
 
-  /** The number in `text`, or NaN and an error. `where` begins the sentence. */
+  /** Parses `text` as a number within `bounds`. Otherwise records an error that starts with the label `where`, and returns NaN. */
   number(field: F, where: string, text: string, bounds: NumberBounds): number {
     const { low, high, whole, unit } = bounds;
     const value = /^[+-]?(\d+\.?\d*|\.\d+)$/.test(text.trim()) ? Number(text) : Number.NaN;
@@ -55,22 +54,21 @@ export class FormRemarks<F extends string> {
     return [low, high];
   }
 
-  /** Nothing is no limit: null. `none` says what nothing means. */
+  /** Parses an optional limit. An empty field means no limit and returns null; `none` describes that case in the error message. */
   limit(field: F, where: string, text: string, none: string): number | null {
     if (text.trim() === '') return null;
     return this.number(field, where, text, { low: 1, high: LIMIT_MAX, whole: true, unit: this.#words.orNothing(none) });
   }
 }
 
-// A cluster's options as somebody types them: switches, and texts that may be half-typed numbers.
-
+/** The name of a Raft option that the form can edit. */
 export type OptionKey = OptionDescriptor['key'];
-/** By option; a switch is a boolean, everything else text. */
+/** The form's values by option: a boolean for a switch, and the typed text for everything else. */
 export type OptionDraft = Readonly<Record<OptionKey, boolean | string>>;
 
 const DRIFT = { low: 0, high: 90, whole: false, unit: ' %' };
 
-/** One option's value as its field shows it. */
+/** Returns an option's value as its field displays it. */
 export function draftValue(entry: OptionDescriptor, options: RaftOptions): boolean | string {
   switch (entry.kind) {
     case 'switch':
@@ -86,12 +84,12 @@ export function draftValue(entry: OptionDescriptor, options: RaftOptions): boole
   }
 }
 
-/** All fields, filled in with `options`. */
+/** Returns the form's values for `options`. */
 export function draftOf(options: RaftOptions): OptionDraft {
   return Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, draftValue(entry, options)])) as OptionDraft;
 }
 
-/** The options of a draft; what isn't valid is told to `remarks`, and is NaN. */
+/** Converts the form's values to Raft options. An invalid number is reported to `validator` and becomes NaN. */
 export function optionsOfDraft(
   draft: OptionDraft,
   remarks: Pick<FormRemarks<OptionKey>, 'number' | 'limit'>,

@@ -1,9 +1,12 @@
-/** Files that were named on the command line of `raft-playground`: its server hands them to the page, which opens them. */
+/** Opens the files that were named on the `raft-playground` command line. The page fetches them from that command's local server. */
 import type { Page } from '../../session/contract/page.ts';
 import { entryAtFirst } from './address/historyEntry.ts';
 import { bringLogs } from './importedLogs/bringLogs.ts';
 
-/** After a reload the run is what has become of them; logs are read anew, as they may have grown. */
+/**
+ * Fetches the files and passes them to `open`. After a reload, the restored run takes precedence and only log files are read
+ * again, since they may have grown.
+ */
 export async function openHanded(page: Page, open: (files: readonly File[]) => void): Promise<void> {
   if (new URLSearchParams(location.search).get('handed') === 'watched') return followWatched(page);
   const files = await handedFiles();
@@ -11,12 +14,15 @@ export async function openHanded(page: Page, open: (files: readonly File[]) => v
   else open(files);
 }
 
-/** `test --watch`: the server sends the file whenever it's saved. The browser connects again by itself if the server was away. */
+/**
+ * Follows the file of `test --watch`, which the server sends whenever it is saved. The browser reconnects by itself if the
+ * connection drops.
+ */
 async function followWatched(page: Page): Promise<void> {
   const { followFile } = await import('./editor/openWrite.ts');
   return new Promise((_, failed) => {
     const source = new EventSource('./handed/watched');
-    // One text after the other: the first has to open a run before the second can change it.
+    // Handle updates in order: the first must open a run before the second can change it.
     let shown = Promise.resolve();
     source.addEventListener('message', ({ data }: MessageEvent<string>) => {
       const { name, text } = JSON.parse(data) as { readonly name: string; readonly text: string };
@@ -26,7 +32,10 @@ async function followWatched(page: Page): Promise<void> {
   });
 }
 
-/** @throws Error when the server is gone, or was started anew without them */
+/**
+ * Downloads the files from the local server.
+ * @throws Error if the server has stopped, or was restarted without them
+ */
 async function handedFiles(): Promise<File[]> {
   const names = (await (await asked('')).json()) as string[];
   return Promise.all(names.map(async (name, i) => new File([await (await asked(String(i))).blob()], name)));

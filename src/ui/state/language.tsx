@@ -1,4 +1,5 @@
-// The page's language: `?lang=fr` in the address, else what the browser asks for. Its parts are fetched when they are wanted.
+// Chooses the page's language and loads its message catalogues ("words") on demand. The language comes from the URL (`?lang=fr`),
+// or else from the browser's preferences.
 
 import { createContext, type ReactNode, use, useContext } from 'react';
 import type { FirstWords, LanguagePart, LibraryWords, Words, WordsOf } from '../../i18n/catalogue.ts';
@@ -6,7 +7,7 @@ import { pickLanguage } from '../../i18n/languages.ts';
 
 let found: ReturnType<typeof pickLanguage> | null = null;
 
-/** It doesn't change while the page is open. */
+/** Returns the page's language, which stays the same until the page is reloaded. */
 export function pageLanguage(): ReturnType<typeof pickLanguage> {
   const wished = new URLSearchParams(location.search).get('lang');
   return (found ??= pickLanguage(wished === null ? navigator.languages : [wished, ...navigator.languages]));
@@ -14,7 +15,7 @@ export function pageLanguage(): ReturnType<typeof pickLanguage> {
 
 const fetched = new Map<LanguagePart, Promise<unknown>>();
 
-/** Fetched once; what can't be fetched now is asked for again. */
+/** Loads one message catalogue. The result is cached, and a failed load is retried on the next call. */
 export function loadWords<Part extends LanguagePart>(part: Part): Promise<WordsOf<Part>> {
   let coming = fetched.get(part);
   if (coming === undefined) {
@@ -29,15 +30,21 @@ export function loadWords<Part extends LanguagePart>(part: Part): Promise<WordsO
 
 let translation: WordsOf<'documents'> = (english) => english;
 
-/** Comes before anything is opened, so that lists of lessons and stories needn't wait. English fetches nothing. */
+/**
+ * Loads the translations of lessons and stories. It runs before anything is opened, so that `pageTranslation` can be synchronous.
+ * English needs no download.
+ */
 export async function loadTranslation(): Promise<void> {
   translation = await loadWords('documents');
 }
 
-/** A text of a lesson, a story, a rule, an invariant or a bug in the page's language; in English where that has none. */
+/** Translates a text of a lesson, story, rule, invariant or bug into the page's language. Falls back to the English text. */
 export const pageTranslation = (english: string): string => translation(english) ?? english;
 
-/** Waits for them. */
+/**
+ * Returns the messages for dialogs and other parts that open on demand. Like the hooks below, it suspends until its catalogue has
+ * loaded.
+ */
 export const useAskedWords = () => use(loadWords('asked'));
 export const useNoticeWords = () => use(loadWords('notices'));
 export const useLessonWords = () => use(loadWords('teaching')).lesson;
@@ -48,10 +55,10 @@ export const useNumbersWords = () => use(loadWords('numbers'));
 export const useEditorWords = () => use(loadWords('editor'));
 export const useWriteWords = () => use(loadWords('write'));
 
-/** A part of the page that was wanted and could not be fetched. */
+/** The `name` given to errors from a lazily loaded chunk that couldn't be fetched. */
 const NAME = 'MissingPart';
 
-/** From now on such an error is known by its name. */
+/** Starts tagging the errors of failed chunk downloads, so that `isChunkLoadError` can recognise them. */
 export function nameMissingParts(): void {
   window.addEventListener('vite:preloadError', ({ payload }) => {
     payload.name = NAME;
@@ -62,27 +69,29 @@ export function isMissingPart(error: unknown): boolean {
   return error instanceof Error && error.name === NAME;
 }
 
-// Hands the page's language to every feature.
-
+/** Provides the initial message catalogue to every component. */
 const WordsContext = createContext<FirstWords | null>(null);
 
 export function WordsProvider({ words, children }: { words: FirstWords; children: ReactNode }) {
   return <WordsContext value={words}>{children}</WordsContext>;
 }
 
-/** What the page's language says from the first picture on. */
+/** Returns the initial message catalogue, which is available from the first paint. */
 export function useWords(): FirstWords {
   const words = useContext(WordsContext);
   if (words === null) throw new Error('useWords is called outside of a WordsProvider');
   return words;
 }
 
-/** All of it. Waits for the part that comes later, so that only what comes later itself may ask for it. */
+/**
+ * Returns the initial and the deferred messages together. It suspends until the latter have loaded, so only lazily loaded
+ * components may call it.
+ */
 export function useAllWords(): Words {
   return use(wholeOf(useWords()));
 }
 
-/** With what is said in the library, which waits for it. */
+/** Returns the initial messages together with the library's, and suspends until those have loaded. */
 export function useLibraryWords(): LibraryWords {
   return use(libraryOf(useWords()));
 }
@@ -90,7 +99,7 @@ export function useLibraryWords(): LibraryWords {
 const wholeOf = once(async (first): Promise<Words> => ({ ...first, ...(await loadWords('later')) }));
 const libraryOf = once(async (first): Promise<LibraryWords> => ({ ...first, ...(await loadWords('library')) }));
 
-/** Fetched once; what can't be fetched now is asked for again. */
+/** Memoises `load` for each catalogue. A failed load is retried on the next call. */
 function once<T>(load: (first: FirstWords) => Promise<T>): (first: FirstWords) => Promise<T> {
   const known = new WeakMap<FirstWords, Promise<T>>();
   return (first) => {
@@ -101,7 +110,7 @@ function once<T>(load: (first: FirstWords) => Promise<T>): (first: FirstWords) =
   };
 }
 
-/** Fetches what comes later before anybody waits for it. */
+/** Prefetches the deferred catalogues, so that no component has to wait for them. */
 export function preloadWords(first: FirstWords): void {
   for (const coming of [wholeOf(first), loadWords('notices'), loadWords('asked')]) coming.catch(() => undefined);
 }

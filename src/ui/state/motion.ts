@@ -1,4 +1,5 @@
-// When and how things on the page move: by the virtual clock, and never while somebody scrubs.
+// Hooks for animation. They move elements by the virtual clock, and decide when a change should be animated: during playback and
+// single steps, but never while the user scrubs.
 
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { Frame } from '../../session/contract/frame.ts';
@@ -6,7 +7,7 @@ import type { VirtualMs } from '../../trace/names.ts';
 import { usePage, usePageState } from './PageProvider.tsx';
 import { useReducedMotion } from './roomStore.ts';
 
-/** The gate for the cells under this component; open while `frame` may be reached with motion. */
+/** Returns a gate that is open if the change to `frame` should be animated. It stays closed for users who prefer reduced motion. */
 export function useMotionGate(frame: Frame): MotionGate {
   const still = useReducedMotion();
   const playing = usePageState((state) => state.playing);
@@ -19,35 +20,36 @@ export function useMotionGate(frame: Frame): MotionGate {
   return gate.current;
 }
 
-// Whether the change from one frame to the next may move, or has to cut: scrubbing never moves.
-
-/** The part of a frame that tells how it was reached. */
+/** The fields of a frame that locate it in the run. */
 export type Position = Pick<Frame, 'eventCount' | 'branch'>;
 
-// More events than this in one frame are a jump or a run too fast to watch.
+// More events than this between two frames mean a jump, or playback too fast to follow.
 const MOST_EVENTS = 40;
 
-/** While playing, a few events at once may move; otherwise only a single step. Going back never moves. */
+/**
+ * Returns true if the change between two frames should be animated: a few events forward during playback, or a single step while
+ * paused. Going back or switching branches is never animated.
+ */
 export function mayMove(before: Position, now: Position, playing: boolean): boolean {
   const steps = now.eventCount - before.eventCount;
   if (before.branch !== now.branch || steps < 1) return false;
   return playing ? steps <= MOST_EVENTS : steps === 1;
 }
 
-/** Read by cells when they change; written by the matrix before they render. */
+/** Tells log cells whether to animate a change. The log matrix sets it before the cells render. */
 export interface MotionGate {
   open: boolean;
 }
 
-// Motion by the virtual clock, written into the DOM and never through React.
+// Clock-driven animation writes directly to the DOM and bypasses React.
 
-/** The pace of a number that counts up or down: nobody reads more than ten a second. */
+/** The `pace` for a number that counts up or down. It gives ten updates a second, which is as fast as anyone reads. */
 export const TEXT_PACE = 0;
 
 /**
- * Calls `place` after every render, before it is painted (what it writes is
- * not in the JSX, so it would be missing else), and on every tick of the clock.
- * `pace` is the speed of what it moves, in px per virtual ms: see `PlaybackClock.subscribe`.
+ * Calls `place` with the virtual time on every tick of the playback clock. It is also called after every render, before the
+ * paint, because what it writes to the DOM isn't in the JSX. `pace` is the speed of the moving element in px per virtual ms; see
+ * `PlaybackClock.subscribe`.
  */
 export function useMotion(place: (now: VirtualMs) => void, pace?: number): void {
   const { clock } = usePage();

@@ -1,17 +1,20 @@
-/** The page and its versions: this browser keeps the site once it has nothing else to do, and a newer one is offered, never taken. */
+/**
+ * Caches the site for offline use once the browser is idle, and offers a newer version when one is available. The page never
+ * updates without the user's click.
+ */
 import { isLoopbackHost } from '../../base/localName.ts';
 import { removeOfflineCopy, registerServiceWorker, offlineStatusStore, reloadWithNewVersion } from '../../session/offline/keptSite.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { whenBrowserIdle } from '../../session/page/idle.ts';
 
-/** How long it waits for the browser to have nothing to do. */
+/** The longest wait for the browser to become idle. */
 const SOON_MS = 2000;
 
 export async function followVersions(page: Page): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   if (isLoopbackHost(location.hostname)) return removeOfflineCopy();
   if (savesData()) return;
-  // What the open page waits for comes first.
+  // Let the page's own pending work finish first.
   do await whenBrowserIdle(SOON_MS);
   while (page.store.getState().pending > 0);
   await registerServiceWorker();
@@ -23,14 +26,14 @@ export async function followVersions(page: Page): Promise<void> {
   };
   const offer = () =>
     page.store.getState().notices.find((notice) => typeof notice.message === 'object' && notice.message.kind === 'newerVersion');
-  // With another run all messages go: one that nobody has closed comes again.
+  // Opening another run clears all notices. Show the offer again if the user hadn't dismissed it.
   const leaves = (): void => {
     told = told && offer() === undefined;
   };
   page.watchRuns({ beforeSwitch: leaves, opened: tell });
   page.store.subscribe((now, before) => {
     if (now.playing === before.playing) return;
-    // Nothing of it lies over a run that plays. The help has it still.
+    // Don't cover a playing run with the offer. The Help dialog still has it.
     const shown = offer();
     if (now.playing && shown !== undefined) page.dismissNotice(shown.id);
     tell();
@@ -39,13 +42,13 @@ export async function followVersions(page: Page): Promise<void> {
   tell();
 }
 
-/** The run stands still first; it is kept, as over any reload. */
+/** Pauses the run and reloads into the newer version. The run is restored as after any reload. */
 export function openNewer(page: Page): void {
   page.pause();
   void reloadWithNewVersion();
 }
 
-/** The whole site is more than somebody wants who counts every megabyte. */
+/** Returns true if the user has asked the browser to save data, in which case the whole site is too much to download. */
 function savesData(): boolean {
   const { connection } = navigator as Navigator & { readonly connection?: { readonly saveData?: boolean } };
   return connection?.saveData === true;

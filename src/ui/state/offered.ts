@@ -1,5 +1,5 @@
-// The runs that come with the page, by name: what a link, an ending or the library opens. Their documents come with the first that is
-// opened.
+// Names and opens the runs that ship with the page: library scenarios, known bugs and comparisons. Their documents are loaded
+// when the first one is opened. Also reruns the current run without its bugs.
 
 import type { ComparisonPreset } from '../../scenarios/comparisons.ts';
 import type { Cluster } from '../../session/contract/cluster.ts';
@@ -8,16 +8,16 @@ import type { FirstWords, Words } from '../../i18n/catalogue.ts';
 import { pageTranslation } from './language.tsx';
 import { beginBookmark } from './storyWalk.ts';
 
-/** A scenario of the library, a schedule of the bug zoo, or a ready comparison, by its file's name. */
+/** Identifies a library scenario, a known bug's scenario or a preset comparison by its file name. */
 export type OfferedName = { readonly scenario: string } | { readonly bug: string } | { readonly comparison: string };
 
-/** `scenario/figure-7`: names are only unique among their kind. */
+/** Returns a key such as `scenario/figure-7`. It includes the kind because names are unique only within a kind. */
 export function keyOf(offered: OfferedName): string {
   if ('scenario' in offered) return `scenario/${offered.scenario}`;
   return 'bug' in offered ? `bug/${offered.bug}` : `comparison/${offered.comparison}`;
 }
 
-/** What `keyOf` gave; null: it names no kind of run. */
+/** Parses a key made by `builtInRunKey`. Returns null if its kind is unknown. */
 export function offeredBy(key: string): OfferedName | null {
   const [kind, name = ''] = key.split('/');
   if (kind === 'scenario') return { scenario: name };
@@ -25,7 +25,7 @@ export function offeredBy(key: string): OfferedName | null {
   return kind === 'comparison' ? { comparison: name } : null;
 }
 
-/** Opens it paused at its beginning, or where it was left. Gives whether it is open; if not, the page says why. */
+/** Opens a built-in run, paused at its start or, with `resume`, at its bookmark. Returns false and shows a notice if it can't be opened. */
 export async function openOffered(page: Page, words: FirstWords, offered: OfferedName, resume = false): Promise<boolean> {
   const [{ name, text: english, options }, { translateStory: translatedStory }] = await Promise.all([
     find(offered),
@@ -62,9 +62,7 @@ async function find(offered: OfferedName): Promise<OfferedRun> {
   return { name: offered.comparison, ...comparisons.find(({ id }) => id === offered.comparison) };
 }
 
-// The run at hand once more, with the paper’s rules in place of its bugs.
-
-/** The same seed and commands by the paper’s rules; the bugs can be put back. */
+/** Plays the same seed and commands again with all bugs disabled, and shows a notice with a button that re-enables them. */
 export async function withoutBugs(page: Page, cluster: Cluster, words: Words['zoo']): Promise<void> {
   const { setup, title } = cluster.store.getState();
   const { bugs } = setup.cluster;
@@ -77,7 +75,7 @@ export async function withoutBugs(page: Page, cluster: Cluster, words: Words['zo
   page.play();
 }
 
-/** With the bugs on the left and without them on the right, from the beginning. */
+/** Plays the run from the start as a comparison, with its bugs on the left and without them on the right. */
 export async function sideBySide(page: Page): Promise<void> {
   page.seekStart();
   if (await page.compare({ bugs: [] })) page.play();

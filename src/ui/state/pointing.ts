@@ -1,4 +1,5 @@
-// What words and lessons point out on the page: ringing it, drawing it, going there.
+// Links text to the things that it mentions. Hovering over a mention highlights its node, entry, link or message, and clicking
+// selects it. Also holds the annotations that lessons draw in the panels.
 
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
@@ -13,8 +14,7 @@ import type { TextReference } from '../../i18n/text.ts';
 import { useCluster } from './PageProvider.tsx';
 import { roomStore } from './roomStore.ts';
 
-// Where a pointer is within an element, in px of the page: larger type makes those larger than the window's.
-
+/** Returns a pointer's position relative to `element`, in page px. These are larger than window px when the text is enlarged. */
 export function pointIn(
   element: Element,
   { clientX, clientY }: { readonly clientX: number; readonly clientY: number },
@@ -24,8 +24,7 @@ export function pointIn(
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
-// Words that speak of a mark ring it while a pointer or the focus is on them.
-
+/** Event handlers that highlight an element while the pointer or the focus is on the text that mentions it. */
 interface Handlers {
   readonly onPointerEnter: () => void;
   readonly onPointerLeave: () => void;
@@ -33,13 +32,13 @@ interface Handlers {
   readonly onBlur: () => void;
 }
 
-/** For the words' element. `find` says what they speak of at this moment; null: nothing that is in sight. */
+/** Returns the handlers to put on a piece of text. `find` returns what the text refers to at that moment, or null if it isn't visible. */
 export function usePointOut(find: () => Selection | null): Handlers {
   const latest = useRef(find);
   useEffect(() => {
     latest.current = find;
   });
-  // Words that go take their ring with them.
+  // Remove the highlight if the text unmounts while it is active.
   const on = useRef(false);
   useEffect(() => () => ring(on.current ? null : undefined), []);
   return useMemo(() => {
@@ -51,7 +50,10 @@ export function usePointOut(find: () => Selection | null): Handlers {
   }, []);
 }
 
-/** Past React, since nothing else changes: styles draw the ring. */
+/**
+ * Marks the elements of `what` with `data-pointed`, for which CSS draws a ring; this needs no React render. Null clears the
+ * highlight, and undefined leaves it unchanged.
+ */
 function ring(what: Selection | null | undefined): void {
   if (what === undefined) return;
   for (const mark of document.querySelectorAll('[data-pointed]')) mark.removeAttribute('data-pointed');
@@ -74,9 +76,7 @@ function selectorOf(what: Selection): string | null {
   }
 }
 
-// Selects what a sentence names.
-
-/** A function that goes to what a part of a sentence names; an event is gone to in time as well. */
+/** Returns a function that selects the node, entry, message or event that a sentence mentions. For an event it also seeks to that event. */
 export function useGoTo(): (named: Exclude<TextReference, { term: number }>) => void {
   const cluster = useCluster();
   return useCallback(
@@ -89,7 +89,7 @@ export function useGoTo(): (named: Exclude<TextReference, { term: number }>) => 
   );
 }
 
-/** What would be selected; null: an entry that nobody has. */
+/** Returns the selection for something that a sentence mentions. Null for an entry that no node has. */
 export function placeOf(frame: Frame, named: Exclude<TextReference, { term: number }>): Selection | null {
   if ('node' in named) return { kind: 'node', node: named.node };
   if ('message' in named) return { kind: 'message', message: named.message };
@@ -98,28 +98,30 @@ export function placeOf(frame: Frame, named: Exclude<TextReference, { term: numb
   return holder === null ? null : { kind: 'entry', node: holder, index: named.entry };
 }
 
-/** Whose copy of an entry to show: that of the node that is meant, else the newest leader's, else the first there is. */
+/**
+ * Picks the node whose copy of an entry to show: the node mentioned, or else the newest leader, or else the first node that has
+ * the entry.
+ */
 function holderOf(frame: Frame, { entry, of }: Extract<TextReference, { entry: LogIndex }>): NodeId | null {
   const meant = frame.nodes.find(({ id }) => id === of) ?? null;
   return [meant, currentLeader(frame), ...frame.nodes].find((node) => node !== null && entryAt(node, entry) !== null)?.id ?? null;
 }
 
-// What a lesson draws into the panels, which each fetch a layer for it.
-
+/** The annotations that a lesson draws in the panels. Each panel loads an overlay layer for them on demand. */
 export interface LessonMarks {
-  /** What its goals want. */
+  /** Previews of the states that the lesson's goals ask for. */
   readonly ghosts: readonly GoalPreview[];
-  /** The rules that it speaks of, each where it decided. */
+  /** The rules that the lesson discusses, each with the place where it fired. */
   readonly rules: readonly RevealedRule[];
-  /** What its stretch takes out of the logs. */
+  /** The entries that are removed from the logs during the step. */
   readonly gone: readonly RemovedEntry[];
 }
 
-/** A log that somebody expects, drawn under the one that is there. */
+/** A log that the student predicts for a node, drawn below the node's actual log. */
 export interface DrawnLog {
   readonly node: NodeId;
   readonly terms: readonly Term[];
-  /** It is still being drawn; else what differs is marked. */
+  /** True while the student is still editing it. Afterwards, its differences from the actual log are marked. */
   readonly open: boolean;
 }
 
@@ -129,7 +131,7 @@ export function useLessonMarks(): LessonMarks | null {
   return useStore(store, ({ marks }) => marks);
 }
 
-/** Null: nothing is drawn. */
+/** Sets the lesson's annotations. Null removes them. */
 export function showLessonMarks(marks: LessonMarks | null): void {
   store.setState({ marks });
 }
@@ -138,7 +140,7 @@ export function useDrawnLog(): DrawnLog | null {
   return useStore(store, ({ drawn }) => drawn);
 }
 
-/** Null: nothing is drawn. */
+/** Sets the predicted log. Null removes it. */
 export function showDrawnLog(drawn: DrawnLog | null): void {
   store.setState({ drawn });
 }

@@ -1,4 +1,5 @@
-// What this browser's user has made of the page's room: the size of type, and how panels share the rest. Remembered.
+// Holds the user's layout preferences (text size, panel sizes, calm page or full layout), and the scale and breakpoint that
+// follow from the window's size. The preferences are saved in the browser.
 
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
@@ -7,30 +8,34 @@ import { deviceStorage, hasStoredData } from '../../session/page/storage/deviceS
 import { entryAtFirst } from './address/historyEntry.ts';
 import { fieldsIn, Shared } from './shared.ts';
 
-// How large the page's type is in a window, and which layout that leaves room for. Pure.
+// Larger text scales the whole page, so a "page px" can be larger than a window px. Breakpoints apply to page px: a 1280 px
+// window at 125 % is 1024 page px wide and gets the laptop layout.
 
-/** A wish for larger type, in percent. */
+/** The text size that the user prefers, in percent. */
 export type TextSize = 100 | 125 | 150;
 export const textSizes: readonly TextSize[] = [100, 125, 150];
 
 export type LayoutName = 'mobile' | 'tablet' | 'laptop' | 'desktop';
 
 export interface PageRoom {
-  /** px of the window for one px of the page. */
+  /** Window px per page px. */
   readonly scale: number;
   readonly layout: LayoutName;
-  /** So low that what can fold is folded until somebody unfolds it. */
+  /** True if the page is so short that collapsible parts start out collapsed. */
   readonly short: boolean;
 }
 
-/** From this window on type grows in proportion: it is looked at from farther away. */
+/** Above this window size the page scales up in proportion, because large screens are viewed from farther away. */
 const FULL = { width: 1600, height: 900 } as const;
-/** No wish for larger type leaves the page less room than this, in its own px; the first for windows of a phone's width. */
+/**
+ * Enlarging the text never shrinks the page below this size, in page px. `phone` is the minimum width for phone-sized windows,
+ * and `wide` for all others.
+ */
 const LEAST = { phone: 320, wide: 768, height: 460 } as const;
 const PHONE = 768;
 const SHORT = 640;
 
-/** What a window of so many px comes to. */
+/** Computes the scale and layout for a window of the given size in px. */
 export function pageRoom(width: number, height: number, wish: TextSize): PageRoom {
   const ofWindow = Math.max(1, Math.min(width / FULL.width, height / FULL.height));
   const most = Math.min(width / (width < PHONE ? LEAST.phone : LEAST.wide), height / LEAST.height);
@@ -39,15 +44,18 @@ export function pageRoom(width: number, height: number, wish: TextSize): PageRoo
   return { scale, layout: layoutOf(own.width, own.height), short: own.height < SHORT };
 }
 
-/** What a presentation is drawn in: at 1280×720 its smallest type, a label of 11 px, is 16 px of the window. */
+/** The size of a presentation in page px. In a 1280×720 window, its smallest text (11 px) is then 16 window px. */
 const PRESENTED = { width: 876, height: 492 } as const;
 
-/** px of the window for one px of a page that is presented to a room; a phone has its own size. */
+/** Returns the scale in presentation mode. Phones aren't scaled. */
 function presentedScale(width: number, height: number): number {
   return width < PHONE ? 1 : Math.max(1280 / PRESENTED.width, Math.min(width / PRESENTED.width, height / PRESENTED.height));
 }
 
-/** Stage over logs needs height; a low page, such as one zoomed to 200 %, has them side by side. */
+/**
+ * Picks the layout for a size in page px. The tablet layout stacks the stage above the logs and needs height, so a short page,
+ * such as one zoomed to 200 %, gets the laptop layout instead.
+ */
 function layoutOf(width: number, height: number): LayoutName {
   if (width >= 1280) return 'desktop';
   if (width >= 1024) return 'laptop';
@@ -57,23 +65,23 @@ function layoutOf(width: number, height: number): LayoutName {
 
 interface Choices {
   readonly textSize: TextSize;
-  /** The stage's share of the width beside the right column, 0…1; null: as the layout has it. */
+  /** The stage's share of the width that it splits with the right column, from 0 to 1. Null for the layout's default. */
   readonly stageShare: number | null;
-  /** px of the page; null: as the design has it. */
+  /** The inspector's width and the timeline's height in page px. Null for the default. */
   readonly inspector: number | null;
   readonly timeline: number | null;
-  /** Whether only a strip is left of it; null: as there is room. */
+  /** Whether the timeline is collapsed to a strip. Null to decide by the window's height. */
   readonly timelineFolded: boolean | null;
   readonly rightFolded: boolean;
-  /** The whole page, not the calm one. */
+  /** True for the full layout (*Show everything*), false for the calm page. */
   readonly everything: boolean;
-  /** What the reader has opened or closed on the calm page; null: neither yet, so it comes with its first use. */
+  /** Whether the user has opened or closed each part of the calm page. Null if they haven't, in which case it opens on first use. */
   readonly calmLogs: boolean | null;
   readonly calmTimeline: boolean | null;
   readonly calmKnows: boolean | null;
 }
 
-/** What a panel can be given, from … to. */
+/** The minimum and maximum size of each resizable panel. */
 export const bounds = {
   stageShare: [0.3, 0.75],
   inspector: [300, 560],
@@ -93,13 +101,14 @@ const usual: Choices = {
   calmTimeline: null,
   calmKnows: null,
 };
-/** Each tab has the room that it began with, and what is changed in it: they may be of different sizes. */
+/** The saved preferences. A tab reads them once at start and ignores changes by other tabs, whose windows may have other sizes. */
 const kept = new Shared<Choices>(deviceStorage('room'), readChoices);
-// A browser from before the calm page has made no choice, and keeps the page that it knows. So a new one's is written down at once.
+// A browser that has saved data but no `everything` preference keeps the full layout. So a new visitor's default, the calm page,
+// must be saved before anything else is.
 if (!hasStoredData()) kept.change(() => ({ everything: false }));
 
 interface RoomState extends Choices, PageRoom {
-  /** The page is shown to a room: little on it, and large. Remembered over a reload alone. */
+  /** True in presentation mode, which shows little and makes it large. It survives a reload but isn't saved as a preference. */
   readonly presenting: boolean;
 }
 
@@ -117,7 +126,7 @@ export function useLayout(): LayoutName {
   return useRoom((state) => state.layout);
 }
 
-/** Changes some of it, and remembers. */
+/** Changes some layout preferences and saves them. */
 export function setRoom(choices: Partial<Choices>): void {
   roomStore.setState(choices);
   const { textSize, presenting } = roomStore.getState();
@@ -125,12 +134,12 @@ export function setRoom(choices: Partial<Choices>): void {
   kept.change((now) => ({ ...fieldsIn(now), ...choices }));
 }
 
-/** Shows the page to a room, or is its own again. */
+/** Enters or leaves presentation mode. */
 export function present(presenting: boolean): void {
   roomStore.setState({ presenting, ...measured(roomStore.getState().textSize, presenting) });
 }
 
-/** null goes back to the layout's own size. */
+/** Sets a panel's size, clamped to its limits. Null restores the default. */
 export function setSize(which: PanelSize, size: number | null): void {
   setRoom({ [which]: size === null ? null : within(which, size) });
 }
@@ -140,7 +149,7 @@ function within(which: PanelSize, size: number): number {
   return Math.min(most, Math.max(least, size));
 }
 
-/** Keeps the page in step with its window; gives how to stop. */
+/** Updates the scale and layout whenever the window is resized. Returns a function that stops this. */
 export function watchWindow(): () => void {
   const measure = (): void => roomStore.setState(({ textSize, presenting }) => measured(textSize, presenting));
   const show = ({ scale }: PageRoom): void => document.documentElement.style.setProperty('--scale', String(scale));
@@ -154,7 +163,7 @@ export function watchWindow(): () => void {
   };
 }
 
-/** Device pixels for a px of the page: what a canvas needs to be sharp. */
+/** Returns device pixels per page px, the factor that a canvas needs to look sharp. */
 export function pixelRatio(): number {
   return (window.devicePixelRatio || 1) * roomStore.getState().scale;
 }
@@ -162,11 +171,11 @@ export function pixelRatio(): number {
 function measured(textSize: TextSize, presenting: boolean): PageRoom {
   if (typeof innerWidth === 'undefined') return { scale: 1, layout: 'desktop', short: false };
   const room = pageRoom(innerWidth, innerHeight, textSize);
-  // The page itself waits as it was.
+  // Only the scale changes, so that the layout hidden behind the presentation stays as it was.
   return presenting ? { ...room, scale: presentedScale(innerWidth, innerHeight) } : room;
 }
 
-/** What another version has kept is read as far as it fits. */
+/** Parses saved preferences, which another version may have written. Missing or invalid fields get their defaults. */
 export function readChoices(all: unknown): Choices {
   const choices: Partial<Record<keyof Choices, unknown>> = fieldsIn(all);
   const size = (which: PanelSize): number | null => {
@@ -191,8 +200,7 @@ export function readChoices(all: unknown): Choices {
   };
 }
 
-// What the browser says of its window and its user’s wishes.
-
+/** Returns whether a CSS media query matches, and re-renders when that changes. */
 export function useMediaQuery(query: string): boolean {
   const subscribe = useCallback(
     (changed: () => void) => {

@@ -1,4 +1,7 @@
-/** Which rules somebody has seen at work on this device, over all runs: those that had decided something where a run stood. */
+/**
+ * Records which Raft rules the user has seen fire, across all runs on this device. A rule counts once it has fired at or before a
+ * moment that the page displayed.
+ */
 import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
@@ -8,7 +11,7 @@ import { Shared } from './shared.ts';
 
 type RulesSeen = ReadonlySet<RuleId>;
 
-/** What was kept, as far as it can be read: another version may have written it, or anybody. */
+/** Parses the saved list of rule ids. Unknown ids and malformed data are ignored. */
 export function readRules(kept: unknown): RulesSeen {
   return new Set(listIn(kept).filter(isRule));
 }
@@ -27,7 +30,7 @@ export function useRulesSeen(): RulesSeen {
   return useStore(seen.store);
 }
 
-/** From now on what the page shows is remembered. */
+/** Starts recording the rules that have fired in the displayed run. */
 export function keepRulesSeen({ first }: Page): void {
   const take = (firings: RuleFirings): void => {
     const known = seen.store.getState();

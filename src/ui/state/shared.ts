@@ -1,18 +1,23 @@
 /**
- * What this device remembers, for all its tabs at once. A change is made to what is there by then, not to what a tab has read
- * when it was opened, and the other tabs hear of it. What a newer version of the page has added stays there.
+ * Stores whose value is saved as JSON in the browser and shared by all its tabs.
+ *
+ * An update is applied to the JSON that is in storage at that time, not to the copy that this tab read earlier, and the other
+ * tabs are notified. So if one tab finishes lesson 1 and another finishes lesson 2, both results survive. Updates work on the raw
+ * JSON, so they can preserve fields that a newer version of the page has added. If the browser refuses a write, the value lives
+ * on in this tab's memory.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SharedTextStorage } from '../../session/page/storage/deviceStorage.ts';
 
+/** One JSON value that is saved in the browser and kept in sync across tabs. Read it through `store`. */
 export class Shared<T> {
   readonly store: StoreApi<T>;
   readonly #storage: SharedTextStorage;
   readonly #read: (kept: unknown) => T;
-  /** What the browser didn't take, and only this page knows. */
+  /** The latest JSON if the browser refused to store it, or else null. */
   #own: string | null = null;
 
-  /** `read` makes the best of whatever has been kept. */
+  /** `read` must turn any saved JSON, even malformed, into a valid value. */
   constructor(storage: SharedTextStorage, read: (kept: unknown) => T) {
     this.#storage = storage;
     this.#read = read;
@@ -33,7 +38,7 @@ export class Shared<T> {
 
 export type Entries<V> = Readonly<Record<string, V>>;
 
-/** The same of many things, each of which is changed by itself. */
+/** A saved map whose entries are validated and updated one at a time. */
 export class SharedEntries<V> {
   readonly store: StoreApi<Entries<V>>;
   readonly #all: Shared<Entries<V>>;
@@ -45,7 +50,7 @@ export class SharedEntries<V> {
     this.#isEntry = isEntry;
   }
 
-  /** `make` gets the one that is there by now; undefined: there is none. */
+  /** Updates one entry. `make` receives its current saved value, or undefined if there is no valid one. */
   put(name: string, make: (now: V | undefined) => V): void {
     this.#all.change((kept) => {
       const all = fieldsIn(kept);
@@ -63,12 +68,12 @@ export function entriesIn<V>(kept: unknown, isEntry: (value: unknown) => value i
   return Object.fromEntries(Object.entries(fieldsIn(kept)).filter((entry): entry is [string, V] => isEntry(entry[1])));
 }
 
-/** Those of an object; of anything else none. */
+/** Returns `saved` if it is a non-array object, or else an empty object. */
 export function fieldsIn(kept: unknown): Readonly<Record<string, unknown>> {
   return typeof kept === 'object' && kept !== null && !Array.isArray(kept) ? (kept as Record<string, unknown>) : {};
 }
 
-/** null: nobody can read it. */
+/** Parses JSON. Returns null if the text is missing or malformed. */
 function parsed(text: string | null): unknown {
   try {
     return JSON.parse(text ?? 'null');

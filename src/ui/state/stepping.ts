@@ -1,4 +1,5 @@
-// How far one step goes, and the steps themselves: for buttons, keys and playheads alike.
+// Holds the selected step unit and implements stepping forward and back for the buttons, shortcuts and playheads. Also lists the
+// playback speeds.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -17,10 +18,10 @@ export function setGrain(grain: StepUnit): void {
   stepStore.setState({ grain });
 }
 
-/** By the length of their steps: `auto` lies between an event and a decision. */
+/** The step units from finest to coarsest. `auto` lies between an event and a decision. */
 const byLength = [...new Set<StepUnit>(['event', ...stepUnits])];
 
-/** The next coarser (1) or finer (−1) grain; the ends stay. */
+/** Selects the next coarser (1) or finer (−1) step unit. Does nothing at either end. */
 export function changeGrain(direction: -1 | 1): void {
   const grain = byLength[byLength.indexOf(stepStore.getState().grain) + direction];
   if (grain !== undefined) setGrain(grain);
@@ -40,7 +41,7 @@ export function stepBack(page: Page): void {
   else page.stepBackTo(grain);
 }
 
-/** The speeds that `[` and `]` step through, in virtual seconds per second. */
+/** The playback speeds that `[` and `]` step through, in virtual seconds per real second. */
 export const speeds: readonly number[] = [
   1 / 1000,
   1 / 500,
@@ -60,7 +61,10 @@ export const speeds: readonly number[] = [
   100,
 ];
 
-/** The next slower (−1) or faster (+1) speed; the ends stay. A speed between two steps goes to its neighbour. */
+/**
+ * Returns the next slower (−1) or faster (1) speed in `playbackSpeeds`, or `speed` itself if there is none. `speed` needn't be in
+ * the list.
+ */
 export function nextSpeed(speed: number, direction: -1 | 1): number {
   const tolerance = 1e-9;
   const found =

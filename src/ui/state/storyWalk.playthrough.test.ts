@@ -1,4 +1,4 @@
-// Every story that ships is played to its ending with *Next* alone, on the page's own session code and without a browser.
+// Plays every built-in story to its ending with only *Next*, using the real session code without a browser.
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';

@@ -1,4 +1,4 @@
-// Going through a story, by key, button or tap; and where each was left on this device.
+// Moves through a story (a narrated run) chapter by chapter, and saves a bookmark for each built-in story on this device.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -12,12 +12,11 @@ import { deviceStorage, inheritedTabStorage } from '../../session/page/storage/d
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { type Entries, SharedEntries } from './shared.ts';
 
-// Going through a story, by key, button or tap; and what only the page knows of it.
-
+/** The state of the story panel that isn't part of the run. */
 interface StoryRailState {
-  /** Null: as there is room. */
+  /** Whether the panel is collapsed. Null to decide by the available space. */
   readonly folded: boolean | null;
-  /** The story whose ending is read, at the end of its last chapter. */
+  /** The story whose ending the user has opened after its last chapter, or null. */
   readonly ending: RunStory | null;
 }
 
@@ -27,41 +26,44 @@ export function foldStory(folded: boolean): void {
   storyRail.setState({ folded });
 }
 
-/** Shows a moment of the story, from wherever the run has got to. */
+/** Seeks to a moment of the story. If the user has branched off, switches back to the story's branch first. */
 export function goToMoment(page: Page, { event, time }: StoryMoment): void {
   storyRail.setState({ ending: null });
   if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
   page.first.seekEvent(event, time);
 }
 
-/** Nothing of the story is ahead: what follows is its ending. */
+/** Returns true if the story has no further stop ahead, so that only its ending remains. */
 export function isToldOut(state: Pick<ClusterState, 'story' | 'frame'>): boolean {
   return state.story !== null && nextStoryStop(state) === null;
 }
 
-/** A story's run has come to its end: play begins it again. Not homework, which begins later. */
+/**
+ * Returns true if a story has played to its end, so that Play should restart it. False for homework, which doesn't begin at the
+ * start of its run.
+ */
 export function isToldToEnd(state: ClusterState): boolean {
   return state.story !== null && !canPlay(state) && isOnStoryBranch(state.story, state.frame) && !showsHomework(state);
 }
 
-/** Plays, pauses, or begins again where nothing is left to play. */
+/** Toggles playback, or restarts the story if it has finished. */
 export function toggleOrAgain(page: Page): void {
   const { second, playing } = page.store.getState();
   if (second === null && !playing && isToldToEnd(page.first.store.getState())) tellAgain(page);
   else page.toggle();
 }
 
-/** While the picture shows what came of a lesson's question: it is at the end at once. Gives whether it was so. */
+/** Skips to the end if the outcome of a lesson's question is playing. Returns whether it did. */
 export function hurry(page: Page): boolean {
   const { story, frame } = page.first.store.getState();
-  // Its end counts, too: right after *Again* the picture is still there.
+  // Include the end event itself, because just after *Again* the frame is still there.
   const inOutcome = story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && frame.eventCount <= story.end.event;
   const hurries = page.store.getState().playing && inOutcome;
   if (hurries) page.seekEnd();
   return hurries;
 }
 
-/** The story from its beginning, as it was told. */
+/** Restarts the story. If its run was changed, reopens the original scenario. */
 export function tellAgain(page: Page): void {
   const { story } = page.first.store.getState();
   if (story?.changed === true) void page.openScenario(story.document, story.name ?? '');
@@ -69,8 +71,8 @@ export function tellAgain(page: Page): void {
 }
 
 /**
- * Plays on to where the next chapter ends. While it plays, and for who wants
- * less motion, goes there at once. After the last, opens the ending.
+ * Plays to the end of the next chapter. Jumps there instead if playback is already running or the user prefers reduced motion.
+ * After the last chapter, opens the ending.
  */
 export function nextInStory(page: Page): void {
   const state = page.first.store.getState();
@@ -85,7 +87,7 @@ export function nextInStory(page: Page): void {
   else page.play();
 }
 
-/** Back from the ending to the last chapter, else to where the chapter before ended. */
+/** Goes from the ending back to the last chapter, or else to the end of the previous chapter. */
 export function previousInStory(page: Page): void {
   const { story, frame } = page.first.store.getState();
   if (story === null) return;
@@ -95,28 +97,33 @@ export function previousInStory(page: Page): void {
   else if (place.is !== 'changed') goToMoment(page, adjacentStoryRows(storyRows(story), frame).previous?.at ?? { event: 0, time: 0 });
 }
 
-/** The run is past all chapters, or stands at the end of the last, and somebody has `asked` for what follows. */
+/**
+ * Returns true if the story's ending should be shown: the run is past all chapters, or it is at the end of the last one and the
+ * user has `asked` to continue.
+ */
 export function isEndingOpen({ is }: StoryPosition, toldOut: boolean, asked: boolean): boolean {
   return is === 'over' || (is === 'in' && toldOut && asked);
 }
 
-// Which stories were seen to their end on this device, and where others were left.
-
+/** Records how far the user got in a story on this device. */
 export interface Bookmark {
-  /** The chapter that was read last, from 1, and how many there are. */
+  /** The chapter that was read last, counted from 1. `of` is the number of chapters. */
   readonly chapter: number;
   readonly of: number;
-  /** Where that chapter begins. */
+  /** The start of that chapter. */
   readonly from: StoryMoment;
-  /** It was seen to its end, now or earlier. */
+  /** True if the story has ever been watched to its end. */
   readonly seen: boolean;
-  /** When, in ms since 1970. */
+  /** When the bookmark was saved, in ms since 1970. */
   readonly at: number;
 }
 
 export type Bookmarks = Entries<Bookmark>;
 
-/** Where a story stands, as it is remembered; null: nothing of it was watched yet. */
+/**
+ * Returns the bookmark for the current position. Null if there is no story, nothing has been played yet, or the user has left the
+ * story's run.
+ */
 export function bookmarkOf({ story, frame }: Pick<ClusterState, 'story' | 'frame'>, at: number, before?: Bookmark): Bookmark | null {
   if (story === null || !isOnStoryBranch(story, frame) || frame.eventCount === 0) return null;
   const { chapters, end } = story;
@@ -134,14 +141,14 @@ export function isBookmark(value: unknown): value is Bookmark {
   return [chapter, of, event, time, at].every((number) => typeof number === 'number' && number >= 0 && Number.isFinite(number));
 }
 
-/** The offered run that was opened last; it is on show as long as the page's story has this document. */
+/** The built-in story that was opened last. It is still open for as long as the page's story has this document. */
 interface OpenStory {
   readonly key: string;
   readonly document: string;
 }
 
 const marks = new SharedEntries<Bookmark>(deviceStorage('stories'), isBookmark);
-/** It is still open after a reload. */
+/** Stores the open story for this tab, so that it is still recognised after a reload. */
 const reading = inheritedTabStorage('story');
 let open = lastOpen(reading.read() ?? '');
 
@@ -154,19 +161,22 @@ export function useBookmarks(): Bookmarks {
   return useStore(marks.store);
 }
 
-/** The run with this document is about to be opened: what is seen of it belongs to `key`. Gives where it was left. */
+/**
+ * Declares that the story with this document is about to open, so that its progress is saved under `key`. Returns its existing
+ * bookmark, if any.
+ */
 export function beginBookmark(key: string, document: string): Bookmark | null {
   open = { key, document };
   reading.write(`${key}\n${document}`);
   return marks.store.getState()[key] ?? null;
 }
 
-/** The offered run whose story is on show, by its key; null: there is none, or it is somebody's own. */
+/** Returns the key of the built-in story that is open. Null if no story is open, or it isn't a built-in one. */
 export function offeredOnShow({ story }: Pick<ClusterState, 'story'>): string | null {
   return open !== null && story?.document === open.document ? open.key : null;
 }
 
-/** Remembers how far the offered run on show was seen. Gives how to stop. */
+/** Updates the bookmark of the open built-in story as the user moves through it. Returns a function that unsubscribes. */
 export function keepBookmarks(page: Page): () => void {
   return page.first.store.subscribe((state, before) => {
     if (open === null || state.story?.document !== open.document || state.frame === before.frame) return;

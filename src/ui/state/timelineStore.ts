@@ -1,4 +1,5 @@
-// What timeline and transport share about the picture of time: which messages are shown, and which marks are in view.
+// State that the timeline shares with the playback controls and other views: the message filter, the visible marks and its
+// geometry. Also caches each cluster's timeline model.
 
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
@@ -12,11 +13,14 @@ import type { Timeline } from '../../session/facts/timeline/timelineData.ts';
 import { useCluster, useClusterState } from './PageProvider.tsx';
 import type { TraceEvent } from '../../trace/event.ts';
 
-/** `causes`: the selection's causes bold, the rest faint. `all`: every message. `noHeartbeats`: without the routine. */
+/**
+ * The timeline's message filters. `causes` emphasises the messages that led to the selection and fades the rest, `all` shows
+ * every message, and `noHeartbeats` hides routine heartbeats.
+ */
 export const messageFilters = ['causes', 'all', 'noHeartbeats'] as const;
 export type ShownMessages = (typeof messageFilters)[number];
 
-/** Marks that a reader may need explained, in the order of the key. */
+/** The kinds of timeline marks that the legend explains, in the legend's order. */
 export const markKinds = [
   'follower',
   'learner',
@@ -38,10 +42,13 @@ export const markKinds = [
 ] as const;
 export type MarkKind = (typeof markKinds)[number];
 
-/** Where the timeline is drawn. On the element, `--k` × a place on the axis + `--x` are its px. */
+/**
+ * The timeline's element and geometry, for drawing overlays on it. An axis position `p` is at `--k` × p + `--x` px, using the
+ * element's CSS variables.
+ */
 interface DrawnTimeline {
   readonly element: HTMLElement;
-  /** px */
+  /** All values are in px. */
   readonly layout: {
     readonly left: number;
     readonly right: number;
@@ -53,15 +60,18 @@ interface DrawnTimeline {
 
 interface TimelineState {
   readonly filter: ShownMessages;
-  /** In the order of `markKinds`. */
+  /** The kinds of marks that are in view, in the order of `timelineMarkKinds`. */
   readonly marks: readonly MarkKind[];
-  /** The rule whose events are marked; null: none. */
+  /** The rule whose events are highlighted, or null. */
   readonly rule: RuleId | null;
-  /** Events that carry a number on their lane, from 1. */
+  /** Events that are labelled with a number on their lane, counted from 1. */
   readonly numbered: readonly Pick<TraceEvent, 'id' | 'time' | 'node'>[];
-  /** What a run opens with in view, where the page shows it for that part alone. What set it up at time 0 then has no flags. */
+  /**
+   * The interval to show when a run opens, if only that part matters, as for a trial of an experiment. The setup commands at time
+   * 0 then get no flags.
+   */
   readonly stretch: readonly [from: number, to: number] | null;
-  /** The last one; null: there was none yet. */
+  /** The timeline that was drawn last, or null if none has been. */
   readonly picture: DrawnTimeline | null;
 }
 
@@ -86,20 +96,20 @@ export function markRule(rule: RuleId | null): void {
   timelineStore.setState({ rule });
 }
 
-/** Tells which marks are in view; an unchanged set changes nothing. */
+/** Publishes which kinds of marks are in view. Subscribers aren't notified if the set is unchanged. */
 export function showMarks(seen: ReadonlySet<MarkKind>): void {
   const marks = markKinds.filter((kind) => seen.has(kind));
   if (marks.join() !== timelineStore.getState().marks.join()) timelineStore.setState({ marks });
 }
 
 /**
- * The newest frame in which nodes, cuts or what holds of them differ from the one before, in more than clocks. Every heartbeat
- * sets a timer again and says when somebody was heard; neither time alone nor that makes a new frame here.
+ * Returns the latest frame in which the nodes, the cuts or the violations changed. Changes to timers and heartbeat timestamps are
+ * ignored, so a component that uses this doesn't re-render with every heartbeat.
  */
 export function useNodesFrame(): Frame {
   const { store } = useCluster();
   const held = useClusterState(heldIn, 'shallow');
-  // `held` is the reason to look again, not what is read.
+  // `held` only triggers the recomputation; the frame is read from the store.
   return useMemo(() => {
     void held;
     return store.getState().frame;
@@ -116,7 +126,10 @@ function heldIn({ frame }: ClusterState): unknown[] {
   ];
 }
 
-/** Those that stand beside it above, and what a heartbeat changes. */
+/**
+ * Fields left out of a node's fingerprint: those that are compared by identity above, the sessions, and those that every
+ * heartbeat changes.
+ */
 const BESIDE = new Set<string>([
   'entries',
   'dict',
@@ -134,10 +147,10 @@ const BESIDE = new Set<string>([
   'ackedRound',
 ] satisfies (keyof NodeFrame | keyof Progress)[]);
 
-/** An unchanged node is the same object from frame to frame. */
+/** Caches fingerprints. An unchanged node is the same object from one frame to the next. */
 const standings = new WeakMap<NodeFrame, string>();
 
-/** All else that is so of a node, as one text. */
+/** Returns the rest of a node's state as a string, for comparison. */
 function standingOf(node: NodeFrame): string {
   let standing = standings.get(node);
   if (standing === undefined) {
@@ -147,13 +160,12 @@ function standingOf(node: NodeFrame): string {
   return standing;
 }
 
-// One timeline for every view of a cluster, brought up to date when somebody asks.
-
+/** Each cluster has one timeline builder, which all views share and which is updated on demand. */
 const builders = new WeakMap<Cluster, TimelineBuilder>();
-/** Made anew when there is more. */
+/** Caches the spoiler-free copy of each timeline until its revision changes. */
 const asked = new WeakMap<Timeline, Timeline>();
 
-/** The timeline of what the page knows now. Cheap when nothing is new. */
+/** Returns the cluster's up-to-date timeline. The call is cheap if nothing has changed. */
 export function timelineOf(cluster: Cluster): Timeline {
   let builder = builders.get(cluster);
   if (builder === undefined) builders.set(cluster, (builder = new TimelineBuilder()));
@@ -162,12 +174,12 @@ export function timelineOf(cluster: Cluster): Timeline {
   return state.frame.hidesConclusions === true ? whileAsked(timeline) : timeline;
 }
 
-/** Which leader can't commit any more may be what a lesson asks: each leads as it thinks it does. */
+/** Returns a copy of the timeline in which no leader is marked as stale. A lesson may be asking which leader can no longer commit. */
 function whileAsked(timeline: Timeline): Timeline {
   const known = asked.get(timeline);
   if (known?.revision === timeline.revision) return known;
   const segments = timeline.segments.map((lane) => lane.map((segment) => ({ ...segment, old: false })));
-  // The messages aren't a field of their own.
+  // `messages` isn't an own property, so the spread doesn't copy it.
   const made = { ...timeline, segments, messages: timeline.messages };
   asked.set(timeline, made);
   return made;

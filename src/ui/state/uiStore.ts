@@ -1,4 +1,4 @@
-// What only this page's chrome knows: open tabs and dialogs. Never part of a run.
+// Holds UI state that is never part of a run: the selected tabs, the open dialog, the overlay page and the status line.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -11,7 +11,7 @@ import { entryAtFirst, type OverRun } from './address/historyEntry.ts';
 import { bringPart, isPartShown, showPart } from './calmParts.ts';
 import { roomStore, setRoom } from './roomStore.ts';
 
-/** Where panels have tabs. */
+/** An area of the layout that has tabs. */
 export type TabPlace = 'left' | 'right' | 'phone';
 export type DialogName =
   | 'newRun'
@@ -27,31 +27,31 @@ export type DialogName =
   | 'client'
   | 'share'
   | 'reading';
-/** What a phone shows of a comparison: one of the clusters, or the panel about both with this id. */
+/** The view of a comparison on a phone: cluster `a` or `b`, or the id of a panel that compares them. */
 export type CompareSide = 'a' | 'b' | (string & {});
 
 interface UiState {
-  /** The panel on show in each place, by its id; null: the first. */
+  /** The id of the selected panel in each tab area. Null selects the first. */
   readonly tabs: Readonly<Record<TabPlace, string | null>>;
   readonly dialog: DialogName | null;
-  /** What was typed since the dialog was asked for, and before it was there. */
+  /** Characters typed after a dialog was requested and before it finished loading. */
   readonly typedAhead: string;
-  /** What is on show in place of the run; null: the run is. */
+  /** The overlay page that replaces the run on screen, or null. */
   readonly over: OverRun | null;
-  /** The run is in sight all the same, beside what is over it. */
+  /** True if the overlay page shows the run beside its own content. */
   readonly inSight: boolean;
   readonly compareSide: CompareSide;
-  /** The operation of an acting client whose tries are shown. */
+  /** The operation of an automatic client whose attempts are displayed. */
   readonly operation: { readonly client: ClientId; readonly number: number } | null;
-  /** A node whose worker is being started; it has a place on the ring already. */
+  /** The node whose worker is starting. The stage already reserves a place for it. */
   readonly starting: string | null;
-  /** The question that was chosen, for as long as that selection lasts. */
+  /** The question that the user picked about a selection. It applies until the selection changes. */
   readonly asked: { readonly about: Selection | null; readonly question: string } | null;
-  /** Something is broken, though not in the run on show. It stands in the place of the properties' pill. */
+  /** A failure found outside the displayed run. It replaces the properties badge. */
   readonly alarm: { readonly label: string; readonly title: string; readonly open: () => void } | null;
 }
 
-/** The panels that were on show last are so again on the next visit: their ids, left, right and on a phone. */
+/** Saves the selected tabs for the next visit, as the panel ids for left, right and phone, separated by spaces. */
 const remembered = deviceStorage('tabs');
 
 function lastTabs(): UiState['tabs'] {
@@ -59,7 +59,7 @@ function lastTabs(): UiState['tabs'] {
   return { left: left || null, right: right || null, phone: phone || null };
 }
 
-/** Loaded again, the page shows what it did. Logs have to be read first. */
+/** Returns the overlay page to restore after a reload. Imported logs are restored later, once they have been read again. */
 function overAtFirst(): OverRun | null {
   const shows = entryAtFirst?.shows ?? 'run';
   return shows === 'run' || shows === 'room' || shows === 'foreign' ? null : shows;
@@ -82,7 +82,7 @@ export function useUi<T>(selector: (state: UiState) => T): T {
   return useStore(uiStore, selector);
 }
 
-/** What is shown is unfolded. */
+/** Selects a tab. For the right-hand column, also opens the column if it is closed or collapsed. */
 export function showTab(place: TabPlace, panel: string): void {
   if (place === 'right') {
     showPart('logs');
@@ -93,18 +93,18 @@ export function showTab(place: TabPlace, panel: string): void {
   remembered.write([tabs.left, tabs.right, tabs.phone].join(' '));
 }
 
-/** The panel beside the stage that a link names; null: none was opened. */
+/** Returns the id of the panel beside the stage, for including in a link. Null if the user hasn't opened one. */
 export function panelOnShow(): string | null {
   const { right } = uiStore.getState().tabs;
   if (roomStore.getState().everything) return right;
   return isPartShown('logs') ? (right ?? 'logs') : null;
 }
 
-/** Selects something, and of the questions about it this one. */
+/** Selects `about`, and opens the inspector's answer to `question`. */
 export function askWhy(cluster: Cluster, about: Selection, question: string): void {
   cluster.select(about);
   uiStore.setState({ asked: { about: cluster.store.getState().selection, question } });
-  // Their answers count copies, or follow nextIndex.
+  // The answers to these questions refer to the leader's view of the logs: copy counts and nextIndex.
   if (question === 'waits' || question === 'behind') bringPart('knows');
 }
 
@@ -116,29 +116,31 @@ export function showCompareSide(compareSide: CompareSide): void {
   uiStore.setState({ compareSide });
 }
 
-/** Opens one dialog in place of any other; null closes. */
+/** Opens a dialog and closes any other. Null closes the open one. */
 export function openDialog(dialog: DialogName | null): void {
   uiStore.setState({ dialog, typedAhead: '' });
 }
 
-/** A key that was meant for the dialog that is on its way. */
+/** Handles a key pressed while the requested dialog is still loading. Escape cancels the dialog, and characters are buffered for it. */
 export function typeAhead({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'>): void {
   if (key === 'Escape') openDialog(null);
   else if (key === '?' && uiStore.getState().dialog === 'marks') openDialog('help');
   else if (key.length === 1 && !ctrlKey && !metaKey) uiStore.setState(({ typedAhead }) => ({ typedAhead: typedAhead + key }));
 }
 
-/** Shows a page in place of the run; null: the run again. Opening a run shows that by itself. */
+/** Shows an overlay page in place of the run, or the run again if `over` is null. Opening a run closes the overlay page automatically. */
 export function showOverRun(over: OverRun | null): void {
   uiStore.setState({ over });
 }
 
-// What the place between stage and time holds: the invitation, a violation, or what has just happened.
-
+/**
+ * The state of the status line between the stage and the timeline. The line shows the invitation to get started, a violation, or
+ * the latest event.
+ */
 interface StatusLineState {
-  /** The ways in are on offer. */
+  /** True while the invitation is offered. */
   readonly invites: boolean;
-  /** The violation that was folded to a line, by its event. */
+  /** The event of the violation that the user collapsed to one line. */
   readonly folded: EventId | null;
 }
 
@@ -152,7 +154,7 @@ export function useStatusLine<T>(selector: (state: StatusLineState) => T): T {
 
 export type StatusKind = 'invitation' | 'violation' | 'happened';
 
-/** What it holds of a cluster at a moment. A violation has its place at the event that it was found in, and nowhere else. */
+/** Decides what the status line shows for a cluster. A violation appears only while the playhead is at the event in which it was found. */
 export function statusKind(
   { frame, derived }: Pick<ClusterState, 'frame' | 'derived'>,
   { invites, folded }: Pick<StatusLineState, 'invites' | 'folded'>,
@@ -163,7 +165,7 @@ export function statusKind(
   return event !== null && event !== folded ? 'violation' : 'happened';
 }
 
-/** The event at the playhead, if it broke a property. */
+/** Returns the event at the playhead if it violated a property, or else null. */
 export function violationHere({ frame }: Pick<ClusterState, 'frame'>): EventId | null {
   const event = latestViolation(frame)?.event ?? null;
   return event === frame.eventCount ? event : null;
@@ -174,14 +176,14 @@ export function invite(): void {
   showPart('ways');
 }
 
-/** Remembered on this device. */
+/** Hides the invitation, and doesn't offer it on later visits from this device. */
 export function endInvitation(): void {
   if (!statusLineStore.getState().invites) return;
   statusLineStore.setState({ invites: false });
   invited.write('yes');
 }
 
-/** Makes the line its usual height. */
+/** Shrinks the status line to its normal height, by dismissing the invitation or collapsing the current violation. */
 export function foldStatusLine(state: Pick<ClusterState, 'frame'>): void {
   if (statusLineStore.getState().invites) endInvitation();
   else statusLineStore.setState({ folded: violationHere(state) });

@@ -1,4 +1,7 @@
-/** Where the browser keeps no run, a reload would lose it: that is said once, with a way to keep it. */
+/**
+ * Warns once if the browser refuses to save the run, because a reload would then lose it. The notice offers the Share dialog as a
+ * way to keep it.
+ */
 import { getAutosaver } from '../../session/page/storage/keeping.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { openDialog } from './uiStore.ts';
@@ -7,7 +10,7 @@ export function warnUnkept(page: Page): void {
   const { store } = getAutosaver(page).runs;
   const warn = (): void => {
     const { refused: why, currentRunId } = store.getState();
-    // Nothing is lost of a run in which nothing was done.
+    // A run that the user hasn't acted in has nothing to lose.
     if (why === null || currentRunId === null) return;
     stop();
     page.notify('bad', { kind: 'notKept', why }, { label: { kind: 'share' }, run: () => openDialog('share') });

@@ -1,3 +1,4 @@
+/** A hook that measures a DOM element with a ResizeObserver. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
 export interface BoxSize {
@@ -5,7 +6,7 @@ export interface BoxSize {
   readonly height: number;
 }
 
-/** The size of an element, kept up to date; null until it is known. */
+/** Returns the element's client size in px, and re-renders when it changes. Null until the first measurement. */
 export function useBox(ref: RefObject<HTMLElement | null>): BoxSize | null {
   const [box, setBox] = useState<BoxSize | null>(null);
   useLayoutEffect(() => {

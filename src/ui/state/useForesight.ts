@@ -1,11 +1,14 @@
-/** What the engine says would happen now, asked again whenever the moment or the question changes. */
+/**
+ * A hook that asks the engine what hypothetical inputs would do at the current moment. It asks again whenever the moment or the
+ * inputs change.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import type { DryRunResult } from '../../session/contract/foresight.ts';
 import { LatestOnlyQueue } from '../../session/page/channel/engineClient.ts';
 import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
 
-/** A question, and what tells it from another: the same one may be put in new objects. */
+/** Hypothetical inputs to try. `key` identifies them, because equal inputs may arrive as new objects. */
 export interface Supposed {
   readonly key: string;
   readonly what: readonly HypotheticalInput[];
@@ -13,7 +16,10 @@ export interface Supposed {
 
 type Foresights = readonly (DryRunResult | null)[];
 
-/** The answers in order, of the moment before while the new ones are on their way; null: not there yet, or nothing is asked. */
+/**
+ * Returns one result for each input, in order. While new results are pending, returns those of the previous moment. Null if there
+ * are no inputs, or no results for this `key` yet.
+ */
 export function useForesight(supposed: Supposed): Foresights | null {
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);

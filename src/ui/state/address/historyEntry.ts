@@ -1,40 +1,43 @@
-// What the browser keeps with an entry of its history, beyond a reload.
+// Defines the state that the page stores with each browser history entry, and opens the run named in the URL at start-up.
 
 import type { InitialRunSource } from '../../../session/page/opening.ts';
 
-/** The pages that can be on show in place of the run; what each shows is in ui/app/OverRunPage.tsx. */
+/**
+ * The overlay pages, which replace the run on screen. `foreign` is the imported logs and `numbers` is the experiments. Their
+ * components are listed in ui/app/OverlayPage.tsx.
+ */
 const inPlaceOfRun = ['library', 'course', 'foreign', 'homework', 'numbers'] as const;
 
 export type OverRun = (typeof inPlaceOfRun)[number];
-/** What the page shows of a run: itself, itself in front of a class, or something in its place. */
+/** The screen that the page shows: the run, the run in presentation mode (`room`), or an overlay page. */
 export type Showing = 'run' | 'room' | OverRun;
 
 const showings: readonly unknown[] = ['run', 'room', ...inPlaceOfRun];
 
 export interface HistoryEntry {
+  /** An id that is shared by all history entries of the same run. */
   readonly run: string;
   readonly shows: Showing;
-  /** So many entries before this one the same run was on show alone; 0: it wasn't. */
+  /** How many entries back the same run was shown on its own. 0 if there is no such entry to go back to. */
   readonly above: number;
 }
 
-/** The entry that this page has written; null: it was never there. */
+/** Parses `history.state`. Returns null if this page didn't write it. */
 export function entryOf(state: unknown): HistoryEntry | null {
   if (typeof state !== 'object' || state === null) return null;
-  // An earlier version has written the run alone.
+  // Entries from earlier versions have only `run`.
   const { run, shows = 'run', above = 0 } = state as Partial<HistoryEntry>;
   return typeof run === 'string' && showings.includes(shows) && Number.isInteger(above) ? { run, shows, above } : null;
 }
 
-/** That with which the page was loaded again; null: it was loaded for the first time. */
+/** The history entry that was current when the page loaded. Null on a first visit, as opposed to a reload. */
 export const entryAtFirst = typeof history === 'undefined' ? null : entryOf(history.state);
 
-// The page's address as a place where somebody left a run. What reads it comes only when there is something to read.
-
+/** Opens the run named in the URL's hash. The code that parses it is loaded only if there is a hash. */
 export const address: InitialRunSource = async (page) => {
   const { hash } = location;
   return hash.length > 1 && (await import('./openAddress.ts')).openAddress(page, hash);
 };
 
-/** An address that this tab has opened before is reloaded: what was done since is worth more. */
+/** Opens the URL's run only on a first visit. After a reload, the saved run with the user's changes takes precedence. */
 export const newAddress: InitialRunSource = (page) => (entryAtFirst === null ? address(page) : Promise.resolve(false));

@@ -1,4 +1,7 @@
-/** Opens what an address names: a run that comes with the page, or one that is written in the address itself. */
+/**
+ * Opens whatever a URL hash names: a built-in run, a lesson, a lecture, an experiment, homework, the editor, or a run encoded in
+ * the hash itself.
+ */
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { type LinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
@@ -13,7 +16,10 @@ import { keyOf, offeredBy, type OfferedName, openOffered } from '../offered.ts';
 import { showTab } from '../uiStore.ts';
 import { namedBy, namedOnShow } from './shareable.ts';
 
-/** Gives whether it is open; if not, the page says why (unless `hash` names nothing), and has what it had. */
+/**
+ * Opens what `hash` names and returns whether that succeeded. On failure the current run stays open, and a notice explains why,
+ * unless the hash names nothing at all.
+ */
 export async function openAddress(page: Page, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
   if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/askStore.ts')).openExperimentHash(page, hash);
@@ -50,7 +56,7 @@ async function openRun(page: Page, offered: OfferedName, at: string | null): Pro
   return true;
 }
 
-/** As it came, so that only another moment of it is asked for. */
+/** Returns true if this built-in run is already open and unchanged, so that seeking is enough. */
 function isOnShow(page: Page, offered: OfferedName): boolean {
   const shown = namedOnShow(page)?.offered;
   return (
@@ -81,14 +87,17 @@ async function openLink(page: Page, hash: string): Promise<boolean> {
   }
 }
 
-/** The run that tells it is opened first: where its chapters end is found by playing it. */
+/**
+ * Returns the story that a link refers to. Its built-in run must be opened first, because the ends of its chapters are found by
+ * playing it.
+ */
 async function storyOf(page: Page, { told }: LinkContents): Promise<RunStory | null> {
   const offered = told === null ? null : offeredBy(told);
   if (offered === null || !(await openOffered(page, await loadWords('first'), offered))) return null;
   return page.first.store.getState().story;
 }
 
-/** Another core may play the same run differently. */
+/** Warns if the link plays differently than it did for its author, which can happen with another version of the Raft core. */
 function tellWhetherSame(page: Page, { made: { core, seen } }: LinkContents, words: OnDemandWords['share']): void {
   const { frame, events } = page.first.store.getState();
   if (seen !== null && fingerprintRun(frame, events).mark !== seen.mark)

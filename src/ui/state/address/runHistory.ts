@@ -1,5 +1,11 @@
-// Back and Forward move between runs, and between a run and what is shown in its place: the library, the course, a presentation. Each is
-// an entry of the browser's history. Its address names the run where a short one can, and is plain for others, until they are shared.
+// Connects the page to the browser's history, so that Back and Forward move between runs and screens.
+//
+// Each opened run gets a history entry, and so does each screen that replaces it (library, course, presentation). The entry's URL
+// names the run if it has a short address; otherwise the URL has no hash until the run is shared. Runs that the user has left are
+// cached in memory, so Back restores them with their changes.
+//
+// Closing a screen goes back in the history instead of adding an entry. For example, run A → library → course makes three
+// entries, the last with `above: 2`, and closing the course calls `history.go(-2)`.
 
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -12,24 +18,28 @@ import { entryOf, type HistoryEntry, type Showing } from './historyEntry.ts';
 import { openAddress } from './openAddress.ts';
 import { addressOnShow } from './shareable.ts';
 
-/** So many runs are as near as one key; others are in Recent. */
+/** Maximum number of runs cached for Back and Forward. Older ones are still listed under Recent. */
 const LEFT_MOST = 20;
 
+/** Keeps the browser's history and the open run in step, in both directions. */
 export class RunHistory {
   readonly #page: Page;
-  /** Runs that were left, by their name in the history; the one left last is the last. */
+  /** The runs that the user has left, by their id in the history. The most recent comes last. */
   readonly #left = new Map<string, RunWithView>();
-  /** Of what is on show, and its part of the address from the `#` on. */
+  /** The current history entry. `#hash` is its URL from the `#` on. */
   #entry: HistoryEntry;
   #hash = '';
   #runs = 0;
-  /** What is being opened has an entry already. */
+  /** True while Back or Forward is being handled. The run being opened then already has an entry. */
   #moving = false;
-  /** Another run is on show, and has no entry yet. */
+  /** True while another run is being opened and has no entry yet. */
   #changing = false;
-  /** The browser was asked to go back to the run alone. */
+  /** True after asking the browser to go back to the run's own entry. */
   #returning = false;
-  /** The page has the run of a question's dot for a while. That gets no entry, and the entry's own run comes back afterwards. */
+  /**
+   * True while the page temporarily shows the run of an experiment's trial. That run gets no entry, and the entry's own run is
+   * restored afterwards.
+   */
   #lent = false;
   #moved: Promise<void> = Promise.resolve();
 
@@ -75,24 +85,24 @@ export class RunHistory {
     this.#changing = false;
     this.#lent = !this.#moving && showing() === 'numbers';
     if (this.#moving || this.#lent) return;
-    // A fresh engine has the same run.
+    // The engine was restarted with the same run, which needs no new entry.
     if (isSameRun(this.#left.get(this.#entry.run)?.run ?? null, this.#page.toSavedRun())) {
       this.#shown();
       return;
     }
-    // Back leads from one task to the task before, and not through the runs that its tests have shown.
+    // In the editor, Back should lead to the previous exercise, not through every run that its tests displayed.
     if (this.#page.toSavedRun()?.story?.passing === true && this.#hash !== '' && addressOnShow(this.#page) === this.#hash) {
       this.#shown();
       return;
     }
-    // Whatever opens another run shows it, unless both are in sight.
+    // Opening a run closes the overlay page, unless that page shows the run beside it.
     const shows = showing();
     this.#entry = this.#newRun(shows === 'room' || uiStore.getState().inSight ? shows : 'run');
     this.#hash = addressOnShow(this.#page) ?? '';
     addressBar.push(this.#entry, this.#hash);
   }
 
-  /** Something came in place of the run, or has gone. */
+  /** Updates the history after an overlay page or a presentation has opened or closed. */
   #shown(): void {
     if (this.#moving || this.#changing) return;
     const shows = showing();
@@ -103,7 +113,7 @@ export class RunHistory {
       this.#entry = { run, shows, above: before !== 'run' && above === 0 ? 0 : above + 1 };
       addressBar.push(this.#entry, addressBar.hash);
     } else if (before === 'numbers' && (above === 0 || (this.#lent && this.#page.store.getState().second !== null))) {
-      // The question keeps its entry and its address, and the run on the page becomes the reader's.
+      // The experiment keeps its entry and URL, and the displayed run gets an entry of its own.
       this.#lent = false;
       this.#entry = this.#newRun();
       this.#hash = addressOnShow(this.#page) ?? '';
@@ -117,7 +127,7 @@ export class RunHistory {
     }
   }
 
-  /** The address has the chapter at which the run stands. */
+  /** Keeps the story's current chapter in the URL. */
   #follow(): void {
     if (this.#moving || this.#changing || this.#page.store.getState().playing || this.#page.first.store.getState().story === null) return;
     const address = addressOfPage(this.#page);
@@ -129,28 +139,28 @@ export class RunHistory {
     addressBar.replace(this.#entry, hash);
   }
 
-  /** `entry`: null of an address that somebody has typed or clicked. */
+  /** Handles Back, Forward or an edited URL. `entry` is null for a URL that the user typed or clicked. */
   async #moveTo(entry: HistoryEntry | null): Promise<void> {
     const there = entryOf(history.state);
-    // Somebody has gone further meanwhile.
+    // The user has navigated again in the meantime.
     if (entry?.run !== there?.run || entry?.shows !== there?.shows) return;
-    // A window speaks of what was on show.
+    // An open dialog belongs to the previous screen.
     if (!this.#returning) openDialog(null);
     this.#returning = false;
     this.#moving = true;
     const { hash } = location;
     const isOpen = (entry?.run === this.#entry.run && !this.#lent) || (await this.#changeRun(entry, hash));
     if (isOpen) this.#entry = entry ?? this.#newRun();
-    // What an address names shows itself.
+    // A typed URL has no entry, and opening it has already selected the right screen.
     if (isOpen && entry !== null) await this.#show(entry);
     this.#moving = false;
-    // What can't be opened leaves the page as it was, and the address too.
+    // If the run couldn't be opened, keep the current one and restore its URL.
     this.#entry = isOpen ? { ...this.#entry, shows: showing() } : { ...this.#entry, above: 0 };
     this.#write(isOpen ? hash : this.#hash);
   }
 
   async #show({ shows }: HistoryEntry): Promise<void> {
-    // A page that was loaded again has to read logs again.
+    // After a reload, imported logs must be read again first.
     const isThere =
       shows !== 'foreign' ||
       (await import('../importedLogs/bringLogs.ts').then(({ logsAgain }) => logsAgain(this.#page)).catch(() => false));
@@ -175,12 +185,12 @@ export class RunHistory {
   }
 }
 
-/** Null: the run has no short address, or a question is on show, which writes its own. */
+/** Returns the current run's short URL hash. Null if it has none, or if the Experiments page is open, which writes its own. */
 function addressOfPage(page: Page): string | null {
   return showing() === 'numbers' ? null : addressOnShow(page);
 }
 
-/** Of the address that the page was loaded from; another may have been typed since, before anybody listened. */
+/** Returns the hash that the page was loaded with. The user may have changed it before this module started listening. */
 function hashAtFirst(): string {
   const [load] = performance.getEntriesByType('navigation');
   return load === undefined ? location.hash : new URL(load.name).hash;
@@ -191,8 +201,7 @@ function isSameRun(a: SavedRun | null, b: SavedRun | null): boolean {
   return decisive(a) === decisive(b);
 }
 
-// What is on show of the run, as one word for each.
-
+/** Returns the name of the current screen. */
 function showing(): Showing {
   return uiStore.getState().over ?? (roomStore.getState().presenting ? 'room' : 'run');
 }
@@ -208,32 +217,37 @@ function watchShowing(listener: () => void): void {
   roomStore.subscribe((now, before) => now.presenting !== before.presenting && listener());
 }
 
-// All that this page writes into the browser's history. WebKit throws at the hundredth change within ten seconds, and other browsers stop
-// listening: what is too much waits, and of what waits the last counts.
-
+/**
+ * WebKit throws on the hundredth history change within ten seconds, and other browsers ignore excess changes. So at most
+ * `MAX_HISTORY_WRITES` are made in any window of this length.
+ */
 export const WITHIN_MS = 10_000;
 export const MOST = 80;
 
 interface Change {
   readonly entry: HistoryEntry | null;
-  /** The part of the address from the `#` on. */
+  /** The URL from the `#` on. */
   readonly hash: string;
-  /** It comes after the entry that is there. */
+  /** True to push a new entry, false to replace the current one. */
   readonly isNew: boolean;
 }
 
+/**
+ * Makes all of the page's writes to the browser's history, with a rate limit. A change over the limit is delayed, and a later
+ * change replaces it.
+ */
 export class AddressBar {
-  /** When the last changes were made, the oldest first. */
+  /** The times of the recent writes, oldest first. */
   readonly #made: number[] = [];
   #waiting: Change | null = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
-  /** Of the entry that is there, as soon as it can be. */
+  /** The current URL hash, including a change that is still delayed. */
   get hash(): string {
     return this.#waiting?.hash ?? location.hash;
   }
 
-  /** Puts an entry after the one that is there. Of those that are passed by too fast only the last was ever there. */
+  /** Adds a history entry. Of several entries pushed while over the rate limit, only the last is written. */
   push(entry: HistoryEntry, hash: string): void {
     this.#change({ entry, hash, isNew: true });
   }
@@ -242,12 +256,12 @@ export class AddressBar {
     this.#change({ entry, hash, isNew: this.#waiting?.isNew === true });
   }
 
-  /** Gives the entry that is there another address. */
+  /** Changes the current entry's hash and keeps its state. */
   rename(hash: string): void {
     this.replace(this.#waiting?.entry ?? entryOf(history.state), hash);
   }
 
-  /** Somebody has gone to another entry: what waits isn't about that one. */
+  /** Discards a delayed change. Call it when the user has navigated to another entry. */
   forget(): void {
     this.#waiting = null;
   }

@@ -1,4 +1,5 @@
-// The run on show as an address, with as much of it as is wanted.
+// Builds URL hashes for the current run. An unchanged built-in run or lesson gets a short hash that names it; any other run is
+// encoded in full.
 
 import type { Page } from '../../../session/contract/page.ts';
 import { storyRows } from '../../../session/facts/story/storyFacts.ts';
@@ -13,26 +14,28 @@ import { offeredBy, type OfferedName } from '../offered.ts';
 import { offeredOnShow } from '../storyWalk.ts';
 import { panelOnShow } from '../uiStore.ts';
 
-// Short addresses of what comes with the page: `#scenario=figure-8-overwritten&at=c`, `#lesson=figure-8&at=3`.
-
+/**
+ * The contents of a short URL hash that names a built-in run or lesson, such as `#scenario=figure-8-overwritten&at=c` or
+ * `#lesson=figure-8&at=3`.
+ */
 export interface NamedAddress {
   readonly offered: OfferedName | LessonName;
-  /** A chapter's letter, the number of an event, a time such as `1.25s`, or a lesson's step from 1; null: its beginning. */
+  /** The position: a chapter's letter, an event number, a time such as `1.25s`, or a lesson step counted from 1. Null for the start. */
   readonly at: string | null;
 }
 
-/** Of the course, a challenge, or a bug to find. */
+/** Identifies a lesson of the course, a challenge or a find-the-bug exercise. */
 export interface LessonName {
   readonly lesson: string;
 }
 
-/** The part of an address from its `#` on. */
+/** Formats a short address as a URL hash, including the `#`. */
 export function addressOf({ offered, at }: NamedAddress): string {
   const [[kind, name] = []] = Object.entries(offered);
   return `#${kind}=${name}${at === null ? '' : `&at=${at}`}`;
 }
 
-/** What such a part names; null: nothing. */
+/** Parses a URL hash as a short address. Returns null if it isn't one. */
 export function namedBy(hash: string): NamedAddress | null {
   const said = new URLSearchParams(hash.slice(1));
   const at = said.get('at');
@@ -43,21 +46,24 @@ export function namedBy(hash: string): NamedAddress | null {
   return lesson ? { offered: { lesson }, at } : null;
 }
 
-/** What a link holds besides the run. */
+/** Chooses what a link includes besides the run: its other branches, the current moment and the view settings. */
 export interface LinkParts {
   readonly branches: boolean;
   readonly moment: boolean;
   readonly view: boolean;
 }
 
-/** The step of a lesson on show, where nobody has acted in it; null: none is, or somebody has. */
+/** Returns the address of the current lesson step. Null if no lesson is open, or the user has acted in the step or played past its end. */
 function stepOnShow(page: Page): NamedAddress | null {
   const { story, frame } = page.first.store.getState();
   if (story?.lesson === undefined || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
   return { offered: { lesson: story.lesson.id }, at: String(story.lesson.step + 1) };
 }
 
-/** The run on show where it is one that comes with the page, or where a step of a lesson begins, and nobody has acted in it; null: it is another. */
+/**
+ * Returns the short address of the exact current moment. Null unless the run is an unchanged built-in run, or is at the start of
+ * an unchanged lesson step.
+ */
 export function namedOnShow(page: Page): NamedAddress | null {
   const { story, frame } = page.first.store.getState();
   if (story?.lesson !== undefined) return frame.eventCount === story.lesson.begins.event ? stepOnShow(page) : null;
@@ -69,7 +75,10 @@ export function namedOnShow(page: Page): NamedAddress | null {
   return { offered, at: frame.eventCount === 0 && frame.time === 0 ? null : placeOf(page) };
 }
 
-/** The short address of the run on show, with the last chapter that was reached, or of the lesson's step; null: it has none. */
+/**
+ * Returns the short hash for the address bar: the lesson step, the open editor exercise, or the built-in run with the last
+ * chapter reached. Null if the run has none.
+ */
 export function addressOnShow(page: Page): string | null {
   const step = stepOnShow(page);
   if (step !== null) return addressOf(step);
@@ -82,7 +91,7 @@ export function addressOnShow(page: Page): string | null {
   return addressOf({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
 }
 
-/** The number of the event that has just happened, or a time since. */
+/** Returns the current position as an event number, or as a time if time has passed since that event. */
 function placeOf({ first }: Page): string {
   const { frame, events } = first.store.getState();
   const last = events.findLast(({ id }) => id <= frame.eventCount);
@@ -93,7 +102,7 @@ function timeText(time: VirtualMs): string {
   return `${time / 1000}s`;
 }
 
-/** The part of an address from its `#` on. */
+/** Returns a URL hash for sharing the current run: a short one if that can express `parts`, or else the encoded run. */
 export function addressOfRun(page: Page, held: LinkParts): string {
   const named = namedOnShow(page);
   const { branches } = page.first.store.getState().frame;
@@ -103,12 +112,12 @@ export function addressOfRun(page: Page, held: LinkParts): string {
   return linkOfRun(page, held);
 }
 
-/** The same, and always the run itself: it opens as it is whatever becomes of those that come with the page. */
+/** Returns a URL hash that always encodes the whole run, so that it opens the same even if the built-in runs change. */
 export function linkOfRun(page: Page, held: LinkParts): string {
   return writeRunLink(linkOf(page, held));
 }
 
-/** The run on show with what is held of it. */
+/** Collects the contents of a link to the current run, with the requested parts. */
 export function linkOf(page: Page, { branches, moment, view }: LinkParts): LinkContents {
   const run = page.toSavedRun();
   if (run === null) throw new Error('a run is on show');

@@ -1,4 +1,7 @@
-/** What "Write Raft" has on show: which text is in the editor, which rail stands beside the stage, and what is marked in the text. */
+/**
+ * Holds the state of the Write Raft editor: the open document, its current source, the rail (side panel) beside the stage, and
+ * the highlighted lines.
+ */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -6,36 +9,40 @@ import { showTab } from '../uiStore.ts';
 import { type KeptText, keptText, MY_RAFT } from './keptTexts.ts';
 
 export interface LineMark {
-  /** From 1. */
+  /** Counted from 1. */
   readonly line: number;
-  /** As soon as one line `ran`, all without a mark are muted. `blamed` is red, and `warn` is for what is only unfinished. */
+  /**
+   * The line's style. If any line is marked `ran`, all unmarked lines are dimmed. `blamed` is red, and `warn` is for code that is
+   * merely unfinished.
+   */
   readonly tone: 'ran' | 'decided' | 'blamed' | 'warn';
-  /** Stands at the right of the line, joined to it by dots. */
+  /** An annotation to the right of the line, connected to it by dots. */
   readonly lane?: ReactNode;
-  /** Stands under the line, on its ground. */
+  /** An annotation below the line, on the same background. */
   readonly note?: ReactNode;
-  /** The columns that are underlined, from 0; the second is the first that isn't. */
+  /** The columns to underline, counted from 0. The end is exclusive. */
   readonly columns?: readonly [from: number, to: number];
 }
 
 export interface TextMarks {
   readonly lines: readonly LineMark[];
-  /** Stands in the strip above the text, in place of the event. */
+  /** Replaces the event's description in the strip above the source. */
   readonly head?: ReactNode;
-  /** They're shown instead of the lines that ran in the event at hand, and not on top of those. */
+  /** True to show these marks instead of the lines that ran in the current event, not in addition to them. */
   readonly alone?: boolean;
 }
 
+/** Describes a document to open in the editor. It is saved across reloads, so its field names are fixed. */
 export interface TextToOpen {
-  /** Under this name it's kept. */
+  /** The name that the document is saved under. */
   readonly name: string;
-  /** What it says until somebody writes, and after a reset. */
+  /** The initial source, which a reset also restores. */
   readonly start: string;
-  /** What the top bar and a download call it. */
+  /** The file name for the top bar and for downloads. */
   readonly file?: string;
-  /** The address is `#write=PLACE` while it's open. */
+  /** The exercise or homework that the document belongs to. While it is open, the URL is `#write=PLACE`. */
   readonly place?: string;
-  /** False: whoever opened the text also hands it to the nodes. */
+  /** False if edits shouldn't rerun the current run, because the code that opened the document passes the source to the nodes itself. */
   readonly remakes?: boolean;
 }
 
@@ -44,19 +51,19 @@ export interface OpenText extends TextToOpen {
 }
 
 interface DeskState {
-  /** Null: no run with code was on show yet. */
+  /** The open document. Null until a run with user code has been opened. */
   readonly open: OpenText | null;
-  /** What the editor has now. */
+  /** The editor's current source. */
   readonly text: string;
-  /** The last text of it that had no slip, a moment after the last key. Null: none yet. */
+  /** The latest source that loaded without errors, updated shortly after the last keystroke. Null if there is none yet. */
   readonly whole: string | null;
-  /** An id of app/editor/slots.tsx. */
+  /** The visible rail, as an id from app/editor/slots.tsx. */
   readonly rail: string | null;
-  /** By who has made them, the newest last. */
+  /** Line marks by the feature that set them, newest last. */
   readonly marks: ReadonlyMap<string, TextMarks>;
-  /** The line that somebody has asked for; another object each time. */
+  /** A request to move the cursor to a line. Each request is a new object, so that the same line can be requested twice. */
   readonly goal: { readonly line: number } | null;
-  /** What Ctrl+Enter does. */
+  /** Plays the failing test when the user presses Ctrl+Enter. Null if no test fails. */
   readonly failedTest: (() => void) | null;
 }
 
@@ -76,7 +83,10 @@ export function useDesk<T>(selector: (state: DeskState) => T): T {
 
 let stopFollowing = (): void => undefined;
 
-/** Puts a text into the editor. Do that before you open a run with it: a run with any other text is taken for somebody else's. */
+/**
+ * Opens a document in the editor. Call this before opening a run with its source: a run with unknown source is treated as someone
+ * else's code.
+ */
 export function openText(text: TextToOpen): KeptText {
   const kept = keptText(text.name, text.start);
   const isOther = deskStore.getState().open?.kept !== kept;
@@ -87,33 +97,33 @@ export function openText(text: TextToOpen): KeptText {
   return kept;
 }
 
-/** The short address of the text that is open; null: it's somebody else's, or none is. */
+/** Returns the short URL hash of the open document. Null if none is open, or it is neither an exercise nor the user's own Raft. */
 export function deskAddress(): string | null {
   const { open } = deskStore.getState();
   if (open?.place !== undefined) return `#write=${open.place}`;
   return open?.name === MY_RAFT ? '#write' : null;
 }
 
-/** Null: the stage gets the room. */
+/** Shows a rail beside the stage. Null gives its space to the stage. */
 export function showRail(rail: string | null): void {
   deskStore.setState({ rail });
 }
 
-/** Replaces what `owner` has marked; null takes it away. */
+/** Replaces the line marks of `owner`. Null removes them. */
 export function markLines(owner: string, marks: TextMarks | null): void {
   const all = new Map(deskStore.getState().marks);
   if (!all.delete(owner) && marks === null) return;
   deskStore.setState({ marks: marks === null ? all : all.set(owner, marks) });
 }
 
-/** Shows the code, with the cursor in this line. */
+/** Switches to the Code tab and moves the cursor to `line`. */
 export function goToLine(line: number): void {
   showTab('right', 'code');
   showTab('phone', 'code');
   deskStore.setState({ goal: { line } });
 }
 
-/** `play` shows the test that fails; null: none does. */
+/** Sets the function that plays the failing test, or null if no test fails. */
 export function setFailedTest(play: (() => void) | null): void {
   deskStore.setState({ failedTest: play });
 }

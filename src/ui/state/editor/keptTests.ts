@@ -1,4 +1,7 @@
-/** Finds of the hunt that somebody has kept as tests, by the name of their text. They stay on this device. */
+/**
+ * Stores the fuzzer's counterexamples that the user has saved as regression tests. They are kept on this device, by the name of
+ * the editor document.
+ */
 import { useStore } from 'zustand';
 import type { SavedCounterexample } from '../../../fuzzer/huntFind.ts';
 import type { RegressionTest } from '../../../grader/testVerdict.ts';
@@ -27,7 +30,10 @@ export function isSameTest({ find }: RegressionTest, other: SavedCounterexample)
   return JSON.stringify(find.scenario) === JSON.stringify(other.scenario);
 }
 
-/** The judge tells tests by their names, so a name that is taken gets a number. */
+/**
+ * Saves a regression test for a document, replacing any test with the same scenario. The grader identifies tests by name, so a
+ * name that is taken gets a number.
+ */
 export function keepTest(text: string, test: RegressionTest): void {
   kept.put(text, (all = []) => {
     let name = test.name;

@@ -1,62 +1,72 @@
 /**
- * The texts that a reader writes, each under a name. Every keystroke goes to the browser's storage at once, other tabs follow, and what a
- * change replaces stays as a version.
+ * Saves the source code that the user writes, one named document at a time, with a version history.
+ *
+ * Every keystroke is written to the browser's storage at once, and other tabs pick it up. Before each change the previous source
+ * is kept as a version; continuous typing in one place counts as a single change. If the device's storage is full, the stored
+ * versions are dropped first, and then the source moves to the tab's own storage.
+ *
+ * Each document also records hashes of the sources that nodes have run. That is how the page tells whether a run's code is an
+ * earlier state of the user's document or someone else's code.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import { deviceStorage, type SharedTextStorage, type TextStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { fieldsIn } from '../shared.ts';
 
-/** The name of free play's text. */
+/** The name of the document that holds the user's own Raft, outside any exercise. */
 export const MY_RAFT = 'mine';
 
 const replacements = ['reset', 'file', 'version', 'solution', 'link', 'tab'] as const;
-/** What has put another text in place of the whole. */
+/** The reason why a document's whole source was replaced. */
 export type TextReplacement = (typeof replacements)[number];
 
 export interface TextVersion {
   readonly text: string;
-  /** When it was left, in ms since 1970. */
+  /** When this version was replaced, in ms since 1970. */
   readonly until: number;
-  /** What came after it: typing in this line, or another text. */
+  /** The change that followed this version: the number of the line that was edited, or the reason why the whole source was replaced. */
   readonly before: number | TextReplacement;
-  /** Nodes have run it. */
+  /** True if nodes have run this version. */
   readonly ran: boolean;
 }
 
 export interface KeptTextState {
   readonly text: string;
-  /** The newest first. */
+  /** Earlier versions, newest first. */
   readonly versions: readonly TextVersion[];
-  /** Where the text is: on this device, only in this tab since the device's storage is full, or nowhere but on the page. */
+  /** Where the source is saved: on the device, only in this tab because the device's storage is full, or nowhere. */
   readonly saved: 'device' | 'tab' | 'nowhere';
 }
 
 export interface TextPlaces {
   readonly text: SharedTextStorage;
   readonly versions: TextStorage;
-  /** Marks of the texts that nodes have run. */
+  /** Hashes of the sources that nodes have run. */
   readonly ran: TextStorage;
-  /** Has room of its own, for when the device has none. */
+  /** Fallback storage with its own quota, for when the device's storage is full. */
   readonly spare: TextStorage;
 }
 
-/** Typing is one change for as long as it stays within this many lines and doesn't rest this long. */
+/** Consecutive edits count as one change while they are at most this many lines and less than this many ms apart. */
 const ONE_CHANGE = { lines: 2, restMs: 30_000 } as const;
-/** The page holds this many versions. Storage is shared with other texts, so it gets the newest that fit into this many characters. */
+/**
+ * The maximum number of versions in memory. Storage is shared with other documents, so it gets only the newest versions that fit
+ * into `characters`.
+ */
 const VERSIONS = { most: 40, characters: 150_000 } as const;
 
-/** An evening of typing makes some hundreds. A run with an older text opens like somebody else's. */
+/** The number of hashes kept; an evening of typing produces a few hundred. A run with an older source opens as someone else's code. */
 const RAN_MOST = 300;
 
+/** One document's source and version history, saved on every change and synchronised across tabs. */
 export class KeptText {
   readonly store: StoreApi<KeptTextState>;
   readonly #places: TextPlaces;
   readonly #now: () => number;
-  /** What this tab last read from the device or wrote there. */
+  /** The raw value that this tab last read from or wrote to the device's storage. */
   #seen: string | null;
   #typing: { readonly line: number; readonly at: number } | null = null;
-  /** As in `TextPlaces.ran`, for when storage refuses. */
+  /** An in-memory copy of the hashes in `SourceStorages.ran`, in case storage refuses them. */
   #ran: readonly string[] = [];
 
   constructor(start: string, places: TextPlaces, now: () => number = Date.now) {
@@ -73,25 +83,25 @@ export class KeptText {
     places.text.subscribe((kept) => this.#hear(kept));
   }
 
-  /** What it says for as long as nobody has written in it. */
+  /** Sets the initial source. Has no effect once the user has edited the document. */
   begin(start: string): void {
     if (this.#seen === null && this.store.getState().saved === 'device') this.store.setState({ text: start });
   }
 
-  /** The text after a keystroke, a paste or the editor's own undo. */
+  /** Records the source after a keystroke, a paste or the editor's own undo. */
   type(text: string): void {
     const before = this.store.getState().text;
     if (text === before) return;
     const typing = { line: firstChangedLine(before, text), at: this.#now() };
     const last = this.#typing;
     const goesOn = last !== null && Math.abs(typing.line - last.line) <= ONE_CHANGE.lines && typing.at - last.at < ONE_CHANGE.restMs;
-    // What is pasted or deleted in one go is a change of its own, wherever it begins.
+    // A large paste or deletion is a separate change, wherever it happens.
     if (!goesOn || Math.abs(text.length - before.length) > 200) this.#keepVersion(before, typing.line);
     this.#typing = typing;
     this.#write(text);
   }
 
-  /** Puts another text in its place. The one before is the newest version then. */
+  /** Replaces the whole source. The previous source becomes the newest version. */
   replace(text: string, why: TextReplacement): void {
     const before = this.store.getState().text;
     if (text === before) return;
@@ -100,14 +110,14 @@ export class KeptText {
     this.#write(text);
   }
 
-  /** Nodes run this text now. */
+  /** Records that nodes are running `text`. */
   runs(text: string): void {
     const mark = markOf(text);
     this.#ran = [...this.#ranMarks().filter((other) => other !== mark), mark].slice(-RAN_MOST);
     this.#places.ran.write(this.#ran.join(' '));
   }
 
-  /** Whether it says this now, or did when nodes ran it. */
+  /** Returns true if `text` is the current source, or an earlier one that nodes have run. */
   knows(text: string): boolean {
     return text === this.store.getState().text || this.#ranMarks().includes(markOf(text));
   }
@@ -116,7 +126,10 @@ export class KeptText {
     return [...new Set([...this.#ran, ...(this.#places.ran.read()?.split(' ') ?? [])])];
   }
 
-  /** What the text was before the last change, leaving out what was only half written. Null: there was no change. */
+  /**
+   * Returns the version before the last change. It prefers versions that nodes have run, to skip half-written ones. Null if there
+   * was no change.
+   */
   beforeLastChange(): TextVersion | null {
     const { text, versions } = this.store.getState();
     const others = versions.filter((version) => version.text !== text);
@@ -125,26 +138,26 @@ export class KeptText {
 
   #keepVersion(text: string, before: TextVersion['before']): void {
     const version: TextVersion = { text, until: this.#now(), before, ran: this.#ranMarks().includes(markOf(text)) };
-    // Another tab may have added some, and storage may lack the long ones.
+    // Merge both lists: another tab may have added versions, and storage may lack the long ones.
     const known = [...this.store.getState().versions, ...versionsIn(this.#places.versions.read())].toSorted((a, b) => b.until - a.until);
     const versions = [version, ...known]
       .filter((each, i, all) => all.findIndex((other) => other.text === each.text) === i)
       .slice(0, VERSIONS.most);
     this.store.setState({ versions });
     let room: number = VERSIONS.characters;
-    // The newest is what a reset is undone with, however long it is.
+    // Always try to store the newest version, however long, because it is needed to undo a reset.
     const fitting = versions.filter((each, i) => i === 0 || (each.text.length <= room && (room -= each.text.length) >= 0));
     if (!this.#places.versions.write(JSON.stringify(fitting))) this.#places.versions.write(JSON.stringify(fitting.slice(1)));
   }
 
   #write(text: string): void {
     const { text: device, versions, spare } = this.#places;
-    // A tab that the browser had put to sleep hasn't heard what another one wrote.
+    // A tab that the browser had suspended may have missed another tab's write.
     const there = device.read();
     const missed = there === this.#seen ? null : textIn(there);
     if (missed !== null) this.#keepVersion(missed, 'tab');
     const kept = JSON.stringify({ text });
-    // The text matters more than its versions, and the page still has those.
+    // If storage is full, drop the stored versions to make space for the source. They remain in memory.
     const onDevice = device.write(kept) || (versions.write('[]') && device.write(kept));
     this.#seen = onDevice ? kept : there;
     const inTab = !onDevice && spare.write(kept);
@@ -155,7 +168,7 @@ export class KeptText {
   #hear(kept: string | null): void {
     const text = textIn(kept);
     this.#seen = kept;
-    // Somebody has emptied the storage: the text stays on the page, and the next key saves it again.
+    // The storage was cleared. Keep the source in memory; the next keystroke saves it again.
     if (text === null) return;
     const { text: own, saved } = this.store.getState();
     if (saved === 'device') this.store.setState({ versions: versionsIn(this.#places.versions.read()) });
@@ -170,7 +183,7 @@ export class KeptText {
 
 const texts = new Map<string, KeptText>();
 
-/** The text of this name. `start` is what it says until somebody writes. */
+/** Returns the document with this name, creating it on first use. `start` is its source until the user edits it. */
 export function keptText(name: string, start: string): KeptText {
   const kept =
     texts.get(name) ??
@@ -184,14 +197,17 @@ export function keptText(name: string, start: string): KeptText {
   return kept;
 }
 
-/** From 1. */
+/** Returns the number, from 1, of the first line that differs. */
 function firstChangedLine(before: string, after: string): number {
   let line = 1;
   for (let i = 0; i < before.length && before[i] === after[i]; i += 1) if (before[i] === '\n') line += 1;
   return line;
 }
 
-/** The lines of `after` that `before` doesn't have, from 1. Where lines were only taken out, the one that follows them. */
+/**
+ * Returns the numbers, from 1, of the lines in `after` that aren't in `before`. If lines were only deleted, returns the line
+ * after the deletion.
+ */
 export function changedLines(before: string, after: string): number[] {
   if (before === after) return [];
   const [old, now] = [before.split('\n'), after.split('\n')];

@@ -1,4 +1,7 @@
-/** Opens a rule, a step of the course or homework: its text in the editor, its rail, and a run on the stage. */
+/**
+ * Opens a one-rule exercise, a course step or code homework. It puts the source into the editor, shows the matching rail and
+ * opens a run on the stage.
+ */
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import { stepsOfPart } from '../../../grader/course/courseSteps.ts';
 import {
@@ -35,7 +38,10 @@ import {
   writtenSteps,
 } from './writePlaces.ts';
 
-/** `id`: what stands after `#write=`, or a link of homework without its `#`. Gives whether it's open. If not, the page says why. */
+/**
+ * Opens the exercise `id`, which is the text after `#write=` or a homework link without its `#`. Returns whether that succeeded;
+ * a notice reports an invalid id or a run that can't be opened.
+ */
 export function openPlace(page: Page, id: string): Promise<boolean> {
   return whileBusy(page.store, async () => {
     await pendingRunsOpened();
@@ -74,14 +80,14 @@ async function openWithCluster(page: Page, toOpen: TextToOpen, writes: readonly 
   const kept = openText(toOpen);
   showRail(railAt(toOpen.place));
   const { text: now } = kept.store.getState();
-  // Somebody may have left in the middle of a line.
+  // The saved source may be half-written. If it doesn't load, run the initial source instead.
   const text = now === toOpen.start || (await check(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
-  // A second click on Next may have opened another text during the check.
+  // A second click on Next may have opened another document during the check.
   if (deskStore.getState().open?.kept !== kept) return false;
   kept.runs(text);
   followTests(page);
   const shows = async (each: string): Promise<boolean> => showRun(page, await workingRun(each));
-  // Whoever won't run a text that crashed a tab still gets the editor, to fix it.
+  // A user who declines to run source that crashed a tab still gets the editor, to fix it.
   if (!(await shows(text)) && !(hasCodeCrashedTab(text) && text !== toOpen.start && (await shows(toOpen.start)))) return false;
   page.play();
   const [[from, to] = [1, 1]] = declarationLineRanges(now, writes);
@@ -116,14 +122,14 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
   return false;
 }
 
-/** The page shows a student's code, and nothing runs it before the reader's click. */
+/** Opens a student's submitted code. It doesn't run until the user consents. */
 async function openAnswer(page: Page, place: string): Promise<boolean> {
   const { name, code, task } = readCodeAnswerLink(`#${place}`);
   const title = (await loadWords('write')).homework.answerOf(name);
   if (!(await showRun(page, clusterAtWork(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
   writingOf(page);
   const kept = openText({ name: nameOf('answer', place), start: code, place });
-  // The verdict is about what was handed in, whatever the reader has tried on it since.
+  // The verdict must be about the submitted code, so replace any edits made to it since.
   kept.replace(code, 'link');
   kept.runs(code);
   showRail('homework');
@@ -132,13 +138,14 @@ async function openAnswer(page: Page, place: string): Promise<boolean> {
   return true;
 }
 
-/** Puts a text into the editor. What was there stays as a version, and the function that is given puts it back. */
+/** Replaces the editor's source, keeping the old one as a version. Returns a function that restores it. */
 function showText(textOf: (start: string) => string): () => void {
   const { open, text } = deskStore.getState();
   open?.kept.replace(textOf(open.start), 'solution');
   return () => open?.kept.replace(text, 'version');
 }
 
+/** Fills the rule's function in the editor with `body`. Returns a function that restores the previous source. */
 export function showAnswer({ exercise }: RulePlace, body: string): () => void {
   return showText(() => buildRuleSource(exercise, body));
 }

@@ -1,4 +1,4 @@
-/** The ways into "Write Raft" and out of it: its address, a file that is brought, a file that is watched. */
+/** Opens and leaves the Write Raft editor, from a button, a URL, an opened file or a watched file. Also downloads its source. */
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
@@ -15,14 +15,17 @@ import { deskStore, type OpenText, openText, showRail, type TextToOpen } from '.
 import { keptText, MY_RAFT } from './keptTexts.ts';
 import { check, myRaft, writingOf } from './writing.ts';
 
-/** The run without code from which somebody came. */
+/** The run without user code that was open before the editor, restored on leaving. */
 let left: SavedRun | null = null;
 
 function hasCode(page: Page): boolean {
   return page.first.store.getState().setup.cluster.code !== undefined;
 }
 
-/** Five nodes run the reader's own Raft, which at first is the page's. Gives whether they do. */
+/**
+ * Opens the editor with five nodes running a document. The default is the user's own Raft, which starts as a complete
+ * implementation. Returns whether the run opened.
+ */
 export function openWrite(page: Page, text: TextToOpen = myRaft): Promise<boolean> {
   return whileBusy(page.store, async () => {
     const { open } = deskStore.getState();
@@ -41,7 +44,7 @@ async function openRun(page: Page, toOpen: TextToOpen): Promise<boolean> {
   showRail(null);
   const kept = openText(toOpen);
   const { text: now, versions } = kept.store.getState();
-  // Somebody may have left in the middle of a line.
+  // The saved source may be half-written. If it doesn't load, run the latest version that did.
   const earlier = versions.find((version) => version.ran && isCodeTrusted(version.text))?.text ?? WHOLE_RAFT;
   const text = now === WHOLE_RAFT || (await check(now, undefined)).runs || hasCodeCrashedTab(now) ? now : earlier;
   for (const each of new Set([text, WHOLE_RAFT])) {
@@ -55,23 +58,23 @@ async function openRun(page: Page, toOpen: TextToOpen): Promise<boolean> {
   return false;
 }
 
-/** What `#write` names, or `#write=PLACE`. */
+/** Opens the editor for `#write` (if `place` is null) or for `#write=PLACE`. */
 export async function openWriteAt(page: Page, place: string | null): Promise<boolean> {
   return place === null ? openWrite(page) : (await import('./openPlace.ts')).openPlace(page, place);
 }
 
-/** Back to the run from which somebody came, or to a new one. Their text stays where it is. */
+/** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
 export async function leaveWrite(page: Page): Promise<void> {
   if (left === null || (await page.openSavedRun(left)) !== null) await page.newRun(firstVisitSetup);
 }
 
-/** The open text becomes the reader's own Raft. What that was stays as a version. */
+/** Copies the open document's source into the user's own Raft and opens that. Its previous source is kept as a version. */
 export async function takeAsMine(page: Page): Promise<void> {
   keptText(MY_RAFT, WHOLE_RAFT).replace(deskStore.getState().text, 'link');
   await openWrite(page);
 }
 
-/** A text with types gets the ending that goes with them. */
+/** Downloads a document's source. The extension is `.ts` instead of `.js` if the source has type annotations. */
 export async function downloadText({ file, kept }: OpenText): Promise<void> {
   const { text } = kept.store.getState();
   const name = file ?? (await loadWords('editor')).file;
@@ -79,11 +82,17 @@ export async function downloadText({ file, kept }: OpenText): Promise<void> {
   saveText(text, hasTypes ? name.replace(/\.js$/, '.ts') : name, 'text/plain');
 }
 
-/** Far more than nodes take, so that the editor can say what is wrong with a long text. Anything larger isn't read. */
+/**
+ * Maximum size of a code file in bytes. It is far above what nodes accept, so that the editor can explain why a long source is
+ * rejected.
+ */
 const FILE_MAX = 4_000_000;
 const NAME_SHOWN = 60;
 
-/** The file becomes the text that is open, or the reader's own Raft. What was there stays as a version. */
+/**
+ * Loads a code file into the open document, or into the user's own Raft if the editor is closed. The previous source is kept as a
+ * version.
+ */
 export async function bringCode(page: Page, file: File): Promise<void> {
   const { files: words } = await loadWords('editor');
   const name = escapeAndTruncate(file.name, NAME_SHOWN);
@@ -102,11 +111,11 @@ export async function bringCode(page: Page, file: File): Promise<void> {
   return page.notify('good', words.opened(name), { label: words.undo, run: () => kept.replace(before, 'version') });
 }
 
-/** The page shows what a file on the reader's machine says now. It's kept apart from the Raft that they write here. */
+/** Shows the latest contents of a watched file. It gets a separate document, so the user's own Raft isn't overwritten. */
 export async function followFile(page: Page, file: string, read: string): Promise<void> {
   const text = normalizePastedCode(read);
   const name = 'watched';
   keptText(name, text).replace(text, 'file');
-  // A rail or a run that somebody has opened meanwhile stays.
+  // If the document is already open, keep the rail and run that the user has chosen.
   if (!hasCode(page) || deskStore.getState().open?.name !== name) await openWrite(page, { name, start: text, file });
 }

@@ -1,4 +1,11 @@
-/** Has the tests run on the text in the editor whenever it changes, and puts the run of the one that fails on the stage. */
+/**
+ * Runs the grader's tests whenever the editor's source changes, holds their results, and shows the run of a failing test on the
+ * stage.
+ *
+ * Tests start once the new source has loaded without errors, and a later change cancels them. Outside an exercise, the long tests
+ * run only while the Tests rail is open. When the results arrive, the stage switches to the selected or first failing test, or to
+ * a demonstration cluster if none fails. It doesn't switch if the user has opened another run or acted in this one.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { usesMixedCluster } from '../../../grader/course/courseSteps.ts';
@@ -26,18 +33,21 @@ import { loadWords } from '../language.tsx';
 import { clusterAtWork, isOnStage, isStageFree, playRun, showRun, type StageRun } from './stageRuns.ts';
 import { coursePlaceOf, keepPlace } from './writePlaces.ts';
 
-/** The node that is the learner's while the others are ours. */
+/** The node that runs the student's code while the others run the built-in Raft. */
 export const YOURS = 'S2';
 
 export interface OpenHomework {
   readonly task: CodeTask;
-  /** Null: it's being written. */
+  /** The submitted answer, or null while the student is still writing it. */
   readonly answer: CodeAnswer | null;
 }
 
 let lastRead: { readonly place: string; readonly homework: OpenHomework } | null = null;
 
-/** Null: the place is no homework. Its link was read once already, when it was opened. */
+/**
+ * Returns the homework encoded in an exercise id, or null if the id isn't a homework link. The link must have been validated when
+ * it was opened.
+ */
 export function homeworkAt(place: string | undefined): OpenHomework | null {
   const kind = linkKindOf(`#${place}`);
   if (place === undefined || (kind !== 'w' && kind !== 'c')) return null;
@@ -48,13 +58,16 @@ export function homeworkAt(place: string | undefined): OpenHomework | null {
   return lastRead.homework;
 }
 
-/** Whose tests count at a place. Free play has those of the last stage, which are all. */
+/** Returns the course part whose tests apply to an exercise. Free play uses the last part, which includes all tests. */
 export function stageAt(place: string | undefined): CoursePart {
   const at = coursePlaceOf(place);
   return (at?.is === 'step' ? at.step.part : homeworkAt(place)?.task.stage) ?? 'holdOut';
 }
 
-/** The rail that has a place's tests. The hunt runs beside all but the course's, where the Raft isn't finished yet. */
+/**
+ * Returns the rail that lists an exercise's tests. The fuzzer runs beside every rail except `course`, where the Raft isn't
+ * complete yet.
+ */
 export function railAt(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
   if (place === undefined) return 'tests';
   return homeworkAt(place) !== null ? 'homework' : stageAt(place) === 'holdOut' ? 'holdOut' : 'course';
@@ -63,29 +76,35 @@ export function railAt(place: string | undefined): 'tests' | 'homework' | 'cours
 export const keyOfTest = ({ test, name }: Pick<TestVerdict, 'test' | 'name'>): string => (name === undefined ? test : `${test} ${name}`);
 
 interface OwnVerdicts extends AboutText {
-  /** The name of the kept text that they're about. */
+  /** The name of the document that was tested. */
   readonly of: string | null;
-  /** By `keyOfTest`. All are about `text`. */
+  /** The verdicts for `text`, by `testKeyOf`. */
   readonly verdicts: ReadonlyMap<string, TestVerdict>;
-  /** Null: tests are still running. */
+  /** The overall result, or null while tests are running. */
   readonly result: CodeTestResult | null;
-  /** Null: tests are still running, or didn't come back. */
+  /** The grader's full report. Null while tests are running, or if they didn't finish. */
   readonly summary: CodeGradeResult | null;
-  /** The test that the reader has opened. */
+  /** The key of the test that the user has selected. */
   readonly chosen: string | null;
 }
 
 const nothing: OwnVerdicts = { of: null, text: null, verdicts: new Map(), result: null, summary: null, chosen: null };
 const verdictStore = createStore<OwnVerdicts>(() => nothing);
 
-/** For a text that has changed since, there is no result. The single verdicts stay to be read, and must be drawn grey. */
+/**
+ * Returns the latest test results. If the source has changed since, `isStale` is set and the overall result is null; the
+ * individual verdicts remain, and must be displayed greyed out.
+ */
 export function useOwnVerdicts(): OwnVerdicts & { readonly isStale: boolean } {
   const state = useStore(verdictStore);
   const isStale = useIsStale(state);
   return isStale ? { ...state, result: null, summary: null, isStale } : { ...state, isStale };
 }
 
-/** The test whose finding is shown: the chosen one for as long as it has one, else the first that fails. */
+/**
+ * Returns the test whose details are shown: the selected one while it is failed or waiting, or else the first failed test, or
+ * else the first waiting one.
+ */
 export function openTestOf({ verdicts, chosen }: Pick<OwnVerdicts, 'verdicts' | 'chosen'>): TestVerdict | null {
   const picked = verdicts.get(chosen ?? '');
   if (picked !== undefined && (picked.status === 'failed' || picked.status === 'waiting')) return picked;
@@ -93,7 +112,10 @@ export function openTestOf({ verdicts, chosen }: Pick<OwnVerdicts, 'verdicts' | 
   return all.find(({ status }) => status === 'failed') ?? all.find(({ status }) => status === 'waiting') ?? null;
 }
 
-/** Five nodes at work with the open text. In the first stages only one of them is the learner's, unless `all` are to be. */
+/**
+ * Builds a demonstration run of five nodes with `text` as their code. In the first parts of the course only one node runs it,
+ * unless `all` is true.
+ */
 export async function workingRun(text: string, all = false): Promise<StageRun> {
   const { open } = deskStore.getState();
   const place = coursePlaceOf(open?.place);
@@ -115,13 +137,13 @@ async function runOfTest(verdict: TestVerdict | null): Promise<StageRun | null> 
   return { title: (await loadWords('ownTests')).titleOf(verdict), run, event };
 }
 
-/** Verdicts come one by one, and the rail is drawn for several at once. */
+/** Verdicts arrive one at a time, and are batched for this long before the rail re-renders. */
 const DRAWN_MS = 60;
 
 class TestFollower {
   readonly #page: Page;
   #work = new AbortController();
-  /** What the last job was asked, and the text that the stage was last brought up to. */
+  /** The latest grading request, as JSON. The next field is the source for which the stage was last updated. */
   #asked = '';
   #staged = '';
 
@@ -139,7 +161,7 @@ class TestFollower {
     look();
   }
 
-  /** Opens a test in the rail, and its run on the stage. */
+  /** Selects a test in the rail and shows its run on the stage. */
   async choose(key: string): Promise<void> {
     verdictStore.setState({ chosen: key });
     const run = await runOfTest(openTestOf(verdictStore.getState()));
@@ -151,7 +173,7 @@ class TestFollower {
     if (run !== null) await this.#show(() => playRun(this.#page, run));
   }
 
-  /** Leaves the tests' runs for a cluster at work. */
+  /** Replaces the test's run on the stage with a demonstration cluster. */
   async work(all: boolean): Promise<void> {
     const { whole, open } = deskStore.getState();
     const run = await workingRun(whole ?? open?.start ?? '', all);
@@ -159,7 +181,7 @@ class TestFollower {
   }
 
   #show(show: () => Promise<unknown>): Promise<void> {
-    // Else the editor would take the run for somebody else's, if the reader has typed on since.
+    // Mark the tested source as run. Otherwise, if the user has edited it since, the editor would treat the run as someone else's code.
     deskStore.getState().open?.kept.runs(verdictStore.getState().text ?? '');
     return whileBusy(this.#page.store, show).then(() => this.#mark());
   }
@@ -176,7 +198,7 @@ class TestFollower {
       code: { text: checked.text, ...(isOne && { nodes: [YOURS] }) },
       ...(stage !== 'holdOut' && { stages: [stage] }),
       kept: keptTestStore.getState()[open.name] ?? [],
-      // The long tests take seconds of a core, so they run only where they can be seen.
+      // The long tests take seconds of CPU time, so run them only when their results are visible.
       quick: open.place === undefined && rail !== 'tests',
     };
   }
@@ -207,7 +229,7 @@ class TestFollower {
     const { text } = request.code;
     const known = verdictStore.getState();
     const verdicts = new Map(text === known.text ? known.verdicts : []);
-    // The same text may be asked more now: the long tests, or a run that was just kept.
+    // The same source may be graded again with more tests: the long ones, or a new regression test.
     verdictStore.setState({ result: null, summary: null });
     let timer: ReturnType<typeof setTimeout> | null = null;
     const draw = (): void => {
@@ -216,7 +238,7 @@ class TestFollower {
     };
     const onProgress = (verdict: TestVerdict): void => {
       verdicts.set(keyOfTest(verdict), verdict);
-      // The short tests come at once. Until then, the older text's verdicts stay.
+      // The short tests finish almost at once, so keep the previous verdicts on screen until a long test reports.
       if (longRunningTests.includes(verdict.test)) timer ??= setTimeout(draw, DRAWN_MS);
     };
     const end = await startJob('judge', request, { signal, onProgress });
@@ -235,10 +257,13 @@ class TestFollower {
     this.#mark();
   }
 
-  /** After a change of the text the stage shows what fails, or the cluster at work when nothing does, unless the reader has chosen a run. */
+  /**
+   * After the source has changed, shows the failing test's run, or a demonstration cluster if no test fails. Does nothing if the
+   * user has chosen a run.
+   */
   async #stage(): Promise<void> {
     const state = verdictStore.getState();
-    // The editor makes the run on show again first.
+    // Wait until the editor has rerun the current run with the new source.
     const { whole } = deskStore.getState();
     if (state.result === null || whole === null || whole === this.#staged || whole !== state.text) return;
     this.#staged = whole;
@@ -251,7 +276,7 @@ class TestFollower {
     else if (run === null && !isAtWork) await this.work(false);
   }
 
-  /** The line to look at is red for as long as the stage stands where the open test went wrong. */
+  /** Marks the suspect line in red while the stage is at the event where the displayed test failed. */
   #mark(): void {
     const state = verdictStore.getState();
     const finding = openTestOf(state)?.finding;
@@ -267,7 +292,7 @@ class TestFollower {
 
 const followers = new WeakMap<Page, TestFollower>();
 
-/** From the first call on, the text in the editor is judged whenever it changes. */
+/** Returns the page's test runner. The first call starts it, and from then on the editor's source is graded whenever it changes. */
 export function followTests(page: Page): TestFollower {
   const follower = followers.get(page) ?? new TestFollower(page);
   followers.set(page, follower);

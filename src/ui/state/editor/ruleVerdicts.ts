@@ -1,4 +1,4 @@
-/** Judges the rule in the editor after each key, and keeps the stage at the run that shows what comes of it. */
+/** Grades a one-rule exercise as the user types, and shows on the stage a run that demonstrates the effect of their rule. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RuleExampleRun, RuleVerdict } from '../../../grader/rules/judgeRule.ts';
@@ -12,15 +12,15 @@ import { loadWords } from '../language.tsx';
 import { isOnStage, playRun, showRun, type StageRun } from './stageRuns.ts';
 import { coursePlaceOf, keepPlace, type RulePlace } from './writePlaces.ts';
 
-/** Shorter than the pause between two words, and longer than that between two keys. */
+/** The delay after a keystroke: longer than the gap between two keys, and shorter than the pause between two words. */
 const REST_MS = 140;
 
 interface RuleState extends AboutText {
-  /** The place that all else is about. */
+  /** The id of the exercise that the other fields refer to. */
   readonly place: string | null;
-  /** `stuck`: the text didn't come back, and was ended. Null: there is none yet. */
+  /** The latest verdict, or null if there is none yet. `stuck` means that the code didn't return and was terminated. */
   readonly verdict: RuleVerdict | { readonly is: 'stuck' } | null;
-  /** What the stage shows. It stays while the text has a slip. */
+  /** The run on the stage. It stays there while the source has an error. */
   readonly scene: RuleExampleRun | null;
 }
 
@@ -35,20 +35,20 @@ class RuleFollower {
     this.#page = page;
     deskStore.subscribe((now, before) => {
       if (now.open?.place !== before.open?.place) {
-        // Back has led here, or away. Whoever opens a place calls `begin`.
+        // Browser navigation has changed the exercise. Opening one explicitly calls `begin` instead.
         void this.#take(REST_MS);
       } else if (now.text !== before.text) void this.#take(REST_MS);
     });
     void this.#take(REST_MS);
   }
 
-  /** Gives whether a run of the open rule is on the stage, as soon as the first one is. */
+  /** Grades the open exercise from scratch. Resolves as soon as its first run is on the stage, or to false if none could be shown. */
   begin(): Promise<boolean> {
     ruleStore.setState(nothing);
     return this.#take(0, true);
   }
 
-  /** Plays the run on the stage up to where it shows the harm. */
+  /** Plays the run on the stage up to the event that shows the failure. */
   async play(): Promise<void> {
     const { scene } = ruleStore.getState();
     if (scene !== null) await playRun(this.#page, await stageRunOf(scene));
@@ -68,13 +68,13 @@ class RuleFollower {
       if (ruleStore.getState().place !== place.id) ruleStore.setState({ ...nothing, place: place.id });
       const isShown = await this.#judge(place, text, signal);
       if (isShown || signal.aborted || ruleStore.getState().scene !== null) return isShown;
-      // The reader left in the middle of a line, so the stage begins as it did at first.
+      // The saved source is half-written, so show the run for the exercise's initial source.
       const end = await startJob('rule', { rule: place.exercise.rule, text: open.start, shown: null }, { signal });
       return end.is === 'done' && end.result.is === 'unwritten' && this.#show(end.result.scene, signal);
     });
   }
 
-  /** Ends with the first verdict. A hunt goes on after that. */
+  /** Grades `text` and resolves after the first verdict. Fuzzing continues afterwards and may update it. */
   #judge(place: RulePlace, text: string, signal: AbortSignal): Promise<boolean> {
     return new Promise((resolve) => {
       let shown: string | null | undefined;
@@ -110,14 +110,14 @@ async function stageRunOf({ run, event, events }: RuleExampleRun): Promise<Stage
 
 const followers = new WeakMap<Page, RuleFollower>();
 
-/** From the first call on, the rule in the editor is judged whenever it changes. */
+/** Returns the page's rule grader. The first call starts it, and from then on the rule in the editor is graded whenever it changes. */
 export function followRule(page: Page): RuleFollower {
   const follower = followers.get(page) ?? new RuleFollower(page);
   followers.set(page, follower);
   return follower;
 }
 
-/** What is known of this place's rule. */
+/** Returns the verdict and run for the exercise `place`, and whether the source has changed since. */
 export function useRuleVerdict(place: string): RuleState & { readonly isStale: boolean } {
   const state = useStore(ruleStore, (known) => (known.place === place ? known : nothing));
   return { ...state, isStale: useIsStale(state) };

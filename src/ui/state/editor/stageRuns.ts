@@ -1,4 +1,7 @@
-/** The runs that the page puts on the stage for a text: a test's, a rule's, or a cluster at work. They give way to whatever the reader chooses. */
+/**
+ * Opens the preview runs that the editor shows automatically: the run of a test, of a rule exercise, or of a demonstration
+ * cluster. Callers can check first that they won't replace a run that the user has chosen or changed.
+ */
 import type { Page } from '../../../session/contract/page.ts';
 import { emptyStory } from '../../../session/facts/story/untold.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
@@ -12,34 +15,35 @@ import { loadWords } from '../language.tsx';
 export interface StageRun {
   readonly title: string;
   readonly run: Run;
-  /** Where the stage stands, and where playing stops. */
+  /** The event at which the run opens, and at which playback stops. */
   readonly event: EventId;
-  /** How far the run is known; left out: up to `event`. */
+  /** The number of events to load. Defaults to `event`. */
   readonly events?: EventId;
 }
 
-/** In the tests of one sentence nothing waits for a timer. Only their messages take time, 10 ms each. */
+/** Returns true for the run of a spec test, in which no timers fire and only messages take time, 10 ms each. */
 const isHops = ({ cluster, network }: Run): boolean =>
   cluster.code?.rule === undefined && network.mode === 'timed' && network.latencyMs.every((ms) => ms === 10);
 const HOPS_SPEED = 1 / 100;
 
-/** What was put there last, and how many commands it came with. */
+/** The title of the latest preview, and the number of commands that it had when it opened. */
 let shown: { readonly title: string; readonly commands: number } | null = null;
 
-/** The runs that `showRun` has asked for and that haven't opened yet. */
+/** The runs that `showPreviewRun` has requested and that haven't opened yet. */
 const opening = new Set<Promise<unknown>>();
 
 /**
- * Wait for this before putting another text into the editor. A run that opens brings its own text into the editor, so one that was
- * requested for the previous text would switch the editor back.
+ * Resolves once all requested previews have opened. Await it before opening another document: a run that opens loads its own
+ * source into the editor, so a preview of the previous document would switch the editor back.
  */
 export async function pendingRunsOpened(): Promise<void> {
   while (opening.size > 0) await Promise.allSettled(opening);
 }
 
 /**
- * Gives whether the run is on show. If not, the page has said why.
- * @param isOwn false: the code is somebody else's, and waits for the reader's click
+ * Opens a preview, paused at its event, and returns whether that succeeded. For the user's own code, a failure is reported in a
+ * notice.
+ * @param isOwn false if the code is someone else's and needs the user's consent to run
  */
 export async function showRun(page: Page, { title, run, event, events = event }: StageRun, isOwn = true): Promise<boolean> {
   const { version: _version, commands: all, ...setup } = run;
@@ -52,20 +56,20 @@ export async function showRun(page: Page, { title, run, event, events = event }:
   const failure = await opened.finally(() => opening.delete(opened));
   if (failure === null) {
     shown = { title, commands: commands.length };
-    // Only the run that was made knows when its event is, and time doesn't play past the story's end.
+    // The event's time is known only after the run has been simulated, and playback stops at the story's end, so set the end now.
     page.first.store.setState(({ frame }) => ({ story: { ...story, end: { event, time: frame.time } } }));
   } else if (isOwn) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
   return failure === null;
 }
 
-/** The stage still has the run that was put there, and the reader has done nothing in it. */
+/** Returns true if the stage still shows the latest preview and the user hasn't acted in it. */
 export function isStageFree(page: Page): boolean {
   const run = page.toSavedRun();
   const [branch, another] = run?.branches ?? [];
   return shown !== null && run?.title === shown.title && another === undefined && (branch?.commands.length ?? 0) <= shown.commands;
 }
 
-/** The stage has this very run, at this event. */
+/** Returns true if the stage shows exactly this run, at this event. */
 export function isOnStage(page: Page, { title, run, event }: StageRun): boolean {
   const now = page.toSavedRun();
   const given = run.commands.filter(({ afterEvents }) => afterEvents < event);
@@ -73,7 +77,7 @@ export function isOnStage(page: Page, { title, run, event }: StageRun): boolean 
   return now?.title === title && now.events === event && JSON.stringify([now.setup.cluster, has]) === JSON.stringify([run.cluster, given]);
 }
 
-/** As much as somebody will watch. A longer run is played from this far before the event. */
+/** How much of a preview is played before its event: this many events, or this many virtual ms in a spec test. */
 const WATCHED = { events: 60, hopsMs: 80 };
 
 export async function playRun(page: Page, run: StageRun): Promise<void> {
@@ -85,7 +89,7 @@ export async function playRun(page: Page, run: StageRun): Promise<void> {
   page.play();
 }
 
-/** Five nodes and a client that keeps writing. `first`: the node that asks for votes before the others do. */
+/** Builds a run of five nodes with a client that keeps writing. The node `first` starts an election before the others. */
 export function clusterAtWork(title: string, code: ClusterCode, first: string, takesSnapshots: boolean): StageRun {
   const given: RunCommand[] = [
     { type: 'startClient', client: 'C1', settings: defaultClient },

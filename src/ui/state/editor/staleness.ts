@@ -1,11 +1,11 @@
 /**
- * A verdict about code is stored with the text that it was made for, and is read through this. So it turns stale with the
- * keystroke that changes the editor's text, before any job has started, and so is a result that comes late for an older text.
+ * Detects verdicts that are out of date. Each verdict is stored with the source that it was computed for. It therefore becomes
+ * stale with the first keystroke, before any new job has started, and a late result for an older source is stale on arrival.
  */
 import { useDesk } from './desk.ts';
 
 export interface AboutText {
-  /** The text that was judged. Null: there is no verdict about the editor's code. */
+  /** The source that was graded, or null if there is no verdict about the editor's code. */
   readonly text: string | null;
 }
 

@@ -1,4 +1,7 @@
-/** Where a reader can be in "Write Raft", as the address names it after `#write=`, and how far they have come on this device. */
+/**
+ * Lists the exercises of the Write Raft course by the ids that follow `#write=` in the URL, and saves the user's progress in each
+ * on this device. An exercise is either a single rule or a step of the course.
+ */
 import { useStore } from 'zustand';
 import { findCourseStep, courseSteps, type KnownCourseStep } from '../../../grader/course/courseSteps.ts';
 import type { DeclarationsByName, LearnerCodeByStep } from '../../../grader/course/stepTexts.ts';
@@ -17,10 +20,10 @@ export type CoursePlace = RulePlace | { readonly is: 'step'; readonly id: string
 const RULE = 'rule/';
 
 export const rulePlaces: readonly string[] = ruleExercises.map(({ rule }) => RULE + rule);
-/** The rules, then the steps. */
+/** All exercise ids in course order: first the rules, then the steps. */
 const allPlaces: readonly string[] = [...rulePlaces, ...courseSteps.map(({ id }) => id)];
 
-/** Null: it's no place of the course. */
+/** Returns the exercise with this id, or null if the course has none. */
 export function coursePlaceOf(id: string | undefined): CoursePlace | null {
   if (id === undefined) return null;
   const exercise = id.startsWith(RULE) ? findRuleExercise(id.slice(RULE.length)) : null;
@@ -29,19 +32,22 @@ export function coursePlaceOf(id: string | undefined): CoursePlace | null {
   return step === null ? null : { is: 'step', id, step };
 }
 
-/** Null: the course ends there. */
+/** Returns the id of the next (1) or previous (−1) exercise, or null at either end of the course. */
 export function placeBeside(id: string, by: 1 | -1): string | null {
   return allPlaces[allPlaces.indexOf(id) + by] ?? null;
 }
 
 export interface PlaceProgress {
-  /** It has passed, now or earlier. */
+  /** True if the exercise has ever been passed. */
   readonly done: boolean;
-  /** How many hints were asked for. */
+  /** The number of hints that the user has revealed. */
   readonly hints: number;
-  /** When it was last open, in ms since 1970. */
+  /** When the exercise was last opened, in ms since 1970. */
   readonly at: number;
-  /** Of a step: the text that it last began with, and what the reader had written when it last passed. */
+  /**
+   * Only for course steps: the initial source that the step was last opened with. `written` holds the user's declarations from
+   * when it last passed.
+   */
   readonly start?: string;
   readonly written?: DeclarationsByName;
 }
@@ -71,12 +77,12 @@ export function writtenSteps(): LearnerCodeByStep {
   return Object.fromEntries(courseSteps.map(({ id }) => [id, progressAt(id)?.written]));
 }
 
-/** The ticks and the hints. What the reader wrote stays. */
+/** Resets the completion marks and hints of all exercises. The user's code is kept. */
 export function clearWriteProgress(): void {
   for (const id of Object.keys(places.store.getState())) keepPlace(id, { done: false, hints: 0, at: 0 });
 }
 
-/** Of these places the first that isn't done, or the first of all. */
+/** Returns the first of `ids` that hasn't been passed, or the first of all if every one has. */
 export function nextOpen(ids: readonly string[], progress: Entries<PlaceProgress> = places.store.getState()): string {
   return ids.find((id) => progress[id]?.done !== true) ?? ids[0] ?? '';
 }

@@ -1,4 +1,13 @@
-/** Keeps the run on show and the text in the editor in step: whose text a run has, and what a change does to the run. */
+/**
+ * Keeps the editor and the open run in sync, in both directions.
+ *
+ * From editor to run: shortly after the last keystroke, the source is checked in the sandbox. If it loads, the run is simulated
+ * again from the start with the new source. A further keystroke cancels that work. The user can instead apply the last change
+ * "from now on", which restores the old source for the past and records a `code` command at the current moment.
+ *
+ * From run to editor: when a run with user code opens, for example through Back or a link, the editor switches to the document
+ * that its source came from. Unknown source goes into a guest document, so it never overwrites the user's own.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
@@ -15,10 +24,13 @@ import { fieldsIn } from '../shared.ts';
 import { deskAddress, deskStore, openText, showRail, type TextToOpen } from './desk.ts';
 import { keptText, MY_RAFT } from './keptTexts.ts';
 
-/** After the last key. Checking the text and making the run again take the rest of half a second. */
+/** The delay after the last keystroke. Checking the source and rerunning take the rest of half a second. */
 const REST_MS = 350;
 
-/** Somebody who has typed `node.` is reading the suggestions. With the next line that is JavaScript, and it would stop a node. */
+/**
+ * The delay after typing `node.`, while the user reads the completions. Together with the next line that is valid JavaScript, and
+ * it would stop a node.
+ */
 const CHOOSING_MS = 3000;
 
 function restAfter(before: string, text: string): number {
@@ -27,26 +39,26 @@ function restAfter(before: string, text: string): number {
 }
 
 export const myRaft: TextToOpen = { name: MY_RAFT, start: WHOLE_RAFT };
-/** The name of a text that came with a run. */
+/** The name of the document for source that came with a run and isn't the user's. */
 export const GUEST = 'guest';
 
 export interface CheckedText {
   readonly text: string;
-  /** False: the nodes stay with the text that they have. */
+  /** False if the source can't be loaded, in which case the nodes keep their current code. */
   readonly runs: boolean;
   readonly slips: readonly Diagnostic[];
-  /** It didn't come back and was ended, so no line is known. */
+  /** The check didn't finish and was terminated, so no line can be blamed. */
   readonly stuck?: true;
 }
 
 interface WritingState {
-  /** The newest text that was looked at; null: none of the open one yet. */
+  /** The result of the latest check. Null if the open document hasn't been checked yet. */
   readonly checked: CheckedText | null;
-  /** A change is on its way to the nodes. */
+  /** True while a change is being checked or applied to the run. */
   readonly busy: boolean;
-  /** What the run had before the last change, for as long as that change can be made one "from now on". */
+  /** The run's source before the last change, for as long as that change can still be applied "from now on" instead. */
   readonly before: string | null;
-  /** Where the run stood when it was last made again. */
+  /** The event that the run was at after its latest rerun. */
   readonly remadeAt: EventId | null;
 }
 
@@ -57,7 +69,7 @@ export function useWriting<T>(selector: (state: WritingState) => T): T {
   return useStore(writingStore, selector);
 }
 
-/** The texts that the branch on show was given later, in order. */
+/** Returns the `code` commands of the current branch, which replace the nodes' source during the run, in order. */
 export function laterTexts(
   page: Page,
 ): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
@@ -68,13 +80,13 @@ export function laterTexts(
   );
 }
 
-/** What `node` ran in this event; without them, the newest text that any node was given. */
+/** Returns the source that `node` was running at `event`. Without those arguments, returns the latest source given to any node. */
 export function textOfRun(page: Page, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
   const given = laterTexts(page).findLast(({ nodes, after }) => after < event && (node === null || nodes?.includes(node) !== false));
   return given?.text ?? page.first.store.getState().setup.cluster.code?.text;
 }
 
-/** Over a reload a tab has the text and the rail that it had. */
+/** Saves the open document and rail for this tab, so that a reload restores them. */
 const remembered = tabOnlyStorage('desk');
 
 function lastDesk(): { readonly text: TextToOpen; readonly rail: string | null } | null {
@@ -90,9 +102,9 @@ function lastDesk(): { readonly text: TextToOpen; readonly rail: string | null }
 
 class Writing {
   readonly #page: Page;
-  /** Ends the work on the text before. */
+  /** Cancels the work on the previous source. */
   #work = new AbortController();
-  /** The texts that this page has had open, the newest first. Back may lead to a run of any of them. */
+  /** The documents that have been open in this page, newest first. Back may return to a run of any of them. */
   #desks = [lastDesk()].filter((desk) => desk !== null);
 
   constructor(page: Page) {
@@ -109,12 +121,15 @@ class Writing {
     this.#adopt();
   }
 
-  /** Makes the run again with the text in the editor, now. */
+  /** Reruns with the editor's source at once, without the usual delay. */
   runText(): void {
     this.#take(0, true);
   }
 
-  /** Gives the last change to these nodes (left out: to all that run code) at this moment. The past gets its old text back. */
+  /**
+   * Applies the last change only from the current moment, to `nodes` or by default to all nodes with user code. The earlier part
+   * of the run gets its old source back.
+   */
   async fromNowOn(nodes?: readonly NodeId[]): Promise<void> {
     const { before } = writingStore.getState();
     const { whole } = deskStore.getState();
@@ -138,7 +153,7 @@ class Writing {
     remembered.write(JSON.stringify({ text, rail }));
   }
 
-  /** Another run is on show. Its text is one of the reader's, or it's a guest beside them. */
+  /** Opens the document that a newly opened run's source belongs to: one of the user's, or else the guest document. */
   #adopt(): void {
     const text = textOfRun(this.#page);
     writingStore.setState({ before: null, remadeAt: null });
@@ -168,7 +183,7 @@ class Writing {
     );
   }
 
-  /** Unless a newer change is on its way by now. */
+  /** Clears `busy`, unless a newer change is already being handled. */
   #rest(work: AbortSignal): void {
     if (work === this.#work.signal) writingStore.setState({ busy: false });
   }
@@ -190,7 +205,7 @@ class Writing {
       if (end !== 'done') return;
       const remadeAt = this.#page.first.store.getState().frame.eventCount;
       writingStore.setState({ before: before?.ran === true && code.rule === undefined ? before.text : null, remadeAt });
-      // A link in the address bar is no longer this run's.
+      // A link in the address bar no longer describes this run.
       addressBar.rename(deskAddress() ?? '');
     }
     open.kept.runs(text);
@@ -198,7 +213,7 @@ class Writing {
   }
 }
 
-/** Looking at a text runs its top level, so it happens in the sandbox. */
+/** Checks whether `text` loads, and returns its diagnostics. Loading runs its top-level code, so this happens in the sandbox. */
 export async function check(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CheckedText> {
   await openTabs.ready;
   trustCode(text);
@@ -208,7 +223,7 @@ export async function check(text: string, rule: string | undefined, signal?: Abo
 
 const writings = new WeakMap<Page, Writing>();
 
-/** From the first call on, changes of the open text reach this page's run. */
+/** Returns the page's `EditorSync`. The first call starts it, and from then on edits are applied to the page's run. */
 export function writingOf(page: Page): Writing {
   const writing = writings.get(page) ?? new Writing(page);
   writings.set(page, writing);

@@ -1,4 +1,4 @@
-/** What the address of an embedded page asks for besides its run; and that address. docs/embedding.md */
+/** Parses the query parameters of an embedded page, and generates the `<iframe>` snippet that embeds a run. See docs/embedding.md. */
 import { readEnum, ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { ThemeChoice } from '../../../session/contract/pageState.ts';
 
@@ -6,16 +6,16 @@ export const embedPanels = ['stage', 'logs', 'timeline'] as const;
 export type EmbedPanel = (typeof embedPanels)[number];
 
 export interface Wishes {
-  /** In the order of `embedPanels`; at least one. */
+  /** The panels to show: at least one, in the order of `embedPanels`. */
   readonly panels: readonly EmbedPanel[];
-  /** `system`: as the page around it. */
+  /** `system` follows the colour scheme of the host page. */
   readonly theme: ThemeChoice;
   readonly autoplay: boolean;
 }
 
 export const usualWishes: Wishes = { panels: ['stage', 'logs'], theme: 'system', autoplay: false };
 
-/** `search`: the address from its `?` on. `defect`: the sentence about what can't be read there, in whose place the usual is taken. */
+/** Parses a query string. If any parameter is invalid, returns the default options and an error message. */
 export function wishesIn(search: string): { readonly wishes: Wishes; readonly defect: string | null } {
   const said = new URLSearchParams(search);
   const word = <W extends string>(key: string, words: readonly W[]): W | null => {
@@ -41,10 +41,10 @@ export function wishesIn(search: string): { readonly wishes: Wishes; readonly de
   }
 }
 
-/** px that suit these panels. */
+/** The iframe's height in px, and the extra height for a timeline beside other panels. */
 const HEIGHT = { alone: 420, timeline: 200 } as const;
 
-/** The lines that show in another page what `link` leads to. `title`: for who can't see it. */
+/** Returns the HTML of an iframe that embeds `link` with the given panels. `title` is its accessible name. */
 export function embedLines(link: string, panels: readonly EmbedPanel[], title: string): string {
   const { origin, pathname, hash } = new URL(link);
   const show = panels.join() === usualWishes.panels.join() ? '' : `&show=${panels.join()}`;
@@ -52,7 +52,7 @@ export function embedLines(link: string, panels: readonly EmbedPanel[], title: s
   return `<iframe src="${inQuotes(`${origin}${pathname}?embed=1${show}${hash}`)}"\n  width="720" height="${height}" loading="lazy" title="${inQuotes(title)}"></iframe>`;
 }
 
-/** As HTML has it in double quotes: a run's name is anybody's text. */
+/** Escapes untrusted text, such as a run's name, for a double-quoted HTML attribute. */
 function inQuotes(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 }

@@ -1,4 +1,4 @@
-/** Grades the pasted answers that are code, one after the other, each in workers of its own. */
+/** Grades a class's pasted code answers one at a time, each in its own sandboxed workers, and saves the grades as it goes. */
 import { createStore } from 'zustand/vanilla';
 import type { CodeAnswerBatch, CodeAnswerRow } from '../../../session/homework/codeBatch.ts';
 import type { GradingConditions } from '../../../session/homework/codeGrade.ts';
@@ -8,7 +8,7 @@ import { trustCode } from '../../../session/page/code/consent.ts';
 import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
 import { answersStore, savedAnswers } from './openHomework.ts';
 
-/** `isSaved`: the browser has kept the answers and the grades so far. */
+/** `isSaved` is true if the browser has stored the answers and all grades so far. */
 export const savingStore = createStore(() => ({ isSaved: true }));
 
 let running = new AbortController();
@@ -17,7 +17,7 @@ export function stopGrading(): void {
   running.abort();
 }
 
-/** Grades the answers that haven't run under `terms`, or `only` this one again. */
+/** Grades the answers that haven't been run under `terms` yet, or regrades the row `only`. Cancels any grading in progress. */
 export async function gradeAnswers(given: CodeAnswerBatch, terms: GradingConditions, only?: CodeAnswerRow): Promise<void> {
   running.abort();
   const { signal } = (running = new AbortController());
@@ -28,7 +28,7 @@ export async function gradeAnswers(given: CodeAnswerBatch, terms: GradingConditi
   const hasText = savedAnswers.text.write(answersStore.getState().text);
   const save = (next: CodeAnswerRow | null): void =>
     savingStore.setState({ isSaved: saveGrades(savedAnswers.grades, batch, next) && hasText });
-  // A page that is left in good order hasn't crashed.
+  // If the page is closed normally, record that no answer is running, so that it isn't mistaken for a crash.
   const leave = (): void => save(null);
   addEventListener('pagehide', leave);
   answersStore.setState({ codeBatch: batch });
@@ -36,7 +36,7 @@ export async function gradeAnswers(given: CodeAnswerBatch, terms: GradingConditi
     const code = row.answer?.code ?? '';
     answersStore.setState({ progress: { done, of: open.length } });
     save(row);
-    // The click holds for "Open code", too.
+    // The consent to grade this code also covers "Open code".
     trustCode(code);
     const verdict = await gradeAnswer(batch.task, code, { start: startSandboxThread, seed: terms.seed, signal });
     if (verdict === null || answersStore.getState().codeBatch !== batch) break;
@@ -49,7 +49,7 @@ export async function gradeAnswers(given: CodeAnswerBatch, terms: GradingConditi
   answersStore.setState({ progress: null });
 }
 
-/** Back to the empty form. Nothing of the class stays on this device. */
+/** Returns to the empty form, and deletes the class's answers and grades from this device. */
 export function forgetAnswers(): void {
   savedAnswers.text.write('');
   savedAnswers.grades.write('');

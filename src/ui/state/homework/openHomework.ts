@@ -1,4 +1,5 @@
-// Homework on the page: the task being written, tasks and answers opened as runs, and the answers judged last.
+// The page's homework state. It opens tasks and answers as runs, grades pasted answers, and holds the draft of the task that a
+// teacher is writing.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -30,16 +31,17 @@ import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { linkOf } from '../address/shareable.ts';
 import { loadWords } from '../language.tsx';
 
-// Opens tasks and answers as runs, and makes an answer of the run on show.
-
-/** `hash`: a link from its `#` on. Gives whether it is open; if not, the page says why, and has what it had. */
+/**
+ * Opens a homework link, given from its `#` on. Returns whether that succeeded; if not, a notice explains why and the current run
+ * stays open.
+ */
 export async function openHomework(page: Page, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
   if (kind === 'w' || kind === 'c') return (await import('../editor/openPlace.ts')).openPlace(page, hash.slice(1));
   return kind === 'a' ? openAnswer(page, hash) : openTask(page, hash, null);
 }
 
-/** The task at its beginning, for `name`; null: nobody has said a name yet. */
+/** Opens a task at its start for the student `name`, which is null if they haven't entered one yet. */
 export function openTask(page: Page, link: string, name: string | null): Promise<boolean> {
   return open(page, () => taskToSavedRun(readTaskLink(link), link, name));
 }
@@ -65,7 +67,7 @@ async function open(page: Page, make: () => SavedRun | null): Promise<boolean> {
   return false;
 }
 
-/** The run on show up to its moment: what was undone is no part of it. Null: there is none yet. */
+/** Returns the current run up to the playhead, without any undone actions. Null if no run is open yet. */
 export function runNow(page: Page): HomeworkRun | null {
   if (page.toSavedRun() === null) return null;
   return truncateRunAtCursor(
@@ -74,28 +76,27 @@ export function runNow(page: Page): HomeworkRun | null {
   );
 }
 
-/** The address of this page with another part from the `#` on. */
+/** Returns this page's URL with its hash replaced. */
 export function withHash(hash: string): string {
   const [base = ''] = location.href.split('#');
   return base + hash;
 }
 
-// The answers that were judged last. They stay while one of them is looked at.
-
+/** The most recently graded answers. They are kept while the teacher views one of them. */
 export interface PastedAnswers {
-  /** What was pasted. */
+  /** The pasted text. */
   readonly text: string;
-  /** Null: none was judged yet, or others are being pasted. */
+  /** The grades. Null if nothing has been graded yet, or new answers are being pasted. */
   readonly batch: GradedBatch | null;
-  /** In place of `batch`, where the answers are code. */
+  /** Replaces `batch` if the answers are code. */
   readonly codeBatch: CodeAnswerBatch | null;
-  /** What it took, in real ms. */
+  /** How long grading took, in real ms. */
   readonly tookMs: number;
-  /** Null: nothing is under way. */
+  /** Null unless grading is in progress. */
   readonly progress: { readonly done: number; readonly of: number } | null;
 }
 
-/** The screen isn't kept waiting for longer, in real ms. */
+/** Grading yields to the browser after this many real ms. */
 const TURN_MS = 30;
 
 export const answersStore = createStore<PastedAnswers>(() => ({ text: '', batch: null, codeBatch: null, tookMs: 0, progress: null }));
@@ -104,7 +105,7 @@ export function useAnswers(): PastedAnswers {
   return useStore(answersStore);
 }
 
-/** Answers that are code, and their grades so far (classGrading.ts). */
+/** Storage for a class's code answers and their grades so far (see classGrading.ts). */
 export const savedAnswers = { text: deviceStorage('codeAnswers'), grades: deviceStorage('codeGrades') };
 
 async function readCodeAnswers(text: string): Promise<CodeAnswerBatch | null> {
@@ -116,14 +117,17 @@ async function readCodeAnswers(text: string): Promise<CodeAnswerBatch | null> {
   return batch && withSavedGrades(savedAnswers.grades, batch);
 }
 
-/** Shows the class whose code was graded last on this device, unless something has been pasted. No code runs. */
+/** Restores the code answers and grades last saved on this device, unless something has been pasted. It runs no code. */
 export async function restoreAnswers(): Promise<void> {
   const text = savedAnswers.text.read() ?? '';
   const codeBatch = text === '' || answersStore.getState().text !== '' ? null : await readCodeAnswers(text);
   if (codeBatch !== null && answersStore.getState().text === '') answersStore.setState({ text, codeBatch });
 }
 
-/** Judges what was pasted. `task`: what was set; null: what the text says. */
+/**
+ * Grades the pasted answers against `task`, or against the task found in the text if `task` is null. Code answers are only listed
+ * here; `gradeCodeAnswers` runs them.
+ */
 export async function judgeText(text: string, task: HomeworkTask | null): Promise<void> {
   const codeBatch = /v\d+\.[wc]\./.test(text) ? await readCodeAnswers(text) : null;
   answersStore.setState({ text, batch: null, codeBatch });
@@ -145,15 +149,14 @@ export async function judgeText(text: string, task: HomeworkTask | null): Promis
   }
 }
 
-// The task that is being written. It stays while somebody plays on to see what could be asked for.
-
+/** The task that a teacher is writing. It is kept while they play the run to see which goals they could set. */
 export interface TaskDraft {
   readonly title: string;
   readonly text: string;
   readonly start: HomeworkRun;
   readonly allowed: readonly StudentActionKind[];
   readonly goals: readonly TaskGoal[];
-  /** As they were typed; empty: no limit. */
+  /** The limits on actions and seconds, as typed. Empty means no limit. */
   readonly actions: string;
   readonly seconds: string;
   readonly ownSeeds: boolean;
@@ -169,7 +172,10 @@ export function changeDraft(change: Partial<TaskDraft>): void {
   store.setState(({ draft }) => ({ draft: draft === null ? null : { ...draft, ...change } }));
 }
 
-/** Begins with the run on show: with its task, if it is one's, else with where it stands. What somebody has written stays, unless it is to be `another`. */
+/**
+ * Starts a draft from the current run: from its task if it has one, or else from its current moment. An existing draft with a
+ * title or goals is kept, unless `another` asks for a blank one.
+ */
 export function beginDraft(page: Page, another = false): void {
   const { draft } = store.getState();
   const start = runNow(page);
@@ -193,17 +199,18 @@ function draftOf({ most, ...task }: HomeworkTask): TaskDraft {
   return { ...task, actions: most.actions === null ? '' : String(most.actions), seconds: most.ms === null ? '' : String(most.ms / 1000) };
 }
 
+/** The reason why a draft isn't a valid task yet. */
 export type Lacking = keyof HomeworkWords['form']['needs'];
 
 export interface CheckedTask {
-  /** Null: `lacks` says why. */
+  /** The finished task, or null if the draft has a `problem`. */
   readonly task: HomeworkTask | null;
   readonly lacks: Lacking | null;
-  /** Another seed leads to where it begins. */
+  /** True if the task's starting state can also be reached with other seeds, so that each student can get their own. */
   readonly hasSeeds: boolean;
 }
 
-/** The draft as a task, once it is one. */
+/** Validates a draft, and returns either the task or its first problem. */
 export function checkDraft({ actions, seconds, ...draft }: TaskDraft): CheckedTask {
   const limits = { actions: limitOf(actions), ms: limitOf(seconds) };
   const { begins, hasSeeds } = startOf(draft.start);
@@ -226,7 +233,7 @@ interface Start {
   readonly hasSeeds: boolean;
 }
 
-// While somebody types, where the task starts and what it asks for stay as they are.
+// Cache the expensive checks, because the start and the goals don't change while the teacher types.
 const starts = new WeakMap<HomeworkRun, Start>();
 const held = new WeakMap<readonly TaskGoal[], { readonly start: HomeworkRun; readonly holds: boolean }>();
 
@@ -251,7 +258,7 @@ function holdsAtStart(task: HomeworkTask): boolean {
   return known.holds;
 }
 
-/** Null: none; undefined: nothing that could be one. */
+/** Parses a limit. Returns null for an empty field, and undefined for an invalid value. */
 function limitOf(text: string): number | null | undefined {
   if (text.trim() === '') return null;
   const number = Number(text);

@@ -1,4 +1,5 @@
-// Takes files in that are no scenario: logs of other systems. The run on show stays as it is.
+// Imports other systems' log files into the page: unpacks archives and folders, starts parsing, and reads the files again with
+// other settings on request. The current run is left unchanged.
 
 import { fromBase64Url, toBase64Url } from '../../../base/base64url.ts';
 import { detectArchiveKind } from '../../../importers/archiveKind.ts';
@@ -15,19 +16,20 @@ import { loadWords } from '../language.tsx';
 import { openDialog, showOverRun, uiStore } from '../uiStore.ts';
 import { foreignStore, type Intake, type LogTab, openRead, selectLine, showTabOfLogs } from './foreignStore.ts';
 
-// Logs that are open stay with their tab when it is loaded again, and go with it: a page can't read a file twice that was dropped on it.
+// Open logs are compressed into the tab's storage so that they survive a reload, because a page can't read a dropped file a
+// second time. They are discarded with the tab.
 
-/** Bytes of logs; more isn't even squeezed. */
+/** Logs larger than this aren't even compressed for saving. */
 const SIZE_MOST = 100_000_000;
-/** Bytes of what is left of them: browsers give a site five million characters. */
+/** Maximum size after compression. Browsers give a site about five million characters of storage. */
 const ROOM = 3_500_000;
 
 const storage = tabOnlyStorage('logs');
 const placeStorage = tabOnlyStorage('logs-place');
 
-/** Written and read by the same page. */
+/** The saved logs. The same tab writes and reads them, so they aren't validated. */
 interface KeptLogs extends Omit<LogImportRequest, 'files'> {
-  /** `text`: squeezed; null: there was no room. */
+  /** `text` is the file, gzipped and base64url-encoded, or null if it didn't fit. */
   readonly files: readonly { readonly name: string; readonly text: string | null }[];
 }
 
@@ -47,7 +49,7 @@ async function keepLogs(wanted: LogImportRequest): Promise<void> {
     const files = wanted.files.map(({ name }, i) => ({ name, text: texts?.[i] ?? null }));
     return storage.write(JSON.stringify({ files, choices: wanted.choices, range: wanted.range } satisfies KeptLogs));
   };
-  // Until they are squeezed, and if they are too much, their names have to do.
+  // Save only the names first. They are all that remains if compression doesn't finish or the files are too large.
   write(null);
   const texts = await squeezed(wanted.files);
   if (texts !== null && turn === turns && !write(texts)) write(null);
@@ -57,7 +59,10 @@ function keepPlace(place: KeptPlace): void {
   placeStorage.write(JSON.stringify(place));
 }
 
-/** What this tab had open; null: nothing. Names alone: it was too much to be kept. */
+/**
+ * Loads the logs that this tab had open. Returns only the file names if the contents were too large to save, and null if nothing
+ * was saved.
+ */
 async function keptLogs(): Promise<{ readonly wanted: LogImportRequest; readonly place: KeptPlace } | readonly string[] | null> {
   try {
     const { files, choices, range } = JSON.parse(storage.read() ?? '') as KeptLogs;
@@ -73,7 +78,7 @@ async function keptLogs(): Promise<{ readonly wanted: LogImportRequest; readonly
   }
 }
 
-/** Null: they are too much. */
+/** Compresses and encodes the files. Returns null if they are too large. */
 async function squeezed(files: readonly File[]): Promise<readonly string[] | null> {
   if (files.reduce((sum, { size }) => sum + size, 0) > SIZE_MOST) return null;
   const texts: string[] = [];
@@ -96,12 +101,15 @@ foreignStore.subscribe(
   (now, before) => (now.place !== before.place || now.tab !== before.tab) && keepPlace({ ...now.place, tab: now.tab }),
 );
 
-/** What is read sooner needs no window about it, in real ms. */
+/** The progress dialog opens only if reading takes longer than this, in real ms. */
 const UNSEEN_MS = 300;
-/** Lines of a file that nobody knows. */
+/** The number of lines shown from a file whose format isn't recognised. */
 const SHOWN_LINES = 3;
 
-/** Reads the files if they are logs, and then shows them; false: none is, and nothing was done. */
+/**
+ * Starts importing the files, and shows them once they are parsed. Returns false, having done nothing, if none of them is a log
+ * or an archive.
+ */
 export async function bringLogs(brought: readonly File[]): Promise<boolean> {
   const unpacked = await unpackArchives(brought.map((file) => ({ name: file.name, blob: file })));
   const from = commonFolder(unpacked.map(({ name }) => name)).length;
@@ -112,14 +120,17 @@ export async function bringLogs(brought: readonly File[]): Promise<boolean> {
   return true;
 }
 
-/** A tab has little room, and what all paths begin with tells no file from another. */
+/**
+ * Returns the folder prefix that all paths share. It is removed from the names, because tabs have little space and it doesn't
+ * tell the files apart.
+ */
 function commonFolder(paths: readonly string[]): string {
   let folder = paths[0]?.slice(0, paths[0].lastIndexOf('/') + 1) ?? '';
   for (const path of paths) while (!path.startsWith(folder)) folder = folder.replace(/[^/]*\/$/, '');
   return folder;
 }
 
-/** The files that were dropped, and those in the folders that were, named by their paths. */
+/** Lists the dropped files, including those inside dropped folders. Each is named by its path. */
 export async function filesIn(entries: readonly FileSystemEntry[]): Promise<File[]> {
   const files: File[] = [];
   for (const entry of entries.filter(({ name }) => !isJunkFile(name))) {
@@ -129,25 +140,28 @@ export async function filesIn(entries: readonly FileSystemEntry[]): Promise<File
       continue;
     }
     const reader = (entry as FileSystemDirectoryEntry).createReader();
-    // A browser lists a folder a hundred entries at a time.
+    // Browsers list a folder in batches of a hundred entries.
     const more = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
     for (let some = await more(); some.length > 0; some = await more()) files.push(...(await filesIn(some)));
   }
   return files.toSorted((a, b) => a.name.localeCompare(b.name));
 }
 
-/** As `addLogs`, with what was dropped. */
+/** Adds dropped files and folders to the open logs. */
 export async function addDropped({ files, items }: DataTransfer): Promise<void> {
   const entries = Array.from(items).flatMap((item) => item.webkitGetAsEntry() ?? []);
   addLogs(entries.some(({ isDirectory }) => isDirectory) ? await filesIn(entries) : [...files]);
 }
 
-/** Reads more files together with those that are open. */
+/** Imports more files together with those that are already open. */
 export function addLogs(files: readonly File[]): void {
   if (files.length > 0) void bringLogs([...(foreignStore.getState().wanted?.files ?? []), ...files]);
 }
 
-/** Opens the logs that this tab had open before it was loaded again. Gives whether any are open now; the page says it of those that it couldn't keep. */
+/**
+ * Reopens the logs that this tab had open before a reload. Returns whether any are open now. If they were too large to save, a
+ * notice asks the user to choose them again.
+ */
 export async function logsAgain(page: Page): Promise<boolean> {
   const { logs, intake } = foreignStore.getState();
   if (logs !== null || intake !== null) return logs !== null;
@@ -166,11 +180,14 @@ export async function logsAgain(page: Page): Promise<boolean> {
 
 const JSON_LINES = /^\{.*\}\r?\n\{/;
 
-/** A scenario is one JSON document; several lines of anything else are a log, if perhaps of a kind that nobody knows. */
+/**
+ * Guesses whether a file is a log. A scenario is a single JSON document; several lines of anything else count as a log, even if
+ * the format is unknown.
+ */
 async function isLog(file: File): Promise<boolean> {
   const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
   const text = decodeFileBytes(head);
-  // A scenario may quote a log in its description.
+  // Rule out scenarios first, because one may quote a log in its description.
   if (/^\s*(?:\/[/*]|\{\s*"(?:\$schema|version|seed|cluster|steps)")/.test(text) && !JSON_LINES.test(text)) return false;
   if (detectArchiveKind(head) !== null || JSON_LINES.test(text) || detectFormat(head, decodeBytes) !== null) return true;
   return !file.name.endsWith('.json') && !/^\s*\{/.test(text) && head.includes(10);
@@ -179,7 +196,7 @@ async function isLog(file: File): Promise<boolean> {
 async function read(wanted: LogImportRequest): Promise<void> {
   const { files } = wanted;
   foreignStore.getState().intake?.cancel();
-  // What is asked for tells one reading from another, also of the same files.
+  // The identity of `choices` distinguishes this import from later ones, even of the same files.
   const isCurrent = (): boolean => foreignStore.getState().intake?.choices === wanted.choices;
   const change = (changed: Partial<Intake>): void => {
     const { intake } = foreignStore.getState();
@@ -216,20 +233,20 @@ async function read(wanted: LogImportRequest): Promise<void> {
   }
 }
 
-/** Ends what is being read or asked; what is open stays. */
+/** Cancels the import in progress and closes its dialog. Logs that are already open stay open. */
 export function closeIntake(): void {
   foreignStore.getState().intake?.cancel();
   if (uiStore.getState().dialog === 'reading') openDialog(null);
   foreignStore.setState({ intake: null });
 }
 
-/** Reads the same files anew. */
+/** Parses the same files again with changed settings. */
 function readAgain(changed: Partial<LogImportRequest> = {}): void {
   const { intake } = foreignStore.getState();
   if (intake !== null) void read({ files: intake.files, range: intake.range, choices: [...intake.choices], ...changed });
 }
 
-/** Reads the same files anew, one of them in another way. */
+/** Parses the files again, with other format settings for the file at index `file`. */
 export function readAs(file: number, choice: LogFormatChoice): void {
   if (choice.expression !== undefined) lastExpression.write(choice.expression);
   readAgain({ choices: foreignStore.getState().intake?.choices.map((before, i) => (i === file ? choice : before)) ?? [] });
@@ -239,17 +256,20 @@ export function readRange(range: LogRange): void {
   readAgain({ range });
 }
 
-/** Asks for an expression for one of the files; null: for none after all. */
+/** Opens the form for a custom parsing expression for the file at index `file`. Null closes the form. */
 export function express(file: number | null): void {
   const { intake } = foreignStore.getState();
   if (intake === null) return;
-  // What is being read meanwhile would close the window.
+  // Cancel the import in progress, which would close the dialog when it finishes.
   intake.cancel();
   if (file === null && intake.state === 'reading') readAgain();
   else foreignStore.setState({ intake: { ...intake, expressing: file } });
 }
 
-/** Shows how the open logs were read, so that it can be changed. @param expressing ask for an expression for this file */
+/**
+ * Opens the dialog that shows how the open logs were parsed, and lets the user change that.
+ * @param expressing the index of a file for which to open the expression form
+ */
 export function showReading(expressing: number | null = null): void {
   const { logs, wanted } = foreignStore.getState();
   if (logs === null || wanted === null) return;
@@ -259,7 +279,7 @@ export function showReading(expressing: number | null = null): void {
   openDialog('reading');
 }
 
-/** The one that was used last stays on this device. */
+/** Saves the most recently used parsing expression on this device. */
 export const lastExpression = deviceStorage('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {

@@ -1,4 +1,5 @@
-// Other systems' logs on the page: what is being read, what is open, and the line that is selected.
+// Holds the state of the imported logs page: the import in progress, the open logs, the selected line and the leader change being
+// explained. Also replays the logs' elections in the simulator.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -16,31 +17,31 @@ import type { ElectionReplay } from '../../../session/importedLogs/played/follow
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 
-/** Files on their way into the page, or, once they are open, how they were read. */
+/** An import in progress or, once the logs are open, the settings that they were parsed with. */
 export interface Intake extends LogImportRequest {
-  /** null: nobody has looked yet. */
+  /** The detected format of each file. Null until detection has run. */
   readonly signs: readonly (DetectedFormat | null)[] | null;
-  /** Which share of each file is read. */
+  /** The share of each file that has been read, from 0 to 1. */
   readonly done: readonly number[];
   readonly state:
     | 'reading'
     | 'open'
     | { readonly failed: string }
-    /** Nothing in them could be read, and `heads` are their first lines. */
+    /** No line could be parsed. `heads` holds the first lines of each file. */
     | { readonly unread: LogImportData; readonly heads: readonly (readonly string[])[] }
     | { readonly tooMuch: OversizedLogs }
     | { readonly slow: LineRef };
-  /** The file for which an expression is being written. */
+  /** The index of the file for which the user is writing a parsing expression. */
   readonly expressing: number | null;
   cancel(): void;
 }
 
-/** Logs that are followed by a run here. */
+/** Imported logs together with the simulated run that reproduces their elections. */
 export interface FollowedLogs {
   readonly logs: ImportedLogs;
   readonly story: LoggedElectionHistory;
   readonly followed: ElectionReplay;
-  /** The scenario, as it was opened. */
+  /** The source of the generated scenario, as it was opened. */
   readonly document: string;
 }
 
@@ -49,18 +50,18 @@ export type LogTab = 'leader' | 'text' | 'picture' | 'lanes' | 'history' | 'verd
 interface ForeignState {
   readonly intake: Intake | null;
   readonly logs: ImportedLogs | null;
-  /** How the open logs were read. */
+  /** The files and settings that the open logs were parsed with. */
   readonly wanted: LogImportRequest | null;
   readonly place: LineRef;
-  /** Lines that tell nothing are left out of the text. */
+  /** True to hide lines from which nothing was parsed. */
   readonly onlyTold: boolean;
-  /** The playground's run is in sight too: beside the logs, or on a phone in their stead. */
+  /** True to show the playground's run too: beside the logs or, on a phone, instead of them. */
   readonly beside: boolean;
-  /** What else is shown of the logs. A wide page has text, nodes and lanes in one view. */
+  /** The selected tab. Wide layouts combine the text, the nodes and the lanes in one view. */
   readonly tab: LogTab;
-  /** null: the logs tell of no cluster. */
+  /** The leader change being explained. Null if the logs describe no cluster. */
   readonly answer: LeaderChoice | null;
-  /** What was followed here last. */
+  /** The most recent replay of logs in the simulator. */
   readonly played: FollowedLogs | null;
 }
 
@@ -80,7 +81,7 @@ export function useForeign<T>(selector: (state: ForeignState) => T): T {
   return useStore(foreignStore, selector);
 }
 
-/** The open logs; only their own view asks. */
+/** Returns the open logs. Throws if none are open, so call it only inside the imported logs page. */
 export function useLogs(): ImportedLogs {
   const logs = useForeign((state) => state.logs);
   if (logs === null) throw new Error('no logs are open');
@@ -91,13 +92,16 @@ export function selectLine({ file, line }: LineRef): void {
   foreignStore.setState({ place: { file, line } });
 }
 
-/** The line of an event. */
+/** Selects the log line of the event at index `at`. */
 export function selectEvent(at: number | null): void {
   const event = foreignStore.getState().logs?.event(at) ?? null;
   if (event !== null) selectLine(event);
 }
 
-/** Shows them from the line that matters most: where a rule is broken, else why servers lost their leader, else the last election. */
+/**
+ * Opens parsed logs at their most important line: a violation if there is one, or else the cause of the main leader change, or
+ * else the last election.
+ */
 export function openRead(read: LogImportData, wanted: LogImportRequest): void {
   const logs = new ImportedLogs(read);
   const broken = firstLogViolation(read.verdicts)?.found;
@@ -120,7 +124,7 @@ export function openRead(read: LogImportData, wanted: LogImportRequest): void {
   if (isAnswered) chooseInAnswer({});
 }
 
-/** Chooses a report, a change or a sentence, and moves the playhead to it. */
+/** Selects a report, a leader change or a sentence of its explanation, and moves to the corresponding line. */
 export function chooseInAnswer(chosen: Partial<LeaderChoice>): void {
   const { answer: before } = foreignStore.getState();
   if (before === null) return;
@@ -134,7 +138,7 @@ export function showAround(isAround: boolean): void {
   foreignStore.setState(({ answer }) => ({ answer: answer && { ...answer, isAround }, onlyTold: false }));
 }
 
-/** Goes to the first event of another cluster, and to its answer. */
+/** Selects another cluster's first event and its leader report. */
 export function showCluster(cluster: number): void {
   const { logs, answer } = foreignStore.getState();
   if (logs === null) return;
@@ -155,7 +159,7 @@ export function showTabOfLogs(tab: LogTab): void {
   foreignStore.setState({ tab, beside: false });
 }
 
-/** Goes to the next line that is shown, or the one before. */
+/** Selects the next (1) or previous (−1) visible line of the current file. */
 export function stepLine(step: -1 | 1): void {
   const {
     logs,
@@ -169,7 +173,7 @@ export function stepLine(step: -1 | 1): void {
   if (next !== undefined && next >= logs.firstLine(file) && next <= logs.lastLine(file)) selectLine({ file, line: next });
 }
 
-/** Goes to the next event of all files, or the one before. */
+/** Selects the next (1) or previous (−1) event across all files. */
 export function stepEvent(step: -1 | 1): void {
   const { logs, place } = foreignStore.getState();
   const next = logs?.event(logs.adjacentEvent(place, step)) ?? null;
@@ -177,48 +181,49 @@ export function stepEvent(step: -1 | 1): void {
   else if (logs?.read.trace.events.length === 0) stepLine(step);
 }
 
-/** Shows another file, at the same moment. */
+/** Switches to another file, at the line for the same moment. */
 export function showFile(file: number): void {
   const { logs, place } = foreignStore.getState();
   if (logs !== null && file < logs.read.trace.files.length) selectLine(logs.correspondingLine(file, place));
 }
 
-// Which change of leader is explained, and which of its sentences is chosen.
-
+/** The leader change that is being explained, and the selected sentence of that explanation. */
 export interface LeaderChoice {
   readonly report: LeaderReport;
-  /** undefined: no line shows a change of leader. */
+  /** Undefined if the logs show no leader change. */
   readonly change: LeaderChange | undefined;
   readonly sentence: LogStatement | null;
-  /** The whole text is shown, not only the lines behind the sentences. */
+  /** True to show all log lines, not only those that the explanation cites. */
   readonly isAround: boolean;
 }
 
-/** The change that matters most in these reports; null: there is no report. */
+/** Selects the most important leader change in `reports`. Returns null if there are no reports. */
 function mainChoice(reports: readonly LeaderReport[]): LeaderChoice | null {
   const report = mostSevereReport(reports);
   return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, isAround: false };
 }
 
-/** The sentences that have lines, in the order of their numbers. */
+/** Returns the sentences of the explanation that cite log lines, in the order in which they are numbered. */
 export function numberedOf({ report, change }: LeaderChoice): LogStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
   const own = change === undefined ? [] : [...change.went, ...change.wasnt];
   return [...first, ...report.twoLeaders, ...own, ...report.closeCalls, ...report.remarks].filter(({ lines }) => lines.length > 0);
 }
 
-/** Where the playhead goes: to the chosen sentence, else to the outcome. */
+/** Returns the line to select: the first line of the selected sentence, or else the line of the outcome. */
 function lineOfChoice(choice: LeaderChoice): LineRef | undefined {
   const { sentence, change } = choice;
   const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? numberedOf(choice)[0];
   return sentence?.lines[0] ?? outcome?.lines.at(-1);
 }
 
-// Has this page's nodes follow what the open logs tell. The run on show gives way, and lies under Recent.
-
-/** Virtual seconds a second: votes can be seen on their way. */
+/** Playback speed in virtual seconds per real second, slow enough to watch the votes travel. */
 const SPEED = 0.05;
 
+/**
+ * Builds a scenario that reproduces the elections in the open logs, and opens it beside them. The previous run remains available
+ * under Recent.
+ */
 export async function playHere(page: Page, words: ImportedLogWords): Promise<void> {
   const { logs, place } = foreignStore.getState();
   if (logs === null) return;
@@ -233,7 +238,7 @@ export async function playHere(page: Page, words: ImportedLogWords): Promise<voi
   } catch (error) {
     return page.notify('bad', words.played.failed(error instanceof Error ? error.message : String(error)));
   }
-  // Other logs were opened meanwhile.
+  // Other logs were opened in the meantime.
   if (foreignStore.getState().logs !== logs) return;
   const stopped = whyStopped({ logs, story, followed }, words);
   if (followed.ends.length === 0) return page.notify('info', stopped ?? words.played.noElection);
@@ -242,7 +247,7 @@ export async function playHere(page: Page, words: ImportedLogWords): Promise<voi
   if (await page.openScenario(document, title)) foreignStore.setState({ played: { logs, story, followed, document } });
 }
 
-/** From which line on the run isn't that of the logs, and why; null: it is to their end. */
+/** Says from which line the simulated run stops matching the logs, and why. Null if it matches to the end. */
 export function whyStopped({ logs, story, followed }: Omit<FollowedLogs, 'document'>, words: ImportedLogWords): string | null {
   const where = (event: number): string => {
     const at = logs.event(event);

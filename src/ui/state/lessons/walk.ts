@@ -1,4 +1,5 @@
-// Going through a lesson: each step opens its part of a run. Comes with the course, since it makes runs itself.
+// Moves through lessons and tracks the student's progress and answers. Each step opens its own segment of a run. This module
+// simulates runs itself, so it is loaded with the course and not with the page.
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -26,18 +27,17 @@ import { type Entries, SharedEntries } from '../shared.ts';
 import { goToMoment } from '../storyWalk.ts';
 import { showTab, uiStore } from '../uiStore.ts';
 
-// Which lessons were done on this device, and where others were left.
-
+/** A student's progress in one lesson, saved on this device. */
 export interface LessonProgress {
-  /** Steps that were done, from 0. */
+  /** The completed steps, counted from 0. */
   readonly done: readonly number[];
-  /** The one that was looked at last. */
+  /** The step that was viewed last. */
   readonly step: number;
-  /** Its card was reached, now or earlier. */
+  /** True if the summary card at the end of the lesson has ever been reached. */
   readonly finished: boolean;
-  /** The fewest actions with which a goal was reached by hand; absent: none was. */
+  /** The fewest actions with which the student reached a goal themselves. Absent if they haven't reached one. */
   readonly actions?: number;
-  /** When, in ms since 1970. */
+  /** The time of the last update, in ms since 1970. */
   readonly at: number;
 }
 
@@ -67,7 +67,10 @@ export function progressOf(lesson: string): LessonProgress | null {
   return lessons.store.getState()[lesson] ?? null;
 }
 
-/** Remembers that this step is looked at; `done`: and that this one is done. */
+/**
+ * Updates a lesson's saved progress. `step` is the step being viewed, `done` adds a completed step, and `actions` is kept only if
+ * it beats the record.
+ */
 export function keepProgress(
   lesson: string,
   change: { readonly step?: number; readonly done?: number; readonly finished?: true; readonly actions?: number },
@@ -84,21 +87,20 @@ export function clearProgress(): void {
   lessons.clear();
 }
 
-// What somebody has answered and tried in the lessons of this visit.
-
-/** How much help was asked for. */
+/** A level of help that a student can ask for in a task step. */
 export type Help = 'hint' | 'show' | 'solve';
 
+/** The student's answers and requests for help in one lesson step. They last until the page is reloaded. */
 export interface LessonAttempt {
-  /** Chosen, and perhaps not held against the run yet; null: nothing. */
+  /** The selected answer, which may not have been checked yet. Null if none is selected. */
   readonly answer: LessonAnswer | null;
-  /** The question is over: what came is on show. */
+  /** True once the question is closed and its outcome is being shown. */
   readonly found: boolean;
-  /** The picture has got to what there is to say of it. */
+  /** True once the outcome has played far enough for its explanation to appear. */
   readonly told: boolean;
-  /** The page that asks what was seen is on show. */
+  /** True while the follow-up question about what the student saw is shown. */
   readonly looks: boolean;
-  /** Of what was seen, the answers that were tried, newest last. */
+  /** The options tried for that follow-up question, newest last. */
   readonly saw: readonly number[];
   readonly help: readonly Help[];
 }
@@ -106,9 +108,9 @@ export interface LessonAttempt {
 const nothing: LessonAttempt = { answer: null, found: false, told: false, looks: false, saw: [], help: [] };
 
 interface AttemptsState {
-  /** By lesson and step. */
+  /** Attempts by lesson and step. */
   readonly tries: Readonly<Record<string, LessonAttempt>>;
-  /** The lesson whose last step is done, and whose card is on show. */
+  /** The lesson whose summary card is shown after its last step, or null. */
   readonly card: string | null;
   readonly folded: boolean;
 }
@@ -129,7 +131,7 @@ export function changeAttempt(lesson: string, step: number, change: Partial<Less
   store.setState(({ tries }) => ({ tries: { ...tries, [keyOf(lesson, step)]: { ...attemptOf(lesson, step), ...change } } }));
 }
 
-/** The step, or the whole lesson (null), as if nobody had been there. */
+/** Discards the attempt at one step, or at all steps of the lesson if `step` is null. */
 export function forgetAttempts(lesson: string, step: number | null): void {
   store.setState(({ tries }) => {
     const isMeant = (key: string): boolean => (step === null ? key.startsWith(`${lesson} `) : key === keyOf(lesson, step));
@@ -141,7 +143,7 @@ export function useCard(lesson: string): boolean {
   return useStore(store, ({ card }) => card === lesson);
 }
 
-/** The card of this lesson is on show. */
+/** Returns true if the lesson's summary card is shown. */
 export function isCardShown(lesson: string): boolean {
   return store.getState().card === lesson;
 }
@@ -158,7 +160,7 @@ export function foldLesson(folded: boolean): void {
   store.setState({ folded });
 }
 
-/** What is a lesson in its form: the course, challenges, bugs to find. All in the page's language. */
+/** Everything in the lesson format, translated into the page's language: course lessons, challenges and find-the-bug exercises. */
 export const lessonsOfKind = {
   lesson: courseLessons.map(inPageLanguage),
   challenge: challenges.map(inPageLanguage),
@@ -179,13 +181,16 @@ export function kindOf(id: string): LessonKind {
   return kinds.find((kind) => lessonsOfKind[kind].some((lesson) => lesson.id === id)) ?? 'lesson';
 }
 
-/** The next of its kind; null: it is the last. */
+/** Returns the next lesson of the same kind, or null after the last. */
 export function lessonAfter(id: string): CourseLesson | null {
   const lessons: readonly CourseLesson[] = lessonsOfKind[kindOf(id)];
   return lessons[lessons.findIndex((lesson) => lesson.id === id) + 1] ?? null;
 }
 
-/** Opens a lesson where it was left, or from its beginning when it is done. Gives whether there is one of that name. */
+/**
+ * Opens a lesson at step `at`. By default it resumes where the student left off, or restarts if the lesson is finished. Returns
+ * false if there is no such lesson.
+ */
 export async function openLesson(page: Page, id: string, at?: number): Promise<boolean> {
   const lesson = lessonOf(id);
   if (lesson === null) return false;
@@ -196,13 +201,13 @@ export async function openLesson(page: Page, id: string, at?: number): Promise<b
   return true;
 }
 
-/** Shows a step as it was left. */
+/** Opens a step, in the state in which the student left it. */
 export async function goToStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step === undefined) return;
   showCard(null);
   keepProgress(lesson.id, { step: at });
-  // The calm page opens the side only in steps that need it.
+  // Avoid needless calls: `showTab` opens the side panel, which the calm page should show only in steps that need it.
   if ((uiStore.getState().tabs.right ?? 'logs') !== step.panel || roomStore.getState().rightFolded) showTab('right', step.panel);
   changeAttempt(lesson.id, at, { looks: false });
   const { found, told } = attemptOf(lesson.id, at);
@@ -222,7 +227,7 @@ export async function goToStep(page: Page, lesson: CourseLesson, at: number): Pr
   if (step.kind === 'show') watch(page);
 }
 
-/** The next step, or the card after the last. `done`: this one is. */
+/** Goes to the next step, or to the summary card after the last. If `done`, records the current step as completed. */
 export async function nextStep(page: Page, lesson: CourseLesson, at: number, done: boolean): Promise<void> {
   if (done) keepProgress(lesson.id, { done: at });
   if (at + 1 < lesson.steps.length) return goToStep(page, lesson, at + 1);
@@ -231,7 +236,7 @@ export async function nextStep(page: Page, lesson: CourseLesson, at: number, don
   showCard(lesson.id);
 }
 
-/** Ends the question, and shows what comes: here, or in the reveal that follows. */
+/** Closes a prediction question and plays its outcome, in the following reveal step if there is one. */
 export async function findOut(page: Page, lesson: CourseLesson, at: number): Promise<void> {
   const reveals = lesson.steps[at + 1]?.kind === 'reveal';
   changeAttempt(lesson.id, at, { found: true, told: false });
@@ -243,7 +248,7 @@ export async function findOut(page: Page, lesson: CourseLesson, at: number): Pro
   await goToStep(page, lesson, at);
 }
 
-/** Plays the step's stretch again. */
+/** Replays the current step's segment of the run. */
 export function playAgain(page: Page): void {
   const { story } = page.first.store.getState();
   if (story?.lesson === undefined) return;
@@ -251,7 +256,7 @@ export function playAgain(page: Page): void {
   watch(page);
 }
 
-/** Does what is asked for, for all to see. */
+/** Plays the solution of a task step. */
 export async function solve(page: Page, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step?.kind !== 'do') return;
@@ -260,7 +265,7 @@ export async function solve(page: Page, lesson: CourseLesson, at: number): Promi
   watch(page);
 }
 
-/** The step from its beginning, as if nobody had been there. */
+/** Restarts a step and discards the student's attempt at it. */
 export async function resetStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
   forgetAttempts(lesson.id, at);
   await goToStep(page, lesson, at);
@@ -271,26 +276,24 @@ function watch(page: Page): void {
   else page.play();
 }
 
-/** Who wants less motion is at the end at once. */
+/** Returns true if the user prefers reduced motion, in which case steps jump to their end instead of playing. */
 function isStill(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 
-/** Shows a stretch, from its beginning unless it is `ended`; what follows it is known as far as it goes, and playing stops there. */
+/** Opens a step's segment of the run, at its start or, if `ended`, at its end. Playback stops at the segment's end. */
 async function open(page: Page, step: OpenStepOptions): Promise<void> {
-  // Or the answer about what was chosen would come between the two steps, and take the focus.
+  // Clear the selection first, or the inspector would appear between the two steps and take the focus.
   page.first.select(null);
   const failure = await page.openSavedRun(lessonStepToSavedRun(step));
   const { lesson, at } = step;
   if (failure !== null) throw new Error(`lesson ${lesson.id}, step ${at + 1}: ${JSON.stringify(failure)}`);
 }
 
-// How far a lesson's question has come.
-
-/** It asks; what came of it plays; or the picture has got to what there is to say of it. */
+/** The phase of a lesson's question: waiting for an answer (`asks`), playing the outcome (`plays`), or showing the explanation (`told`). */
 export type Phase = 'asks' | 'plays' | 'told';
 
-/** Of the step on show. */
+/** Returns the phase of the current step, and records in its attempt when the explanation has been reached. */
 export function usePhase(lesson: string, at: number): Phase {
   const { told } = useAttempt(lesson, at);
   const phase = useClusterState(phaseNow);
@@ -305,9 +308,7 @@ function phaseNow({ story }: ClusterState): Phase {
   return story.lesson.told === true ? 'told' : 'plays';
 }
 
-// Brings into the panels what a lesson speaks of, as long as it does.
-
-/** Where these rules decided, and what has gone from the logs. */
+/** Marks in the panels where `rules` fired and which entries were removed, for as long as the component is mounted. */
 export function useRevealed(rules: readonly RevealedRule[], gone: readonly RemovedEntry[]): void {
   useEffect(() => {
     showLessonMarks({ ghosts: [], rules, gone });
@@ -315,9 +316,9 @@ export function useRevealed(rules: readonly RevealedRule[], gone: readonly Remov
   }, [rules, gone]);
 }
 
-/** What these goals want and isn't so yet; nothing once all is `done`. */
+/** Draws previews of the unmet `goals` in the panels, until `done` is true or the component unmounts. */
 export function useGhosts(goals: readonly LessonCondition[], done: boolean): void {
-  // Compared as text: most frames say the same.
+  // Select a JSON string, so that frames with the same previews don't cause a re-render.
   const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(goalPreviews(goals, conditionContextOf(state)))));
   useEffect(() => showLessonMarks({ ghosts: JSON.parse(ghosts) as GoalPreview[], rules: [], gone: [] }), [ghosts]);
   useEffect(() => () => showLessonMarks(null), []);

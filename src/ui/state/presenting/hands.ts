@@ -1,4 +1,5 @@
-// Hands that were counted in a room, by lesson, step and answer. Kept on this device.
+// Stores the polls that a teacher takes by show of hands during a presentation, by lesson and step, on this device. Also derives
+// the options that a class can vote for.
 
 import { useStore } from 'zustand';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
@@ -6,19 +7,19 @@ import { correctAnswerOf, type LessonAnswer, isSameAnswer } from '../../../sessi
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { SharedEntries } from '../shared.ts';
 
-/** One show of hands. */
+/** The result of one poll by show of hands. */
 export interface ShowOfHands {
-  /** When it began, in ms since 1970. */
+  /** When the poll began, in ms since 1970. */
   readonly at: number;
-  /** Hands for each answer, in their order. */
+  /** The number of hands for each option, in the options' order. */
   readonly hands: readonly number[];
 }
 
-/** More hands than any room has. */
+/** The largest count for one option, more than any class has. */
 export const HANDS_MOST = 999;
 const VOTES_KEPT = 8;
 
-/** By question: `figure-8 1`. Newest last. */
+/** The polls for each question, newest last. Keys look like `figure-8 1`. */
 const votes = new SharedEntries<readonly ShowOfHands[]>(deviceStorage('hands'), areVotes);
 
 export function questionOf(lesson: string, step: number): string {
@@ -46,13 +47,13 @@ export function votesOn(question: string): readonly ShowOfHands[] {
   return votes.store.getState()[question] ?? none;
 }
 
-/** The vote that goes on now: the last, if it began in this presentation. */
+/** Returns the latest poll if it belongs to the presentation that started at `began`, or else null. */
 export function voteNow(counted: readonly ShowOfHands[], began: number): ShowOfHands | null {
   const last = counted.at(-1);
   return last !== undefined && last.at >= began ? last : null;
 }
 
-/** `hands` for an answer, in the vote that goes on or a new one. */
+/** Sets the number of hands for one option in the current poll, and starts a poll if there is none. */
 export function countHands(
   question: string,
   { answer, of, began }: { readonly answer: number; readonly of: number; readonly began: number },
@@ -65,7 +66,7 @@ export function countHands(
   });
 }
 
-/** Begins another vote; the one before stays beside it. */
+/** Starts a new poll on the same question and keeps the previous one. Does nothing if no hands have been counted yet. */
 export function voteAgain(question: string, began: number): void {
   put(question, (before) => {
     const now = voteNow(before, began);
@@ -81,14 +82,15 @@ function put(question: string, make: (before: readonly ShowOfHands[]) => readonl
   votes.put(question, (before = none) => make(before).slice(-VOTES_KEPT));
 }
 
-// What hands can be raised for. A room has no fields to type into: of numbers and logs, those that somebody will have are offered.
+// A class can't type an answer. For questions about numbers or logs, the options are therefore the correct answer and the
+// anticipated mistakes.
 
-/** Null: something else. */
+/** An option in a poll. Null stands for "something else". */
 export type HandsChoice = LessonAnswer | null;
 
 const known = new WeakMap<PredictStep, readonly HandsChoice[]>();
 
-/** In an order that doesn’t tell which is right. */
+/** Returns the poll options for a question, in an order that doesn't reveal the correct one. */
 export function choicesOf(step: PredictStep): readonly HandsChoice[] {
   const choices = known.get(step) ?? found(step);
   known.set(step, choices);
@@ -110,7 +112,7 @@ function byNumbers(a: LessonAnswer, b: LessonAnswer): number {
   return at === -1 ? (left?.length ?? 0) - (right?.length ?? 0) : (left?.[at] ?? 0) - (right?.[at] ?? Infinity);
 }
 
-/** The place of the right one among them. */
+/** Returns the index of the correct answer among the step's poll options. */
 export function rightChoice(step: PredictStep): number {
   const right = correctAnswerOf(step);
   return choicesOf(step).findIndex((choice) => choice !== null && isSameAnswer(choice, right));

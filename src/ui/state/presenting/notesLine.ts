@@ -1,6 +1,9 @@
-/** The line between the window that a room sees and the one with the teacher's notes. */
+/**
+ * Connects the presentation window to the teacher's speaker notes window through a BroadcastChannel. Notes flow to the notes
+ * window, and key presses flow back.
+ */
 
-/** An answer that somebody may give, and what there is to say to it. */
+/** An answer that a student may give: its number (`mark`), its text, the feedback for it (`heard`), and whether it is correct. */
 export interface NotedAnswer {
   readonly mark: string;
   readonly text: string;
@@ -8,26 +11,26 @@ export interface NotedAnswer {
   readonly right: boolean;
 }
 
-/** All that the notes show. Texts, since the second window has no run of its own. */
+/** Everything that the speaker notes window displays. It is all ready-made text, because that window has no run of its own. */
 export interface Notes {
-  /** Of the lesson or the story. */
+  /** The name of the lesson or story. */
   readonly name: string;
   readonly title: string | null;
-  /** What to say. */
+  /** The paragraphs for the teacher to say. */
   readonly say: readonly string[];
   readonly answers: readonly NotedAnswer[];
-  /** What to do with the class now; null: nothing but going on. */
+  /** A suggestion for what to do with the class now, or null to simply continue. */
   readonly advice: string | null;
-  /** Votes on this question, newest first. */
+  /** The results of the polls on this question, newest first. */
   readonly votes: readonly string[];
   readonly moments: readonly string[];
-  /** The one on show, from 0; -1: none. */
+  /** The index of the current item in `moments`, or -1 if there is none. */
   readonly at: number;
   readonly next: string | null;
   readonly blank: boolean;
-  /** Where the lecture should be by now; null: it follows no plan. */
+  /** Says how far the lecture should have got by now. Null if it follows no lecture plan. */
   readonly plan: string | null;
-  /** When the presentation began, and this moment of it, in ms since 1970. */
+  /** When the presentation began, in ms since 1970. `since` is the same for the current slide. */
   readonly began: number;
   readonly since: number;
   readonly theme: 'light' | 'dark';
@@ -40,11 +43,14 @@ const nameOf = (id: string): string => `raft-playground.notes.${id}`;
 
 export interface RoomEnd {
   show(notes: Notes): void;
-  /** Tells the notes that nothing follows. */
+  /** Tells the notes window that the presentation has ended, and closes the channel. */
   close(): void;
 }
 
-/** The room's end. Notes that open later get what was shown last; `onKey` hears keys that are pressed in them. */
+/**
+ * Opens the presentation window's end of the channel. A notes window that connects later receives the latest notes. `onKey` is
+ * called for keys pressed in that window.
+ */
 export function roomEnd(id: string, onKey: (key: string) => void): RoomEnd {
   const line = new BroadcastChannel(nameOf(id));
   let last: ToNotes | null = null;
@@ -70,7 +76,7 @@ export interface NotesEnd {
   close(): void;
 }
 
-/** The notes' end; it asks at once for what is on show. */
+/** Opens the notes window's end of the channel, and immediately requests the current notes. */
 export function notesEnd(id: string, onTold: (told: ToNotes) => void): NotesEnd {
   const line = new BroadcastChannel(nameOf(id));
   const send = (told: FromNotes): void => line.postMessage(told);

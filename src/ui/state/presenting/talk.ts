@@ -1,4 +1,5 @@
-// Going through a lesson, a story or any run in front of a class, one press at a time.
+// Controls presentation mode. It maps key and clicker presses to actions, and advances through a lesson, a story or any other run
+// one press at a time.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -32,13 +33,15 @@ import { nextInStory, previousInStory } from '../storyWalk.ts';
 import { showOverRun } from '../uiStore.ts';
 import { choicesOf, countHands, questionOf, voteAgain } from './hands.ts';
 
-// What a key does in front of a class: those that clickers send, digits for hands, and a few letters.
-
+/**
+ * An action that a key triggers in presentation mode. The keys are those that clickers send, digits for counting hands, and a few
+ * letters.
+ */
 export type PresenterAct =
   | { readonly is: 'next' | 'previous' | 'again' | 'blank' | 'spotlight' | 'notes' | 'fullScreen' | 'vote' | 'leave' }
-  /** The hands of this answer are about to be typed, from 0. */
+  /** Starts typing the hand count for the option with this index, counted from 0. */
   | { readonly is: 'answer'; readonly answer: number }
-  /** One more digit of them; the last one away; that was all. */
+  /** Appends a digit to that count. `rub` deletes the last digit, and `counted` finishes the entry. */
   | { readonly is: 'digit'; readonly digit: number }
   | { readonly is: 'rub' | 'counted' };
 
@@ -53,7 +56,7 @@ const acts = new Map(
     ArrowLeft: 'previous',
     ArrowUp: 'previous',
     Backspace: 'previous',
-    // A clicker has one or the other on the button that blanks.
+    // A clicker's blank-screen button sends one of these two keys.
     b: 'blank',
     '.': 'blank',
     r: 'again',
@@ -61,17 +64,18 @@ const acts = new Map(
     n: 'notes',
     v: 'vote',
     f: 'fullScreen',
-    // The button that starts a show. In a browser it would load the page again, in front of everybody.
+    // A clicker's start button sends F5, which would otherwise reload the page in front of the class.
     F5: 'fullScreen',
     Escape: 'leave',
   } as const),
 );
 
 /**
- * @param key as a KeyboardEvent has it
- * @param answers how many can be counted now; 0: nothing is asked, or not by hands
- * @param counting digits belong to an answer that was named before
- * @returns null: the key means nothing here
+ * Maps a key to its action in presentation mode.
+ * @param key the value of `KeyboardEvent.key`
+ * @param answers the number of options whose hands can be counted; 0 if no poll is open
+ * @param counting true if an option has been chosen, so that digits are its count
+ * @returns null if the key has no meaning here
  */
 export function presenterAct(key: string, answers: number, counting: boolean): PresenterAct | null {
   if (/^\d$/.test(key)) {
@@ -86,22 +90,22 @@ export function presenterAct(key: string, answers: number, counting: boolean): P
 }
 
 interface TalkState {
-  /** In ms since 1970. Votes from before belong to another class. */
+  /** When the presentation began, in ms since 1970. Earlier polls belong to another class. */
   readonly began: number;
-  /** The question that stands alone now, since what leads to it was said. */
+  /** The key of the question whose introduction is over, so that the question itself is shown. */
   readonly asked: string | null;
-  /** The answer whose hands are being typed, and what was typed of them. */
+  /** The option whose hand count is being typed, and the digits typed so far. */
   readonly counting: { readonly answer: number; readonly typed: string } | null;
   readonly blank: boolean;
   readonly spotlight: boolean;
-  /** The lecture that the lessons are part of; null: they follow the course. */
+  /** The lecture plan that sets the order of lessons. Null to follow the course's order. */
   readonly plan: LecturePlan | null;
 }
 
-/** What a tab that is loaded again in the midst of a presentation knows of it. */
+/** The state that is saved so that a presentation survives a reload. */
 interface KeptTalk {
   readonly began: number;
-  /** Of the plan, by which it is known. */
+  /** The lecture plan's length, which identifies it. */
   readonly minutes: number | null;
 }
 
@@ -133,7 +137,7 @@ interface ShownStep {
   readonly step: LessonStep;
 }
 
-/** The lesson's step on show; null: the run is no lesson's. */
+/** Returns the current lesson step, or null if the run doesn't belong to a lesson. */
 function shownOn(page: Page): ShownStep | null {
   const mark = page.first.store.getState().story?.lesson;
   const lesson = mark === undefined ? null : lessonOf(mark.id);
@@ -141,12 +145,12 @@ function shownOn(page: Page): ShownStep | null {
   return mark === undefined || lesson === null || step === undefined ? null : { lesson, at: mark.step, step };
 }
 
-/** Nobody has gone on to see, and what leads to the question was said. */
+/** Returns true if a prediction step should show its question: it has no introduction, or the teacher has moved past it. */
 export function isAsking(lesson: string, at: number, { words }: PredictStep, asked: string | null): boolean {
   return words === '' || asked === questionOf(lesson, at);
 }
 
-/** The page is shown to a class from now on. What somebody has answered alone is asked again. */
+/** Initialises a presentation. It discards earlier answers to the current lesson, so that the class gets to answer its questions. */
 export function beginTalk(page: Page): void {
   talkStore.setState({ began: goesOn?.began ?? Date.now(), asked: null, counting: null, blank: false });
   goesOn = null;
@@ -157,7 +161,7 @@ export function beginTalk(page: Page): void {
   if (shown.step.kind === 'predict' && !asks) void goToStep(page, shown.lesson, shown.at);
 }
 
-/** Gives a lecture: its first lesson, and the others after it. */
+/** Starts presenting a lecture plan from its first lesson. */
 export async function giveTalk(page: Page, plan: LecturePlan): Promise<void> {
   await beginLesson(page, plan.parts[0]?.lesson ?? '');
   talkStore.setState({ plan });
@@ -170,7 +174,7 @@ export function endTalk(): void {
   present(false);
 }
 
-/** The lesson that follows this one; null: it was the last. */
+/** Returns the lesson after `id`, in the lecture plan if it is part of one and in the course otherwise. Null after the last. */
 export function lessonAhead(id: string, plan: LecturePlan | null): CourseLesson | null {
   const at = plan?.parts.findIndex(({ lesson }) => lesson === id) ?? -1;
   return plan === null || at === -1 ? lessonAfter(id) : lessonOf(plan.parts[at + 1]?.lesson ?? '');
@@ -183,15 +187,18 @@ async function beginLesson(page: Page, id: string): Promise<void> {
 
 let last: Promise<void> = Promise.resolve();
 
-/** Each press finds what the one before has come to. */
+/** Queues `act`, so that each press starts only after the previous one has finished. */
 function inTurn(act: () => Promise<void> | void): void {
   last = last.then(act).catch((error: unknown) => {
-    // Told as any other that nobody has caught.
+    // Report it like any other uncaught error.
     reportError(error);
   });
 }
 
-/** Does what a key stands for. `openNotes`: the browser lets a window open only while a key is down. Gives whether the key means something. */
+/**
+ * Performs the action for a key, and returns whether the key has one. `openNotes` is called synchronously, because browsers allow
+ * opening a window only during a key press.
+ */
 export function pressKey(page: Page, key: string, openNotes: () => void): boolean {
   const shown = shownOn(page);
   const asked = shown?.step.kind === 'predict' && isAsked(shown) ? shown.step : null;
@@ -208,7 +215,7 @@ function isAsked({ lesson, at, step }: ShownStep): boolean {
   return step.kind === 'predict' && !attemptOf(lesson.id, at).found && isAsking(lesson.id, at, step, talkStore.getState().asked);
 }
 
-/** Counts hands. Gives whether the act was about them. */
+/** Handles the actions that count hands. Returns false for all others. */
 function hear(act: PresenterAct, question: string, of: number): boolean {
   const { counting, began } = talkStore.getState();
   const type = (answer: number, typed: string): void => {
@@ -226,7 +233,7 @@ function hear(act: PresenterAct, question: string, of: number): boolean {
   return true;
 }
 
-/** Does one of the things that need no question. */
+/** Performs an action that doesn't depend on a poll, such as next, previous or blanking the screen. */
 export function perform(page: Page, act: PresenterAct['is']): void {
   const { blank } = talkStore.getState();
   if (act === 'blank') talkStore.setState({ blank: !blank });
@@ -236,22 +243,22 @@ export function perform(page: Page, act: PresenterAct['is']): void {
   else if (act === 'again') inTurn(() => again(page));
   else if (act === 'next' || act === 'previous') {
     talkStore.setState({ counting: null, blank: false });
-    // Who was looking at nothing sees first where they were.
+    // If the screen was blank, the first press only restores it.
     if (!blank) inTurn(() => (act === 'next' ? next(page) : previous(page)));
   }
 }
 
 function toggleFullScreen(): void {
-  // A browser may refuse, and its own key for it stays.
+  // The browser may refuse; its own full-screen key still works.
   const asked = document.fullscreenElement === null ? document.documentElement.requestFullscreen() : document.exitFullscreen();
   asked.catch(() => undefined);
 }
 
-/** What goes through something that is neither a lesson nor a story. */
+/** Handlers for Next and Previous, for content that is neither a lesson nor a story. */
 type ClickerMoves = Readonly<Record<'next' | 'previous', () => Promise<void> | void>>;
 let clicker: ClickerMoves | null = null;
 
-/** Gives the way to hand the clicker back. */
+/** Routes Next and Previous to `moves`. Returns a function that restores the default behaviour. */
 export function takeClicker(moves: ClickerMoves): () => void {
   clicker = moves;
   return () => {
@@ -275,7 +282,7 @@ function previous(page: Page): Promise<void> | void {
   else stepBack(page);
 }
 
-/** What was played last, once more. */
+/** Replays the most recent lesson step or story chapter. */
 function again(page: Page): void {
   const state = page.first.store.getState();
   if (shownOn(page) !== null) {
@@ -300,7 +307,7 @@ async function nextInLesson(page: Page, shown: ShownStep): Promise<void> {
     return;
   }
   if ((page.store.getState().playing && step.kind !== 'play') || isPlayingLessonOutcome(page.first.store.getState())) {
-    // What is on its way is there at once.
+    // A press during playback skips to the end.
     page.pause();
     page.seekEnd();
     return;
@@ -328,9 +335,7 @@ async function askAgain(page: Page, lesson: CourseLesson, at: number): Promise<v
   await goToStep(page, lesson, at);
 }
 
-// Begins a lecture that an address names by its minutes: `#talk=50`.
-
-/** Gives whether it has begun; if not, the page says why. */
+/** Starts the lecture that a URL such as `#talk=50` names by its length in minutes. Returns false and shows a notice if there is none. */
 export async function openTalk(page: Page, minutes: string): Promise<boolean> {
   const talk = lecturePlans.find((each) => String(each.minutes) === minutes);
   if (talk === undefined) page.notify('bad', (await loadWords('first')).story.notFound(minutes));
