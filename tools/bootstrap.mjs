@@ -1,6 +1,6 @@
-// What every command of this project does first: make sure that node_modules is what the lock file
-// says. It must run in a bare clone, so it uses nothing but Node's own modules, and it is called by the
-// scripts themselves because npm skips `prestart` and its like where the user set `ignore-scripts`.
+// Makes sure that node_modules matches the lock file, which every command of this project does first. This file must run in a
+// bare clone, so it only uses Node's own modules. The scripts call it themselves because npm skips hooks such as `prestart` when
+// the user has set `ignore-scripts`.
 
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -20,16 +20,19 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The project's top folder. */
+/** The project's root folder. */
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /**
- * Where the tools keep what they can make again: inside node_modules, so that no tool reads it as source. A checkout that
- * can't be written has a folder of the system's instead.
+ * The folder for the tools' cached output. It is inside node_modules so that no tool reads it as source, or in the system's
+ * temporary folder if the checkout is read-only.
  */
 export const cacheFolder = cacheFolderOf(root);
 
-/** @param {string} folder the folder with package.json */
+/**
+ * Returns the cache folder for a checkout.
+ * @param {string} folder the folder with package.json
+ */
 export function cacheFolderOf(folder) {
   const inside = join(folder, 'node_modules', '.cache', 'raft-playground');
   if (isWritable(inside)) return inside;
@@ -40,7 +43,11 @@ export function cacheFolderOf(folder) {
   return join(tmpdir(), `raft-playground-${whose}`);
 }
 
-/** Whether a file may be made there, or the folders that are still missing. @param {string} path @returns {boolean} */
+/**
+ * Checks whether `path` is writable or, if it doesn't exist yet, its nearest existing parent.
+ * @param {string} path
+ * @returns {boolean}
+ */
 function isWritable(path) {
   if (!existsSync(path)) return isWritable(dirname(path));
   try {
@@ -54,15 +61,19 @@ function isWritable(path) {
 const lockTouchMs = 2_000;
 const lockStaleMs = 20_000;
 
-/** Ends the program with one sentence for the reader instead of a stack trace. @param {string} sentence @returns {never} */
+/**
+ * Prints a message instead of a stack trace and exits with 1.
+ * @param {string} sentence
+ * @returns {never}
+ */
 export function giveUp(sentence) {
   process.stderr.write(`${sentence}\n`);
   process.exit(1);
 }
 
 /**
- * What the packages that build, check and test the project run on, as package.json says in `engines`: before 20.19 and 22.13 Node
- * can't load some of them, and no 21 can.
+ * Checks a Node version against `engines` in package.json. Some of the development packages don't load before 20.19 or 22.13, or
+ * on any Node 21.
  * @param {string} version as in `process.versions.node`
  */
 export function nodeIsRecentEnough(version) {
@@ -71,9 +82,8 @@ export function nodeIsRecentEnough(version) {
 }
 
 /**
- * Installs the packages that the lock file names unless they are there already. Everything npm says goes to
- * standard error, so that a command's own output stays clean. Of two callers at once, one installs and the
- * other waits for it.
+ * Installs the packages in the lock file unless they are already installed. npm's output goes to standard error, so the command's
+ * own output stays clean. If two processes call this at once, one installs and the other waits.
  * @param {string} [folder] the folder with package.json
  */
 export async function ensureInstalled(folder = root) {
@@ -103,7 +113,10 @@ function stampPath(folder) {
   return join(folder, 'node_modules', '.raft-playground-stamp');
 }
 
-/** What an installation depends on: the lock file, the platform, and Node's binary interface. @param {string} folder */
+/**
+ * Hashes everything that an installation depends on: the lock file, the platform and Node's ABI version.
+ * @param {string} folder
+ */
 function fingerprint(folder) {
   const lock = readFileSync(join(folder, 'package-lock.json'));
   const { modules } = process.versions;
@@ -123,8 +136,8 @@ function isInstalled(folder) {
 }
 
 /**
- * Whoever ran `npm ci` or `npm install` by hand need not wait for a second installation: npm leaves its own
- * list of what it put into node_modules, and if that agrees with the lock file the stamp is all that lacks.
+ * Accepts an installation that the user made with `npm ci` or `npm install`, to avoid a second one. If npm's own record in
+ * node_modules agrees with the lock file, writes the stamp and returns true.
  * @param {string} folder
  */
 function adopt(folder) {
@@ -135,7 +148,7 @@ function adopt(folder) {
     if (path === '' || !isForThisMachine(entry)) continue;
     const found = installed.packages[path];
     if (found?.version !== entry.version && !(found === undefined && entry.optional)) return false;
-    // A binary for this very platform that is missing was left out by an installation on another one.
+    // A missing binary for this platform means that the packages were installed on a different platform.
     if (found === undefined && entry.os !== undefined) return false;
   }
   writeStamp(folder);
@@ -182,10 +195,10 @@ function npmCi(folder) {
 }
 
 /**
- * Waits until the lock file is ours. Its owner touches it now and then; a lock whose process is gone, or which
- * nobody has touched for long (its number may meanwhile name another process), is taken over.
+ * Waits until this process holds the lock file. The owner touches the file regularly. A lock is taken over if its process has
+ * ended, or if it hasn't been touched for a long time (its PID may have been reused).
  * @param {string} path
- * @returns {Promise<() => void>} gives the lock back
+ * @returns {Promise<() => void>} a function that releases the lock
  */
 export async function takeLock(path) {
   mkdirSync(dirname(path), { recursive: true });
@@ -200,7 +213,7 @@ export async function takeLock(path) {
     try {
       utimesSync(path, now, now);
     } catch {
-      // The folder was removed under us; there is nothing left to keep.
+      // The folder has been removed, so there is no lock left to refresh.
     }
   }, lockTouchMs);
   touch.unref();
@@ -218,7 +231,7 @@ async function tryLock(path) {
   } catch {
     if (!isStale(path)) return false;
   }
-  // Several may find the same stale lock: each puts its own in place, and after a moment the last one has it.
+  // Several processes may find the same stale lock. Each replaces it with its own, and after a short wait the last writer owns it.
   const mine = `${path}.${process.pid}`;
   writeFileSync(mine, String(process.pid));
   renameSync(mine, path);
@@ -231,7 +244,7 @@ function isStale(path) {
   const touched = statSync(path, { throwIfNoEntry: false })?.mtimeMs;
   if (touched === undefined) return false;
   const idleMs = Date.now() - touched;
-  // A lock just made may not have its owner's number in it yet.
+  // A lock that was just created may not contain its owner's PID yet.
   if (idleMs < 1_000) return false;
   return idleMs > lockStaleMs || !isAlive(ownerOf(path));
 }
@@ -252,7 +265,7 @@ function isAlive(pid) {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // A process of another user may not be signalled, but it is there.
+    // EPERM means that the process exists but belongs to another user.
     return error instanceof Error && 'code' in error && error.code === 'EPERM';
   }
 }

@@ -1,4 +1,4 @@
-// Holds every source file against the rules of src/testing/architecture.ts and prints what breaks one.
+// `npm run boundaries`: checks every source file against the rules in src/testing/architecture.ts and prints the violations.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8'
   .filter((path) => /\.tsx?$/.test(path))
   .sort();
 
-/** May only fall. */
+/** The number of type import cycles that is tolerated. Never raise it. */
 const mostTypeCircles = 0;
 
 const files = parseSources(new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')])));
@@ -23,5 +23,5 @@ const tooMany = circles.length > mostTypeCircles;
 if (tooMany)
   console.log(`${circles.length} circles of types, ${mostTypeCircles} at most:\n${circles.map((circle) => circle.join(' ')).join('\n')}`);
 console.log(`${paths.length} files, ${found.length} violation(s) of the architecture, ${circles.length} circles of types.`);
-// A check of nothing would pass for ever.
+// Fail if no files were found, since an empty check would always pass.
 if (found.length > 0 || tooMany || paths.length === 0) process.exitCode = 1;

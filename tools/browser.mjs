@@ -1,4 +1,4 @@
-// A browser for the tests: what the machine has, else what can be installed without asking anybody.
+// Finds a Chromium for the browser tests, or installs one if that is possible without prompting the user.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { root } from './bootstrap.mjs';
 
 const variables = ['CHROMIUM_PATH', 'CHROME_PATH'];
 
-// The first has no window to draw, and takes a quarter less of the processor.
+// The headless shell comes first: it draws no window and uses a quarter less processor time.
 const names = [
   'chromium-headless-shell',
   'chromium',
@@ -32,8 +32,8 @@ const usualPlaces = [
 ];
 
 /**
- * Flags for a browser under test: silent towards the network, and without the sandbox where the tests run as root,
- * because Chromium refuses to start otherwise.
+ * Returns the flags for a browser under test. They disable background network traffic. As root they also disable Chromium's
+ * sandbox, because it refuses to start otherwise.
  */
 export function browserArguments() {
   const quiet = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run'];
@@ -41,16 +41,17 @@ export function browserArguments() {
 }
 
 /**
- * @returns {Promise<string | null>} the path of a browser that starts: the one an environment variable names,
- *   Playwright's own, or one that is installed; null when there is none
+ * Finds a Chromium that starts, trying the environment variables, Playwright's own browser and then installed ones.
+ * @returns {Promise<string | null>} its path, or null if there is none
  */
 export async function findBrowser() {
   return (await candidates()).find(starts) ?? null;
 }
 
 /**
- * @returns {Promise<string | null>} as `findBrowser`, but one with windows: the other can't be told to trust a site without a certificate, and
- *   keeps none
+ * Like `findBrowser`, but skips the headless shell, which can't be told to trust a site without a certificate and so can't store
+ * one for offline use.
+ * @returns {Promise<string | null>}
  */
 export async function findBrowserWithWindows() {
   return (await candidates()).find((path) => !path.includes('headless') && starts(path)) ?? null;
@@ -64,9 +65,9 @@ export async function findBrowserWithWindows() {
 
 /**
  * Finds Chromium or installs it.
- * @param {(line: string) => void} say told what is being tried
+ * @param {(line: string) => void} say receives progress messages
  * @returns {Promise<string>} its path
- * @throws {Error} with one sentence for the reader when none can be had
+ * @throws {Error} with a message for the user if no browser is available
  */
 export async function ensureBrowser(say) {
   const named = variables.find((name) => process.env[name]);
@@ -75,7 +76,7 @@ export async function ensureBrowser(say) {
   if (found !== null && (await findBrowserWithWindows()) !== null) return found;
 
   if (installWithApt(['chromium'], () => say('Installing chromium with apt-get …'))) {
-    // An older Debian has no headless shell, so it's a step of its own.
+    // Install the headless shell separately, because older Debian releases don't have it.
     installWithApt(['chromium-headless-shell']);
   }
   if ((await findBrowserWithWindows()) === null) {
@@ -91,7 +92,8 @@ export async function ensureBrowser(say) {
 export const hasApt = () => existsSync('/etc/debian_version');
 
 /**
- * The tests never call sudo, so a user without root is told the packages. For root they were tried already.
+ * Describes a browser that couldn't be found. The tests never call sudo, so a non-root user is told which packages to install.
+ * For root, installing them has already been tried.
  * @param {string} title
  * @param {string[]} packages
  * @returns {MissingBrowser}
@@ -103,17 +105,17 @@ export function missingBrowser(title, packages) {
 let aptIsUpdated = false;
 
 /**
- * Installs packages of Debian where nobody has to be asked.
+ * Installs Debian packages with apt-get, but only when running as root on Debian.
  * @param {string[]} packages
- * @param {() => void} [say] called before it begins
- * @returns {boolean} whether this is such a machine
+ * @param {() => void} [say] called before the installation starts
+ * @returns {boolean} whether the installation was attempted
  */
 export function installWithApt(packages, say) {
   if (process.getuid?.() !== 0 || !hasApt()) return false;
   say?.();
   if (!aptIsUpdated) aptGet(['update'], 5 * 60_000);
   aptIsUpdated = true;
-  // A Debian without a desktop has no font at all, and a page without letters cannot be tested.
+  // Add a font: Debian without a desktop has none, and the page can't be tested without text.
   aptGet(['install', '-y', '--no-install-recommends', ...packages, 'fonts-liberation'], 15 * 60_000);
   return true;
 }
@@ -126,7 +128,7 @@ async function candidates() {
 }
 
 /**
- * A file that exists may still lack its shared libraries, as Playwright's does on a bare Debian.
+ * Checks whether a browser starts. It may exist but lack its shared libraries, as Playwright's does on a bare Debian.
  * @param {string} path
  */
 function starts(path) {

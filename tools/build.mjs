@@ -1,4 +1,4 @@
-// `npm run build`: the static site in dist/, to be put under any path of any web server.
+// `npm run build`: writes the static site to dist/. It can be served under any path of any web server.
 
 import { ensureInstalled } from './bootstrap.mjs';
 

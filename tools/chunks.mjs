@@ -1,16 +1,16 @@
-// Which scripts the built page comes in. Left to itself the bundler makes a hundred small ones, and each costs the first picture some
-// milliseconds, near the server too. So there is one for each step in which the page appears:
+// Decides how the built page is split into scripts. By default the bundler makes about a hundred small chunks, and each delays
+// the first paint by some milliseconds, even close to the server. Instead there is one chunk per loading phase:
 //
-//   thread   starts the network worker while the rest is still on its way, and needs nothing else
-//   index    all that the entry needs: the calm page, and what plays it
-//   firstWords, laterWords   what the page's language says at first, and what it says of events
-//   layouts  the page with everything, a phone's, and what the calm page adds after its first screen
-//   picture  the panels that stand beside the stage in the first picture
-//   panels   those that are fetched behind it, before anybody wants them
+//   thread       starts the engine worker while the rest is still loading, and has no dependencies
+//   index        everything that the entry needs: the calm page and playback
+//   firstWords   the messages for the first screen
+//   laterWords   the messages that describe events
+//   layouts      the full layout, the phone layout, and what the calm page adds after its first screen
+//   picture      the panels that are visible beside the stage at first
+//   panels       the remaining panels, prefetched before they are needed
 //
-// What is rarer (the library, lessons, dialogs) comes when it is wanted, in chunks of the bundler's.
-//
-// A worker begins with a script that holds imports and nothing else (tools/chunks.mjs).
+// Rarely used parts (the library, lessons, dialogs) load on demand, in chunks that the bundler chooses. Workers are split
+// separately: see `workerEntriesPlugin`.
 
 import { basename, dirname, join } from 'node:path';
 
@@ -22,7 +22,7 @@ function pathsEndingIn(...paths) {
   return new RegExp(paths.map((path) => `${path.replaceAll('.', '\\.').replaceAll('/', '[\\\\/]')}$`).join('|'));
 }
 
-/** Each takes what its modules import along, but for what one above it has. */
+/** The chunks in priority order. Each includes the dependencies of its modules, unless an earlier chunk already has them. */
 const groups = [
   { name: 'thread', test: pathsEndingIn('src/session/page/channel/engineThread.ts') },
   { name: 'index', tags: /** @type {['$initial']} */ (['$initial']) },
@@ -47,17 +47,17 @@ const groups = [
   },
 ];
 
-/** The page's entry lists all that may be fetched later, so each character counts; these tell one version of a file from the next. */
+/** Short hashes keep the entry script small, because it lists every file that may be loaded later. */
 const fileNames = { chunkFileNames: 'assets/[name]-[hash:7].js', assetFileNames: 'assets/[name]-[hash:7][extname]' };
 
 /**
- * The entry would list every script that each later part imports, and every visitor would load that list. Without it a part
- * that is wanted takes one round trip more. Style sheets are listed in any case.
+ * Preloads scripts only from the HTML. Otherwise the entry would list the dependencies of every lazy chunk, and every visitor
+ * would download that list. The price is one more round trip for a lazy chunk. Style sheets are always listed.
  * @type {import('vite').ModulePreloadOptions}
  */
 const modulePreload = { polyfill: false, resolveDependencies: (_file, scripts, { hostType }) => (hostType === 'html' ? scripts : []) };
 
-/** For the workers: each in one script behind its entry, but for what it fetches later; and what the network's shares with the nodes'. */
+/** The workers' chunks: one for each worker's static imports, and one for the code that the engine worker shares with the node workers. */
 const workerSplitting = {
   groups: [
     { name: 'node', test: pathsEndingIn('src/hosts/worker/nodeProcess.ts'), priority: 1 },
@@ -69,7 +69,7 @@ const workerSplitting = {
   ],
 };
 
-/** A Vite plugin, for the build only. */
+/** Returns the Vite plugin that applies this chunk layout to the production build and preloads the first chunks. */
 export function chunksPlugin() {
   return {
     name: 'chunks',
@@ -114,20 +114,25 @@ function chunkOf(bundle, name) {
   throw new Error(`The build has no chunk "${name}", which the page loads ahead.`);
 }
 
-// WebKit runs a worker's first script a second time when a script that is fetched later imports from it: it knows that one by its
-// text, not by its address, and what a worker holds would be there twice. So a worker that fetches more later begins with a script that
-// holds imports and nothing else, and the build refuses whatever imports from a first script.
+// WebKit runs a worker's entry script a second time when a lazily loaded script imports from it, because it doesn't recognise the
+// entry by its URL. The worker's module state would then exist twice. So a worker with lazy imports gets an entry script that
+// contains only imports, and the build fails if any chunk imports from an entry script.
 //
-// A worker that starts others has them in its own build, as further entries. So what both run is one file, and is fetched once.
+// A worker that starts other workers includes them in its own build as additional entries, so their shared code is one file and
+// is fetched once.
 
 const mark = '?entry';
 const startedWorker = /new URL\(\s*(['"])(\.[^'"]+)\1,\s*import\.meta\.url\s*\)/g;
 
-/** @param {string} id of a module @returns {boolean} for the groups of chunks, which leave entries alone */
+/**
+ * Checks that a module isn't a generated worker entry, which the chunk groups must leave alone.
+ * @param {string} id of a module
+ * @returns {boolean}
+ */
 export const isNoEntry = (id) => !id.endsWith(mark);
 
 /**
- * A Vite plugin for the workers' builds: each gets a first script that only imports what was its entry.
+ * Returns the Vite plugin that gives each worker a generated entry script, which only imports the worker's real entry.
  * @returns {import('vite').Plugin}
  */
 export function entriesPlugin() {
@@ -152,7 +157,7 @@ export function entriesPlugin() {
       const chunks = Object.values(bundle).filter((output) => output.type === 'chunk');
       const [entry, rest] = chunks.toSorted((a, b) => Number(b.isEntry) - Number(a.isEntry));
       if (chunks.length === 2 && entry !== undefined && rest !== undefined && !rest.isDynamicEntry) {
-        // Nothing comes later: one script starts sooner than two.
+        // The worker has no lazy imports, so merge the two chunks: one script starts sooner.
         entry.code = rest.code;
         entry.imports = [];
         delete bundle[rest.fileName];
@@ -173,7 +178,8 @@ export function entriesPlugin() {
 }
 
 /**
- * A first script that holds one import names what that one imports as well, so that all of it is asked for in one go.
+ * Rewrites an entry script that has a single import to also import that chunk's dependencies, so that all are fetched in
+ * parallel.
  * @param {import('vite').Rollup.OutputChunk} entry
  * @param {import('vite').Rollup.OutputBundle} bundle
  */

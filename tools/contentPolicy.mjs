@@ -1,9 +1,12 @@
-// What the built site may do, said in one place: the page says it of itself in a meta element, and a server can say it of every file in a
-// header. Vite's development server needs inline scripts and a socket, so it does without.
+// Defines the built site's content security policy. The page carries it in a meta element, and a server can also send it as a
+// header for each file. Vite's development server needs inline scripts and a socket, so it runs without a policy.
 
 import { createHash } from 'node:crypto';
 
-/** Nothing but the site's own files: no network at run time. Styles: window libraries set some inline. */
+/**
+ * The default policy: only the site's own files, and no network requests at run time. Inline styles are allowed because the
+ * dialog libraries set some.
+ */
 const usual = {
   'default-src': "'none'",
   'script-src': "'self'",
@@ -17,20 +20,23 @@ const usual = {
   'frame-src': "'self'",
   'base-uri': "'none'",
   'form-action': "'none'",
-  // src/session/page/channel/ownScripts.ts has the one policy.
+  // src/session/page/channel/ownScripts.ts defines the only Trusted Types policy.
   'require-trusted-types-for': "'script'",
   'trusted-types': 'default',
 };
 
 /** @type {Readonly<Record<string, Partial<typeof usual>>>} */
 const exceptions = {
-  // A page of somebody's, with runs in frames.
+  // The example of a third-party page with embedded runs.
   'embed.html': { 'base-uri': "'self'" },
-  // It fetches what the browser keeps.
+  // The service worker fetches the files that it caches.
   'serviceWorker.js': { 'connect-src': "'self'" },
 };
 
-/** Where people's code runs: it may be made of text, and reach nothing at all. Frame and workers inherit this from sandbox.html. */
+/**
+ * The policy for user code: it may be evaluated from a string, but can't reach the network. The frame and its workers inherit
+ * this from sandbox.html.
+ */
 const sandboxed = {
   'default-src': "'none'",
   'script-src': "'unsafe-eval'",
@@ -41,9 +47,10 @@ const sandboxed = {
 };
 
 /**
- * @param {string} path of a built file, as `index.html` or `assets/index-1a2b.js`
- * @param {string} text what is in it: a page's inline scripts are allowed by their hash
- * @returns {string} its content security policy
+ * Returns the content security policy for one built file.
+ * @param {string} path such as `index.html` or `assets/index-1a2b.js`
+ * @param {string} text the file's contents; a page's inline scripts are allowed by their hash
+ * @returns {string}
  */
 export function contentPolicy(path, text) {
   const rules = path === 'sandbox.html' ? sandboxed : { ...usual, ...exceptions[path] };
@@ -59,7 +66,7 @@ function inlineHashes(html) {
   return scripts.map(([, text = '']) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`);
 }
 
-/** A Vite plugin, for the build only. */
+/** Returns the Vite plugin that adds the policy to index.html in the production build. */
 export function contentPolicyPlugin() {
   return {
     name: 'content-policy',

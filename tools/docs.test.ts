@@ -1,4 +1,7 @@
-/** What the documents say and list is what the code has. */
+/**
+ * Checks the documentation and comments against the code: the files, headings, counts and lists that they mention must exist and
+ * be current.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,4 +1,5 @@
-// The page that browser tests and benches use to reach the hosts without the playground around them.
+// Builds and serves the bare test page in src/testing/browser/, which browser tests and benchmarks use to run hosts without the
+// playground's UI.
 
 import { preview } from 'vite';
 import { builtOnce, fingerprintOf } from './site.mjs';

@@ -1,4 +1,7 @@
-/** The quick tier of the browser tests stays small, and has a journey for every feature. It is read from the spec files, which aren't run. */
+/**
+ * Checks that the quick tier of the browser tests stays small and still has a test for every feature. The spec files are read as
+ * text, not run.
+ */
 import { parse } from '@babel/parser';
 import * as t from '@babel/types';
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** package-lock.json installs without warnings on every Node that package.json names, and from whichever registry the user has. */
+/** Checks that package-lock.json installs without warnings on every supported Node version, and from any registry. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { subset } from 'semver';

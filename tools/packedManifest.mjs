@@ -1,7 +1,9 @@
-// Keeps the script `prepare` out of the packed file: `node tools/packedManifest.mjs strip` before npm packs, `restore` after it.
+// Keeps the `prepare` script out of the packed file. npm runs `node tools/packedManifest.mjs strip` before packing and `restore`
+// afterwards.
 //
-// An install from git or from a folder needs `prepare`, which builds the package. A packed file is built already, but npm 11 and later
-// warn of that script whenever they install one. npm has no way to pack a package.json other than the one on disk.
+// An install from git or from a folder needs `prepare`, which builds the package. A packed file is already built, but npm 11 and
+// later warn about that script when installing it. npm can only pack the package.json that is on disk, so the file is edited in
+// place.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What can be checked on any machine of a checkout and a build on Windows. */
+/** Checks the aspects of a Windows checkout and build that can be tested on any system, and the settings of the CI workflows. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

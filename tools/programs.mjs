@@ -1,4 +1,4 @@
-// Programs of src/cli/, bundled: a bundle starts in a fraction of the time that a TypeScript loader takes.
+// Bundles the programs in src/cli/. A bundle starts much faster than running the sources through a TypeScript loader.
 
 import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -43,11 +43,11 @@ async function runBench(args) {
  * @returns {Promise<string>} the bundle's address, to be imported
  */
 export async function bundledProgram(name, entry, children = {}) {
-  // The screen is no part of any program, and the largest part of the sources.
+  // Leave src/ui out of the fingerprint: no program uses it, and it is the largest folder.
   const folders = readdirSync(join(root, 'src')).filter((folder) => folder !== 'ui');
   const fingerprint = fingerprintOf(['package-lock.json', 'tools/programs.mjs', ...folders.map((folder) => `src/${folder}`)]);
   const folder = await builtOnce(`cli-${name}`, fingerprint, (outDir) =>
-    // Playwright finds its own files from where it lies.
+    // Playwright locates its files relative to its own module, so it can't be bundled.
     bundle({ main: entry, ...children }, outDir, {
       external: ['playwright'],
     }),
@@ -56,7 +56,8 @@ export async function bundledProgram(name, entry, children = {}) {
 }
 
 /**
- * @param {Record<string, string>} entries files by the name of what they become
+ * Bundles entry files for Node into `outDir`.
+ * @param {Record<string, string>} entries the entry files by output name
  * @param {string} outDir
  * @param {{ minify?: boolean, external?: string[] }} [options]
  */
@@ -67,7 +68,7 @@ export async function bundle(entries, outDir, { minify = false, external = [] } 
     configFile: false,
     logLevel: 'error',
     plugins: [{ name: 'tools-stay', enforce: 'pre', resolveId: leaveTools }],
-    // What is installed with the project may not be there for whoever runs the bundle.
+    // Include the dependencies, which may not be installed where the bundle runs.
     ssr: { noExternal: true, external },
     build: {
       ssr: true,
@@ -86,8 +87,8 @@ export async function bundle(entries, outDir, { minify = false, external = [] } 
 }
 
 /**
- * The tools know where the project is from where they lie, so they stay out of the bundle. signals.mjs doesn't need to, and is
- * part of the installed command.
+ * Keeps the scripts in tools/ out of the bundle, because they find the project root from their own location. signals.mjs is the
+ * exception: it doesn't need the root, and is part of the installed command.
  * @param {string} id
  * @param {string | undefined} importer
  */

@@ -1,5 +1,6 @@
-// The two files of the sandbox (src/session/sandbox/README.md): the page that holds its frame, and the module `virtual:sandboxScript`,
-// which has src/sandboxWorker.ts as one text. The frame can fetch nothing, so the page imports that text and hands it in.
+// Builds the two files of the sandbox for user code (src/session/sandbox/README.md): sandbox.html, which contains the sandboxed
+// frame, and the module `virtual:sandboxScript`, which exports the bundled src/sandboxWorker.ts as a string. The frame can't
+// fetch anything, so the page imports that string and posts it to the frame.
 
 import { join, normalize } from 'node:path';
 import { build } from 'vite';
@@ -10,7 +11,10 @@ const name = 'virtual:sandboxScript';
 const resolved = `\0${name}`;
 const fileName = 'sandbox.html';
 
-/** All that ever runs on the frame's own thread. It stands in an attribute, so it has no double quote and no ampersand. */
+/**
+ * The only code that runs on the frame's own thread: it starts one worker. It is embedded in an HTML attribute, so it must not
+ * contain double quotes or ampersands.
+ */
 const frameScript = `
   onmessage = ({ source, data: { script, role }, ports: [port, deaths] }) => {
     if (source !== parent.parent) return;
@@ -29,8 +33,9 @@ const frameScript = `
 `;
 
 /**
- * A service worker never answers for a sandboxed frame, and a frame without a file of its own would have the page's policy. So this page
- * comes like any file of the site and brings the policy, and the sandboxed frame is written inside it. It runs no script itself.
+ * Returns the HTML of sandbox.html, which has no script of its own. The wrapper is needed because a service worker never serves a
+ * sandboxed frame, and an inline frame inherits its parent's policy. So this page loads like any other file and sets the policy,
+ * and the sandboxed frame is inline within it.
  */
 function sandboxPage() {
   const frame = `<iframe sandbox="allow-scripts" srcdoc="<!doctype html><script>${frameScript}</script>"></iframe>`;
@@ -38,13 +43,16 @@ function sandboxPage() {
   return `<!doctype html>\n<meta charset="utf-8">\n${policy}\n<title>Sandbox</title>\n${frame}\n`;
 }
 
-/** @returns {Promise<{ script: string, sources: string[] }>} a classic script, since a frame without an origin can't start modules */
+/**
+ * Bundles the sandbox's worker as a classic script, since a frame without an origin can't start module workers.
+ * @returns {Promise<{ script: string, sources: string[] }>}
+ */
 async function sandboxScript() {
   const built = await build({
     configFile: false,
     root,
     logLevel: 'warn',
-    // The nodes' usual script is left out: here they run this one.
+    // Leave out the usual node worker script: in the sandbox, the nodes run this script too.
     plugins: [{ name: 'one-script', enforce: 'pre', transform: (code) => code.replace(/new URL\('[^']+', import\.meta\.url\)/g, "''") }],
     build: {
       write: false,

@@ -1,4 +1,4 @@
-// Serves the built site. `node tools/serve.mjs` takes any free port and names it, for the browser tests.
+// Serves the built site. `node tools/serve.mjs` picks a free port and prints it, for the browser tests.
 
 import { pathToFileURL } from 'node:url';
 import { bundledProgram } from './programs.mjs';
@@ -6,9 +6,10 @@ import { endOnSignals } from './signals.mjs';
 import { builtSite } from './site.mjs';
 
 /**
- * @param {{ port: number, host: string }} address where port 0 takes any free one
- * @param {string} [folder] a built site; without it, that of the working tree
- * @returns {Promise<number>} the port it listens on
+ * Starts an HTTP server for a built site.
+ * @param {{ port: number, host: string }} address port 0 picks a free port
+ * @param {string} [folder] the site's folder; by default, the build of the working tree
+ * @returns {Promise<number>} the port that it listens on
  */
 export async function serveSite(address, folder) {
   const site = folder ?? (await builtSite());

@@ -8,7 +8,10 @@ import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { Worker } from 'node:worker_threads';
 
-/** Call it before any work. As process 1 it never returns, and the work is done by a child process. */
+/**
+ * Makes sure that SIGINT and SIGTERM end this command. Call it before doing any work. As process 1 it never returns, and a child
+ * process does the work.
+ */
 export async function endOnSignals() {
   if (process.platform === 'win32') return;
   if (process.pid === 1) await runAsChild();

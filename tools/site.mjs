@@ -1,5 +1,5 @@
-// The built site, kept by the fingerprint of everything it is made from. A second `npm start`, the size check
-// and the browser tests find it ready, and none of them ever serves a folder that another build is emptying.
+// Builds the site and caches it under a hash of its sources. A second `npm start`, the size check and the browser tests reuse the
+// build, and none of them serves a folder that another build is overwriting.
 
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
@@ -26,8 +26,9 @@ const siteSources = [
 ];
 
 /**
- * @param {string[]} paths files and folders under the project's top folder; missing ones count as empty
- * @returns {string} a hash of names and contents, without tests and prose, which no build contains
+ * Hashes the names and contents of these files, ignoring tests and Markdown, which no build contains.
+ * @param {string[]} paths files and folders relative to the project root; missing ones count as empty
+ * @returns {string}
  */
 export function fingerprintOf(paths) {
   const hash = createHash('sha256');
@@ -48,7 +49,7 @@ function filesUnder(path) {
 }
 
 /**
- * Makes a folder once per fingerprint; whoever comes second finds it.
+ * Returns the cached build folder for a fingerprint, building it first if needed. Concurrent callers wait for the same build.
  * @param {string} kind what is built, and the name of the cache's subfolder
  * @param {string} fingerprint
  * @param {(folder: string) => Promise<void>} build fills the folder
@@ -83,22 +84,26 @@ function forgetOldBuilds(parent) {
 }
 
 /**
- * @param {'info' | 'warn' | 'silent'} [logLevel] what Vite may say
- * @returns {Promise<string>} the folder with the production build of the sources as they are now
+ * Builds the site for production, unless a build of the current sources is cached.
+ * @param {'info' | 'warn' | 'silent'} [logLevel] Vite's log level
+ * @returns {Promise<string>} the folder with the build
  */
 export async function builtSite(logLevel = 'warn') {
   return builtOnce('site', fingerprintOf(siteSources), async (outDir) => {
     const { build } = await import('vite');
-    // The other loaders write into node_modules, which may belong to somebody else.
+    // Vite's other config loaders write into node_modules, which may not be writable.
     await build({ root, configLoader: 'runner', logLevel, build: { outDir, emptyOutDir: true } });
   });
 }
 
-/** Puts the site into dist/, to be served from anywhere. @param {'info' | 'warn'} logLevel */
+/**
+ * Copies the built site to dist/, ready to deploy.
+ * @param {'info' | 'warn'} logLevel
+ */
 export async function writeSite(logLevel) {
   const site = await builtSite(logLevel);
   const dist = join(root, 'dist');
   rmSync(dist, { recursive: true, force: true });
-  // The bundler's own notes are of no use to a visitor.
+  // Leave out Vite's manifest, which visitors don't need.
   cpSync(site, dist, { recursive: true, filter: (path) => !path.endsWith('.vite') });
 }

@@ -1,4 +1,4 @@
-// What the build adds to the site: the page of examples, the library's sketches, and the service worker.
+// Vite plugins that add generated files to the site: the embedding example, the library's thumbnails, and the service worker.
 
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -8,9 +8,7 @@ import { promisify } from 'node:util';
 import { build } from 'vite';
 import { root } from './bootstrap.mjs';
 
-// docs/embed.html, a page with embedded runs, beside the built site: there it can be tried.
-
-/** A Vite plugin, for the build only. */
+/** Returns the Vite plugin that copies docs/embed.html, an example page with embedded runs, into the built site. */
 export function examplePlugin() {
   return {
     name: 'example',
@@ -22,13 +20,14 @@ export function examplePlugin() {
   };
 }
 
-// The module `virtual:sketches`: what src/cli/sketches.ts prints, made while the page is built. Only the library imports it.
+// The module `virtual:sketches` holds the library's thumbnails, which src/cli/sketches.ts computes at build time. Only the
+// library imports it.
 
 const name = 'virtual:sketches';
 const resolved = `\0${name}`;
 const program = 'src/cli/sketches.ts';
 
-/** A Vite plugin. */
+/** Returns the Vite plugin that provides the module `virtual:sketches`. */
 export function sketchesPlugin() {
   return {
     name: 'sketches',
@@ -43,11 +42,11 @@ export function sketchesPlugin() {
   };
 }
 
-// The service worker: src/serviceWorker.ts with the list of everything that was built, so it is made last.
+// The service worker is src/serviceWorker.ts plus the list of all built files, so it is built last.
 
 const script = 'serviceWorker.js';
 
-/** A Vite plugin, for the build only. */
+/** Returns the Vite plugin that adds the service worker once the rest of the build is written. */
 export function offlinePlugin() {
   return {
     name: 'offline',
@@ -57,7 +56,10 @@ export function offlinePlugin() {
   };
 }
 
-/** @param {string} folder a site that has everything else */
+/**
+ * Builds the service worker into a site's folder, with the list of that folder's files.
+ * @param {string} folder an otherwise complete site
+ */
 export async function addServiceWorker(folder) {
   await build({
     configFile: false,
@@ -69,7 +71,7 @@ export async function addServiceWorker(folder) {
       emptyOutDir: false,
       copyPublicDir: false,
       target: 'es2023',
-      // One script without imports: not every browser runs modules as service workers.
+      // Emit one classic script, because not every browser supports modules as service workers.
       rolldownOptions: { input: join(root, 'src/serviceWorker.ts'), output: { format: 'iife', entryFileNames: script } },
     },
   });
@@ -87,7 +89,7 @@ function siteIn(folder) {
         .slice(folder.length + 1)
         .replaceAll('\\', '/'),
     )
-    // What tools read, and the list's own script, are nothing that a page asks for.
+    // Skip the build metadata and the service worker itself, which the page never requests.
     .filter((path) => !path.startsWith('.') && path !== script)
     .sort();
   const files = Object.fromEntries(paths.map((path) => [path === 'index.html' ? '' : path, integrityOf(readFileSync(join(folder, path)))]));

@@ -1,21 +1,21 @@
-// What a visitor downloads until five nodes are up, drawn, and the stage answers: the page's entry and the words with
-// what they import statically, and both workers. The page with everything needs more, and has a limit of its own.
-// A browser's log of requests was the source of both lists.
+// `npm run size`: checks the gzipped size of the JavaScript that a visitor downloads until the cluster is drawn and interactive.
+// That is the entry, the first messages, their static imports and both workers. The full layout and the editor have separate
+// limits. The lists of chunks were taken from a browser's request log.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { builtSite } from './site.mjs';
 
-/** They may only fall. */
+/** The size limits in gzipped kB. They may only be lowered. */
 const limitsKb = { needed: 225, whole: 352, editor: 200 };
 
-// Names of chunks: tools/chunks.mjs says what each is for.
+// Chunk names; tools/chunks.mjs describes each.
 const page = ['thread', 'index', 'firstWords'];
 const workers = ['engineWorker', 'nodeWorker'];
-/** The page with everything: its layout and first panels, and the words for what happens. */
+/** The additional chunks of the full layout: the layout itself, its first panels, and the messages that describe events. */
 const beside = ['layouts', 'picture', 'laterWords'];
-/** "Write Raft" with CodeMirror, which comes when it's wanted. The sandbox has a script of its own. */
+/** The chunks of the "Write Raft" editor, including CodeMirror, which load on demand. The sandbox's script isn't counted. */
 const writing = ['WriteFrame', 'openWrite', 'editorWords'];
 
 const site = await builtSite();
@@ -26,7 +26,7 @@ const needed = new Set([...page.flatMap(withImports), ...workers.flatMap(workerF
 const whole = new Set([...needed, ...beside.flatMap(withImports)]);
 tell('Until five nodes are up and the stage answers', needed, limitsKb.needed);
 tell('With everything on show', whole, limitsKb.whole);
-// Every visit fetches the panels behind its first picture.
+// Every visit prefetches the panels after the first paint, so they don't count towards the editor.
 const anyway = new Set([...whole, ...withImports('panels')]);
 tell('The editor, when it is wanted', new Set(writing.flatMap(withImports).filter((file) => !anyway.has(file))), limitsKb.editor);
 

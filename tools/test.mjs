@@ -32,7 +32,7 @@ const { save, after } = single === undefined ? groupOptions() : {};
 const isFull = which === 'full' || process.env.FULL === '1';
 const quickResults = after === undefined ? [] : savedResults(after);
 
-// The reader has gone, as after `| head`.
+// Exit when the output pipe closes, as with `| head`.
 process.stdout.on('error', () => process.exit(1));
 
 await ensureInstalled();

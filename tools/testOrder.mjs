@@ -3,7 +3,10 @@
 
 import { readFileSync } from 'node:fs';
 
-/** Vitest's `sequence` option. A build reads the same configuration, and doesn't load Vitest for it. */
+/**
+ * Returns Vitest's `sequence` option. It is empty outside Vitest, so that a build, which reads the same configuration, doesn't
+ * load Vitest.
+ */
 export async function moduleResetsLast() {
   if (process.env.VITEST === undefined) return {};
   const { BaseSequencer } = await import('vitest/node');

@@ -1,4 +1,4 @@
-// What Playwright takes for a Firefox: a program that serves WebDriver BiDi and says where.
+// A WebDriver BiDi server that announces its address in the same way as Firefox, so that Playwright connects to it.
 
 import { WebSocketServer } from 'ws';
 
@@ -10,8 +10,8 @@ import { WebSocketServer } from 'ws';
  */
 
 /**
- * Opens a free port, and ends this program when whoever came there has gone.
- * @param {(client: Client) => void} welcome
+ * Listens on a free local port, and exits the process when the client disconnects.
+ * @param {(client: Client) => void} welcome called for each new connection
  */
 export function openDoor(welcome) {
   const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
@@ -31,8 +31,8 @@ export function openDoor(welcome) {
 }
 
 /**
- * For every document, as a function without arguments: Playwright's own way to fill fields sets their value, which React takes for a
- * change of its own. This one types.
+ * The source of a preload script that makes Playwright fill fields by inserting text. Playwright's own method sets the field's
+ * value, which React doesn't recognise as user input.
  */
 export const typing = `() => {
   const type = (text) => {

@@ -1,4 +1,4 @@
-// Firefox as Playwright wants it: it speaks WebDriver BiDi, and this program stands between the two.
+// Starts the system's Firefox and proxies WebDriver BiDi between it and Playwright, covering for the commands that this Firefox lacks.
 
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -8,7 +8,7 @@ import { openDoor, typing } from './door.mjs';
 const program = process.env.FIREFOX_PATH;
 if (program === undefined) throw new Error('FIREFOX_PATH names no Firefox.');
 
-/** Own commands are numbered from here, above all of Playwright's. */
+/** The first id for the proxy's own commands, above any that Playwright uses. */
 const OWN = 2 ** 40;
 
 const firefox = spawn(program, ['--remote-allow-system-access', ...process.argv.slice(2)], { stdio: ['ignore', 'ignore', 'pipe'] });
@@ -59,20 +59,21 @@ function relay(client, browser) {
 
 /** @param {(method: string, params: object) => Promise<any>} ask */
 async function prepare(ask) {
-  // While it is driven, Firefox listens for new workers. One in ten pages then stands still: a worker that starts others waits for
-  // ever to be registered there. Nothing here needs that.
+  // Unregister Firefox's WebDriver listener for new workers, which the tests don't need. With it, about one page in ten hangs,
+  // because a worker that starts other workers waits forever to be registered.
   const listener = 'chrome://remote/content/shared/js-process-actors/WebDriverWorkerListenerActor.sys.mjs';
   const tree = await ask('browsingContext.getTree', { 'moz:scope': 'chrome', maxDepth: 0 });
   const context = tree.result?.contexts[0]?.context;
   const expression = `ChromeUtils.importESModule('${listener}').unregisterWebDriverWorkerListenerActor()`;
-  // An older one has no such listener, and says so.
+  // An older Firefox has no such listener and returns an error, which is ignored.
   await ask('script.evaluate', { expression, target: { context }, awaitPromise: false });
   await ask('script.addPreloadScript', { functionDeclaration: typing });
 }
 
 /**
- * Before every test Playwright asks to imitate a device, also where that is what the browser is anyway.
- * @param {import('./door.mjs').Command} command one that this Firefox doesn't know
+ * Checks whether an unsupported command can be ignored. Playwright requests device emulation before every test, even when it
+ * matches the browser's defaults.
+ * @param {import('./door.mjs').Command} command a command that this Firefox doesn't know
  */
 function asksForNothing({ method, params }) {
   if (method === 'emulation.setMediaFeaturesOverride') return [undefined, null, 'light'].includes(params.features['prefers-color-scheme']);

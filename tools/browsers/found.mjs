@@ -1,5 +1,5 @@
-// Browsers besides Chromium, for the journeys that have to work in every engine. Playwright brings Firefox and WebKit of its own, which
-// no registry of packages has. So those of the system are used, and Playwright takes both for a Firefox that speaks WebDriver BiDi.
+// Finds or installs the system's Firefox and WebKit for the cross-browser tests. Playwright's own builds aren't available from
+// any package registry, so it drives both system browsers as a Firefox that speaks WebDriver BiDi.
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -30,8 +30,9 @@ const browsers = {
 export const otherBrowsers = /** @type {OtherBrowser[]} */ (Object.keys(browsers));
 
 /**
+ * Writes a shell script that Playwright can launch as if it were Firefox, and that starts the proxy for this browser.
  * @param {OtherBrowser} name
- * @returns {string | null} a program that Playwright can start as a Firefox
+ * @returns {string | null} the script's path, or null if the browser isn't available
  */
 export function findOther(name) {
   if (process.platform === 'win32') return null;
@@ -51,9 +52,9 @@ export function findOther(name) {
 }
 
 /**
- * Finds the other browsers, or installs them where that can be done without asking.
- * @param {(line: string) => void} say told what is being tried
- * @returns {import('../browser.mjs').MissingBrowser[]} those that can't be had
+ * Finds Firefox and WebKit, or installs them if that is possible without prompting the user.
+ * @param {(line: string) => void} say receives progress messages
+ * @returns {import('../browser.mjs').MissingBrowser[]} the browsers that are still missing
  */
 export function ensureOthers(say) {
   return otherBrowsers.flatMap((name) => {

@@ -1,12 +1,12 @@
-// What runs inside a page under test in WebKit: it calls functions there, writes values as WebDriver BiDi does, and keeps the objects
-// that the test holds on to.
+// The script that is injected into a page under test in WebKit. It calls functions in the page, serialises their results in
+// WebDriver BiDi's format, and stores the objects to which the test holds handles.
 
 /**
  * @typedef {{ type: string, value?: unknown, handle?: string, sharedId?: string }} RemoteValue
- * @typedef {{ args: readonly any[], keep: boolean, deep: boolean }} Call `keep`: the value gets a handle; `deep`: with all that is in it
+ * @typedef {{ args: readonly any[], keep: boolean, deep: boolean }} Call `keep`: return a handle; `deep`: serialise nested values
  * @typedef {{ result: RemoteValue } | { thrown: string } | { unknown: string } | { ticket: number }} Outcome
- *   `unknown`: code that has to be taught first; `ticket`: it takes longer, and is asked for again
- * @typedef {{ url: string, frames: string[] }} Look where the page is by then
+ *   `unknown`: code that must be registered for `eval` first; `ticket`: the call is still running and must be polled
+ * @typedef {{ url: string, frames: string[] }} Look the page's URL and frames after the call
  * @typedef {Outcome & Look} Told
  * @typedef {object} Realm
  * @property {string} id
@@ -17,13 +17,14 @@
  * @property {(frame: string) => Element | undefined} frame
  */
 
-/** How long a call may keep others waiting, in ms. */
+/** How long a call may block other calls, in ms. After that it returns a ticket and is polled. */
 const PATIENCE = 100;
 
 /**
- * Makes the realm of a document. It runs there, so it stands alone.
+ * Creates the realm of a document. This function is sent to the page as source text, so it can't refer to anything outside
+ * itself.
  * @param {string} id
- * @param {string} context what the document's window is called
+ * @param {string} context the id of the document's window
  * @param {number} patience
  * @returns {Realm}
  */
@@ -38,7 +39,8 @@ function makeRealm(id, context, patience) {
   const frameNames = new WeakMap();
   let count = 0;
 
-  // The page's policy forbids `eval`, which Playwright calls. What the driver runs is allowed.
+  // The page's policy forbids `eval`, which Playwright calls. Scripts run by the driver are exempt, so the driver compiles the
+  // code in advance and `eval` looks it up.
   window.eval = (code) => {
     const value = taught.get(code);
     if (value === undefined) throw Object.assign(new Error('This code has to be taught first.'), { unknown: code });
@@ -52,7 +54,7 @@ function makeRealm(id, context, patience) {
     return handle;
   };
 
-  // The sandbox's frames come and go between two calls, and no test looks into them.
+  // Ignore the sandbox's hidden frames: they come and go between calls, and no test looks inside them.
   const frames = () => [...document.querySelectorAll(/** @type {'iframe'} */ ('iframe:not([hidden])'))];
 
   /** @param {any} given @returns {unknown} */
@@ -147,10 +149,10 @@ function makeRealm(id, context, patience) {
   };
 }
 
-// Bodies of functions for WebDriver's asynchronous scripts, whose last argument hears the answer. The first names the realm:
-// in a document that came after it the answer is null.
+// The following exports are bodies for WebDriver's asynchronous scripts. The first argument is the realm's id and the last is the
+// result callback. The result is null if the page has since navigated to another document.
 
-/** Makes a realm once the document is loaded; the second argument names its window. */
+/** A script that creates the realm once the document has loaded. Its second argument is the window's id. */
 export const enter = `
   const [id, context, done] = arguments;
   const begin = () => {
@@ -161,16 +163,22 @@ export const enter = `
   else addEventListener('load', () => setTimeout(begin), { once: true });
 `;
 
-/** Runs a Call, the second argument. @param {string} code an expression: the function to call */
+/**
+ * Returns a script that calls a function in the page. Its second argument is a `Call`.
+ * @param {string} code an expression that evaluates to the function
+ */
 export const run = (code) => within(`realm.run(given, (${code}\n)).then(done)`);
 
-/** Waits on for a call; the second argument is its ticket. */
+/** A script that keeps waiting for an unfinished call. Its second argument is the call's ticket. */
 export const wait = within('realm.wait(given).then(done)');
 
-/** Teaches code that the page's policy wouldn't let be read: the second argument. @param {string} code an expression */
+/**
+ * Returns a script that registers code for the page's replacement `eval`. Its second argument is the same code as a string.
+ * @param {string} code an expression
+ */
 export const learn = (code) => within(`done(realm.learn(given, () => (${expressionIn(code)}\n)))`);
 
-/** The element of a handle, or of a frame's name: the second argument. */
+/** A script that returns the element for a handle or frame name, which is its second argument. */
 export const element = within('done(realm.held(given) ?? realm.frame(given))');
 
 /** @param {string} statement */
@@ -183,7 +191,11 @@ function within(statement) {
   `;
 }
 
-/** @param {string} program @returns {string} without what ends its one statement */
+/**
+ * Turns a single statement into an expression by removing its trailing semicolon.
+ * @param {string} program
+ * @returns {string}
+ */
 export function expressionIn(program) {
   return program.replace(/;?\s*$/, '');
 }

@@ -1,5 +1,5 @@
-// Windows and frames of WebKit, as WebDriver BiDi speaks of them. Its driver has no events: after every call a view looks at what has
-// become of the page, and tells that first.
+// Models WebKit's windows and frames as WebDriver BiDi browsing contexts. WebKit's driver has no events, so after every call a
+// view checks how the page has changed and emits the matching events before replying.
 
 import { element, enter, learn, run, wait } from './realm.mjs';
 
@@ -11,18 +11,27 @@ import { element, enter, learn, run, wait } from './realm.mjs';
  */
 
 let count = 0;
-/** @param {string} what */
+/**
+ * Returns a unique id with the prefix `what`.
+ * @param {string} what
+ */
 export const newName = (what) => `${what}-${(count += 1)}`;
 
-/** A browser of its own for everything that one test keeps. */
+/** A BiDi user context, implemented as a separate browser session so that each test has its own storage. */
 export class Visit {
   /** @type {Map<string, View>} */
   views = new Map();
   /** @type {{ width: number, height: number } | null} */
   size = null;
-  /** Code for each new document, by name. @type {Map<string, string>} */
+  /**
+   * The scripts to run in each new document, by id.
+   * @type {Map<string, string>}
+   */
   preloads = new Map();
-  /** Where the driver is. @type {View | null} */
+  /**
+   * The window or frame that the driver is currently switched to.
+   * @type {View | null}
+   */
   at = null;
   #turn = Promise.resolve();
 
@@ -43,7 +52,7 @@ export class Visit {
   }
 
   /**
-   * The driver is at one place at a time.
+   * Queues `work` behind earlier work, because the driver can only address one window or frame at a time.
    * @template T
    * @param {() => Promise<T>} work
    * @returns {Promise<T>}
@@ -94,7 +103,7 @@ class View {
     return this.parent ?? this;
   }
 
-  /** Goes there with the driver. */
+  /** Switches the driver to this window or frame. */
   async focus() {
     const { visit, window } = this;
     if (visit.at === this) return;
@@ -108,7 +117,7 @@ class View {
     visit.at = this;
   }
 
-  /** Takes up the document that is there now, and tells that it came. */
+  /** Creates a realm in the current document, runs the preload scripts, and emits the navigation events. */
   async enter() {
     await this.focus();
     const { visit, id: context } = this;
@@ -126,7 +135,7 @@ class View {
     return came;
   }
 
-  /** Tells that it is gone. */
+  /** Removes this view and its frames, and emits the events for their destruction. */
   leave() {
     const { visit, id: context, parent, url } = this;
     for (const frame of this.#frames()) frame.leave();
@@ -136,10 +145,10 @@ class View {
   }
 
   /**
-   * Has the driver do something that may lead elsewhere.
+   * Sends a driver command that may navigate.
    * @param {string} path
    * @param {object} body
-   * @returns {Promise<object>} the navigation that came of it
+   * @returns {Promise<object>} the resulting navigation
    */
   go(path, body = {}) {
     return this.visit.inTurn(async () => {
@@ -180,7 +189,7 @@ class View {
   }
 
   /**
-   * The driver's name for an element that the test holds.
+   * Returns the driver's reference to the element with this handle.
    * @param {string} handle
    */
   async element(handle) {
@@ -188,7 +197,7 @@ class View {
     return this.visit.script(element, this.#realm, handle);
   }
 
-  /** Makes the page as large as it has to be. */
+  /** Resizes the window so that its viewport has the requested size. */
   async fit() {
     const { call, size } = this.visit;
     if (size === null) return;

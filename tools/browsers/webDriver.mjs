@@ -1,9 +1,9 @@
-// WebKitGTK's MiniBrowser behind W3C WebDriver, on a display that nobody sees.
+// Starts WebKitGTK's W3C WebDriver server on a virtual display (Xvfb).
 
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 
-/** Larger than any page under test, in px. */
+/** The virtual screen's width, height and colour depth. It is larger than any page under test. */
 const SCREEN = '2000x1400x24';
 
 /**
@@ -11,9 +11,9 @@ const SCREEN = '2000x1400x24';
  */
 
 /**
- * Starts the driver; it ends with this program.
- * @param {string} home a folder for what the browser writes
- * @returns {Promise<Call>}
+ * Starts the driver, which is killed when this process exits.
+ * @param {string} home a folder for the browser's files
+ * @returns {Promise<Call>} a function that sends a request to the driver
  */
 export async function startDriver(home) {
   const [port, display] = await Promise.all([freePort(), openDisplay()]);
@@ -25,10 +25,10 @@ export async function startDriver(home) {
     XDG_CACHE_HOME: home,
     XDG_CONFIG_HOME: home,
     XDG_DATA_HOME: home,
-    // No services of a desktop.
+    // Don't use desktop services.
     GIO_USE_VFS: 'local',
     NO_AT_BRIDGE: '1',
-    // For root the browser starts in no other way.
+    // As root, the browser only starts with its sandbox disabled.
     ...(process.getuid?.() === 0 ? { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: '1' } : {}),
   };
   endTogether(spawn('WebKitWebDriver', [`--port=${port}`], { stdio: ['ignore', 'ignore', 'inherit'], env }));
@@ -46,9 +46,12 @@ export async function startDriver(home) {
   return call;
 }
 
-/** @returns {Promise<string>} the name of a display of its own, whose number the server chooses */
+/**
+ * Starts Xvfb on a display number of its choosing.
+ * @returns {Promise<string>} the display's name
+ */
 function openDisplay() {
-  // Left to itself it starts over when its last window closes, and refuses a browser that comes just then.
+  // Without -noreset, Xvfb resets when its last window closes, and refuses a browser that connects at that moment.
   const server = spawn('Xvfb', ['-displayfd', '3', '-noreset', '-screen', '0', SCREEN, '-nolisten', 'tcp'], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });

@@ -1,5 +1,5 @@
-// WebKit as Playwright wants it. WebKitGTK's driver speaks W3C WebDriver only, so this program answers in WebDriver BiDi and asks the
-// driver: as much of it as tests of a page need.
+// Lets Playwright drive the system's WebKit. WebKitGTK's driver only speaks W3C WebDriver, so this program translates the subset
+// of WebDriver BiDi that the browser tests need.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -85,7 +85,7 @@ function commandsFor(emit) {
       await view.visit.inTurn(async () => {
         await view.focus();
         view.leave();
-        // The last one closes the browser.
+        // Don't close the last window, which would end the browser.
         if (view.visit.views.size > 0) await view.visit.call('DELETE', '/window');
         view.visit.at = null;
       });
@@ -142,7 +142,7 @@ function commandsFor(emit) {
       });
     },
 
-    // What is asked for before every test, and is so anyway.
+    // Playwright sends these before every test. They can be ignored, because the defaults already fit.
     'network.addIntercept': () => ({ intercept: newName('intercept') }),
     'network.addDataCollector': () => ({ collector: newName('collector') }),
     'network.setCacheBehavior': nothing,

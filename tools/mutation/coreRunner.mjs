@@ -1,6 +1,6 @@
-// A test runner for Stryker that keeps the tests of the core in one process. They are bundled and compiled once, with
-// every mutant in them as a switch; for each mutant the whole program starts anew, so that nothing is left of the
-// mutant before, and only the tests that reach it run, up to the first that fails.
+// A Stryker test runner that runs the Raft core's tests in one process. The tests are bundled and compiled once, with every
+// mutant behind a switch. For each mutant the bundle is evaluated afresh, so no state is left from the previous one. Only the
+// tests that cover the mutant run, until the first failure.
 
 import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -17,7 +17,10 @@ import * as chai from 'chai';
  * @typedef {{ activeMutant: { id: string }, testFilter?: string[], hitLimit?: number, mutantActivation: 'runtime' | 'static', disableBail: boolean }} MutantRun
  */
 
-/** What the program may require; assertions have no state that a mutant could change. @type {Record<string, unknown>} */
+/**
+ * The modules that the bundle may require. They can be shared because they have no state that a mutant could change.
+ * @type {Record<string, unknown>}
+ */
 const outside = { 'node:util': util, '@vitest/expect': expect, chai };
 
 class CoreRunner {
@@ -80,7 +83,10 @@ class CoreRunner {
     return killedBy.length > 0 ? { status: 'killed', killedBy, failureMessage, nrOfTests } : { status: 'survived', nrOfTests };
   }
 
-  /** The program from its beginning: modules of its own, and their tests. @returns {readonly CoreTest[]} */
+  /**
+   * Evaluates the bundle with fresh module state and returns its tests.
+   * @returns {readonly CoreTest[]}
+   */
   #start() {
     /** @type {{ coreTests?: readonly CoreTest[] }} */
     const exports = {};
@@ -96,7 +102,10 @@ function switchboard() {
   return (globals.__stryker__ ??= {});
 }
 
-/** What the test threw, as a sentence; null: it passed. @param {() => unknown} run */
+/**
+ * Runs a test and returns its error message, or null if it passed.
+ * @param {() => unknown} run
+ */
 async function failureOf(run) {
   try {
     await run();
@@ -106,7 +115,7 @@ async function failureOf(run) {
   }
 }
 
-/** The program of all tests, built by the first process of a run in Stryker's copy of the project. */
+/** Returns the path of the test bundle, which the first process builds in Stryker's copy of the project. */
 async function bundled() {
   const folder = join(process.cwd(), 'core-tests');
   const file = join(folder, 'main.cjs');
@@ -139,7 +148,11 @@ async function bundled() {
   return file;
 }
 
-/** Each test file says who it is before its tests do. @param {string} code @param {string} id */
+/**
+ * Prepends a `beginFile` call to each test file, so that test names include their file.
+ * @param {string} code
+ * @param {string} id
+ */
 function nameFile(code, id) {
   if (!id.endsWith('.test.ts')) return null;
   return `import { beginFile } from 'vitest';\nbeginFile(${JSON.stringify(basename(id))});\n${code}`;

@@ -1,4 +1,4 @@
-// All tests beside the core as one program, whose `vitest` is testApi.ts (see coreRunner.mjs).
+// The entry of the bundle with all tests of src/raft. In that bundle, `vitest` is an alias for testApi.ts (see coreRunner.mjs).
 
 import.meta.glob('../../src/raft/**/*.test.ts', { eager: true });
 

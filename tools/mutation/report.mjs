@@ -1,5 +1,5 @@
-// What a mutation run says: scores by file, and of each mutant that no test noticed where it is, what was changed,
-// and the reason that somebody gave. Plain functions, tested beside this file.
+// Turns the results of a mutation run into a report: a score per file, and for each surviving mutant its location, its change and
+// its recorded reason.
 
 /**
  * @typedef {object} Mutant
@@ -21,8 +21,9 @@
 const longest = 90;
 
 /**
+ * Converts one of Stryker's results into a `Mutant`, with the original code read from the file's lines.
  * @param {string} file
- * @param {readonly string[]} lines of the file
+ * @param {readonly string[]} lines the file's lines
  * @param {StrykerResult} result
  * @returns {Mutant}
  */
@@ -45,12 +46,18 @@ function short(code) {
   return flat.length > longest ? `${flat.slice(0, longest)}…` : flat;
 }
 
-/** Noticed, by a failing test or by never ending. @param {Mutant} mutant */
+/**
+ * Checks whether the tests detected a mutant, by failing or timing out.
+ * @param {Mutant} mutant
+ */
 function isNoticed({ status }) {
   return status === 'Killed' || status === 'Timeout';
 }
 
-/** Mutants that could not be run at all say nothing about the tests. @param {Mutant} mutant */
+/**
+ * Checks whether a mutant counts towards the score. One that couldn't be run says nothing about the tests.
+ * @param {Mutant} mutant
+ */
 export function counts(mutant) {
   return isNoticed(mutant) || isSurvivor(mutant);
 }
@@ -60,13 +67,21 @@ function isSurvivor({ status }) {
   return status === 'Survived' || status === 'NoCoverage';
 }
 
-/** @param {readonly Mutant[]} mutants @returns {number} per cent that were noticed */
+/**
+ * Returns the percentage of mutants that the tests detected.
+ * @param {readonly Mutant[]} mutants
+ * @returns {number}
+ */
 export function scoreOf(mutants) {
   const counted = mutants.filter(counts);
   return counted.length === 0 ? 0 : (100 * counted.filter(isNoticed).length) / counted.length;
 }
 
-/** @param {readonly Mutant[]} mutants @returns {FileScore[]} by name */
+/**
+ * Counts the killed, timed-out and surviving mutants of each file.
+ * @param {readonly Mutant[]} mutants
+ * @returns {FileScore[]} sorted by file name
+ */
 export function scoresByFile(mutants) {
   /** @type {Map<string, FileScore>} */
   const scores = new Map();
@@ -80,7 +95,11 @@ export function scoresByFile(mutants) {
   return [...scores.values()].sort((a, b) => (a.file < b.file ? -1 : 1));
 }
 
-/** @param {readonly FileScore[]} scores @returns {string} a table with a sum */
+/**
+ * Formats the scores as a Markdown table with a total row.
+ * @param {readonly FileScore[]} scores
+ * @returns {string}
+ */
 export function figuresTable(scores) {
   const all = { file: '', killed: 0, timedOut: 0, survived: 0 };
   for (const { killed, timedOut, survived } of scores) {
@@ -102,7 +121,7 @@ export function figuresTable(scores) {
 }
 
 /**
- * Holds survivors against the reasons that were given.
+ * Matches the surviving mutants with the recorded reasons, and lists the reasons that no survivor needs any more.
  * @param {readonly Mutant[]} mutants
  * @param {readonly Reason[]} reasons
  * @returns {{ explained: (Mutant & { reason: Reason })[], unexplained: Mutant[], outdated: Reason[] }}
@@ -124,7 +143,11 @@ export function explain(mutants, reasons) {
   return { explained, unexplained, outdated: reasons.filter((reason) => !used.has(reason)) };
 }
 
-/** @param {readonly (Mutant & { reason: Reason })[]} explained @returns {string} in the order of the source */
+/**
+ * Formats the surviving mutants and their reasons as a Markdown table, in source order.
+ * @param {readonly (Mutant & { reason: Reason })[]} explained
+ * @returns {string}
+ */
 export function survivorsTable(explained) {
   const inOrder = [...explained].sort((a, b) => a.place.localeCompare(b.place, 'en', { numeric: true }));
   return [
@@ -134,7 +157,10 @@ export function survivorsTable(explained) {
   ].join('\n');
 }
 
-/** Both sides as code. Bars would end the cell. @param {string} mutation */
+/**
+ * Formats both sides of a mutation as Markdown code, escaping the bars that would end a table cell.
+ * @param {string} mutation
+ */
 function asCode(mutation) {
   return mutation
     .split(' → ')
@@ -143,10 +169,10 @@ function asCode(mutation) {
 }
 
 /**
- * Puts tables between their marks, `<!-- name -->` and `<!-- /name -->`.
+ * Replaces the text between `<!-- name -->` and `<!-- /name -->` with the table of that name.
  * @param {string} text
  * @param {Readonly<Record<string, string>>} tables by name
- * @throws {Error} when a mark is missing
+ * @throws {Error} if a marker is missing
  */
 export function withTables(text, tables) {
   return Object.entries(tables).reduce((soFar, [name, table]) => {

@@ -1,12 +1,12 @@
-// Mutation testing of the core: `npm run mutation`. Stryker breaks `src/raft` in one place at a time, and a test
-// has to fail. What no test notices is held against `reasons.json`, which says of every such mutant why.
+// `npm run mutation`: mutation testing of the Raft core. Stryker changes `src/raft` in one place at a time, and some test must
+// fail. Every surviving mutant needs an explanation in `reasons.json`.
 //
 //   npm run mutation                                    all of src/raft
 //   npm run mutation -- --files src/raft/quorum.ts,…    these files only
-//   npm run mutation -- --concurrency 1                 so many processes (2 unless told)
-//   npm run mutation -- --write                         all of it, and writes the tables of docs/mutation.md
+//   npm run mutation -- --concurrency 1                 the number of processes (default 2)
+//   npm run mutation -- --write                         all of src/raft, and updates the tables in docs/mutation.md
 //
-// Ends with 1 when the score is below what is wanted or a surviving mutant has no reason.
+// Exits with 1 if the score is below the minimum or a surviving mutant has no reason.
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';

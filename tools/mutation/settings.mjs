@@ -1,12 +1,12 @@
-// What is mutated, how, and when it is enough.
+// Configures mutation testing: the files to mutate, Stryker's options and the minimum score.
 
 import { join } from 'node:path';
 import { root } from '../bootstrap.mjs';
 
-/** Per cent of the mutants that tests must notice. */
+/** The percentage of mutants that the tests must detect. */
 export const wantedScore = 85;
 
-/** The core: not its tests, nor what prepares nodes for them, nor the files that hold only types and sentences. */
+/** The files to mutate: src/raft without its tests, its test helpers, and the files that contain only types or text. */
 const core = [
   'src/raft/**/*.ts',
   '!src/raft/**/*.test.ts',
@@ -16,27 +16,28 @@ const core = [
 ];
 
 /**
- * @param {readonly string[] | null} files those only; null is the whole core
- * @param {number} concurrency processes at once
+ * Returns Stryker's options for one mutation run.
+ * @param {readonly string[] | null} files the files to mutate, or null for the whole core
+ * @param {number} concurrency the number of parallel processes
  * @returns {ConstructorParameters<typeof import('@stryker-mutator/core').Stryker>[0]}
  */
 export function strykerOptions(files, concurrency) {
   return {
     mutate: files === null ? core : [...files],
-    // Sentences for people (assertions, refusals, notes) are no rules. What a string decides is decided by a
-    // comparison, and those are mutated.
+    // Don't mutate strings: most are messages for people. Where a string affects behaviour, it does so through a comparison, and
+    // comparisons are mutated.
     mutator: { excludedMutations: ['StringLiteral'] },
     plugins: [join(root, 'tools/mutation/coreRunner.mjs')],
     testRunner: 'core',
     coverageAnalysis: 'perTest',
     concurrency,
-    // Endless loops end by a count of what was run, not by the clock; the clock is for what that can't see, and
-    // generous, so that a busy machine doesn't turn a survivor into a time-out.
+    // Infinite loops are stopped by a hit count. The timeout is only a fallback, and is generous so that a busy machine doesn't
+    // turn a survivor into a timeout.
     timeoutMS: 20_000,
     timeoutFactor: 4,
     dryRunTimeoutMinutes: 10,
     disableTypeChecks: false,
-    // Runs in a copy of what it needs, below node_modules, where no other tool looks.
+    // Stryker works in a copy of the files that it needs, inside node_modules, where no other tool looks.
     ignorePatterns: ['dist', 'docs', 'e2e', 'public', 'src/ui', '*.md', '*.png'],
     tempDirName: 'node_modules/.cache/raft-playground/mutation',
     cleanTempDir: 'always',

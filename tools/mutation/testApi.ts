@@ -1,12 +1,12 @@
 /**
- * What the tests of the core use of Vitest, without its workers: `describe` and `it` put tests into a list, which
- * coreRunner.mjs goes through by itself. `expect` is Vitest's own.
+ * A minimal replacement for the Vitest API that the core's tests use. `describe` and `it` collect tests in a list, which
+ * coreRunner.mjs runs without Vitest's workers. `expect` is Vitest's own.
  */
 import { format } from 'node:util';
 import { JestAsymmetricMatchers, JestChaiExpect, JestExtend } from '@vitest/expect';
 import * as chai from 'chai';
 
-/** One test: its file, its describes and its name, and what it does. */
+/** A collected test. Its name includes its file and the enclosing `describe` titles. */
 export interface CoreTest {
   readonly name: string;
   readonly run: () => unknown;
@@ -21,15 +21,15 @@ export const expect = chai.expect;
 const tests: CoreTest[] = [];
 const around: string[] = [];
 
-/** Everything that was put in, in order. */
+/** All collected tests, in order of registration. */
 export const coreTests: readonly CoreTest[] = tests;
 
-/** The tests that come now are those of `file`. */
+/** Attributes the tests registered from now on to `file`. */
 export function beginFile(file: string): void {
   around.splice(0, around.length, file);
 }
 
-/** Gives each name its row's values, as Vitest does, and calls the body with them. */
+/** Builds an `each` function like Vitest's, which formats the title with each row's values and passes them to the body. */
 function eachOf(make: (name: string, body: () => unknown) => void) {
   return (rows: readonly unknown[]) =>
     (name: string, body: Body): void => {
@@ -40,7 +40,7 @@ function eachOf(make: (name: string, body: () => unknown) => void) {
     };
 }
 
-/** `%s`, `%d`, `%j` take values in order; those that are left over are not named. */
+/** Fills in `%s`, `%d` and `%j` with the values in order, ignoring any that are left over. */
 function nameOf(name: string, values: readonly unknown[]): string {
   const places = name.match(/%[sdj]/g)?.length ?? 0;
   return format(name, ...values.slice(0, places));

@@ -1,4 +1,4 @@
-// Which suites a group of tests runs, with which arguments, and which of them at the same time.
+// Plans a test run: which suites to run, with which arguments, and which of them in parallel.
 
 import { suites } from './suites.mjs';
 

@@ -8,9 +8,10 @@ import { ensureOthers, otherBrowsers } from '../browsers/found.mjs';
 const fullTierPackages = ['etcd-server', 'golang-go', 'golang-etcd-server-dev', 'python3'];
 
 /**
+ * Finds or installs the browsers and programs that a suite needs, and reports whether it can run.
  * @param {import('./suites.mjs').Suite} suite
  * @param {boolean} isFull
- * @param {(line: string) => void} say told what is being installed
+ * @param {(line: string) => void} say receives progress messages
  * @returns {Promise<{ env: Record<string, string>, missing: import('../browser.mjs').MissingBrowser[], canRun: boolean }>}
  */
 export async function prepare(suite, isFull, say) {

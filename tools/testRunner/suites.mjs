@@ -1,4 +1,4 @@
-// What is checked, and by which program.
+// Lists the suites that the test runner knows (unit tests, types, lint, build, browser tests and so on), with the command for each.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -59,7 +59,10 @@ const playwright = {
 /** The type checker and the linter's type checker are Go programs. With a larger heap they collect garbage less often. */
 const goHeap = { GOGC: '400' };
 
-/** The build comes before what needs it. @type {Suite[]} */
+/**
+ * All suites in running order: the build comes before the suites that need it.
+ * @type {Suite[]}
+ */
 export const suites = [
   {
     name: 'unit',

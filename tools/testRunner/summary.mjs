@@ -1,4 +1,4 @@
-// The text that the test runner prints about finished suites.
+// Formats the summary that the test runner prints for finished suites.
 
 import { isFailed, totalLine } from './tally.mjs';
 

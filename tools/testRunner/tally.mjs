@@ -70,13 +70,18 @@ export function withExitCode(results, exitCode, suite) {
   return mustFail && !results.some(isFailed) ? [...results, { id: suite, outcome: 'failed' }] : results;
 }
 
-/** The full tier has to run every test. @param {TestResult[]} results @returns {TestResult[]} */
+/**
+ * Turns skipped tests into failures, because the full tier has to run every test.
+ * @param {TestResult[]} results
+ * @returns {TestResult[]}
+ */
 export function skipsAsFailures(results) {
   return results.map((result) => (result.outcome === 'skipped' ? { ...result, outcome: 'failed' } : result));
 }
 
 /**
- * A test that passed with a sample and ran again with every case counts once. A failure always counts.
+ * Merges the results of the quick tier with those that the full tier added. A test that passed in the quick tier and ran again
+ * counts once. A failure always counts.
  * @param {TestResult[]} quick
  * @param {TestResult[]} added
  */
